@@ -30,7 +30,7 @@ const FRAME: &str = "document.querySelector('quorarium-stage')?.shadowRoot";
 const STILL: &str = "(it => it.naturalWidth > 0 && it.getBoundingClientRect().height > 300)(document.querySelector('quorarium-stage img'))";
 
 #[test]
-#[ignore = "it fetches the tools"]
+#[ignore = "it fetches the tools: cargo xtask test --only sites"]
 fn a_figure_is_live_and_still_and_printed_in_every_tool() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("sites");
     fs::create_dir_all(&folder).unwrap();

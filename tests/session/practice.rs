@@ -42,7 +42,7 @@ macro_rules! examine {
             }
 
             #[test]
-            #[ignore = "is slow unless it is optimized"]
+            #[ignore = "is slow unless it is optimized: cargo xtask test --only find"]
             fn a_thousand_seeds() {
                 $crate::practice::check(&$examiner, 1_000);
             }

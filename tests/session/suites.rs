@@ -178,7 +178,7 @@ fn every_rule_and_story_belongs_to_a_suite() {
 }
 
 #[test]
-#[ignore = "it searches for minutes"]
+#[ignore = "it searches for minutes: cargo xtask test --only find"]
 fn correct_rafts_pass_every_suite_with_its_search() {
     for path in CORRECT {
         for suite in Suites::built_in().unwrap().names() {
@@ -190,7 +190,7 @@ fn correct_rafts_pass_every_suite_with_its_search() {
 }
 
 #[test]
-#[ignore = "it searches for minutes"]
+#[ignore = "it searches for minutes: cargo xtask test --only find"]
 fn correct_rafts_pass_a_search_of_a_million_events() {
     for path in CORRECT {
         assert_passes(path, &with_events("crashes", 1_000_000));
@@ -198,7 +198,7 @@ fn correct_rafts_pass_a_search_of_a_million_events() {
 }
 
 #[test]
-#[ignore = "it runs the full search of every solution"]
+#[ignore = "it runs the full search of every solution: cargo xtask test --only find"]
 fn every_built_in_starter_fails_and_every_solution_passes() {
     for (path, source) in built_in().lessons {
         assert_eq!(check(&source).err(), None, "{path}");

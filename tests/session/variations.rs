@@ -221,7 +221,7 @@ fn repeated_entries_write_their_own_indexes() {
 }
 
 #[test]
-#[ignore = "it searches for a minute"]
+#[ignore = "it searches for a minute: cargo xtask test --only find"]
 fn the_search_finds_figure_8_behind_a_batch_limit_and_passes_correct_variations() {
     let all = Variations::read();
     let mut plan = scripted(|_| false);

@@ -3,4 +3,4 @@
 //!
 //! Cargo unifies features across the packages of one command. Without this package, adding the
 //! browser tests to a command would change `serde`, and so compile all our crates a second time.
-//! A test in `crates/xtask/src/test_build.rs` names any feature that is missing here.
+//! A test in `crates/xtask/src/test_build.rs` fails if a feature is missing here.

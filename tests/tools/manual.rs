@@ -94,15 +94,19 @@ fn run(step: &Step, folder: &Path) {
     }
 }
 
-#[test]
-fn every_example_in_the_manual_runs() {
+fn needs_python(step: &Step) -> bool {
+    matches!(step, Step::Run { line, .. } if line.contains("python3"))
+}
+
+/// Runs the examples of the pages that need Python, or of the other pages, and counts them.
+fn run_examples(with_python: bool) -> usize {
     let mut examples = 0;
     let pages = files_below("docs", "md");
     let texts: Vec<String> = pages.iter().map(|page| fs::read_to_string(page).unwrap()).collect();
     thread::scope(|scope| {
         for (page, text) in pages.iter().zip(&texts) {
             let steps = steps(text);
-            if steps.is_empty() {
+            if steps.is_empty() || steps.iter().any(needs_python) != with_python {
                 continue;
             }
             examples += steps.len();
@@ -111,6 +115,24 @@ fn every_example_in_the_manual_runs() {
             scope.spawn(move || steps.iter().for_each(|step| run(step, &folder)));
         }
     });
+    examples
+}
+
+#[test]
+fn every_example_in_the_manual_runs() {
+    assert!(run_examples(false) > 0);
+}
+
+#[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
+fn every_page_with_an_example_in_python_runs() {
+    assert!(run_examples(true) > 0);
+}
+
+#[test]
+fn the_examples_of_the_manual_are_found() {
+    let count = |page| steps(&fs::read_to_string(page).unwrap()).len();
+    let examples: usize = files_below("docs", "md").into_iter().map(count).sum();
     assert!(examples >= 25, "only {examples} examples were found");
 }
 

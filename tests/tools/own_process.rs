@@ -36,12 +36,14 @@ fn assert_has(text: &str, parts: &[&str]) {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn the_python_raft_passes() {
     let ((code, text, complaint), _) = test_raft("", "", &["--events", "1000"]);
     assert_eq!((code, text.matches("Passed:").count()), (Some(0), 3), "{text}{complaint}");
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_node_of_line_protocol_1_gets_the_same_questions_and_its_answers_are_understood() {
     let sample = "tests/data/frozen/line-protocol-format1";
     let (out, exchange) =
@@ -61,6 +63,7 @@ fn always(answer: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn an_empty_list_or_map_may_be_null_or_left_out() {
     let out = written(&folder("empty"), "failure.scenario", "");
     for answer in [
@@ -82,6 +85,7 @@ fn an_empty_list_or_map_may_be_null_or_left_out() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_field_of_the_wrong_type_is_named() {
     for (answer, expected) in [
         (r#"{"state":{},"effects":{}}"#, r#""effects" must be a list of objects, but it is {}"#),
@@ -96,6 +100,7 @@ fn a_field_of_the_wrong_type_is_named() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_bug_leaves_a_recording_that_replays_with_what_the_process_printed() {
     let bug = "(print('vote for', sender) or True)";
     for arguments in [["--layer", "rules"], ["--layer", "search"]] {
@@ -110,6 +115,7 @@ fn a_bug_leaves_a_recording_that_replays_with_what_the_process_printed() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn an_error_in_python_is_a_failure_with_its_line() {
     let raft = example();
     let line = raft[..raft.find(CANDIDATE).unwrap()].lines().count() + 1;
@@ -131,6 +137,7 @@ fn an_error_in_python_is_a_failure_with_its_line() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_process_that_is_not_deterministic_is_told_so() {
     for value in ["__import__('random').getrandbits(50)", "list({str(n) for n in range(20)})"] {
         let bug = format!("    s['luck'] = {value}\n{CANDIDATE}");
@@ -142,6 +149,7 @@ fn a_process_that_is_not_deterministic_is_told_so() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn the_order_of_keys_is_not_part_of_an_answer() {
     let shuffled =
         format!("    s['keys'] = dict.fromkeys({{str(n) for n in range(20)}})\n{CANDIDATE}");
@@ -151,6 +159,7 @@ fn the_order_of_keys_is_not_part_of_an_answer() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_process_that_breaks_the_protocol_is_invalid_input() {
     let (code, _, complaint) = quorarium(&["test", "--", "./no-such-node"]);
     assert!(code == Some(2) && complaint.contains("cannot start"), "{complaint}");
@@ -173,6 +182,7 @@ fn a_process_that_breaks_the_protocol_is_invalid_input() {
 }
 
 #[test]
+#[ignore = "needs Python: cargo xtask test --only slow"]
 fn a_silent_process_is_ended_together_with_its_children() {
     let script = "import subprocess, sys, time
 child = subprocess.Popen([sys.executable, '-c', 'import time; time.sleep(60)'])

@@ -47,7 +47,7 @@ pub fn bench(project: &Project, options: &Options) -> Result<()> {
     let groups = if options.only.is_empty() { Group::value_variants() } else { &options.only };
     if groups.iter().any(|group| !matches!(group, Group::Growth | Group::Search)) {
         install::wasm_target()?;
-        install::tools(install::FOR_CHROMIUM)?;
+        install::local::chromedriver(project)?;
     }
     for group in groups {
         match group {
@@ -63,6 +63,7 @@ pub fn bench(project: &Project, options: &Options) -> Result<()> {
                 run(dist::command(project)?.arg("build"))?;
                 let mut page = project.cargo();
                 page.args(["test", "-p", PACKAGE, "--test", "bench_page", "--", "--nocapture"]);
+                page.envs([install::local::chromedriver(project)?]);
                 // Measurements that run at the same time would slow each other down.
                 run(page.arg("--test-threads=1"))?;
             }
@@ -98,6 +99,7 @@ fn build_for_chromium(checkout: &Project) -> Result<PathBuf> {
 fn in_chromium(project: &Project, program: &Path) -> Result<Command> {
     let mut command = dist::command(project)?;
     command.current_dir(&project.root).env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE);
+    command.envs([install::local::chromedriver(project)?]);
     command.arg("test-runner").arg(program).arg("--nocapture");
     Ok(command)
 }

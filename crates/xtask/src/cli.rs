@@ -119,19 +119,23 @@ pub struct TestOptions {
     /// Run only these stages, separated by commas.
     #[arg(long, value_name = "STAGE", value_delimiter = ',')]
     only: Vec<String>,
+    /// Leave out these stages, separated by commas.
+    #[arg(long, value_name = "STAGE", value_delimiter = ',')]
+    pub skip: Vec<String>,
     /// Build the web app and run a subset of its tests in another browser.
     #[arg(long, value_name = "firefox|webkit")]
     browser: Vec<String>,
-    /// Repeat the browser tests in every lab, size and lesson, and also test the development server.
+    /// Repeat the browser tests in every lab, size and lesson, and also test the development server and Trunk.
     #[arg(long)]
     pub full: bool,
 }
 
 impl TestOptions {
     /// The stages that were asked for. Each browser is a stage, which needs the page to be built first.
-    pub fn stages(self) -> Vec<String> {
-        let browsers = self.browser.into_iter().flat_map(|browser| ["page".to_owned(), browser]);
-        self.only.into_iter().chain(browsers).collect()
+    pub fn stages(&self) -> Vec<String> {
+        let browsers =
+            self.browser.iter().cloned().flat_map(|browser| ["page".to_owned(), browser]);
+        self.only.iter().cloned().chain(browsers).collect()
     }
 }
 

@@ -114,6 +114,13 @@ impl Artifacts {
         found.with_context(|| format!("cargo produced no file for the binary `{name}`"))
     }
 
+    /// The test programs, each with the manifest of its package.
+    pub fn tests(&self) -> impl Iterator<Item = (PathBuf, PathBuf)> {
+        let tests = self.0.iter().filter(|it| it["profile"]["test"] == true);
+        let path = |value: &Value| value.as_str().map(PathBuf::from);
+        tests.filter_map(move |it| path(&it["executable"]).zip(path(&it["manifest_path"])))
+    }
+
     /// The build script of the package `quorarium-core`, and the folder that it wrote.
     pub fn build_script(&self) -> Option<(PathBuf, PathBuf)> {
         let library = self.0.iter().find(|it| it["target"]["name"] == "quorarium_core")?;

@@ -5,9 +5,9 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::install;
 use crate::project::{Project, WASM, run};
 use crate::test_build::{self, Build};
+use crate::{dist, install};
 
 const PRETTIER: &str = "tests/types/node_modules/prettier/bin/prettier.cjs";
 
@@ -32,16 +32,19 @@ pub fn workflows(project: &Project) -> Result<()> {
     run(Command::new("node").arg("lint.js").current_dir(folder))
 }
 
-/// Compiles, and thereby lints, every target of the published packages. The stage `tools` does the same for xtask.
+/// Compiles, and thereby lints, every target of the workspace.
 pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
     // The default targets leave out the benchmarks and the tests that run only by name.
     for targets in [&[][..], &["--test", "*", "--bench", "engine"]] {
-        Build::Native.compile(project, targets)?;
+        Build::Workspace.compile(project, targets)?;
     }
-    Build::Engine.compile(project, &["--lib"])?;
     Build::Wasm.compile(project, &[])?;
     test_build::npm_program(project)?;
+
     if is_full {
+        // On their own, the release tools get no features from the other packages.
+        dist::command(project)?;
+
         // The feature `split` changes only a few attributes, and its build cannot be linked without the splitter.
         let mut cargo = project.cargo();
         run(cargo.args([
@@ -62,7 +65,7 @@ pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
 /// Fails if code written against a release no longer compiles, natively or for the browser.
 pub fn public_api(project: &Project) -> Result<()> {
     // Naming a test brings in the features of the dev-dependencies, so the libraries are those that the tests use.
-    for (build, test) in [(Build::Native, &["--test", "tidy"][..]), (Build::Wasm, &[])] {
+    for (build, test) in [(Build::Workspace, &["--test", "tidy"][..]), (Build::Wasm, &[])] {
         run(build.cargo(project, "build")?.arg("--lib").args(test)).context(
             "a public item of a release was removed or changed. \
              Restore it, or leave a deprecated alias at its old path (see docs/changing.md)",

@@ -26,7 +26,7 @@ fn run(task: Task) -> Result<ExitCode> {
             trunk::complete(project, &project.root.join(out))?;
         }
         Task::Check => test_stages::check(project)?,
-        Task::Test(options) => test_stages::test(project, options.full, &options.stages())?,
+        Task::Test(options) => test_stages::test(project, &options)?,
         Task::Bench(options) => bench::bench(project, &options)?,
         _ => {
             let status = dist::command(project)?.args(env::args_os().skip(1)).status();

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::install::{self, Tool};
 use crate::output::{self, Output};
-use crate::project::{Project, on_path, printed};
+use crate::project::{Project, is_ci, on_path, printed};
 
 /// The folder with the sources, their `package.json`, and a `build.js` that prints the bundle whose name it is given.
 pub const FOLDER: &str = "bundles";
@@ -126,7 +126,7 @@ impl Package {
         let folder = project.root.join(FOLDER);
         let node = match prepare(project) {
             Ok(node) => node,
-            Err(error) if env::var("CI").is_ok_and(|it| it == "true") => return Err(error),
+            Err(error) if is_ci() => return Err(error),
             Err(error) => {
                 eprintln!(
                     "warning: {without}, because {FOLDER}/ could not be bundled: {error:#}.\n\

@@ -1,7 +1,7 @@
 //! The project's folders, and helpers for running cargo and other tools.
 
 use std::env;
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -9,6 +9,9 @@ use anyhow::{Context, Result, bail};
 
 /// The target that the page is built for.
 pub const WASM: &str = "wasm32-unknown-unknown";
+
+/// The name and the value of an environment variable.
+pub type Variable = (&'static str, OsString);
 
 /// The folder that holds the workspace.
 pub struct Project {
@@ -42,6 +45,12 @@ impl Project {
         command
     }
 
+    /// Cargo's metadata for the workspace.
+    pub fn metadata(&self) -> Result<serde_json::Value> {
+        let json = printed(self.cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
+        Ok(serde_json::from_str(&json)?)
+    }
+
     /// Cargo's metadata for the package `quorarium`.
     pub fn manifest(&self) -> Result<serde_json::Value> {
         self.manifest_of("quorarium")
@@ -49,9 +58,7 @@ impl Project {
 
     /// Cargo's metadata for a package of the workspace.
     pub fn manifest_of(&self, package: &str) -> Result<serde_json::Value> {
-        let metadata =
-            printed(self.cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
-        let metadata: serde_json::Value = serde_json::from_str(&metadata)?;
+        let metadata = self.metadata()?;
         let mut crates = metadata["packages"].as_array().into_iter().flatten();
         crates
             .find(|known| known["name"] == package)
@@ -101,6 +108,11 @@ pub fn public_url() -> Result<Option<String>> {
         );
     }
     Ok(url)
+}
+
+/// True in continuous integration, where no one can answer a question and nothing may be skipped.
+pub fn is_ci() -> bool {
+    env::var("CI").is_ok_and(|ci| ci == "true")
 }
 
 /// Runs a command silently, and returns its output if it succeeded.

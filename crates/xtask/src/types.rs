@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::output::{self, read_text};
 use crate::project::{Project, on_path, run};
-use crate::{dist, install, npm_bundles};
+use crate::{install, npm_bundles, test_build};
 
 /// The files of the project; its compiler is installed beside them.
 const FOLDER: &str = "tests/types";
@@ -48,7 +48,7 @@ pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     install::packages(&project.root.join(npm_bundles::FOLDER))?;
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
-    let mut npm = dist::command(project)?;
+    let mut npm = test_build::dist(project)?;
     npm.args(["npm", "--out"]).arg(&package);
     run(npm.args(program.iter().flat_map(|path| [Path::new("--program"), path])))?;
     for file in FILES {

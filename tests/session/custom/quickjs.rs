@@ -280,7 +280,7 @@ fn the_stack_limit_is_the_same_at_every_depth_of_the_caller() {
 }
 
 #[test]
-#[ignore = "it waits for the limit on the wall clock"]
+#[ignore = "it waits for the limit on the wall clock: cargo xtask test --only find"]
 fn a_loop_around_a_slow_built_in_is_unfinished() {
     let fault = ask(&node("const all = Array(500000).fill(0);\nfor (;;) all.indexOf(1);"), START)
         .unwrap_err();

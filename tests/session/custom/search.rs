@@ -186,7 +186,7 @@ fn a_mistake_in_the_plan_is_an_error() {
 
 /// A timer that restarts too often only delays an election, which no invariant forbids. A test of that rule catches it.
 #[test]
-#[ignore = "takes a minute if it is optimized"]
+#[ignore = "takes a minute if it is optimized: cargo xtask test --only find"]
 fn every_bug_that_violates_safety_is_found_and_shrunk() {
     let setup = vec!["set check-disks on".to_string()];
     let plan = SearchPlan { setup, ..plan(ALL_FAULTS, 150_000) };

@@ -70,7 +70,7 @@ fn steps_are_told_and_drawn_with_views() {
 }
 
 #[test]
-#[ignore = "it runs six searches"]
+#[ignore = "it runs six searches: cargo xtask test --only find"]
 fn the_search_passes_the_example_and_catches_its_bugs() {
     let report = test(EXAMPLE, true);
     assert!(report.has_passed(), "{report:#?}");

@@ -75,7 +75,7 @@ fn raft_has_these_states() {
 }
 
 #[test]
-#[ignore = "takes a minute unless it is optimised"]
+#[ignore = "takes a minute unless it is optimized: cargo xtask test --only find"]
 fn raft_has_these_states_within_wider_bounds() {
     for (most, counts) in
         [([2, 1, 0, 1], [919_673, 5_517_338]), ([2, 2, 0, 0], [634_880, 3_809_101])]

@@ -61,7 +61,7 @@ fn four_servers_of_figure_7_can_win_the_next_election() {
 }
 
 #[test]
-#[ignore = "takes a minute unless it is optimized"]
+#[ignore = "takes a minute unless it is optimized: cargo xtask test --only find"]
 fn the_last_three_entries_of_figure_7_can_be_lost() {
     let is_lost = |index: &str| {
         let term = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7][index.parse::<usize>().unwrap() - 1];
@@ -76,7 +76,7 @@ fn the_last_three_entries_of_figure_7_can_be_lost() {
 }
 
 #[test]
-#[ignore = "takes a minute unless it is optimized"]
+#[ignore = "takes a minute unless it is optimized: cargo xtask test --only find"]
 fn four_acceptors_choose_two_values_only_if_their_quorums_can_miss_each_other() {
     let disjoint = FOUR_ACCEPTORS.replace("election-quorum 3", "election-quorum 2");
     for invariant in ["Stability", "Agreement"] {
@@ -87,7 +87,7 @@ fn four_acceptors_choose_two_values_only_if_their_quorums_can_miss_each_other() 
 }
 
 #[test]
-#[ignore = "takes a minute unless it is optimized"]
+#[ignore = "takes a minute unless it is optimized: cargo xtask test --only find"]
 fn three_of_five_zab_servers_can_be_elected() {
     assert_eq!(possible(FIVE_SERVERS, "10.2.0.0.1.0", "S1 S2 S3 S4 S5", is_next), "S3 S4 S5");
 }

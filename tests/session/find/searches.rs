@@ -102,7 +102,7 @@ fn the_shortest_is_claimed_only_when_it_is_proved() {
 }
 
 #[test]
-#[ignore = "takes a minute if it is optimized"]
+#[ignore = "takes a minute if it is optimized: cargo xtask test --only find"]
 fn every_counterexample_is_found_or_stored() {
     let mut found = 0;
     for case in cases() {
@@ -128,7 +128,7 @@ fn every_counterexample_is_found_or_stored() {
 
 /// The swarm needs more than 30 steps for Figure 8, and a search within narrow bounds finds a shorter schedule.
 #[test]
-#[ignore = "takes a minute unless it is optimized"]
+#[ignore = "takes a minute unless it is optimized: cargo xtask test --only find"]
 fn figure_8_takes_twenty_steps() {
     let progress = search(&case("raft.commit-current-term"));
     assert_eq!(progress.lengths.last(), Some(&20), "{}", progress.scenario.unwrap());
