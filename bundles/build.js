@@ -1,6 +1,5 @@
 // Prints the bundle that the argument names. It is a classic script, because the single-file page can run only scripts that it holds inline.
 import { buildSync } from "esbuild";
-import { minify } from "terser";
 
 // The type checker knows only the globals of a browser.
 /** @type {{ argv: string[] }} */
@@ -18,6 +17,4 @@ const BUNDLES = {
 };
 
 const { outputFiles = [] } = buildSync({ bundle: true, minify: true, format: "iife", target: "es2022", write: false, ...BUNDLES[argv[2]] });
-// Terser saves another 3 KB of an editor after compression.
-const { code } = await minify(outputFiles.map(file => file.text).join(""), { ecma: 2020, compress: { passes: 2 } });
-console.log(code);
+console.log(outputFiles.map(file => file.text).join(""));
