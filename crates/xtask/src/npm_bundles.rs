@@ -1,7 +1,6 @@
 //! Bundles the page's npm packages with our code around them. The page still builds without them: the editor is then a plain text
 //! area, and a learner's code cannot run.
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
