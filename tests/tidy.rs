@@ -214,6 +214,11 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
         "thread_rng",
         "getrandom",
         "static mut",
+        // The tests build the engine and the core without debug assertions.
+        "debug_assert",
+        "debug_assert_eq",
+        "debug_assert_ne",
+        "debug_assertions",
     ];
     let top = LAYERS.len() - 1;
     let mut wrong = Vec::new();
