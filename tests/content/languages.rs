@@ -124,6 +124,7 @@ fn a_page_that_is_not_covered_is_wholly_english() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_run_has_the_same_fingerprint_link_variables_and_json_in_every_language() {
     let data = |text: &str| {
         let session = open(text);

@@ -18,6 +18,7 @@ use walk::Check;
 const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check, messages::check];
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_step_of_every_scenario_and_lesson_is_legible_at_every_size() {
     let complaints = walk::walk(CHECKS);
     assert!(complaints.is_empty(), "{} complaints:\n{}", complaints.len(), complaints.join("\n"));

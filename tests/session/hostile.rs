@@ -231,6 +231,7 @@ fn messages_are_read_or_refused() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn scenarios_are_read_or_refused() {
     let (mut noise, mut count) = (Noise::new(17), Count::default());
     for _ in 0..scenarios() {

@@ -94,6 +94,7 @@ fn session(text: &str) -> Session {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
     let mut notes = 0;
     for preset in PRESETS {

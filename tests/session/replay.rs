@@ -179,6 +179,7 @@ fn assert_link_replays(lab: &LabState, preset: Option<&ScenarioText>, context: &
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_link_replays_random_actions_in_every_lab() {
     let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
     for entry in catalog::entries() {

@@ -64,6 +64,7 @@ fn p3_a_commit_may_precede_the_leaders_disk() {
 
 /// The standard deviation is that of the mean of all seeds, as their scatter gives it.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn p4_an_open_loop_is_within_three_standard_deviations() {
     for point in points(&(file("more/03-pipeline") + "vary seed 1..8")) {
         let squares: f64 =
@@ -290,6 +291,7 @@ fn a_stray_comma_in_a_setting_is_printed_as_it_is_read() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(2_000))]
     #[test]
+    #[ignore = "takes long: cargo xtask test --only slow"]
     fn no_line_makes_it_panic(
         vary in "(disk|disk B|nodes|down|leader|seed|batch|é) ([0-3B](ms)?(\\.\\.| | by )?){0,3}",
         other in "(curve|series)? ?(d|T|0|2|é|1ms|min\\(| for |nodes=|\"a\"|[-+*/(), ]){0,5}",

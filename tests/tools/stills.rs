@@ -77,6 +77,7 @@ fn a_timer_shows_its_share_of_the_circle_in_pixels() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn no_still_needs_css_that_only_browsers_have() {
     for preset in PRESETS {
         let mut session = end_of_scenario(preset.text, preset.name).ok().unwrap();

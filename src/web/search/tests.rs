@@ -313,6 +313,7 @@ fn three_in_four_questions_in_the_readers_own_words_find_their_answers() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_document_is_found_by_its_title_and_leads_to_a_page() {
     let index = index("en");
     for document in documents::all("") {

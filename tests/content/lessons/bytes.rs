@@ -122,6 +122,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "takes long: cargo xtask test --only slow"]
     fn any_text_is_read_or_complained_of(
         text in text(),
         edits in vec(edit(), 1..8),

@@ -5,6 +5,7 @@ use crate::program::{file, folder, quorarium, written};
 use std::fs;
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn check_counts_what_holds() {
     let (code, printed, complaints) = quorarium(&["check", "lessons"]);
     assert_eq!((code, complaints.as_str()), (Some(0), ""));
@@ -53,6 +54,7 @@ fn check_names_the_file_and_the_line() {
 
 /// Seen from somewhere else, a file has another name.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_lesson_of_a_course_is_found_by_any_of_its_names() {
     let file = "0-agreement/01-why-agree.md";
     for path in [format!("lessons/{file}"), format!("./lessons/../lessons/{file}")] {

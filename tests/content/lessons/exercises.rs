@@ -115,6 +115,7 @@ fn a_translation_cannot_change_the_tests() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_built_in_exercises_are_listed_and_hold_without_their_search() {
     let made = files(FILES);
     assert_eq!(made.wrong, []);

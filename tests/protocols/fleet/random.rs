@@ -12,6 +12,7 @@ use quorarium::session::fleet::swarm::Run;
 use quorarium::sim::random::{Source, Streams};
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_swarm_finds_nothing_while_ranges_split_move_and_merge() {
     let (mut splits, mut merges, mut moves) = (0, 0, 0);
     // In seed 1841, a late last heartbeat reaches a replica that was removed while its store was paused.
@@ -85,6 +86,7 @@ fn random_ranges_opened_as_labs_equal_the_fleet_in_every_variable() {
 
 /// In a small fleet much more happens to each range.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn so_do_ranges_that_have_split_moved_and_merged() {
     let mut all = Vec::new();
     for seed in 1..=40 {
@@ -110,6 +112,7 @@ fn so_do_ranges_that_have_split_moved_and_merged() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_past_is_drawn_as_it_was_and_can_be_run_again() {
     for seed in 1..=20 {
         let (mut random, mut seen) = (Run::new(seed, None, "").unwrap(), Vec::new());

@@ -58,6 +58,7 @@ fn every_safety_rule_has_a_title_and_a_description() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn stored_counterexamples_fail() {
     let stored =
         cases().iter().filter_map(|case| Some(counterexample(case, case.stored()?))).count();

@@ -73,6 +73,7 @@ fn no_mutation_makes_it_panic() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn nothing_deep_or_long_makes_it_panic() {
     for part in [
         "(",

@@ -97,6 +97,7 @@ fn disturb(session: &mut Session, random: &mut ChaCha8Rng, first_value: u32) {
 
 /// Takes a state from a real run, states a random part of it, and goes on from there.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn any_part_of_a_reachable_state_is_accepted_and_stays_safe() {
     for (cluster, variables) in [
         ("raft 3", &["currentTerm", "votedFor", "log"][..]),

@@ -57,6 +57,7 @@ fn the_flag_also_raises_the_limit_of_one_statement() {
 /// The JSON of these steps is larger than the memory that the program may use.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn json_is_streamed() {
     use crate::program::{PROGRAM, ended};
     let path = file("streamed.scenario", "cluster raft 3\nstep 120000");

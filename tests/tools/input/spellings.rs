@@ -152,6 +152,7 @@ fn statements(text: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_respelled_scenario_has_the_same_statements() {
     let folders = ["content/scenarios", "content/experiments", "tests/data/scenarios"];
     let files = folders.into_iter().flat_map(|folder| files_below(folder, "scenario"));

@@ -143,6 +143,7 @@ mod tests {
     use crate::render::test_support::assert_standalone;
 
     #[test]
+    #[ignore = "takes long: cargo xtask test --only slow"]
     fn every_stored_counterexample_is_drawn_with_both_endings() {
         let cases = entries().filter_map(|it| it.protocol()).flat_map(Case::all);
         let stored: Vec<_> = cases.filter_map(|case| Some((case.stored()?, case))).collect();

@@ -285,6 +285,7 @@ fn deeper_bounds_belong_to_one_question() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_bounds_of_a_question_leave_room_for_its_plain_answer() {
     let zab = "cluster zab 3\nrun 2s\nrequest x=1\nrun 1s\nexpect leader = C\n";
     let all = "cluster paxos 3\nset election-quorum 3\nset commit-quorum 3\n";

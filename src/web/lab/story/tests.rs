@@ -56,6 +56,7 @@ fn copies(lab: &mut LabState) -> [LabState; 2] {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_stop_can_be_added_anywhere_in_every_built_in_scenario() {
     for protocol in crate::catalog::entries() {
         for preset in presets::of(protocol.name) {
