@@ -82,8 +82,8 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     screens.add("teach", "Teach", &["teach"], &[]);
     let protocols: BTreeSet<String> =
         families().flat_map(|it| it.protocols).flat_map(|it| chunks(it)).collect();
-    screens.add("teach/worksheets", "Worksheets", &["worksheet"], &Vec::from_iter(protocols));
-    screens.add("notes", "Notes", &["notes_window"], &[]);
+    screens.add("teach/worksheets", "Worksheets", &["teach"], &Vec::from_iter(protocols));
+    screens.add("notes", "Notes", &["slides"], &[]);
     screens.add("multi-raft", "Multi-Raft", &["fleet", "raft"], &[]);
     screens.add("speed", "Performance", &["speed", "raft", "experiments/list.bin"], &[]);
     screens.add("compare", "Compare", &["compare"], &[]);
@@ -122,7 +122,6 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     for chunk in ["embed", "scenarios", "views", "present", "slides"] {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
     }
-    screens.add("with=embed/write", "", &["embed", "embed_after_write"], &[]);
     screens.add("with=present/learn", "", &["present_after_learn"], &[]);
     for service in entries().filter(|entry| entry.on.is_some()) {
         let chunk = format!("console_after_{}", service.name);

@@ -18,7 +18,7 @@ use crate::render::stage;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-lazy!(NOTES: Draw, notes_window, "", |_, _, _| present::notes_window::notes());
+lazy!(NOTES: Draw, notes_window in slides, "", |_, _, _| present::notes_window::notes());
 
 /// What every embed needs.
 #[derive(Clone, Copy)]

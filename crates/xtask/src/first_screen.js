@@ -36,7 +36,7 @@
     const hasConsole = !query.has("present") && (!isEmbed || query.get("panels")?.includes("console"));
     const options = [
       root.dataset.lang && [`lang=${root.dataset.lang.split("-")[0]}`, ...path],
-      isEmbed && ["with=embed", path[0]],
+      isEmbed && ["with=embed"],
       isLab && [...query.keys()].some(key => !isEmbed || !EMBED_OPTIONS.includes(key)) && ["with=scenarios"],
       isLab && hasConsole && ["with=console", path[1]],
       isLab && query.has("v") && ["with=views"],

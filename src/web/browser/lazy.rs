@@ -47,7 +47,7 @@ pub struct Loaded<T> {
     pub code: T,
 }
 
-/// Declares a chunk: `lazy!(NAME: Type, file_name, STYLE, value)`. With `name in scenarios` in place of the file's name, the value
+/// Declares a chunk: `lazy!(NAME: Type, file_name, STYLE, value)`. With `name in other` in place of the file's name, the value
 /// becomes part of that chunk.
 macro_rules! lazy {
     ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident, $style:expr, $code:expr) => {

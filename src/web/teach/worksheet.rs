@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("teach.css", "worksheet.css");
 
-lazy!(CODE: Draw, worksheet_after_scenarios, STYLE, |page, _, query| {
+lazy!(CODE: Draw, worksheet in teach_after_scenarios, STYLE, |page, _, query| {
     player(page, query, |remote, query| Box::new(Worksheets::open(remote, &query)))
 });
 

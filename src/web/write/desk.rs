@@ -3,7 +3,6 @@
 use super::address::{Place, Shared};
 use super::commands::{Command, Event};
 use super::draft::{self, Draft};
-use super::embedding::Embedded;
 use super::running::Runs;
 use super::testing::Testing;
 use crate::language::tr;
@@ -71,8 +70,7 @@ pub struct Desk {
     pub exercise: Rc<Exercise>,
     /// Passes on the events that happen outside of an action. It does nothing until the desk is on a page.
     pub events: Callback<Event>,
-    /// This is `None` unless the page is an embed.
-    pub embedded: Option<Embedded>,
+    pub is_embedded: bool,
     pub draft: Draft,
     /// The index of the part whose code this one began with, if that code is the learner's.
     pub inherited_from: Option<usize>,
@@ -101,7 +99,7 @@ impl Desk {
             lesson,
             exercise: Rc::new(exercise),
             events: Callback::noop(),
-            embedded: None,
+            is_embedded: false,
             inherited_from,
             replaced: None,
             guests: Vec::new(),

@@ -1,5 +1,4 @@
 //! What an exercise does only for another site: reporting its result to the page that embeds it, and drawing its still for the embed studio.
-//! Neither is downloaded on an ordinary visit.
 
 use super::commands::Event;
 use super::desk::Desk;
@@ -7,31 +6,16 @@ use crate::language::in_english;
 use crate::lesson::exercise::solution_file;
 use crate::lesson::progress::Progress;
 use crate::web::browser::lazy::lazy;
-use crate::web::embed::{mailbox, parent, splice};
+use crate::web::embed::{parent, splice};
 use crate::web::lab::state::LabState;
 use crate::web::widgets::still_buttons::Stills;
 
-/// The calls of an embedded exercise.
-#[derive(Clone, Copy)]
-pub struct Embedded {
-    /// Tells the parent why the exercise cannot open.
-    pub give_up: fn(&str),
-    pub restore: fn(&Desk),
-    pub report_pass: fn(&Desk, String),
-}
-
-lazy!(EMBEDDED: Embedded, embed_after_write, "", Embedded {
-    give_up: mailbox::give_up,
-    restore,
-    report_pass,
-});
-
-lazy!(STILLS: fn(&LabState) -> Stills, stills_after_write, "", |state| {
+lazy!(STILLS: fn(&LabState) -> Stills, stills in tools_after_write, "", |state| {
     in_english(|| Stills::of(state.run.session()))
 });
 
 /// Asks a learning management system for the solution of an earlier visit.
-fn restore(desk: &Desk) {
+pub(super) fn restore(desk: &Desk) {
     let (events, heading) =
         (desk.events.clone(), solution_file(&desk.lesson.id, desk.place.part, ""));
     splice::request(move |state| {
@@ -41,7 +25,7 @@ fn restore(desk: &Desk) {
 }
 
 /// Tells the parent and a learning management system that the exercise is solved, with the text of the solution file.
-fn report_pass(desk: &Desk, solution: String) {
+pub(super) fn report_pass(desk: &Desk, solution: String) {
     let (lesson, part) = (&desk.lesson.id, desk.place.part);
     parent::post(&parent::Event::Checkpoint { lesson, part: part + 1 });
     let mut progress = Progress::default();

@@ -37,7 +37,9 @@ impl ExercisePage {
         let take =
             |page: &mut ExercisePage, event| page.desk.take_event(&mut page.lab.state, event);
         desk.events = remote.handle().callback(take);
-        desk.embedded.iter().for_each(|embedded| (embedded.restore)(&desk));
+        if desk.is_embedded {
+            super::embedding::restore(&desk);
+        }
         let (events, act) = (desk.events.clone(), remote.dispatch());
         let on_storage = browser::on(&window(), "storage", move |_| events.emit(Event::Stored));
         let on_key = browser::on(&window(), "keydown", move |event| {

@@ -47,7 +47,7 @@ type RunLayers = for<'a> fn(Tests, Tell<'a>, bool) -> Pin<Box<dyn Future<Output 
 
 lazy!(
     /// The search and the shrinker are large, and are not needed until the learner presses Test.
-    TESTER: RunLayers, tester_after_write, "", |tests, tell, pauses| Box::pin(tests.run_layers(tell, pauses))
+    TESTER: RunLayers, tester in tools_after_write, "", |tests, tell, pauses| Box::pin(tests.run_layers(tell, pauses))
 );
 
 impl Job for Tests {

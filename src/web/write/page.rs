@@ -3,7 +3,7 @@
 use super::address::{Place, Shared, read_link};
 use super::desk::Desk;
 use super::draft::{last_opened, remember_opened};
-use super::embedding::{EMBEDDED, Embedded, STILLS};
+use super::embedding::STILLS;
 use super::exercise::ExercisePage;
 use super::job::{Tests, load_runtime};
 use crate::catalog::{find_protocol, is_custom};
@@ -17,7 +17,7 @@ use crate::live::style_sheets;
 use crate::protocols::ProtocolEntry;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location, worker};
-use crate::web::embed::parent::post_stalled;
+use crate::web::embed::mailbox;
 use crate::web::lab::state::{LabState, SEED};
 use crate::web::player::address::unpack;
 use crate::web::player::page::{Mode, Page};
@@ -164,23 +164,18 @@ fn open(
 }
 
 async fn download((page, name, query): (Page, String, String)) -> Show {
-    let embedded = match page.embedding() {
-        Some(_) => (EMBEDDED.load)().await.map(|it| Some(it.code)),
-        None => Ok(None),
-    };
-    let Ok(embedded) = embedded else {
-        let problem = tr!("Couldn't load the simulator.");
-        post_stalled(problem);
-        return Box::new(|_| Err(problem.into()));
-    };
     let found = load(&name, &query).await;
     if let Mode::Still(done) = &page.mode {
         done.emit(stills(found).await);
         return Box::new(|_| Ok(Html::default()));
     }
     Box::new(move |_| {
-        let shown = found.and_then(|found| show(&page, &name, &query, found, embedded));
-        shown.inspect_err(|problem| embedded.iter().for_each(|it| (it.give_up)(problem)))
+        let shown = found.and_then(|found| show(&page, &name, &query, found));
+        shown.inspect_err(|problem| {
+            if page.embedding().is_some() {
+                mailbox::give_up(problem);
+            }
+        })
     })
 }
 
@@ -192,13 +187,7 @@ async fn stills(found: Result<Found, String>) -> Option<Stills> {
     desk.runs.opened.map(|_| draw(&state))
 }
 
-fn show(
-    page: &Page,
-    name: &str,
-    query: &str,
-    found: Found,
-    embedded: Option<Embedded>,
-) -> Result<Html, String> {
+fn show(page: &Page, name: &str, query: &str, found: Found) -> Result<Html, String> {
     let (mut desk, state) = match found {
         Found::Exercise(loaded) => open(*loaded)?,
         Found::Ordinary(place) => {
@@ -206,9 +195,9 @@ fn show(
             return Ok(loading(tr!("Loading the lesson…")));
         }
     };
-    desk.embedded = embedded;
+    desk.is_embedded = page.embedding().is_some();
     gloo_utils::document().set_title(&format!("{} | Quorarium", desk.title()));
-    if desk.embedded.is_none() {
+    if !desk.is_embedded {
         remember_opened(&LocalStorage, &desk.place);
         if name != desk.place.name() {
             let mut query = Query::parse(query);

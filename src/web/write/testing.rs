@@ -131,8 +131,8 @@ impl Desk {
         } else if let Some(solution) = self.solution() {
             self.draft.pass();
             self.screen.scroll = Some(".passed");
-            if let Some(embedded) = self.embedded {
-                (embedded.report_pass)(self, solution);
+            if self.is_embedded {
+                super::embedding::report_pass(self, solution);
             }
         }
     }
