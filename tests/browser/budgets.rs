@@ -23,6 +23,15 @@ const LESSON: f64 = 850.0;
 const WRITE_A_NODE: f64 = 1150.0;
 const FONTS: f64 = 60.0;
 
+/// A service or Multi-Raft adds its own code to that of a protocol. An embed or a lesson that runs
+/// one has the same extra room as a service's lab.
+const FOR_A_SYSTEM: f64 = SERVICE_LAB - LAB;
+
+fn is_code_of_a_system(path: &str) -> bool {
+    let services = catalog::entries().filter(|lab| lab.on.is_some()).map(|lab| lab.name);
+    services.chain(["fleet"]).any(|name| path.starts_with(&format!("later/{name}")))
+}
+
 fn kilobytes(path: &str) -> f64 {
     let bytes = fs::read(files::locate(&site::built_page(), path).expect(path)).expect(path);
     let compressed = size::cached_brotli(path, &bytes, &site::root().join(size::CACHE));
@@ -42,6 +51,8 @@ async fn open_within(page: &Page, address: &str, budget: f64) -> WebDriverResult
     paths.extend(address.starts_with("#/embed").then(|| size::EMBED.to_owned()));
     assert!(paths.iter().any(|it| it.ends_with(".wasm")), "the program was not counted: {paths:?}");
 
+    let runs_a_system = paths.iter().any(|path| is_code_of_a_system(path));
+    let budget = if runs_a_system { budget + FOR_A_SYSTEM } else { budget };
     let total: f64 = paths.iter().map(|path| kilobytes(path)).sum();
     println!("{total:7.1} of {budget:4} KB  {address}");
     assert!(total <= budget, "{address} downloads {total:.1} of {budget} KB: {paths:#?}");
@@ -68,8 +79,7 @@ fn every_lab_and_its_embed_are_usable_within_their_budgets() {
     let mut pages = vec![(String::new(), LAB)];
     for lab in catalog::entries() {
         let preset = presets::names(lab.name).next().expect("a built-in scenario");
-        let budget = if lab.on.is_some() { SERVICE_LAB } else { LAB };
-        pages.push((format!("#/lab/{}", lab.name), budget));
+        pages.push((format!("#/lab/{}", lab.name), LAB));
         pages.push((format!("#/embed/{}/{preset}?k=3", lab.name), EMBED));
     }
 
