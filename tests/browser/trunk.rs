@@ -2,9 +2,9 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::{env, iter, thread};
+use std::{env, fs, iter, thread};
 
 use thirtyfour::prelude::*;
 use xtask::compile;
@@ -22,12 +22,22 @@ const COUNT_REPORTS: &str = "window.reports = 0;
         }
     }";
 
-/// A Trunk command that writes to `out`, and finds our wasm-bindgen on the path.
-fn trunk(command: &str, out: &Path) -> Command {
+/// A folder that holds the program `wasm-bindgen`, which Trunk would otherwise download.
+fn folder_with_wasm_bindgen() -> PathBuf {
     let mut cargo = site::cargo_in(site::root());
-    cargo.args(["build", "-p", "dist", "--example", "wasm-bindgen"]);
+    cargo.args(["build", "--workspace", "--profile", "test", "--example", "bindgen"]);
     let built = compile::artifacts("wasm-bindgen", cargo, &[]).unwrap();
-    let tools = built.executable("wasm-bindgen").unwrap().parent().unwrap().to_owned();
+
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("trunk-tools");
+    let program = folder.join("wasm-bindgen").with_extension(env::consts::EXE_EXTENSION);
+    fs::create_dir_all(&folder).unwrap();
+    fs::copy(built.executable("bindgen").unwrap(), program).unwrap();
+    folder
+}
+
+/// A Trunk command that writes to `out`.
+fn trunk(command: &str, out: &Path) -> Command {
+    let tools = folder_with_wasm_bindgen();
     let path = env::var_os("PATH").unwrap_or_default();
 
     let mut trunk = Command::new(env::var_os("TRUNK").unwrap_or("trunk".into()));
