@@ -35,7 +35,7 @@ pub struct Code {
 
 const STYLE: &str = style_sheets!("editor.css", "side-panel.css", "story.css");
 
-lazy!(CODE: Code, story in sheets_after_scenarios, STYLE, Code { update, view });
+lazy!(CODE: Code, story_after_scenarios, STYLE, Code { update, view });
 
 fn update(state: &mut LabState, lab: &Handle<LiveLab>) {
     edits::update(state);
