@@ -23,13 +23,13 @@ const LESSON: f64 = 850.0;
 const WRITE_A_NODE: f64 = 1150.0;
 const FONTS: f64 = 60.0;
 
-/// A service or Multi-Raft adds its own code to that of a protocol. An embed or a lesson that runs
-/// one has the same extra room as a service's lab.
-const FOR_A_SYSTEM: f64 = SERVICE_LAB - LAB;
+/// A service, Multi-Raft or an experiment adds its own code to that of a protocol. An embed or a
+/// lesson that runs one has the same extra room as a service's lab.
+const EXTRA_ROOM: f64 = SERVICE_LAB - LAB;
 
-fn is_code_of_a_system(path: &str) -> bool {
+fn runs_on_a_protocol(path: &str) -> bool {
     let services = catalog::entries().filter(|lab| lab.on.is_some()).map(|lab| lab.name);
-    services.chain(["fleet"]).any(|name| path.starts_with(&format!("later/{name}")))
+    services.chain(["fleet", "speed"]).any(|name| path.starts_with(&format!("later/{name}")))
 }
 
 fn kilobytes(path: &str) -> f64 {
@@ -51,8 +51,8 @@ async fn open_within(page: &Page, address: &str, budget: f64) -> WebDriverResult
     paths.extend(address.starts_with("#/embed").then(|| size::EMBED.to_owned()));
     assert!(paths.iter().any(|it| it.ends_with(".wasm")), "the program was not counted: {paths:?}");
 
-    let runs_a_system = paths.iter().any(|path| is_code_of_a_system(path));
-    let budget = if runs_a_system { budget + FOR_A_SYSTEM } else { budget };
+    let has_extra_code = paths.iter().any(|path| runs_on_a_protocol(path));
+    let budget = if has_extra_code { budget + EXTRA_ROOM } else { budget };
     let total: f64 = paths.iter().map(|path| kilobytes(path)).sum();
     println!("{total:7.1} of {budget:4} KB  {address}");
     assert!(total <= budget, "{address} downloads {total:.1} of {budget} KB: {paths:#?}");
