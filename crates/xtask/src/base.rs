@@ -86,7 +86,10 @@ pub fn addresses<'a>(path: &str, text: &'a str) -> Vec<&'a str> {
         found.filter_map(move |rest| rest.split(ends).next()).collect::<Vec<_>>()
     };
     let found = starts.iter().flat_map(after).map(|it| it.trim_matches(['"', '\'']));
-    found.filter(|it| !it.starts_with("data:") && !it.starts_with('#')).collect()
+
+    // In a minified script, a string that ends in the word "from" is followed by punctuation.
+    let is_address = |it: &&str| !it.starts_with(['#', ':', ',', ';', ')', ']', '}']);
+    found.filter(is_address).filter(|it| !it.starts_with("data:")).collect()
 }
 
 #[cfg(test)]
@@ -135,7 +138,7 @@ mod tests {
         assert_eq!(addresses("x.css", style), ["./f.woff2", "g.woff2"]);
         let script = "import a from \"./c.js\"\nnew URL('./d.wasm', import.meta.url)";
         assert_eq!(addresses("x.js", script), ["./c.js", "./d.wasm"]);
-        let minified = r#"import a from"./c.js";import{b}from"./d.js";a["from"]"#;
+        let minified = r#"import a from"./c.js";import{b}from"./d.js";a["from"]={"export from":b}"#;
         assert_eq!(addresses("x.js", minified), ["./c.js", "./d.js"]);
         assert!(addresses("x.json", "from \"./c.js\"").is_empty());
     }
