@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
+use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -72,7 +72,7 @@ pub const PACKAGES: [Package; 3] = [
 ];
 
 /// Why npm failed. It can take a minute to give up, so it is not asked again for the next package, or by `serve` after every change.
-static NPM_FAILURE: OnceLock<String> = OnceLock::new();
+static NPM_FAILURE: Mutex<Option<String>> = Mutex::new(None);
 
 struct Bundle {
     /// The script begins with the licenses, so that the single-file page has them too.
@@ -147,12 +147,12 @@ impl Package {
 pub fn prepare(project: &Project) -> Result<PathBuf> {
     let node = on_path("node").context("Node.js is not on the PATH")?;
 
-    if NPM_FAILURE.get().is_none()
-        && let Err(error) = install::packages(&project.root.join(FOLDER))
-    {
-        NPM_FAILURE.get_or_init(|| format!("{error:#}"));
+    // The lock also keeps two threads from installing into the same folder at once.
+    let mut failure = NPM_FAILURE.lock().unwrap_or_else(PoisonError::into_inner);
+    if failure.is_none() {
+        *failure = install::packages(&project.root.join(FOLDER)).err().map(|it| format!("{it:#}"));
     }
-    NPM_FAILURE.get().map_or(Ok(node), |failure| Err(anyhow::Error::msg(failure)))
+    failure.clone().map_or(Ok(node), |failure| Err(anyhow::Error::msg(failure)))
 }
 
 /// True if the page in `dist/` was built with all bundles.
