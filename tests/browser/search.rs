@@ -10,6 +10,7 @@ impl Page {
     async fn search_for(&self, query: &str, first: &str) -> WebDriverResult<()> {
         self.press(".top [data-do='sheet search']").await?;
         self.reach_control(".sheet input", "").await?;
+        self.until("the focus", "document.activeElement.matches('.sheet input')").await?;
         self.keys(query).await?;
         self.sees(".results li:first-child", first).await
     }
