@@ -2,52 +2,77 @@
 
 use quorarium::scenario::diagnostic::{Cause, Diagnostic, ErrorKind};
 
-/// A correction to a simulated system.
-struct Correction {
-    /// A scenario is affected only if it has a word from each of these groups.
-    words: &'static [&'static [&'static str]],
-    subject: &'static str,
-    section: &'static str,
-}
+/// What a correction is about, and whether it can affect a script.
+type Correction = (&'static str, fn(&Script) -> bool);
 
-const fn of_system(words: &'static [&'static [&'static str]], subject: &'static str) -> Correction {
-    Correction { words, subject, section: "simulated-systems" }
-}
-
-const fn since_958bf616(
-    words: &'static [&'static [&'static str]],
-    subject: &'static str,
-) -> Correction {
-    Correction { words, subject, section: "corrections-since-958bf616" }
-}
-
-const OF_RUNS: [Correction; 10] = [
-    since_958bf616(&[&["etcd"], &["force-new-cluster", "backup"]], "etcd's recovery"),
-    of_system(
-        &[&["etcd"], &["add", "remove", "promote", "reconfigure"]],
-        "etcd's membership changes",
-    ),
-    of_system(&[&["kubernetes"]], "Kubernetes"),
-    of_system(&[&["etcd"], &["watch", "keepalive", "recipe"]], "etcd's watches, leases and locks"),
-    of_system(&[&["zookeeper"], &["discover", "controller"]], "ZooKeeper's recipes"),
-    since_958bf616(&[&["zookeeper"], &["sync"]], "ZooKeeper's sync"),
-    of_system(&[&["config-on"], &["remove", "reconfigure"]], "a leader that removes itself"),
-    of_system(&[&["multi-raft"]], "Multi-Raft's elections and transfers"),
-    Correction { words: &[&["pipeline"]], subject: "Raft's pipelining", section: "corrected-runs" },
-    Correction { words: &[&["UPTODATE"]], subject: "ZAB's UPTODATE", section: "corrected-runs" },
+/// The corrections that can change a run, by the anchor of their section, newest first.
+const SECTIONS: [(&str, &[Correction]); 5] = [
+    ("corrections-since-e84b297b", SINCE_E84B297B),
+    ("corrections-since-958bf616", SINCE_958BF616),
+    ("input", INPUT),
+    ("simulated-systems", SYSTEMS),
+    ("corrected-runs", RUNS),
 ];
 
-/// A line to print below an error in a scenario or a lesson, if a correction can explain the error.
+const SINCE_E84B297B: &[Correction] = &[
+    ("two-phase commit", |it| {
+        let can_lose_request = it.has(&["crash", "drop", "cut", "isolate", "partition", "loss"]);
+        it.has(&["two-phase-commit", "two-phase-commit-raft"])
+            && (can_lose_request || it.has(&["decision", "vote", "disk"]))
+    }),
+    ("the values in `change`", |it| it.has(&["change"])),
+    ("the values that `given` assumes", |it| {
+        it.has(&["given"]) && it.has(&["currentTerm", "votedFor", "currentEpoch", "acceptedEpoch"])
+    }),
+];
+
+const SINCE_958BF616: &[Correction] = &[
+    ("etcd's recovery", |it| it.has(&["etcd"]) && it.has(&["force-new-cluster", "backup"])),
+    ("adding a removed etcd member", |it| it.has(&["etcd"]) && it.adds_a_removed_node()),
+    ("reads from a restarted or new etcd member", |it| {
+        it.has(&["etcd"]) && it.has(&["restart", "add"]) && it.has(&["get"])
+    }),
+    ("ZooKeeper's sync", |it| it.has(&["zookeeper"]) && it.has(&["sync"])),
+    ("commands in quotes", |it| it.assignments().any(|command| command.starts_with('"'))),
+];
+
+const INPUT: &[Correction] =
+    &[("`x:=1` and `x<-1`", |it| it.assignments().any(|command| !command.starts_with('"')))];
+
+const SYSTEMS: &[Correction] = &[
+    ("etcd's membership changes", |it| {
+        it.has(&["etcd"]) && it.has(&["add", "remove", "promote", "reconfigure"])
+    }),
+    ("Kubernetes", |it| it.has(&["kubernetes"])),
+    ("etcd's watches, leases and locks", |it| {
+        it.has(&["etcd"]) && it.has(&["watch", "keepalive", "recipe"])
+    }),
+    ("ZooKeeper's recipes", |it| it.has(&["zookeeper"]) && it.has(&["discover", "controller"])),
+    ("a leader that removes itself", |it| {
+        it.has(&["config-on"]) && it.has(&["remove", "reconfigure"])
+    }),
+    ("Multi-Raft's elections and transfers", |it| it.has(&["multi-raft"])),
+];
+
+const RUNS: &[Correction] = &[
+    ("Raft's pipelining", |it| it.has(&["pipeline"])),
+    ("ZAB's UPTODATE", |it| it.has(&["UPTODATE"])),
+];
+
+/// The lines to print below an error in a scenario or a lesson. A text does not say for which
+/// release it was written, so each section with a correction that can explain the error gets one.
 pub fn note(text: &str, error: &Diagnostic) -> Option<String> {
     match (error.cause, error.kind) {
         (Some(Cause::ImpossibleWord), _) => Some(about_input("the words in conditions")),
         (Some(Cause::ImpossibleState), _) => Some(about_input("`given`")),
         (None, ErrorKind::Invalid) | (_, ErrorKind::Warning) => None,
         _ => {
-            let words = words_before(text, error.line);
-            let has_any = |group: &&[&str]| group.iter().any(|word| words.contains(word));
-            let correction = OF_RUNS.iter().find(|it| it.words.iter().all(has_any))?;
-            Some(pointer(correction.subject, correction.section))
+            let script = Script::up_to(text, error.line);
+            let pointers = SECTIONS.iter().filter_map(|(section, corrections)| {
+                let (subject, _) = corrections.iter().find(|(_, affects)| affects(&script))?;
+                Some(pointer(subject, section))
+            });
+            pointers.reduce(|lines, line| format!("{lines}\n{line}"))
         }
     }
 }
@@ -63,16 +88,45 @@ fn pointer(subject: &str, section: &str) -> String {
     )
 }
 
-/// The words of the statements up to a line, from the last `cluster` line on, because a lesson can have several.
-fn words_before(text: &str, line: u32) -> Vec<&str> {
-    let mut words = Vec::new();
-    for line in text.lines().take(line as usize) {
-        match line.split_whitespace().next() {
-            Some("cluster") => words.clear(),
-            Some("title" | "note" | "aside" | "question" | "reveal" | "explain") => continue,
-            _ => {}
+/// The statements that led to an error, each as its words.
+struct Script<'t>(Vec<Vec<&'t str>>);
+
+impl<'t> Script<'t> {
+    /// Reads up to a line, from the last `cluster` line on, because a lesson can have several.
+    fn up_to(text: &'t str, line: u32) -> Self {
+        let mut statements = Vec::new();
+        for line in text.lines().take(line as usize) {
+            match line.split_whitespace().next() {
+                Some("cluster") => statements.clear(),
+                Some("title" | "note" | "aside" | "question" | "reveal" | "explain") => continue,
+                _ => {}
+            }
+            statements.push(line.split('#').take(1).flat_map(str::split_whitespace).collect());
         }
-        words.extend(line.split('#').take(1).flat_map(str::split_whitespace));
+        Script(statements)
     }
-    words
+
+    /// True if any of these words occurs, if only as the variable in `P1.vote`.
+    fn has(&self, wanted: &[&str]) -> bool {
+        let mut words = self.0.iter().flatten().flat_map(|word| word.split(['.', '(']));
+        words.any(|word| wanted.contains(&word))
+    }
+
+    /// The words that follow a keyword, in all statements that have it.
+    fn arguments(&self, keyword: &str) -> impl Iterator<Item = &'t str> {
+        self.0.iter().flat_map(move |words| {
+            words.iter().copied().skip_while(move |word| *word != keyword).skip(1)
+        })
+    }
+
+    /// The commands that have another assignment sign than `=`.
+    fn assignments(&self) -> impl Iterator<Item = &'t str> {
+        let commands = self.arguments("request").chain(self.arguments("watch"));
+        commands.filter(|command| [":=", "<-", "←"].iter().any(|sign| command.contains(sign)))
+    }
+
+    fn adds_a_removed_node(&self) -> bool {
+        let mut added = self.arguments("add").chain(self.arguments("reconfigure"));
+        added.any(|node| self.arguments("remove").any(|removed| removed == node))
+    }
 }

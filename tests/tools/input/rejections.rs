@@ -47,6 +47,9 @@ fn a_request_that_succeeded_later_or_is_on_another_branch_is_not_named() {
 #[test]
 fn an_error_that_a_correction_can_cause_points_to_the_upgrading_page() {
     let page = std::fs::read_to_string("docs/upgrading.md").unwrap().to_lowercase();
+    let third = Some("corrections since 958bf616");
+    let fourth = Some("corrections since e84b297b");
+
     for (command, text, section) in [
         ("run", EARLY_MEMBER, Some("simulated systems")),
         ("run", "cluster multi-raft stores=3 ranges=2\nexpect not safe", Some("simulated systems")),
@@ -54,6 +57,12 @@ fn an_error_that_a_correction_can_cause_points_to_the_upgrading_page() {
         ("run", "cluster raft 3\ngiven A log=[2] currentTerm=1", Some("input")),
         ("explore", "cluster raft 3\nnever time > 1s", Some("input")),
         ("run", "cluster raft 3\nset pipeline on\nexpect not safe", Some("corrected runs")),
+        ("run", &format!("{RAFT}request x:=1\nexpect not safe"), Some("input")),
+        ("run", &format!("{RAFT}request \"x:=1\"\nexpect not safe"), third),
+        ("run", "cluster etcd 3\ncrash A\nrestart A\nrequest get a to A\nexpect not safe", third),
+        ("run", "cluster two-phase-commit 3\nexpect C1.decision = commit", fourth),
+        ("run", "cluster raft 3\ngiven A log=[1]\nexpect A.currentTerm = 0", fourth),
+        ("run", &format!("{RAFT}request x=1\nexpect not safe"), None),
         ("run", "cluster etcd 3\nexpect not safe", None),
         ("run", "cluster multi-raft stores=3 ranges=2\ncrsh s1", None),
     ] {
