@@ -18,4 +18,5 @@ mod manual;
 mod own_node;
 mod own_process;
 mod practice;
+mod released_scenarios;
 mod stills;
