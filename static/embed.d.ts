@@ -159,7 +159,7 @@ export interface QuorariumStage extends HTMLElement {
   theme: Theme | null;
   /** Which controls to show. Defaults to `full`. */
   controls: Controls | null;
-  /** Whether the reader can inject faults. Defaults to `on`. */
+  /** Whether the reader can inject faults. Defaults to `on`. Stating `on` also shows the action buttons in a story. */
   faults: 'on' | 'off' | null;
   /** Which panels to show: `none`, or a comma-separated list of `logs`, `caption`, `timeline` and `console`. Defaults to the first three. */
   panels: string | null;

@@ -230,14 +230,10 @@ impl Options {
 
     /// The URL of an embed with the same options but other content. `name` is the path after `#/embed/`.
     pub fn elsewhere(&self, name: &str, query: &str) -> String {
-        format!("#/embed/{name}?{}", Query::parse(query).and(Query::parse(&self.own(query))))
-    }
-
-    /// The URL of an embed with the same options that shows the page at this address.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn embedded(&self, address: &str) -> String {
-        let (path, query) = Query::split(address);
-        self.elsewhere(path.trim_start_matches("#/").trim_start_matches("lab/"), &query.to_string())
+        let mut own = Query::parse(&self.own(query));
+        // Stating this default would add the action buttons to a story.
+        own.take(&|parameter| parameter.name() == "faults" && self.has_faults);
+        format!("#/embed/{name}?{}", Query::parse(query).and(own))
     }
 
     /// Extracts the embed's own parameters from a query, unchanged.

@@ -44,9 +44,11 @@ impl Playable for EmbeddedLab {
 
     fn view(&self) -> Html {
         let (state, parts) = (&self.0.lab.state, self.0.lab.parts());
-        let Some(options) = self.0.lab.handle.page.embedding().map(|it| &it.options) else {
-            return Html::default();
-        };
+        let Some(embedding) = self.0.lab.handle.page.embedding() else { return Html::default() };
+        let options = &embedding.options;
+        let offers_actions =
+            embedding.asks_for_faults() || options.has_faults && !state.reader.is_reading();
+
         // The nodes are unknown until the compressed scenario in the URL has been read.
         let unread = state.sharing.is_opening && options.is_packed();
         let title = state.run.session().heading().map_or(state.run.title(), lookup);
@@ -54,7 +56,7 @@ impl Playable for EmbeddedLab {
             <>
                 <h1 class="sr">{ state.run.heading().unwrap_or(state.run.title()).to_string() }</h1>
                 { parts.notices() }
-                if let Some((name, address)) = origin(state) { { back_link(name, options.embedded(&address), None) } }
+                if let Some((name, address)) = origin(state) { { back_link(name, embedding.showing(&address), None) } }
                 if options.has(Panel::Caption) {
                     <div class="caption">
                         if state.reader.is_on() { <div class="story-title"><span>{ title }</span>{ words::rules_off_badge(state) }</div> }
@@ -71,7 +73,7 @@ impl Playable for EmbeddedLab {
                 } else {
                     { parts.view() }
                 }
-                if options.has_faults && options.controls == Controls::Full && !state.reader.is_reading() { { acts(state, true) } }
+                if offers_actions && options.controls == Controls::Full { { acts(state, true) } }
             </>
         }
     }

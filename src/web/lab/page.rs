@@ -17,6 +17,7 @@ use crate::link::route::no_protocol;
 use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
+use crate::web::embed::options::Controls;
 use crate::web::keys::Key;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
@@ -74,6 +75,8 @@ impl LabPage {
         }
         let is_alone = remote.page.embedding().is_none();
         state.sharing.is_embedded = !is_alone;
+        state.sharing.lacks_story_buttons =
+            remote.page.embedding().is_some_and(|it| it.options.controls != Controls::Full);
         let mut lab = LiveLab::new(remote, state);
         (lab.pauses_at_consequences, lab.has_story) = (true, is_alone);
         lab.shows_console |= is_alone;
@@ -153,7 +156,8 @@ impl Playable for LabPage {
     }
 
     fn snapshot(&self) -> Option<Snapshot> {
-        self.links().filter(|_| !self.is_busy()).map(|code| (code.snapshot)(&self.lab.state))
+        let is_open = !self.is_busy() && self.lab.state.sharing.withheld.is_none();
+        self.links().filter(|_| is_open).map(|code| (code.snapshot)(&self.lab.state))
     }
 
     fn addressed(&mut self, addressed: Addressed) {
@@ -232,6 +236,10 @@ impl Playable for LabPage {
             handle.load(story::CODE).iter().for_each(|code| (code.update)(state, &handle));
         }
         handle.loaded(links::CODE).iter().for_each(|code| (code.reader.follow)(state));
+        // The run is saved when the reader leaves, which is too late to download the code for that.
+        if state.playback.is_playing && !state.sharing.is_embedded && !browser::saves_data() {
+            handle.load(links::CODE);
+        }
         self.has_moved |= state.update_moment();
         if self.has_moved && handle.load(links::CODE).is_some() {
             self.has_moved = false;

@@ -53,6 +53,8 @@ commands! {
 pub struct Sharing {
     /// Whether the page is an embed, in which case its URL is never updated.
     pub is_embedded: bool,
+    /// Whether the page is an embed whose controls cannot go from stop to stop.
+    pub(crate) lacks_story_buttons: bool,
     /// The lesson that handed over this run, if any.
     pub from_lesson: Option<FromLesson>,
     /// The address of the page that the run was opened from.
@@ -126,6 +128,7 @@ impl Sharing {
     pub(super) fn of_another_history(&mut self) -> Sharing {
         Sharing {
             is_embedded: self.is_embedded,
+            lacks_story_buttons: self.lacks_story_buttons,
             from_lesson: self.from_lesson.take(),
             from: self.from.take(),
             host_address: self.host_address.take(),

@@ -167,7 +167,7 @@ fn obey(player: &mut Player, command: EmbedCommand) -> Result<(), String> {
             let (name, query) = wanted.split_once('?').unwrap_or((&wanted, ""));
             player.reported.is_over = true;
             let embedding = player.remote.page.embedding();
-            embedding.iter().for_each(|it| location::replace(&it.options.elsewhere(name, query)));
+            embedding.iter().for_each(|it| location::replace(&it.elsewhere(name, query)));
             return Ok(());
         }
         EmbedCommand::Open(text) if player.opens_texts() => UiAction::Text(text),

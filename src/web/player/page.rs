@@ -43,6 +43,28 @@ pub struct Embedding {
     pub(super) frame: Frame,
 }
 
+impl Embedding {
+    /// True if the address says `faults=on`, instead of leaving that to the default.
+    pub(crate) fn asks_for_faults(&self) -> bool {
+        self.query.get("faults").and_then(|it| it.value()).is_some_and(|value| value == "on")
+    }
+
+    /// The URL of this embed with other content. `name` is the path after `#/embed/`.
+    pub(crate) fn elsewhere(&self, name: &str, query: &str) -> String {
+        let mut query = Query::parse(query);
+        if self.asks_for_faults() && query.get("faults").is_none() {
+            query.push("faults", "on");
+        }
+        self.options.elsewhere(name, &query.to_string())
+    }
+
+    /// The URL of this embed with the page at this address as its content.
+    pub(crate) fn showing(&self, address: &str) -> String {
+        let (path, query) = Query::split(address);
+        self.elsewhere(path.trim_start_matches("#/").trim_start_matches("lab/"), &query.to_string())
+    }
+}
+
 impl Mode {
     pub fn embedding(&self) -> Option<&Embedding> {
         match self {

@@ -67,7 +67,7 @@ pub(super) fn retry_language(player: &Player) {
         language::speak(&language::chosen().unwrap_or_default()).await;
         let content = address.as_deref().and_then(content_of).filter(|_| !language::is_missing());
         if let Some(((name, query), embedding)) = content.zip(page.embedding()) {
-            location::replace(&embedding.options.elsewhere(&name, &query.to_string()));
+            location::replace(&embedding.elsewhere(&name, &query.to_string()));
         }
     });
 }

@@ -307,7 +307,7 @@ impl Practice {
 /// Opens a problem or a lab in the same place: in the window, inside the embed, or in the presentation.
 fn go(remote: &Remote, place: Place, address: &str) {
     match (remote.page.embedding(), place) {
-        (Some(embedding), _) => location::replace(&embedding.options.embedded(address)),
+        (Some(embedding), _) => location::replace(&embedding.showing(address)),
         (None, Place::Slide) => visit_presenting(address),
         (None, _) => location::visit(address),
     }
@@ -358,6 +358,25 @@ impl Playable for Practice {
 
     fn snapshot(&self) -> Option<Snapshot> {
         Some(Snapshot { path: self.visit.path(), own: self.visit.query(), ..Snapshot::default() })
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        let mut work = Query::default();
+        if self.attempt.choices.iter().any(Option::is_some) {
+            work.push("answers", &self.attempt.code());
+            work.push("revealed", &self.attempt.is_revealed.to_string());
+        }
+
+        Some(work)
+    }
+
+    fn resume(&mut self, work: &Query) {
+        if let Some((problem, code)) = self.problem().zip(work.parsed::<String>("answers"))
+            && let Some(attempt) = Attempt::restore(problem, &code)
+        {
+            self.attempt =
+                Attempt { is_revealed: work.parsed("revealed") == Some(true), ..attempt };
+        }
     }
 
     fn stills(&self) -> Option<Stills> {

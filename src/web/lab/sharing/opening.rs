@@ -9,6 +9,7 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::section::{self, SectionKind};
 use crate::scenario::unquoted::with_literal_commands;
 use crate::session::bookmark::Bookmark;
+use crate::session::capacity::LAB_STEPS_MAX;
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 use crate::web::lab::reader::{self, Reader};
@@ -53,6 +54,13 @@ impl ScenarioText {
             | ScenarioText::File(_, text) => text,
         }
     }
+}
+
+/// Where a story opens if its link names no step.
+#[derive(Clone, Copy, PartialEq)]
+enum StoryStart {
+    Title,
+    FirstStop,
 }
 
 /// The preset or file that a run was loaded from.
@@ -113,13 +121,9 @@ impl LabState {
             ScenarioText::Saved(_) => Some(format!("{}.scenario", self.run.session().protocol())),
             _ => None,
         };
-        if words.len() > TEXT_MAX {
-            return match editable_as {
-                Some(name) if matches!(text, ScenarioText::Saved(_)) => {
-                    self.edit_bad_file(&name, words)
-                }
-                _ => self.not_opened(too_long(text)),
-            };
+        // A saved text was made in this browser, whose storage limits its size.
+        if words.len() > TEXT_MAX && !matches!(text, ScenarioText::Saved(_)) {
+            return self.not_opened(too_long(text));
         }
         if self.withhold(text, link, &problems) {
             return;
@@ -134,7 +138,7 @@ impl LabState {
             scenario: words.to_string(),
             action: "open this scenario".to_string(),
         });
-        let opened = open::open_shared(words, Some(open::STEPS_MAX));
+        let opened = open::open_with_capacity(words, LAB_STEPS_MAX);
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
         let opens_anyway = std::mem::take(&mut self.story.opens_anyway);
         let can_run = |it: &open::OpenedScenario| {
@@ -163,9 +167,8 @@ impl LabState {
         };
         let origin = Origin::of(text, &opened.session).filter(|_| !opened.is_truncated);
         let own_branch = Bookmark::of(&opened.session).branch;
-        let is_presented = self.view_options.is_presenting || link.is_presented;
-        let missed =
-            go_to(&mut opened.session, text, link, (is_presented, opened.problems.is_empty()));
+        let start = self.story_start(text, link);
+        let missed = go_to(&mut opened.session, text, link, start, opened.problems.is_empty());
         let differs =
             link.fingerprint.is_some() && !(missed.is_empty() && opened.problems.is_empty());
         let correction = correction(opened.session.protocol()).filter(|_| differs);
@@ -186,6 +189,18 @@ impl LabState {
             self.moment_is_addressed();
         }
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
+    }
+
+    /// Where a text opens if it is a story, or `None` if its stops have no say in that.
+    fn story_start(&self, text: &ScenarioText, link: &Link) -> Option<StoryStart> {
+        let is_preset = matches!(text, ScenarioText::Preset(..));
+        match text {
+            ScenarioText::Given(_) => None,
+            // Such an embed is a figure, and the page around it describes the step that it shows.
+            _ if self.sharing.lacks_story_buttons && !is_preset => None,
+            _ if self.view_options.is_presenting || link.is_presented => Some(StoryStart::Title),
+            _ => Some(StoryStart::FirstStop),
+        }
     }
 
     /// Shows a run that has just been opened in the way that its link asks for. `own_branch` is where its text ends.
@@ -230,9 +245,11 @@ fn failures(found: &[Diagnostic], is_truncated: bool) -> Vec<String> {
 /// standard spellings, and if a person wrote the text, the fingerprint tells the two readings apart.
 fn as_older_link(text: &ScenarioText, link: &Link) -> Option<ScenarioText> {
     let at_link = |text: &ScenarioText| {
-        let mut session = open::open_shared(text.words(), Some(open::STEPS_MAX)).ok()?.session;
+        let mut session = open::open_with_capacity(text.words(), LAB_STEPS_MAX).ok()?.session;
         let is_export = session.to_whole_scenario() == text.words();
-        go_to(&mut session, text, link, (false, true)).is_empty().then_some(is_export)
+        go_to(&mut session, text, link, Some(StoryStart::FirstStop), true)
+            .is_empty()
+            .then_some(is_export)
     };
     let older = ScenarioText::Packed(with_literal_commands(text.words())?);
     (at_link(&older)? || at_link(text).is_none()).then_some(older)
@@ -257,7 +274,8 @@ fn go_to(
     session: &mut Session,
     text: &ScenarioText,
     link: &Link,
-    (is_presented, is_intact): (bool, bool),
+    story_start: Option<StoryStart>,
+    is_intact: bool,
 ) -> Vec<String> {
     let mut missed = Vec::new();
     let branches = session.branches();
@@ -278,7 +296,8 @@ fn go_to(
         // The stops belong to a branch.
         let _ = session.perform(&branch.switch_near(branch.last_step));
     }
-    let is_story = !matches!(text, ScenarioText::Given(_)) && reader::is_story(session);
+    let is_story = story_start.is_some() && reader::is_story(session);
+    let is_presented = story_start == Some(StoryStart::Title);
     let wanted = match (link.step, text) {
         (None, _) if is_story && let Some(start) = reader::start(session, is_presented) => {
             Some(start)
