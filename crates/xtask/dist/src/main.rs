@@ -27,6 +27,7 @@ mod single;
 mod split;
 mod static_pages;
 mod style;
+mod versioned;
 
 use std::iter;
 use std::process::ExitCode;

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use serde_json::json;
-use size::STATIC_PAGES;
+use size::{EMBED, STATIC_PAGES};
 use xtask::base::{Base, addresses, file_of};
 use xtask::project::Project;
 use xtask::tags::tags;
@@ -19,10 +19,10 @@ use xtask::{output, page};
 use crate::archive::{self, Entry};
 use crate::digest::sha384;
 use crate::public_links::{is_listed, sitemap, with_public_urls};
-use crate::{build, licenses};
+use crate::{build, licenses, versioned};
 
-/// The script for pages that embed this one. It keeps its name, since other people's pages name it.
-const EMBED: &str = "embed.js";
+/// The script with which a static page downloads its live lesson.
+const PREFETCH: &str = "learn/prefetch.js";
 
 /// What is appended to the name of a file for its precompressed copy.
 pub const BROTLI: &str = ".br";
@@ -57,6 +57,7 @@ pub fn package(
     }
     package.check(base)?;
     package.link_publicly(base, site)?;
+    package.version_content()?;
     // This comes after all edits. The static pages need copies too, because some versions of `brotli_static` turn gzip off.
     for name in package.written.clone() {
         package.precompress(&name, &project.root.join(size::CACHE))?;
@@ -125,15 +126,51 @@ impl Package {
         self.write(&format!("{name}{BROTLI}"), &compressed)
     }
 
-    /// Writes the digest by which pages of other hosts can check the script that they load.
+    /// Copies the built-in content into a hashed folder, and makes the page read it from there. The
+    /// fixed names stay, because links and the open tabs of earlier releases use them.
+    fn version_content(&mut self) -> Result<()> {
+        let mut files = Vec::new();
+        for name in &self.written {
+            if versioned::content_folders().any(|folder| name.starts_with(folder)) {
+                files.push(Entry::new(name.as_str(), read(&self.folder.join(name))?));
+            }
+        }
+
+        let copy = versioned::content_folder(&files);
+        for file in &files {
+            self.write(&format!("{copy}{}", file.name), &file.bytes)?;
+        }
+
+        let mut prefetch = self.read(PREFETCH)?;
+        for folder in versioned::content_folders() {
+            prefetch = prefetch.replace(&format!("\"{folder}"), &format!("\"{copy}{folder}"));
+        }
+        self.write(PREFETCH, prefetch.as_bytes())?;
+
+        // The tag has to precede the boot script, and `leave_out` needs it on a line of its own.
+        let page = self.read("index.html")?;
+        let (before, after) = page.split_once("<title>").context("index.html has no title")?;
+        let page = format!("{before}<meta name=\"content\" content=\"./{copy}\">\n<title>{after}");
+        self.write("index.html", page.as_bytes())
+    }
+
+    /// Writes the copy of `embed.js` that other sites can pin, and a file with its name and digest.
     fn integrity(&mut self) -> Result<()> {
         if !self.written.contains(EMBED) {
             return Ok(());
         }
         let script = self.read(EMBED)?;
         let integrity = sha384(script.as_bytes());
-        println!("{EMBED}: {} bytes, integrity=\"{integrity}\"", script.len());
-        let told = json!({ "src": EMBED, "bytes": script.len(), "integrity": integrity });
+        let copy = versioned::embed_script(script.as_bytes());
+        self.write(&copy, script.as_bytes())?;
+
+        println!("{copy}: {} bytes, integrity=\"{integrity}\"", script.len());
+        let told = json!({
+            "src": EMBED,
+            "bytes": script.len(),
+            "versioned": copy,
+            "integrity": integrity,
+        });
         self.write("embed.json", format!("{told:#}\n").as_bytes())
     }
 
@@ -277,8 +314,42 @@ mod tests {
         assert!(package.written.is_empty(), "nothing is told of a script that is not there");
         package.write(EMBED, b"alert()").unwrap();
         package.integrity().unwrap();
-        let told = package.read("embed.json");
+        let told = package.read("embed.json").unwrap();
+        let fields: serde_json::Value = serde_json::from_str(&told).unwrap();
+        let copy = package.read(fields["versioned"].as_str().unwrap());
         fs::remove_dir_all(&folder).unwrap();
-        assert!(told.unwrap().contains(&sha384(b"alert()")));
+        assert!(told.contains(&sha384(b"alert()")));
+        assert_eq!(copy.unwrap(), "alert()");
+    }
+
+    #[test]
+    fn each_version_of_the_page_keeps_its_own_content() {
+        let folder = env::temp_dir().join(format!("quorarium-content-{}", process::id()));
+        let deploy = |text: &str| {
+            let mut package = Package { folder: folder.clone(), written: BTreeSet::new() };
+            package.write("index.html", b"<head>\n<title>").unwrap();
+            package.write(PREFETCH, br#"["lessons/a","later/b"]"#).unwrap();
+            for content in versioned::content_folders() {
+                package.write(&format!("{content}a"), text.as_bytes()).unwrap();
+            }
+            package.version_content().unwrap();
+
+            let index = package.read("index.html").unwrap();
+            assert_eq!(page::unlinked(&index, versioned::CONTENT), "<head>\n<title>");
+            let copy = index.split('"').find_map(|it| it.strip_prefix("./")).unwrap().to_owned();
+            assert_eq!(
+                package.read(PREFETCH).unwrap(),
+                format!(r#"["{copy}lessons/a","later/b"]"#)
+            );
+            copy
+        };
+
+        for (copy, text) in [(deploy("old"), "old"), (deploy("new"), "new")] {
+            for content in versioned::content_folders() {
+                let file = folder.join(format!("{copy}{content}a"));
+                assert_eq!(fs::read_to_string(file).unwrap(), text);
+            }
+        }
+        fs::remove_dir_all(&folder).unwrap();
     }
 }

@@ -10,7 +10,7 @@ use xtask::output;
 use xtask::project::{Project, run};
 
 use crate::archive::{self, Entry};
-use crate::package;
+use crate::{package, versioned};
 
 /// Packs one of our lessons, by its id, or the lesson of a Markdown file.
 pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()> {
@@ -33,7 +33,8 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     // The offline copy stays in: "Open" leads from the lesson to the full page, where Share links to it.
     files.extend(package::entries(project, "")?);
     // A score needs scripts, and an embed has no early picture. A course system never sends precompressed files.
-    for prefix in [size::STATIC_PAGES, size::EARLY] {
+    // It also replaces a package whole, so a second copy of the content would not help an open tab.
+    for prefix in [size::STATIC_PAGES, size::EARLY, versioned::CONTENT] {
         package::leave_out(&mut files, prefix);
     }
     files.retain(|file| !file.name.starts_with('.') && !file.name.ends_with(package::BROTLI));

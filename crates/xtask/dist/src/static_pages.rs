@@ -10,7 +10,7 @@ use xtask::output::{Output, file_name, write_into};
 use crate::archive;
 use crate::esbuild::Esbuild;
 use crate::first_screen::Screens;
-use crate::keep_deployed::is_hashed;
+use crate::versioned::is_hashed;
 
 /// Writes the pages, and returns the paths of all files in their folder. `built` has the files of the web app.
 pub fn write(
