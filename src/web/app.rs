@@ -5,6 +5,8 @@ use super::browser::{StyleSheet, listen, location};
 use super::hero::HERO;
 use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
+use super::player::resume_address;
+use super::widgets::loader::reload_if_outdated;
 use super::widgets::shell::{failed, loading, lost};
 use super::{embed, handout, home, lab, language, learn, present, studio, teach};
 use crate::catalog::{find_protocol, is_custom};
@@ -98,6 +100,7 @@ impl Component for App {
             Message::Loaded(route, Err(Missing)) if route != self.route => {}
             Message::Loaded(_, Err(Missing)) => {
                 self.has_failed = true;
+                yew::platform::spawn_local(reload_if_outdated());
                 embed::parent::post_stalled("Couldn't download the embed's code.");
             }
             Message::Retry => self.load(ctx),
@@ -203,6 +206,8 @@ impl App {
 
 /// The page that the address names, and how it is shown.
 fn visited(open_embed: Option<OpenEmbed>) -> (Route, Mode) {
+    resume_address();
+
     match (Route::parse(&location::fragment()), open_embed) {
         (Route::Embed { name, query }, Some(open)) => open(&name, &query),
         (route, _) => (route, Mode::Alone),

@@ -1,5 +1,6 @@
 //! The browser's services: elements, focus, style sheets, events, the theme, files, workers and lazy loading.
 
+pub(crate) mod deployment;
 pub mod files;
 pub mod lazy;
 pub mod location;

@@ -1,7 +1,7 @@
 //! Shows a reference page. Its contents arrive as HTML, which the static page shows too.
 
 use super::browser::lazy::lazy;
-use super::browser::{self, files};
+use super::browser::{self, deployment, files};
 use super::pages::Draw;
 use super::player::document;
 use super::player::page::Page;
@@ -42,7 +42,8 @@ fn page(page: &Page, name: &str, term: &str) -> Html {
 async fn contents(handout: &Handout) -> Result<String, String> {
     let Some(file) = handout.file() else { return Ok(glossary::html()) };
     // Some hosts answer a request for a missing file with their start page.
-    let html = Some(files::fetch_text(&file).await?).filter(|html| html.starts_with(OPENING));
+    let html = Some(files::fetch_text(&deployment::content(&file)).await?)
+        .filter(|html| html.starts_with(OPENING));
     html.ok_or_else(|| tr!("The download failed. Try again, or reload the page.").to_string())
 }
 

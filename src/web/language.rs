@@ -1,6 +1,6 @@
 //! The language of the page: which one the reader chose, and whether it covers the page that is shown.
 
-use super::browser::files;
+use super::browser::{deployment, files};
 use crate::language::{
     ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, stop_translating,
     translate_if_covered,
@@ -65,7 +65,7 @@ pub fn is_missing() -> bool {
 /// Loads a language. If the download fails, the page keeps its language.
 pub async fn speak(wanted: &str) {
     let Some(tag) = to_load(wanted) else { return };
-    let table = files::fetch(&format!("languages/{tag}.bin")).await;
+    let table = files::fetch(&deployment::content(&format!("languages/{tag}.bin"))).await;
     if let (Ok(translator), Ok(table)) = ((CODE.load)().await, table)
         && (translator.code)(&table)
     {

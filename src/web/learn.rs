@@ -24,22 +24,22 @@ mod syllabus;
 pub use course::continue_link;
 pub use syllabus::syllabus;
 
-use super::browser::{StyleSheet, files, location};
+use super::browser::{StyleSheet, deployment, files, location};
 use super::embed::parent::post_stalled;
 use super::language;
 use super::player::document;
 use super::player::page::Page;
-use super::widgets::loader::{Show, loader};
+use super::widgets::loader::{OUTDATED, Show, loader};
 use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
 use crate::exercise::catalog::find_exercise_lesson;
 use crate::language::{ENGLISH, in_english, lookup, tr};
-use crate::lesson::course::Outline;
+use crate::lesson::course::{Outline, lessons};
 use crate::lesson::exercise::links::exercise_address;
 use crate::lesson::path::LearningPath;
 use crate::lesson::player::Player;
-use crate::lesson::{Block, Lesson};
+use crate::lesson::{Block, DecodeError, Lesson};
 use crate::link::lesson_source::{ENDING, FOLDER, LessonSource};
 use crate::link::route::no_protocol;
 use crate::link::{Query, quotable};
@@ -192,7 +192,8 @@ async fn needed(
         let course =
             folder.clone().map_or(course::OURS, |it| LessonSource::InCourse(it, String::new()));
         // The compiled-in paths lack the text of their own pages.
-        if let Some(path) = path(folder.as_deref().or(Some(FOLDER)), query).await? {
+        let listed_in = folder.clone().unwrap_or_else(|| deployment::content(FOLDER));
+        if let Some(path) = path(Some(&listed_in), query).await? {
             return Ok(Needed::Path(course, path));
         }
         if let Some(folder) = &folder {
@@ -255,10 +256,15 @@ async fn bytes(address: &str) -> Result<Vec<u8>, String> {
 /// Downloads a lesson, in the reader's language if it has been translated. If the reader has chosen no language, showing the
 /// lesson switches the page to the lesson's language.
 async fn fetch(source: &LessonSource, is_shown: bool) -> Result<Lesson, String> {
-    let read = async |address: &str| {
-        Lesson::from_bytes(&bytes(address).await?).map_err(|it| it.to_string())
+    // A host may have put lessons of its own next to the built-in ones.
+    let is_built_in = matches!(source, LessonSource::Ours(id) if lessons().any(|it| it.id == id));
+    let read = async |address: &str| match Lesson::from_bytes(&bytes(address).await?) {
+        Err(DecodeError::OtherVersion(_)) if is_built_in => Err(lookup(OUTDATED).to_string()),
+        decoded => decoded.map_err(|it| it.to_string()),
     };
-    let (file, wanted) = (source.file(), language::present());
+
+    let file = if is_built_in { deployment::content(&source.file()) } else { source.file() };
+    let wanted = language::present();
     let lesson = read(&file).await?;
     if is_shown && language::chosen().is_none() {
         language::speak(&lesson.lang).await;

@@ -50,8 +50,10 @@
   const preload = () => {
     // The single-file version has no worker, and no files to download.
     if (!document.querySelector("meta[name=worker]")) return;
+    // A packaged site has its content in a hashed folder, whereas each chunk has a hash of its own.
+    const content = document.querySelector("meta[name=content]")?.getAttribute("content") ?? "";
     for (const file of visited().files) {
-      const href = new URL(file, document.baseURI).href;
+      const href = new URL(file.startsWith("later/") ? file : content + file, document.baseURI).href;
       if (requested.has(href) || performance.getEntriesByName(href).length) continue;
       requested.add(href);
       const link = Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href });

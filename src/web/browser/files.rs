@@ -9,7 +9,7 @@ use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
 use js_sys::futures::JsFuture;
-use js_sys::{Promise, Uint8Array};
+use js_sys::{JSON, Promise, Uint8Array};
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{File, HtmlElement, HtmlInputElement, Response, Storage, Url};
@@ -42,8 +42,17 @@ fn own_url(address: &str) -> Result<Url, String> {
 
 /// Fetches a file from the page's own origin.
 pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
-    let url = own_url(address)?;
-    let answer = JsFuture::from(scripts::fetch(&url.href())).await;
+    body(scripts::fetch(&own_url(address)?.href())).await
+}
+
+/// Like [`fetch`], but asks the server even if the browser has cached the file.
+pub(super) async fn fetch_latest(address: &str) -> Result<Vec<u8>, String> {
+    let options = JSON::parse(r#"{"cache":"no-cache"}"#).map_err(|error| message(&error))?;
+    body(scripts::fetch_with(&own_url(address)?.href(), &options)).await
+}
+
+async fn body(response: Promise) -> Result<Vec<u8>, String> {
+    let answer = JsFuture::from(response).await;
     let answer = answer.and_then(|answer| answer.dyn_into::<Response>());
     let answer = answer.map_err(|error| message(&error))?;
     if !answer.ok() {
@@ -161,6 +170,8 @@ mod scripts {
     #[wasm_bindgen]
     extern "C" {
         pub fn fetch(address: &str) -> Promise;
+        #[wasm_bindgen(js_name = fetch)]
+        pub fn fetch_with(address: &str, options: &JsValue) -> Promise;
     }
 
     #[wasm_bindgen(module = "/src/web/browser/files.js")]

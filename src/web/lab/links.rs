@@ -8,12 +8,13 @@ use super::story::StoryTab;
 use crate::catalog::is_custom;
 use crate::language::tr;
 use crate::link::route::KUBERNETES;
-use crate::link::{Link, QUESTION_PARAMETERS, Query, Source};
+use crate::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use crate::web::browser::lazy::{Loading, lazy, load_protocols};
-use crate::web::browser::{files, location, set_theme};
+use crate::web::browser::{deployment, files, location, set_theme};
 use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
+use crate::web::widgets::loader::reload_if_outdated;
 
 /// A new Kubernetes lab. Its control plane has already started, so that the first command gets a reply.
 const KUBERNETES_LAB: &str = "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n";
@@ -123,7 +124,11 @@ pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, Str
         Source::Packed(bytes) => unpack(&bytes).await.map(ScenarioText::Packed),
         Source::Saved(id) => saved_text(&id).map(ScenarioText::Saved),
         Source::Named(name) => {
-            let text = files::fetch_text(&LabState::preset_file(protocol, &name)?).await;
+            let file = deployment::content(&LabState::preset_file(protocol, &name)?);
+            let text = files::fetch_text(&file).await;
+            if text.is_err() {
+                reload_if_outdated().await;
+            }
             text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
                 tr!("Couldn't load this scenario. Reload the page to try again.").to_string()
             })
@@ -200,11 +205,14 @@ fn addressed(state: &mut LabState, Addressed { address, is_abridged, saved, .. }
     {
         state.sharing.notice = tr!("This run will be lost when you leave, because it is too long for a link and the browser's storage is full or blocked. Save it to a file.").to_string();
     }
+    if saved.as_ref().is_some_and(|text| text.len() > TEXT_MAX) && !is_losing_texts() {
+        state.sharing.notice = tr!("This run is too large to reopen from a link or a file. Shorten it, or use the command line to run its file.").to_string();
+    }
     state.sharing.address.text = Some(address.map(|it| location::page() + &it));
     record_entry(state, saved);
 }
 
-/// Saves an edit at once, because a link is made only after a delay, and not at all during playback.
+/// Saves an edit at once, because a link is made only after a delay.
 pub fn save_edit(state: &mut LabState, remote: &Remote) {
     if std::mem::take(&mut state.sharing.saving.is_due) {
         record_entry(state, remote.save(snapshot(state)));

@@ -1,7 +1,7 @@
 //! The source code that implements a protocol's rules. It is in a separate file that is fetched on demand.
 
 use crate::language::tr;
-use crate::web::browser::files;
+use crate::web::browser::{deployment, files};
 use js_sys::{JSON, Reflect};
 use std::pin::Pin;
 use wasm_bindgen::JsValue;
@@ -24,7 +24,7 @@ pub type Fetch = Pin<Box<dyn Future<Output = File>>>;
 
 /// Fetches a protocol's excerpts.
 pub fn fetch(protocol: &str) -> Fetch {
-    let address = format!("./sources/{protocol}.json");
+    let address = deployment::content(&format!("./sources/{protocol}.json"));
     Box::pin(async move {
         let bytes = files::fetch(&address).await?;
         let text = String::from_utf8_lossy(&bytes);

@@ -11,7 +11,7 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::load_protocols;
-use crate::web::browser::{self, files};
+use crate::web::browser::{self, deployment, files};
 use crate::web::player::address::text_of;
 use crate::web::player::header::{Toolbar, crumb};
 use crate::web::player::page::Mode;
@@ -19,6 +19,7 @@ use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled}
 use crate::web::present::visit_presenting;
 use crate::web::widgets::buttons::card;
 use crate::web::widgets::editor::{Editor, Rejected};
+use crate::web::widgets::loader::reload_if_outdated;
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -202,12 +203,14 @@ impl Experiments {
 
 /// The built-in experiments, and the text that the address names, if it names one.
 async fn load(name: String, link: Link) -> (Vec<Listed>, Result<Option<String>, String>) {
-    let bytes = files::fetch("experiments/list.bin").await.unwrap_or_default();
+    let bytes =
+        files::fetch(&deployment::content("experiments/list.bin")).await.unwrap_or_default();
     let listed: Vec<Listed> = postcard::from_bytes(&bytes).unwrap_or_default();
     let text = match (link.source, listed.iter().find(|it| it.name == name)) {
         (Some(source), _) => text_of(source, |_| None).await.map(Some),
         (None, Some(found)) => Ok(Some(found.text.clone())),
         _ if listed.is_empty() => {
+            reload_if_outdated().await;
             Err(files::note_failure(tr!("Couldn't load the experiments. Try again.").to_string()))
         }
         _ if name.is_empty() => Ok(None),

@@ -1,7 +1,9 @@
 //! Content that has to be downloaded before it can be shown.
 
-use crate::web::browser::StyleSheet;
+use crate::language::msg;
 use crate::web::browser::lazy::Loading;
+use crate::web::browser::{StyleSheet, deployment, location};
+use crate::web::storage::is_losing_texts;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
@@ -9,6 +11,10 @@ use yew::virtual_dom::Key;
 /// Turns a finished download into the content, and adds the style sheets that it needs. It is not called if the reader has
 /// moved on in the meantime.
 pub type Show = Box<dyn FnOnce(&mut Vec<StyleSheet>) -> Result<Html, String>>;
+
+/// The error for a built-in lesson in a format that this program cannot read.
+pub(crate) const OUTDATED: &str =
+    msg!("Quorarium has been updated since you opened this page. Reload the page to continue.");
 
 /// Draws an error, given the callback that tries again.
 type Failed = dyn Fn(&str, Callback<MouseEvent>) -> Html;
@@ -23,6 +29,15 @@ pub fn loader<F: Future<Output = Show> + 'static>(
     let props =
         Props { waiting, failed: Rc::new(failed), download: Rc::new(move || Box::pin(download())) };
     html! { <Loader key={key.into()} ..props /> }
+}
+
+/// Reloads the page if a deployment has replaced it, which can be why an address failed to open.
+/// The reader's work survives in the browser's history and storage.
+pub(crate) async fn reload_if_outdated() {
+    let address = location::fragment();
+    if deployment::is_replaced().await && address == location::fragment() && !is_losing_texts() {
+        location::reload();
+    }
 }
 
 #[derive(Clone, Properties)]
@@ -60,6 +75,9 @@ impl Component for Loader {
             ctx.link().send_future(async { Some(download.await) });
         }
         self.content = show.map(|show| show(&mut self.styles));
+        if matches!(self.content, Some(Err(_))) {
+            yew::platform::spawn_local(reload_if_outdated());
+        }
         true
     }
 

@@ -9,21 +9,21 @@ use super::job::{Tests, load_runtime};
 use crate::catalog::{find_protocol, is_custom};
 use crate::chunks::include_parser;
 use crate::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
-use crate::language::{in_english, tr};
+use crate::language::{in_english, lookup, tr};
 use crate::lesson::exercise::Exercise;
 use crate::lesson::{DecodeError, Lesson};
 use crate::link::{Link, Query, quotable};
 use crate::live::style_sheets;
 use crate::protocols::ProtocolEntry;
 use crate::web::browser::lazy::lazy;
-use crate::web::browser::{self, files, location, worker};
+use crate::web::browser::{self, deployment, files, location, worker};
 use crate::web::embed::mailbox;
 use crate::web::lab::state::{LabState, SEED};
 use crate::web::player::address::unpack;
 use crate::web::player::page::{Mode, Page};
 use crate::web::player::player;
 use crate::web::storage::LocalStorage;
-use crate::web::widgets::loader::{Show, loader};
+use crate::web::widgets::loader::{OUTDATED, Show, loader};
 use crate::web::widgets::shell::{failed, loading};
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
@@ -84,13 +84,14 @@ fn default_place() -> Option<Place> {
 
 /// Returns `None` for a lecturer's lesson in another format. The lesson page opens those, or explains why it cannot.
 async fn fetch_lesson(place: &Place) -> Result<Option<Lesson>, String> {
-    let built_in = || find_exercise_lesson(&place.lesson).map(|lesson| lesson.file());
+    let built_in = || find_exercise_lesson(&place.lesson).map(|it| deployment::content(&it.file()));
     let unknown =
         || tr!("There are no exercises named \"{name}\".", name = quotable(&place.lesson));
     let address = place.file.clone().or_else(built_in).ok_or_else(unknown)?;
     let failed = |why| tr!("Couldn't load {address}: {why}.", address = quotable(&address), why);
     match Lesson::from_current_format(&files::fetch(&address).await.map_err(failed)?) {
         Err(DecodeError::OtherVersion(_)) if place.file.is_some() => Ok(None),
+        Err(DecodeError::OtherVersion(_)) => Err(lookup(OUTDATED).to_string()),
         decoded => decoded.map(Some).map_err(|it| it.to_string()),
     }
 }
