@@ -43,7 +43,10 @@ function timekeeper(milliseconds) {
  * @param {number} milliseconds the limit of one call on the wall clock
  */
 async function start(response, harness, memoryBytes, milliseconds) {
-  const module = await WebAssembly.compile(metered(new Uint8Array(await response.arrayBuffer()), SHOULD_INTERRUPT));
+  const bytes = metered(new Uint8Array(await response.arrayBuffer()), SHOULD_INTERRUPT);
+  // In a worker, WebKit sometimes never finishes an asynchronous compilation.
+  const module = "document" in globalThis ? await WebAssembly.compile(bytes) : new WebAssembly.Module(bytes);
+
   const time = timekeeper(milliseconds);
   let pollsLeft = 0;
   let deadline = Infinity;

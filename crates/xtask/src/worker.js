@@ -1,9 +1,13 @@
 // Starts the page's own program a second time, without a document: it then does the job of the first message.
-import init from "./{{js}}";
+import { initSync } from "./{{js}}";
 
-onmessage = ({ data }) => {
+onmessage = async ({ data }) => {
   self.job = data;
-  init({ module_or_path: new URL("./{{wasm}}", import.meta.url) });
+  const program = await fetch(new URL("./{{wasm}}", import.meta.url));
+  if (!program.ok) throw new Error(`{{wasm}}: ${program.status}`);
+
+  // In a worker, WebKit sometimes never finishes an asynchronous instantiation.
+  initSync({ module: await program.arrayBuffer() });
 };
 
 // The page hears of errors, and not of broken promises.

@@ -25,7 +25,9 @@ const instantiate = async file => {
   const list = JSON.parse(new TextDecoder().decode(bytes.subarray(0, at++)));
   const segments = list.map(([address, length]) => [address, bytes.subarray(at, (at += length))]);
   // A truncated file fails here, before any of its data counts as written.
-  await WebAssembly.instantiate(bytes.subarray(at), shared());
+  // In a worker, WebKit sometimes never finishes an asynchronous instantiation.
+  if ("document" in globalThis) await WebAssembly.instantiate(bytes.subarray(at), shared());
+  else new WebAssembly.Instance(new WebAssembly.Module(bytes.subarray(at)), shared());
 
   const memory = new Uint8Array(shared().__wasm_split.memory.buffer);
   for (const [address, data] of segments) {
