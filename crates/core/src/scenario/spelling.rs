@@ -7,6 +7,7 @@
 pub(crate) mod command;
 pub(super) mod condition;
 pub(crate) mod given;
+mod history;
 mod links;
 mod lists;
 pub(crate) mod quantity;
@@ -94,7 +95,7 @@ fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
             let mut words = lists::pairs(words);
             let field = words.iter().position(|word| word.word.text.contains('='));
             let field = lists::values(words.split_off(field.unwrap_or(words.len())));
-            return Ok([arguments("deliver", words)?, field].concat());
+            return Ok([arguments("deliver", words)?, given::changed_field(field)].concat());
         }
         "kubectl" => return Ok(lists::pairs(words)),
         "propose" if words.len() > 2 => {

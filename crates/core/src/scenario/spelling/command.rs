@@ -1,6 +1,6 @@
 //! Client commands: the ways to write an assignment, and the ones that look like an assignment but are not.
 
-use super::{joined, keyword, lowercase, respelled};
+use super::{history, joined, keyword, lowercase, respelled};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::token::{Token, TokenKind, is_one_word};
 use crate::scenario::word::Word;
@@ -48,7 +48,12 @@ pub(in crate::scenario) fn is_respelled(command: &str) -> bool {
 }
 
 /// Why a command has more than one possible meaning. In quotes, such a command is taken literally.
-pub(in crate::scenario) fn ambiguity(command: &str) -> Option<String> {
+pub(crate) fn ambiguity(command: &str) -> Option<String> {
+    history::advice(command).or_else(|| misleading_sign(command))
+}
+
+/// Why a sign in a command does not do what it seems to.
+fn misleading_sign(command: &str) -> Option<String> {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let is_name = |text: &str| !text.is_empty() && text.chars().all(char::is_alphanumeric);
     let (key, value) = command.split_once('=').unwrap_or((command, ""));
@@ -115,6 +120,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
     while end > 2 && words.len() - end < 4 && is_keyword(&words[end - 2]) {
         end -= 2;
     }
+    check_parentheses(&words[..end])?;
     let Some(mut command) = of_key_value_store(words[..end].to_vec()) else { return Ok(words) };
     match &command[..] {
         [_] if is_literal && end == 1 => command = words[..end].to_vec(),
@@ -122,7 +128,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
         [only]
             if !is_literal
                 && end > 1
-                && let Some(why) = ambiguity(&only.word.text) =>
+                && let Some(why) = misleading_sign(&only.word.text) =>
         {
             return Err(ambiguous(&only.word, &why));
         }
@@ -132,6 +138,21 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
         command.extend([respelled(pair[0].clone(), lowercase), pair[1].clone()]);
     }
     Ok(command)
+}
+
+/// Rejects `R(x)` and `write(x, 1)` with advice. No command has parentheses.
+fn check_parentheses(words: &[Token]) -> Result<(), Diagnostic> {
+    if !words.iter().any(|word| word.kind == TokenKind::Bracket) {
+        return Ok(());
+    }
+
+    let text: String = words.iter().map(|it| &*it.word.text).collect();
+    match history::advice(&text) {
+        Some(why) => {
+            Err(words[0].word.error(format!("\"{text}\" is not a command, because {why}")))
+        }
+        None => Ok(()),
+    }
 }
 
 /// The standard words of an assignment, a `get`, or a single word that is no service's verb. `None` for any other command.

@@ -1,6 +1,6 @@
 //! States as they are written on a board: `S1: 5 6 7`, `log=5 6 7`, `accepted=(10, X)` and `n_a=10 v_a=X`.
 
-use super::{lists, piece};
+use super::{lists, piece, respelled};
 use crate::protocol::cluster::numbered_name;
 use crate::protocol::given::HOLES;
 use crate::scenario::diagnostic::Diagnostic;
@@ -11,6 +11,9 @@ use crate::scenario::word::{Word, check_name, is_like_a_node};
 /// The names that courses give to the number and to the value of an accepted proposal, as [`folded`] writes them.
 const ACCEPTED: [[&str; 3]; 2] =
     [["na", "acceptedproposal", "maxvbal"], ["va", "acceptedvalue", "maxval"]];
+
+/// The fields of `change` that hold a command. A line is read before its protocol is known.
+const COMMAND_FIELDS: [&str; 3] = ["command", "request", "prepared"];
 
 /// A variable's name without its case and its separators.
 pub(crate) fn folded(name: &str) -> String {
@@ -52,6 +55,22 @@ pub(super) fn add_verb(words: &mut Vec<Token>) {
 /// The words after `given`, with every value as `NAME=VALUE` or `NAME=[LIST]`.
 pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
     name_the_log(&mut words)?;
+    Ok(assignments(words))
+}
+
+/// The words of a `change` from its field on. A command is spelled as it is in a given log.
+pub(super) fn changed_field(words: Vec<Token>) -> Vec<Token> {
+    let standard = |text: &str| match text.split_once('=') {
+        Some((name, command)) if COMMAND_FIELDS.contains(&&*folded(name)) => {
+            format!("{name}={}", lists::value(command))
+        }
+        _ => text.to_string(),
+    };
+    assignments(words).into_iter().map(|word| respelled(word, standard)).collect()
+}
+
+/// Rewrites a log without brackets, and the other ways to write an accepted proposal.
+fn assignments(mut words: Vec<Token>) -> Vec<Token> {
     let mut at = 0;
     while let Some(word) = words.get(at).cloned() {
         let halves = word.word.text.split_once('=').filter(|_| word.kind == TokenKind::Bare);
@@ -74,7 +93,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
         at += 1;
     }
     join_accepted(&mut words);
-    Ok(words)
+    words
 }
 
 /// Puts `log=` before the entries that directly follow the nodes.
