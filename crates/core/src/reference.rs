@@ -5,6 +5,7 @@ use crate::link::Link;
 use crate::protocol::domain::Domain;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::invariant;
+use crate::protocol::lies::{Field, Form};
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
@@ -160,6 +161,7 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
         let _ = writeln!(text, "- The page shows {}", titled.join(", "));
     }
     describe_values(&session, text);
+    describe_lies(protocol, text);
     let mut head = "\n| Option (if not listed above) | Default | Effect |\n|---|---|---|\n";
     for (option, _) in session.options() {
         if !known.contains(&option.description) {
@@ -194,6 +196,36 @@ fn describe_values(session: &Session, text: &mut String) {
             None => continue,
         };
         let _ = writeln!(text, "| `{name}` | {values} |");
+    }
+}
+
+/// A table of the fields that `change` can set, if the protocol has Byzantine nodes.
+fn describe_lies(protocol: &dyn AnyProtocol, text: &mut String) {
+    let fields = protocol.changeable_fields();
+    if !fields.is_empty() {
+        text.push_str("\n| Field of `change` | Messages | Values |\n|---|---|---|\n");
+    }
+
+    for Field { name, form, messages } in fields {
+        let messages = match messages.len() == protocol.messages().len() {
+            true => "all".to_string(),
+            false => format!("`{}`", messages.join("`, `")),
+        };
+        let values = match form {
+            Form::Number => "a whole number",
+            Form::Truth => "`true`, `false`",
+            Form::Word(word) => &format!("`{word}`"),
+            Form::Node => "a node",
+            Form::Nodes => "a list of nodes, such as `[A B C]`",
+            Form::Command => "a command, such as `x=9`, `\"get x\"` or `noop`",
+            Form::CommandOrNone => "a command, or `none`",
+            Form::Value => "a value, as in `propose`",
+            Form::Proposal => {
+                "`NUMBER:VALUE`, such as `1.P1:tea` or `10:tea`, or `none`. A value alone gets the number that is being promised"
+            }
+            Form::Reply => "a value, `none` or `done`",
+        };
+        let _ = writeln!(text, "| `{name}` | {messages} | {values} |");
     }
 }
 

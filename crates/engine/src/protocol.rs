@@ -81,6 +81,9 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     const REFUSALS: refusals::Refusals = refusals::Refusals::NONE;
     /// The ways in which its nodes can lie, or `None` if they cannot be made Byzantine.
     const LIES: Option<lies::Lies<Self>> = None;
+    /// The fields that those lies can change.
+    #[doc(hidden)]
+    const CHANGEABLE_FIELDS: &'static [lies::Field] = &[];
     /// The old name of [`Profile::member_roles`]. Overriding it has no effect.
     #[deprecated(note = "use `PROFILE.member_roles`")]
     const PARTS: &'static [cluster::MemberRole] = Self::PROFILE.member_roles;
@@ -118,6 +121,15 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         _cluster: &Cluster,
     ) -> Result<(), String> {
         Ok(())
+    }
+    /// The reason why no run can lead to disks that [`Protocol::complete_disks`] has accepted. Such
+    /// a state opens with a warning. A state that some run reaches must never get a reason.
+    fn why_unreachable(
+        _disks: &[Self::Stable],
+        _stated: &Stated,
+        _cluster: &Cluster,
+    ) -> Option<String> {
+        None
     }
     /// The tools that create a new cluster after the loss of a quorum, if the protocol has any.
     fn recovery() -> Option<&'static dyn Recovery> {

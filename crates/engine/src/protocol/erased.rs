@@ -16,7 +16,7 @@ use super::given::Stated;
 use super::headline::{Claim, Count, Moment};
 use super::inspect::{BallotRow, LogCell};
 use super::invariant::{self, Invariant};
-use super::lies::{Choice, Liar};
+use super::lies::{Choice, Field, Liar};
 use super::membership::Configuration;
 use super::options::Settings;
 use super::outbox::Environment;
@@ -85,6 +85,11 @@ pub trait AnyProtocol: Sync {
     fn matching_replies(&self, _environment: &Environment) -> Option<usize> {
         None
     }
+    /// The fields that a Byzantine node can change in its messages to other nodes.
+    #[doc(hidden)]
+    fn changeable_fields(&self) -> &'static [Field] {
+        &[]
+    }
     /// The number of Byzantine nodes that it tolerates in a cluster, or `None` if its nodes cannot be made Byzantine.
     fn tolerated_liars(&self, _cluster: &Cluster) -> Option<usize> {
         None
@@ -121,6 +126,10 @@ pub trait AnyProtocol: Sync {
         _cluster: &Cluster,
     ) -> Result<(), String> {
         Ok(())
+    }
+    /// The reason why no run can lead to the completed disks of `given` lines.
+    fn why_unreachable(&self, _: &[AnyStable], _: &Stated, _: &Cluster) -> Option<String> {
+        None
     }
     /// The tools that create a new cluster after the loss of a quorum, if the protocol has any.
     fn recovery(&self) -> Option<&'static dyn Recovery> {
@@ -278,6 +287,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     fn matching_replies(&self, environment: &Environment) -> Option<usize> {
         P::matching_replies(environment)
     }
+    fn changeable_fields(&self) -> &'static [Field] {
+        P::CHANGEABLE_FIELDS
+    }
     fn tolerated_liars(&self, cluster: &Cluster) -> Option<usize> {
         P::LIES.map(|lies| (lies.tolerated)(cluster))
     }
@@ -323,6 +335,16 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         P::complete_disks(&mut typed, stated, cluster)?;
         disks.iter_mut().zip(typed).for_each(|(disk, completed)| *disk = AnyStable::new(completed));
         Ok(())
+    }
+    fn why_unreachable(
+        &self,
+        disks: &[AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Option<String> {
+        let typed: Vec<P::Stable> =
+            disks.iter().map(|disk| disk.read::<P::Stable>().clone()).collect();
+        P::why_unreachable(&typed, stated, cluster)
     }
     fn recovery(&self) -> Option<&'static dyn Recovery> {
         P::recovery()

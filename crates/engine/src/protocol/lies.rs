@@ -23,6 +23,45 @@ pub struct Lies<P: Protocol> {
 /// Sets a field of a message, given the field's name and its new value.
 pub type Tell<P> = fn(&mut <P as Protocol>::Message, (&str, &str), &Liar<P>) -> Result<(), String>;
 
+/// A field that the menus of some messages name.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Field {
+    pub name: &'static str,
+    pub form: Form,
+    /// The kinds of messages that have it.
+    pub messages: &'static [&'static str],
+}
+
+impl Field {
+    /// The only field that can be changed in a reply to a client, whatever the protocol.
+    pub const REPLY: Field = Field::new("reply", Form::Reply, &[]);
+
+    pub const fn new(name: &'static str, form: Form, messages: &'static [&'static str]) -> Field {
+        Field { name, form, messages }
+    }
+}
+
+/// The notation of a field's value.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    Number,
+    Truth,
+    /// Exactly this word.
+    Word(&'static str),
+    Node,
+    Nodes,
+    Command,
+    CommandOrNone,
+    /// A proposed value, which is a single word.
+    Value,
+    /// A value with its proposal number, or `none`.
+    Proposal,
+    /// The result of a client's request.
+    Reply,
+}
+
 /// The sender of a message that is being changed.
 pub struct Liar<'a, P: Protocol> {
     /// The Byzantine node.

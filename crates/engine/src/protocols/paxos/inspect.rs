@@ -87,7 +87,8 @@ fn number(cluster: &Cluster, word: &str) -> Result<Option<Ballot>, String> {
     if word == "none" { Ok(None) } else { Ballot::parse(cluster, word).map(Some) }
 }
 
-fn vote(cluster: &Cluster, word: &str) -> Result<Option<Vote>, String> {
+/// Reads `NUMBER:VALUE` or `none`.
+pub(super) fn vote(cluster: &Cluster, word: &str) -> Result<Option<Vote>, String> {
     if word == "none" {
         return Ok(None);
     }

@@ -1,13 +1,21 @@
 //! The changes that a Byzantine node can make to its messages. Paxos tolerates none of them.
 
+use super::inspect::vote;
 use super::message::{PaxosMessage, Vote};
 use super::node::Paxos;
 use crate::protocol::command::{Command, Operation, in_sentence};
-use crate::protocol::lies::{Choice, Liar, Lies, invented, number};
+use crate::protocol::lies::{Choice, Field, Form, Liar, Lies, invented, number};
 use crate::translation::tr;
 use PaxosMessage::*;
 
 pub(super) const LIES: Lies<Paxos> = Lies { tolerated: |_| 0, menu, tell };
+
+pub(super) const FIELDS: &[Field] = &[
+    Field::new("round", Form::Number, &["Prepare", "Accept", "Accepted"]),
+    Field::new("accepted", Form::Proposal, &["Promise"]),
+    Field::new("value", Form::Value, &["Accept", "Accepted"]),
+    Field::new("type", Form::Word("Promise"), &["Nack"]),
+];
 
 fn menu(message: &PaxosMessage, _: &Liar<Paxos>) -> Vec<Choice> {
     let other = |vote: Option<&Vote>| {
@@ -33,15 +41,34 @@ fn menu(message: &PaxosMessage, _: &Liar<Paxos>) -> Vec<Choice> {
     }
 }
 
-fn tell(message: &mut PaxosMessage, change: (&str, &str), _: &Liar<Paxos>) -> Result<(), String> {
-    let value = || change.1.parse().map(|operation| Command::new(operation, None));
+/// Reads a value as `propose` does, so that `x=1` is the same value in both statements.
+fn value(text: &str) -> Result<Command, String> {
+    if text.contains(char::is_whitespace) || text.is_empty() {
+        return text.parse().map(|operation| Command::new(operation, None));
+    }
+    Ok(Command::new(Operation::Word(text.to_string()), None))
+}
+
+fn tell(
+    message: &mut PaxosMessage,
+    change: (&str, &str),
+    liar: &Liar<Paxos>,
+) -> Result<(), String> {
+    let text = change.1;
+    let is_numbered = text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(':');
+
     match (change, &mut *message) {
-        (("value", _), Accept { proposal } | Accepted { proposal }) => proposal.value = value()?,
+        (("value", _), Accept { proposal } | Accepted { proposal }) => {
+            proposal.value = value(text)?
+        }
         (_, Accept { proposal } | Accepted { proposal }) => proposal.n.round = number(change)?,
         (_, Prepare { n }) => n.round = number(change)?,
-        ((_, "none"), Promise { accepted, .. }) => *accepted = None,
-        // The proposer adopts the value with the highest number, so the liar reports the proposer's own number.
-        (_, Promise { n, accepted }) => *accepted = Some(Vote { n: *n, value: value()? }),
+        (_, Promise { accepted, .. }) if is_numbered || text == "none" => {
+            *accepted = vote(liar.witness.cluster(), text)?;
+        }
+        // The proposer adopts the value with the highest number, so a value without a number gets
+        // the proposer's own.
+        (_, Promise { n, accepted }) => *accepted = Some(Vote { n: *n, value: value(text)? }),
         ((_, "Promise"), Nack { n, .. }) => *message = Promise { n: *n, accepted: None },
         ((_, kind), Nack { .. }) => {
             return Err(format!("a Nack can only become a Promise, not \"{kind}\""));

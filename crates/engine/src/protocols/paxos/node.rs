@@ -18,7 +18,7 @@ use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
-use crate::protocol::lies::Lies;
+use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::{Profile, Transport, Workload};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
@@ -206,6 +206,7 @@ impl Protocol for Paxos {
     };
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
+    const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;
 
     type Message = PaxosMessage;
     type Timer = PaxosTimer;
@@ -229,6 +230,10 @@ impl Protocol for Paxos {
         cluster: &Cluster,
     ) -> Result<(), String> {
         super::given::complete(disks, stated, cluster)
+    }
+
+    fn why_unreachable(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Option<String> {
+        super::given::why_unreachable(disks, stated, cluster)
     }
 
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {

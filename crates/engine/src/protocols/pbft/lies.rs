@@ -7,12 +7,27 @@ use super::node::Pbft;
 use super::view_change::carried_over;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation, in_sentence};
-use crate::protocol::lies::{Choice, Liar, Lies, invented, number};
+use crate::protocol::lies::{Choice, Field, Form, Liar, Lies, invented, number};
 use crate::translation::tr;
 use std::rc::Rc;
 
 pub(super) const LIES: Lies<Pbft> =
     Lies { tolerated: |cluster| cluster.size().saturating_sub(1) / 3, menu, tell };
+
+pub(super) const FIELDS: &[Field] = &[
+    Field::new(
+        "request",
+        Form::Command,
+        &["PrePrepare", "Prepare", "Commit", "NewView", "Forward", "State"],
+    ),
+    Field::new("sequence", Form::Number, &["PrePrepare", "Prepare", "Commit"]),
+    Field::new("view", Form::Number, &["PrePrepare", "Prepare", "Commit", "ViewChange"]),
+    Field::new("signer", Form::Node, &["Prepare", "Commit"]),
+    Field::new("digest", Form::Number, &["Checkpoint"]),
+    Field::new("prepared", Form::CommandOrNone, &["ViewChange", "NewView"]),
+    Field::new("signers", Form::Nodes, &["ViewChange", "NewView"]),
+    Field::new("executed", Form::Number, &["Status"]),
+];
 
 type Sender<'a> = Liar<'a, Pbft>;
 

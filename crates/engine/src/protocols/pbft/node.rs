@@ -16,7 +16,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
-use crate::protocol::lies::Lies;
+use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Environment, Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
@@ -166,6 +166,7 @@ impl Protocol for Pbft {
     };
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
+    const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;
 
     type Message = PbftMessage;
     type Timer = PbftTimer;

@@ -4,12 +4,24 @@ use super::log::Position;
 use super::message::{Outcome, RaftMessage};
 use super::node::Raft;
 use super::snapshot::Piece;
+use crate::protocol::Message;
 use crate::protocol::command::{Command, Operation, written};
-use crate::protocol::lies::{Choice, Liar, Lies, invented, number, truth};
+use crate::protocol::lies::{Choice, Field, Form, Liar, Lies, invented, number, truth};
 use crate::translation::tr;
 use RaftMessage::*;
 
 pub(super) const LIES: Lies<Raft> = Lies { tolerated: |_| 0, menu, tell };
+
+pub(super) const FIELDS: &[Field] = &[
+    Field::new("term", Form::Number, RaftMessage::KINDS),
+    Field::new("lastLogTerm", Form::Number, &["RequestVote", "PreVote"]),
+    Field::new("lastLogIndex", Form::Number, &["RequestVote", "PreVote"]),
+    Field::new("voteGranted", Form::Truth, &["RequestVoteReply", "PreVoteReply"]),
+    Field::new("command", Form::Command, &["AppendEntries"]),
+    Field::new("leaderCommit", Form::Number, &["AppendEntries"]),
+    Field::new("success", Form::Truth, &["AppendEntriesReply"]),
+    Field::new("matchIndex", Form::Number, &["AppendEntriesReply"]),
+];
 
 fn menu(message: &RaftMessage, _: &Liar<Raft>) -> Vec<Choice> {
     let mut menu = Vec::new();

@@ -20,7 +20,7 @@ use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
-use crate::protocol::lies::Lies;
+use crate::protocol::lies::{Field, Lies};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
 use crate::protocol::profile::{Profile, Transport};
@@ -230,13 +230,11 @@ impl Timer for RaftTimer {
     }
 }
 
-type Complete = fn(&mut [Persistent], &Stated, &Cluster) -> Result<(), String>;
-
-/// The check of `given` lines is large, and a lab needs it only to open a scenario.
-static COMPLETE: Deferred<Complete> = Deferred::new(super::given::complete);
+/// The checks of `given` lines are large, and a lab needs them only to open a scenario.
+static GIVEN: Deferred<super::given::Checks> = Deferred::new(super::given::CHECKS);
 
 pub(crate) fn provide_given() {
-    COMPLETE.provide(super::given::complete);
+    GIVEN.provide(super::given::CHECKS);
 }
 
 impl Protocol for Raft {
@@ -281,6 +279,7 @@ impl Protocol for Raft {
     };
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
+    const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;
 
     type Message = RaftMessage;
     type Timer = RaftTimer;
@@ -299,7 +298,11 @@ impl Protocol for Raft {
         stated: &Stated,
         cluster: &Cluster,
     ) -> Result<(), String> {
-        COMPLETE.expect()(disks, stated, cluster)
+        (GIVEN.expect().complete)(disks, stated, cluster)
+    }
+
+    fn why_unreachable(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Option<String> {
+        (GIVEN.expect().why_unreachable)(disks, stated, cluster)
     }
 
     fn recovery() -> Option<&'static dyn Recovery> {

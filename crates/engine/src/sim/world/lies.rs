@@ -4,7 +4,7 @@ use super::scheduler::label;
 use super::*;
 use crate::protocol::command::written;
 use crate::protocol::erased::{Sender, Witness};
-use crate::protocol::lies::{Choice, other_value};
+use crate::protocol::lies::{Choice, Field, other_value};
 use crate::sim::action::Lie;
 use crate::translation::tr;
 
@@ -19,8 +19,7 @@ pub struct Offer {
     pub refusal: Option<String>,
 }
 
-/// The only field that can be changed in a reply to a client.
-const REPLY: &str = "reply";
+const REPLY: &str = Field::REPLY.name;
 
 impl World {
     /// True if more nodes are Byzantine than the protocol tolerates, so that its guarantees no longer apply.

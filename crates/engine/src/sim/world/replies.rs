@@ -11,7 +11,8 @@ impl World {
     }
 
     /// True if clients collect matching replies, and retry at every node.
-    pub(crate) fn has_wary_clients(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_wary_clients(&self) -> bool {
         self.protocol.matching_replies(&self.environment).is_some()
     }
 
