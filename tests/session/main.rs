@@ -4,6 +4,8 @@
 mod byzantine;
 #[path = "../support/exams.rs"]
 mod exam_states;
+#[path = "../support/files.rs"]
+mod files;
 #[path = "../support/full_run.rs"]
 mod full_run;
 #[path = "../support/noise.rs"]
@@ -13,6 +15,7 @@ mod addressed;
 mod bounds;
 mod branches;
 mod bugs;
+mod capacity;
 mod colors;
 mod compare;
 mod custom;
@@ -26,6 +29,7 @@ mod notation;
 mod practice;
 mod recovery;
 mod refusals;
+mod renaming;
 mod replay;
 mod scenario_language;
 mod sharing;

@@ -5,6 +5,8 @@ pub mod bookmark;
 #[doc(hidden)]
 pub mod branch_name;
 mod budget;
+#[doc(hidden)]
+pub mod capacity;
 pub mod causal_past;
 mod checks;
 #[doc(hidden)]
@@ -23,9 +25,11 @@ pub mod extras;
 pub mod facts;
 pub mod fleet;
 mod given;
+mod impossible_start;
 pub mod json;
 #[doc(hidden)]
 pub mod leadership;
+mod lie;
 mod older_ballots;
 pub mod open;
 #[doc(hidden)]
@@ -36,6 +40,7 @@ pub mod reader;
 pub mod recording;
 mod recovery;
 mod rejections;
+mod renaming;
 mod resolve;
 #[doc(hidden)]
 pub mod rule_titles;
@@ -89,6 +94,7 @@ use crate::sim::trace::TraceLine;
 use crate::sim::world::{Setup, World};
 use bookmark::BranchPoint;
 use budget::Budget;
+use capacity::Capacity;
 use checks::{Checks, Watched};
 use command_outcome::CommandOutcome;
 use cost::Cost;
@@ -128,19 +134,27 @@ pub struct Session {
     pub(super) failed_checks: Option<Vec<Diagnostic>>,
     /// Limits the work that statements may still do.
     pub(super) budget: Budget,
+    capacity: Capacity,
     /// The lines that set the cluster up, for `to_scenario`.
     pub(super) set_up: String,
     /// The nodes' code or their recording, which ends every exported scenario.
     pub(super) section: Option<Section>,
     /// Set if that section is a recording.
     replay: Option<Replay>,
+    /// The reason why no run can lead to the given state. It is an error if only a link opens it.
+    impossible_start: Option<Diagnostic>,
 }
 
 impl Session {
     /// A new session with the same setup, at step 0.
     pub fn restarted(&self) -> Result<Session, String> {
         let session = Session::new(self.context.history.setup().clone(), self.set_up.clone())?;
-        Ok(Session { section: self.section.clone(), replay: self.replay.clone(), ..session })
+        Ok(Session {
+            section: self.section.clone(),
+            replay: self.replay.clone(),
+            impossible_start: self.impossible_start.clone(),
+            ..session
+        })
     }
 
     /// Sends a client's command to the current leader, if there is one.
@@ -160,9 +174,11 @@ impl Session {
             branch_name: String::new(),
             failed_checks: None,
             budget: Budget::default(),
+            capacity: Capacity::default(),
             set_up,
             section: None,
             replay: None,
+            impossible_start: None,
         })
     }
 }
@@ -271,8 +287,13 @@ impl Session {
 
     /// The invariants, each with the step that violated it, if any.
     pub fn invariants(&self) -> Vec<InvariantStatus> {
-        self.context.invariants()
+        let mut all = self.context.invariants();
+        for (_, because) in all.iter_mut().filter_map(|it| it.broken.as_mut()) {
+            *because = self.with_blame(because);
+        }
+        all
     }
+
     /// Performs one statement: an action, a setting or a check. Acting in the past opens a branch.
     pub fn perform(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         self.dispatch(statement)
@@ -285,12 +306,12 @@ impl Session {
     }
     /// Takes one step, into the recorded future if there is one. Returns false if no event is scheduled.
     pub fn step(&mut self) -> bool {
-        let event = self.may_step().then(|| self.context.history.step()).flatten();
+        let event = self.may_step().then(|| self.step_with(History::step)).flatten();
         self.took_step(event.as_ref())
     }
     /// Takes one step and describes it, without the replay that [`Session::tell`] needs.
     pub fn step_traced(&mut self) -> Option<TraceLine> {
-        let event = self.may_step().then(|| self.context.history.step_traced()).flatten();
+        let event = self.may_step().then(|| self.step_with(History::step_traced)).flatten();
         self.took_step(event.as_ref());
         event.map(|event| TraceLine::new(event, self.world().cluster()))
     }

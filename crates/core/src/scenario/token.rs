@@ -179,7 +179,7 @@ pub(super) fn shown(text: &str) -> String {
 }
 
 /// A text in quotation marks.
-pub(super) fn in_quotes(text: &str) -> String {
+pub(crate) fn in_quotes(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 

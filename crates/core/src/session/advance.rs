@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::budget::weight;
+use super::capacity::COMMAND_COST;
 use super::checks::actual_values;
 use super::wait::EventLoop;
 use crate::protocol::time::Micros;
@@ -9,15 +10,13 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::sim::action::Action;
+use crate::sim::history::History;
 
 /// The time limit of a `run until` that does not state one.
 pub const UNTIL_AT_MOST: Micros = Micros::from_millis(10_000);
 
 /// The maximum number of deliveries in one `settle`.
 pub const SETTLE_AT_MOST: u32 = 10_000;
-
-/// The cost of a command, in steps. It is higher than that of an event because every log keeps the command.
-const COMMAND_COST: u64 = 4;
 
 impl EventLoop for Session {
     fn next_due(&self) -> Option<Micros> {
@@ -30,10 +29,13 @@ impl EventLoop for Session {
 
     /// In the recorded past, this replays the next recorded step.
     fn advance(&mut self) -> Result<bool, Diagnostic> {
+        if !self.context.history.is_in_the_past() {
+            self.check_room()?;
+        }
         self.spend_on_event()?;
         self.check_answered(None)?;
         let sent = self.world().load().sent;
-        let Some(event) = self.context.history.step() else { return Ok(false) };
+        let Some(event) = self.step_with(History::step) else { return Ok(false) };
         self.after_event(&event)?;
         // One event of a load can send thousands of commands.
         self.spend((self.world().load().sent - sent) * COMMAND_COST).map(|()| true)

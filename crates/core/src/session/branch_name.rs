@@ -5,11 +5,16 @@ use crate::language::tr;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
+use crate::sim::history::NAME_MAX;
 use crate::sim::network::Endpoint;
 use crate::sim::world::World;
 
 /// The maximum number of characters of a statement in a name.
 const LETTERS: usize = 48;
+
+/// The same in bytes. It leaves room for the prefix, an ellipsis and a number, because a `branch`
+/// statement could not reopen a longer name.
+const BYTES: usize = NAME_MAX - WHAT_IF.len() - "… 9999".len();
 
 const WHAT_IF: &str = "what if: ";
 
@@ -22,8 +27,9 @@ pub fn branch_name(world: &World, statement: &Statement) -> String {
         Statement::Change { messages, .. } => format!("change {}", said(world, messages)),
         other => other.to_string(),
     };
-    let said = said.replace("->", "→");
-    let (short, rest) = match said.char_indices().nth(LETTERS) {
+    let said = said.replace("->", "→").replace(char::is_control, " ");
+    let too_wide = said.char_indices().find(|(at, letter)| at + letter.len_utf8() > BYTES);
+    let (short, rest) = match said.char_indices().nth(LETTERS).into_iter().chain(too_wide).min() {
         Some((end, _)) => (&said[..end], "…"),
         None => (&*said, ""),
     };

@@ -38,6 +38,14 @@ impl Default for Budget {
     }
 }
 
+impl Budget {
+    /// Uses up the budget if all statements share it, and returns true in that case.
+    pub(super) fn end_if_shared(&mut self) -> bool {
+        self.left.take_if(|_| self.is_shared);
+        self.is_shared
+    }
+}
+
 impl Session {
     /// Limits all further statements together to this many steps. With `None`, each statement has its own limit.
     pub fn limit(&mut self, steps: Option<u64>) {
@@ -78,12 +86,17 @@ impl Session {
             &mut Some((_, most)) => return Err(too_many_events(self.now(), most)),
             None => {}
         }
+        let goals = self.checks.goals_reached().filter(|is_reached| !is_reached).count();
+        self.spend(self.event_cost(self.budget.is_shared) + goals as u64)
+    }
+
+    /// The cost of the next event and of its `always` and `never` checks, in steps.
+    pub(super) fn event_cost(&self, counts_code: bool) -> u64 {
         let watched: u64 =
             self.checks.watchers().iter().map(|(_, condition)| weight(condition)).sum();
-        let goals = self.checks.goals_reached().filter(|is_reached| !is_reached).count();
         let in_flight = self.world().in_flight().len() / IN_FLIGHT;
-        let own = if self.budget.is_shared && self.world().has_code() { CODE_COST } else { 1 };
-        self.spend(own + watched + (goals + in_flight + self.world().load_size() / LOAD) as u64)
+        let own = if counts_code && self.world().has_code() { CODE_COST } else { 1 };
+        own + watched + (in_flight + self.world().load_size() / LOAD) as u64
     }
 
     /// Spends some steps. On an error, the caller must not do the work.
@@ -93,15 +106,18 @@ impl Session {
         *left = left.and_then(|left| left.checked_sub(cost));
         match (left, is_shared) {
             (Some(_), _) => Ok(()),
-            (None, true) => Err(Diagnostic::impossible(
-                "this scenario is too long to run here in full, so it was stopped early",
-            )),
+            (None, true) => Err(too_long()),
             (None, false) => Err(Diagnostic::impossible(format!(
                 "stopped at {}: one statement can run at most {most} events, or fewer if many conditions are watched or many messages are in flight. Use a shorter duration, several statements or fewer conditions, or raise the limit with --max-events on the command line",
                 self.now()
             ))),
         }
     }
+}
+
+/// The error for a scenario that has used up a shared budget.
+pub(super) fn too_long() -> Diagnostic {
+    Diagnostic::impossible("this scenario is too long to run here in full, so it was stopped early")
 }
 
 /// The error for a scenario that has reached its event limit.

@@ -41,11 +41,11 @@ pub fn annotated(history: &History, set_up: &str, annotation: &Annotation) -> Op
 /// A text, and how much of a history it tells.
 pub struct Written {
     /// The text before its section.
-    text: String,
+    pub(super) text: String,
     /// The section, which has to stay at the end.
     pub(super) section: String,
     /// The name of each branch, its end, and the number of its annotations.
-    branches: Vec<(String, HistoryPoint, usize)>,
+    pub(super) branches: Vec<(String, HistoryPoint, usize)>,
     /// The branch at whose end the text ends; none if it ends in the past.
     line: Option<usize>,
 }
@@ -95,6 +95,21 @@ pub fn continued(history: &History, written: &Written, has_position: bool) -> Op
 pub fn whole(history: &History, set_up: &str, has_position: bool) -> String {
     let cursors = vec![Cursor::at_the_start_of(history, 0)];
     all_branches(Exporter::new(history, set_up), cursors, has_position)
+}
+
+/// Where a point is in the history that [`whole`] replays to, which lacks the actions that did nothing.
+pub(super) fn point_in_text(history: &History, branch: &str, at: HistoryPoint) -> HistoryPoint {
+    let mut exporter = Exporter::new(history, "");
+    let mut next = history.branches().iter().position(|it| it.name == branch);
+    let mut end = at;
+
+    while let Some(line) = next {
+        exporter.go_on(&mut Cursor::at_the_start_of(history, line), end);
+        end = end.min(history.branches()[line].begins());
+        next = history.branches()[line].parent;
+    }
+
+    HistoryPoint { actions: at.actions - exporter.left_out, ..at }
 }
 
 /// The text with a `seed` line after its `cluster` line, unless it already has one.
@@ -228,11 +243,13 @@ struct Exporter<'e> {
     moving: bool,
     /// The branch at whose end the scenario is.
     line: Option<usize>,
+    /// The number of actions that got no statement.
+    left_out: u64,
 }
 
 impl<'e> Exporter<'e> {
     fn new(history: &'e History, set_up: &str) -> Exporter<'e> {
-        Exporter { history, text: set_up.to_string(), moving: false, line: Some(0) }
+        Exporter { history, text: set_up.to_string(), moving: false, line: Some(0), left_out: 0 }
     }
 
     /// Writes the way to the present state, with one further annotation.
@@ -282,6 +299,8 @@ impl<'e> Exporter<'e> {
             self.tell_steps(cursor);
             self.keep_apart(&statement);
             self.push(statement);
+        } else {
+            self.left_out += 1;
         }
         cursor.let_join(self.history, action);
         match action {

@@ -2,7 +2,7 @@
 
 use super::{Session, setup};
 use crate::protocol::sort::sort_by_number;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::parse::parse;
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::unquoted;
@@ -14,7 +14,7 @@ pub struct OpenedScenario {
     pub session: Session,
     /// The errors, in the order of the lines: impossible moves, and expectations that did not hold.
     pub problems: Vec<Diagnostic>,
-    /// The warnings about ambiguous commands, in the order of the lines.
+    /// The warning about an impossible starting state, and then those about ambiguous commands.
     pub warnings: Vec<Diagnostic>,
     /// True if the limit was reached, and the rest of the text was left out; the last problem says so.
     pub is_truncated: bool,
@@ -37,14 +37,34 @@ pub fn open_within(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Dia
 /// Like [`open_within`], for the text of a link. Earlier releases accepted more `given` lines, and the reader of a link cannot
 /// correct them, so an error in them is only the first problem.
 pub fn open_shared(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Diagnostic> {
+    open_leniently(text, steps, u64::MAX)
+}
+
+/// Like [`open_shared`], for a session with this capacity. The statements and their conditions get
+/// a further allowance, so that the text of a full run opens too.
+#[doc(hidden)]
+pub fn open_with_capacity(text: &str, capacity: u64) -> Result<OpenedScenario, Diagnostic> {
+    open_leniently(text, Some(capacity + STEPS_MAX), capacity)
+}
+
+fn open_leniently(
+    text: &str,
+    steps: Option<u64>,
+    capacity: u64,
+) -> Result<OpenedScenario, Diagnostic> {
     let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
-    let (session, problems) = match Session::open(&scenario) {
+    let (mut session, problems) = match Session::open(&scenario) {
         Ok(session) => (session, Vec::new()),
         Err(error) => match Session::open_unchecked(&scenario) {
-            Some(session) => (session, vec![error]),
+            Some(session) => {
+                let is_impossible = error.cause == Some(Cause::ImpossibleState);
+                let impossible_start = is_impossible.then(|| error.clone());
+                (Session { impossible_start, ..session }, vec![error])
+            }
             None => return Err(error),
         },
     };
+    session.set_capacity(capacity);
     Ok(carry_out(text, &scenario, (session, problems), steps, &mut |_, _, _| {}))
 }
 
@@ -88,7 +108,8 @@ fn carry_out(
     session.limit(None);
     session.finish_recording();
     sort_by_number(&mut problems, by_line);
-    let warnings = session.command_warnings(text);
+    let warnings =
+        session.start_warning().into_iter().chain(session.command_warnings(text)).collect();
     OpenedScenario { session, problems, warnings, is_truncated }
 }
 

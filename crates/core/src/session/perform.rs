@@ -5,10 +5,10 @@ use super::facts::Context;
 use super::reader::READER;
 use super::resolve::node;
 use super::wait::Wait;
-use super::{Session, branch_name, recovery, resolve, setup, tell};
+use super::{Session, branch_name, lie, recovery, resolve, setup, tell};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
-use crate::scenario::command::{CommandText, texts};
+use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
@@ -17,7 +17,7 @@ use crate::scenario::phrase::{
 };
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word, unknown};
-use crate::sim::action::{Action, Lie};
+use crate::sim::action::Action;
 use crate::sim::event::Event;
 use std::cell::Cell;
 
@@ -248,7 +248,9 @@ impl Session {
 
     /// Performs an action. An impossible action leaves the session unchanged.
     pub(super) fn act(&mut self, action: Action) -> Result<(), Diagnostic> {
+        let cost = self.event_cost(true);
         if action.is_event() {
+            self.check_room()?;
             self.spend_on_event()?;
             self.check_answered(Some(&action))?;
         }
@@ -258,7 +260,10 @@ impl Session {
             .perform_as(action, &self.branch_name)
             .map_err(Diagnostic::impossible)?
         {
-            Some(event) => self.after_event(&event),
+            Some(event) => {
+                self.capacity.fill(cost);
+                self.after_event(&event)
+            }
             None => Ok(()),
         }
     }
@@ -315,11 +320,7 @@ impl Session {
         field: &Word,
         value: &GivenValue,
     ) -> Result<(), Diagnostic> {
-        let value = match value {
-            GivenValue::Word(word) => word.text.clone(),
-            GivenValue::List(words) => texts(words).join(" "),
-        };
-        let lie = Box::new(Lie { field: field.text.clone(), value });
+        let lie = Box::new(lie::read(self.world().protocol(), field, value));
         let change = |number| Action::Change(number, lie.clone());
         let numbers = resolve::messages(self.world(), selector)?;
         let is_possible = |number: &&u64| self.world().check(&change(**number)).is_ok();

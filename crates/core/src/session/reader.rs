@@ -1,8 +1,9 @@
 //! What a lab does with text: it reads typed lines and changes its setup. A new lab does neither, so the page downloads this
 //! code later, together with the parser.
 
-use super::Session;
 use super::facts::Context;
+use super::renaming::renamed;
+use super::{Session, Written};
 use crate::catalog::find_protocol;
 use crate::protocol::deferred::Deferred;
 use crate::protocol::erased::AnyProtocol;
@@ -32,9 +33,12 @@ pub struct Reader {
     pub open: fn(&str) -> Result<Session, String>,
     /// Opens a session whose setup differs in one line. A `cluster` line leaves out the protocol.
     pub with_setup_line: fn(&Session, &str) -> Result<Session, String>,
+    /// Renames a branch in a text, given its old name and its new one.
+    pub renamed: fn(&Written, &str, &str) -> Option<Written>,
 }
 
-const FUNCTIONS: Reader = Reader { facts: |context| context, read_line, open, with_setup_line };
+const FUNCTIONS: Reader =
+    Reader { facts: |context| context, read_line, open, with_setup_line, renamed };
 
 pub static READER: Deferred<Reader> = Deferred::new(FUNCTIONS);
 
