@@ -6,8 +6,10 @@ mod conditions;
 mod explore;
 mod folders;
 mod given;
+mod lies;
 mod limits;
 mod rejections;
+mod requests;
 mod serve;
 mod spellings;
 mod streams;
@@ -18,6 +20,13 @@ use quorarium::session::runner::run_scenario;
 
 /// Files as people saved them. `X.clean.scenario` is the clean twin of `X.scenario`.
 const CASES: &str = "tests/data/input";
+
+/// The warnings about a scenario that has to pass, one on each line.
+fn warnings_of(text: &str) -> String {
+    let outcome = run_scenario(text, "f", false);
+    assert_eq!(outcome.complaint, "", "{text}");
+    outcome.warnings.iter().map(|it| format!("{}: {}\n", it.line, it.message)).collect()
+}
 
 /// Checks that each scenario ends with this exit code, and that its error contains this text.
 fn all_end_with(code: u8, cases: &[(impl AsRef<str>, &str)]) {

@@ -9,6 +9,8 @@
 mod conditions;
 mod given;
 pub(crate) mod inputs;
+mod lies;
+mod overlaps;
 mod shape;
 mod values;
 
@@ -25,6 +27,7 @@ use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::unquoted;
 use crate::{catalog, custom};
 use inputs::Inputs;
+use overlaps::Overlaps;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -76,6 +79,7 @@ impl<'a> Linter<'a> {
                 self.condition(condition)
             }
             Statement::Given { values, .. } => self.given(values),
+            Statement::Change { field, value, .. } => self.lie(field, value),
             _ => None,
         }
     }
@@ -124,6 +128,7 @@ pub(crate) fn in_order(warnings: impl Iterator<Item = Diagnostic>) -> Vec<Diagno
 #[derive(Default)]
 pub(crate) struct Review {
     requests: Requests,
+    overlaps: Overlaps,
     /// The last line that has run.
     line: u32,
     /// The variables that a learner's code has had.
@@ -136,6 +141,7 @@ impl Review {
     /// Records a statement that has just been performed.
     pub fn observe(&mut self, line: u32, statement: &Statement, session: &Session) {
         self.requests.observe(line, statement, session);
+        self.overlaps.observe(line, statement, session);
         if session.world().has_code() {
             self.seen.extend(session.facts().variable_names());
         }
@@ -179,7 +185,7 @@ impl Review {
         if let Some(first) = errors.first_mut() {
             *first = self.requests.explain(first.clone(), session);
         }
-        self.warnings(text, session.facts(), session.protocol(), errors)
+        session.with_start_warning(self.warnings(text, session.facts(), session.protocol(), errors))
     }
 
     fn warnings(
@@ -193,6 +199,7 @@ impl Review {
         let inputs = Inputs::of(&scenario);
         let linter = Linter::new(facts, system, &inputs);
         let mut found = linter.text(text, &scenario);
+        found.extend_from_slice(&self.overlaps.warnings);
         if linter.has_code() {
             scenario.lines.retain(|line| line.number <= self.line);
             found.extend(Linter { seen: Some(&self.seen), ..linter }.text("", &scenario));
@@ -260,7 +267,16 @@ impl FleetSession {
 impl Session {
     /// The warnings about the scenario that led to this session, if a search goes on from its end.
     pub fn search_warnings(&self, text: &str) -> Vec<Diagnostic> {
-        before_running(text, self.facts(), self.protocol(), Inputs::with_search)
+        let found = before_running(text, self.facts(), self.protocol(), Inputs::with_search);
+        self.with_start_warning(found)
+    }
+
+    /// Adds the warning about the starting state. It is about several lines, so it replaces none.
+    pub(crate) fn with_start_warning(&self, mut warnings: Vec<Diagnostic>) -> Vec<Diagnostic> {
+        if let Some(warning) = self.start_warning() {
+            warnings.insert(warnings.partition_point(|it| it.line <= warning.line), warning);
+        }
+        warnings
     }
 
     /// The reason why a search from the present step would be pointless, because a part of its condition is constant.
