@@ -31,5 +31,6 @@ mod single_node;
 mod storm;
 mod swarm;
 mod transcripts;
+mod two_phase_commit;
 mod zab;
 mod zookeeper;

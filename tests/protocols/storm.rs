@@ -68,6 +68,8 @@ fn ask(world: &mut World, client: ClientId, value: &str) {
             let proposer = world.cluster().with_role(part).next().unwrap();
             Action::Propose { proposer, value: Operation::Word(value.to_string()), round: None }
         }
+        // The simulated client must retry a lost request by itself.
+        Workload::Transaction(_) if world.requested_decision().is_some() => return,
         Workload::Transaction(_) => {
             let proposer = world.acting_coordinator().unwrap_or(first);
             Action::Propose { proposer, value: Operation::Word("commit".into()), round: None }

@@ -46,7 +46,7 @@ presets! {
     "zab": "new-epoch" "truncate" "late-read";
     "register": "two-writers";
     "quorum-register": "stale-read" "double-booking" "unsafe-quorums" "quorum-lost";
-    "two-phase-commit": "one-no-vote" "blocked" "recovery" "cooperative-termination";
+    "two-phase-commit": "one-no-vote" "blocked" "recovery" "cooperative-termination" "slow-disk";
     "two-phase-commit-raft": "failover" "quorum-lost" "participant-down";
     "pbft": "normal-case" "crashed-primary" "catching-up" "quorum-lost" "equivocation" "lying-new-primary" "two-liars"
         "three-replicas";

@@ -325,6 +325,9 @@ fn label(
 ) -> String {
     let asked = |(_, client): &(_, &Client)| client.sent_in == event.step;
     match event.kind {
+        EventKind::Retry if !event.by_hand && world.requested_decision().is_some() => {
+            return tr!("client retries").to_string();
+        }
         EventKind::Request | EventKind::Retry => {
             let client = world.clients().iter().find(asked);
             return client.map_or_else(String::new, |(id, it)| {

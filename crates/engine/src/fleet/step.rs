@@ -256,6 +256,7 @@ impl Fleet {
             | Effect::Read { .. }
             | Effect::Reply { .. }
             | Effect::Close(_)
+            | Effect::HoldCitations { .. }
             | Effect::RefuseAdmin
             | Effect::Exit => {}
         }

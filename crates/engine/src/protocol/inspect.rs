@@ -27,6 +27,12 @@ pub trait Inspect {
     fn large_variable(&mut self, name: &'static str, value: &dyn LargeVariable) {
         self.variable(name, value);
     }
+    /// A variable for which an earlier release showed `earlier`. Fingerprints still use that value,
+    /// so that the links of that release stay valid.
+    #[doc(hidden)]
+    fn corrected(&mut self, name: &'static str, value: &dyn Variable, _earlier: &dyn Variable) {
+        self.variable(name, value);
+    }
     /// The items of the variable that was just visited, if it is a list that grows with the run.
     #[doc(hidden)]
     #[inline(always)]

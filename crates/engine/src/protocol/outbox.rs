@@ -102,6 +102,15 @@ pub enum Effect {
     RefuseAdmin,
     /// The process exits at the end of this step. Its disk stays, as after a crash.
     Exit,
+    /// Moves this step's citations of some rules to the step in which the node's writes reach its
+    /// disk. It does nothing if the fsync takes no time.
+    #[doc(hidden)]
+    HoldCitations {
+        /// The rules whose citations wait.
+        rules: &'static [&'static Rule],
+        /// What this step cites in their place.
+        meanwhile: Box<Citation>,
+    },
 }
 
 /// All that the nodes of a cluster know before they start: the members, the options, and the rules that are off.
@@ -124,6 +133,8 @@ pub struct Outbox<'a, P: Protocol> {
     clock: Clock<'a>,
     effects: &'a mut Vec<Effect>,
     citations: &'a mut Vec<Citation>,
+    /// The rules that keep their facts even if tracing is off, because a later step may cite them.
+    held_rules: &'static [&'static Rule],
     protocol: PhantomData<P>,
 }
 
@@ -139,8 +150,17 @@ impl<'a, P: Protocol> Outbox<'a, P> {
         effects: &'a mut Vec<Effect>,
         citations: &'a mut Vec<Citation>,
     ) -> Self {
-        let protocol = PhantomData;
-        Outbox { me, environment, explain, last_write, clock, effects, citations, protocol }
+        Outbox {
+            me,
+            environment,
+            explain,
+            last_write,
+            clock,
+            effects,
+            citations,
+            held_rules: &[],
+            protocol: PhantomData,
+        }
     }
 
     /// Runs a step of another protocol's node, which is part of this node, and returns its effects instead of adding them. It
@@ -183,8 +203,22 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     /// values, the rule is cited but produces no sentence.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
-        let reader = self.explain.then_some(&self.environment.cluster);
+        let needs_facts = self.explain || self.held_rules.contains(&rule);
+        let reader = needs_facts.then_some(&self.environment.cluster);
         self.citations.push(Citation::new(rule, self.me, facts, reader));
+    }
+
+    /// Names the rules that [`Outbox::hold_citations`] holds. Call it before the step cites them.
+    pub(crate) fn set_held_rules(&mut self, rules: &'static [&'static Rule]) {
+        self.held_rules = rules;
+    }
+
+    /// Makes the citations of the held rules wait for the disk, as messages do. If they have to
+    /// wait, this step cites `meanwhile` instead.
+    pub(crate) fn hold_citations(&mut self, meanwhile: &'static Rule, facts: &[Fact]) {
+        let reader = self.explain.then_some(&self.environment.cluster);
+        let meanwhile = Box::new(Citation::new(meanwhile, self.me, facts, reader));
+        self.effects.push(Effect::HoldCitations { rules: self.held_rules, meanwhile });
     }
 
     /// Sends a message, once all durable changes so far are on disk.

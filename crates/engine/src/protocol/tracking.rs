@@ -1,6 +1,7 @@
 //! Tracks the step that last changed each variable of a node.
 
 use super::inspect::{Inspect, LargeVariable, Variable};
+use litemap::LiteMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -8,6 +9,8 @@ use std::rc::Rc;
 #[derive(Clone, Default)]
 pub struct Tracker {
     variables: Vec<Tracked>,
+    /// The version of each corrected variable and the step that last changed it, by position.
+    corrected: LiteMap<usize, (u64, u64)>,
     /// The position of the next variable in the current inspection.
     position: usize,
     step: u64,
@@ -45,7 +48,10 @@ impl Tracker {
 
     /// The step that last changed the variable at a position, or 0.
     pub(crate) fn written_in(&self, position: usize) -> u64 {
-        self.variables.get(position).map_or(0, |variable| variable.written_in)
+        match self.corrected.get(&position) {
+            Some((_, step)) => *step,
+            None => self.variables.get(position).map_or(0, |variable| variable.written_in),
+        }
     }
 
     /// The digest of each variable, with the step that last changed it.
@@ -83,6 +89,16 @@ impl Inspect for Tracker {
             self.record(Last::Small { version, digest: value.digest() });
         }
         self.position += 1;
+    }
+
+    fn corrected(&mut self, name: &'static str, value: &dyn Variable, earlier: &dyn Variable) {
+        let version = value.version();
+        if self.corrected.get(&self.position).is_none_or(|(last, _)| *last != version) {
+            self.corrected.insert(self.position, (version, self.step));
+            self.changed_in = self.step;
+        }
+
+        self.variable(name, earlier);
     }
 
     fn large_variable(&mut self, _name: &'static str, value: &dyn LargeVariable) {

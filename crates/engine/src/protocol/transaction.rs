@@ -33,6 +33,17 @@ impl Status {
     }
 }
 
+/// What a coordinator knows of the client's request to commit or to abort.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RequestStatus {
+    /// It knows of no request.
+    Unknown,
+    /// It is logging a record, which a failure can still lose.
+    Logging,
+    /// It has a durable record, so it will finish the transaction even after a crash.
+    Logged,
+}
+
 /// A node's part in the transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionView {
@@ -40,6 +51,8 @@ pub struct TransactionView {
     pub waits_for: NodeSet,
     /// Its state, if it is a participant.
     pub participant: Option<ParticipantView>,
+    /// What it knows of the client's request, if it is the coordinator.
+    pub(crate) request: Option<RequestStatus>,
 }
 
 /// A participant and its lock.

@@ -26,5 +26,6 @@ pub(super) mod options;
 pub(super) mod participant;
 pub(super) mod record;
 pub(super) mod rules;
+pub(super) mod unsynced;
 
 pub use node::TwoPhaseCommit;

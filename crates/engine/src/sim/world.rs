@@ -17,6 +17,7 @@ mod requests;
 mod scheduler;
 pub mod state;
 mod transaction;
+mod transaction_client;
 
 pub use connections::check_setting;
 pub use lies::Offer;
@@ -184,6 +185,8 @@ pub struct Host {
     /// The instant at which its clock was set to that speed, and the clock's reading then.
     clock_set: (Micros, Micros),
     held: Vec<UnsentMessage>,
+    /// The citations that wait for the disk, each with the write that it waits for.
+    held_citations: Vec<(WriteId, Citation)>,
     queue: VecDeque<QueuedRequest>,
     /// The status of its process after the last event, or `None` while it is down.
     status: Option<NodeStatus>,
@@ -225,6 +228,8 @@ pub struct World {
     in_flight: Vec<Packet>,
     links: Links,
     clients: Clients,
+    /// The latest request that a coordinator has received to commit or abort the transaction.
+    request_to_decide: Option<transaction_client::RequestToDecide>,
     load: Load,
     meter: Meter,
     /// The last commands of the clients outside the load, until they get their replies.
@@ -309,6 +314,7 @@ impl World {
             in_flight: Vec::new(),
             links: Links::default(),
             clients: Clients::default(),
+            request_to_decide: None,
             load: Load::default(),
             meter: Meter::default(),
             tickets: LiteMap::new(),
@@ -369,6 +375,7 @@ impl Host {
             clock: 1000,
             clock_set: (Micros::ZERO, Micros::ZERO),
             held: Vec::new(),
+            held_citations: Vec::new(),
             queue: VecDeque::new(),
             status: None,
             variables: Tracker::default(),

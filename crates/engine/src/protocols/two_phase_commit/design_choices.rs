@@ -24,6 +24,11 @@ pub const DESIGN_CHOICES: &[DesignChoice] = &[
         section: "Mohan, Lindsay and Obermarck 1986",
     },
     DesignChoice {
+        asks: "What if the request to commit is lost?",
+        says: "A coordinator that fails before its start record is durable forgets the request, and the participants still hold their locks. In the book, they time out and abort. Here idle-timeout is off by default, so the client retries instead, once a coordinator is available and at least 500 ms have passed.",
+        section: "Our own rule",
+    },
+    DesignChoice {
         asks: "When does a participant give up before it has voted?",
         says: "It may abort at any time until it votes yes. Here it does so after a restart, when it is asked to, or after idle-timeout. That timeout is off by default, so that the transaction waits for you to commit it.",
         section: "Bernstein, Hadzilacos and Goodman, chapter 7",

@@ -16,11 +16,16 @@ fn running<P: Host>(now: &Moment<P>, holds: fn(&Participant) -> bool) -> NodeSet
     matching.map(|(node, _)| node).collect()
 }
 
+/// The running nodes that are waiting for an fsync.
+fn syncing<P: Host>(now: &Moment<P>) -> NodeSet {
+    now.running().filter(|(_, node)| !node.unsynced().is_empty()).map(|(id, _)| id).collect()
+}
+
 /// The node that acts as the coordinator. If a stale leader does too, this is the newer one.
-fn coordinator<'a, P: Host>(now: &Moment<'a, P>) -> Option<(NodeId, &'a Coordinator)> {
+fn coordinator<P: Host>(now: &Moment<P>) -> Option<(NodeId, Coordinator)> {
     let acting = now.running().filter(|(_, node)| node.coordinator().is_some());
     let (id, node) = acting.max_by_key(|(_, node)| node.status().epoch)?;
-    Some((id, node.coordinator()?))
+    Some((id, node.unsynced().visible(node.coordinator()?)))
 }
 
 /// Every participant has reached this decision.
@@ -52,7 +57,7 @@ pub fn votes<P: Host>(now: &Moment<P>) -> Option<Count> {
         true => msg!("All are needed to commit."),
         false => msg!("With the rule off, a majority commits."),
     };
-    let cast = running(now, |it| it.status != Status::Working) - it.no;
+    let cast = running(now, |it| it.status != Status::Working) - it.no - (syncing(now) - it.yes);
     let count = Count::toward_quorum("", it.yes, cast, (it.needed, all), enough);
     Some(Count { rejected: it.no, ..count }.of_kind(CountKind::YesVotes, node))
 }
@@ -77,5 +82,6 @@ pub fn is_logging<P: Host>(now: &Moment<P>) -> Option<Claim> {
 }
 
 pub fn has_aborted_alone<P: Host>(now: &Moment<P>) -> Option<Claim> {
-    now.claim(facts![node = running(now, |it| it.status == Status::Aborted).iter().next()?])
+    let aborted = running(now, |it| it.status == Status::Aborted) - syncing(now);
+    now.claim(facts![node = aborted.iter().next()?])
 }

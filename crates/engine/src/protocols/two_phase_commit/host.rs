@@ -6,6 +6,7 @@ use super::message::CommitMessage;
 use super::options::CommitTimer;
 use super::participant::Participant;
 use super::record::Decision;
+use super::unsynced::Unsynced;
 use crate::protocol::Protocol;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use crate::protocol::outbox::Outbox;
@@ -38,6 +39,8 @@ pub trait Host:
     /// The node's state as the coordinator, if it is acting as the coordinator now.
     fn coordinator(&self) -> Option<&Coordinator>;
     fn participant(&self) -> Option<&Participant>;
+    /// The records that wait for the node's own disk. Those in a Raft log are not among them.
+    fn unsynced(&self) -> &Unsynced;
     /// The decision that the node can act on. One that is waiting for an fsync does not count, because a crash can undo it.
     fn decision(&self, disk: &Self::Stable) -> Option<Decision>;
 }

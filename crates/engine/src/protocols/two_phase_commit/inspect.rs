@@ -4,13 +4,14 @@ use super::coordinator::{Coordinator, Phase};
 use super::host::{PARTICIPANTS, participants};
 use super::message::vote_name;
 use super::participant::Participant;
-use super::record::{Persistent, Record, Records};
+use super::record::{Decision, Persistent, Record, Records};
+use super::unsynced::Unsynced;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::CommandKind;
 use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
-use crate::protocol::transaction::{ParticipantView, TransactionView};
+use crate::protocol::transaction::{ParticipantView, RequestStatus, TransactionView};
 use crate::protocol::{Given, NodeStatus, Stable};
 use crate::translation::{lookup, msg, tr};
 
@@ -38,7 +39,8 @@ impl Stable for Persistent {
         see.group(msg!("Persistent state on all nodes"));
         see.variable("records", &self.records);
         if let Some(can_commit) = self.can_commit {
-            see.variable("vote", &vote_name(can_commit));
+            let vote = vote_name(can_commit && !self.has_aborted_unprepared);
+            see.corrected("vote", &vote, &vote_name(can_commit));
         }
     }
 
@@ -56,8 +58,8 @@ impl Stable for Persistent {
     }
 }
 
-pub fn coordinator(coordinator: &Coordinator, see: &mut dyn Inspect) {
-    let phase = match coordinator.phase {
+pub fn coordinator(coordinator: &Coordinator, unsynced: &Unsynced, see: &mut dyn Inspect) {
+    let name = |phase| match phase {
         Phase::Idle => "idle",
         Phase::Logging(_) => "logging",
         Phase::Voting => "voting",
@@ -65,16 +67,21 @@ pub fn coordinator(coordinator: &Coordinator, see: &mut dyn Inspect) {
         Phase::Ended(_) => "ended",
     };
     see.group(msg!("On the coordinator, volatile"));
-    see.variable("phase", &phase);
+    see.corrected("phase", &name(unsynced.visible(coordinator).phase), &name(coordinator.phase));
     see.variable("yesVotes", &coordinator.yes);
     see.variable("noVotes", &coordinator.no);
     see.variable("acks", &coordinator.acks);
 }
 
-pub fn participant(participant: &Participant, see: &mut dyn Inspect) {
+/// Shows a node's decision once its record is durable.
+pub fn decision(in_memory: Option<Decision>, unsynced: &Unsynced, see: &mut dyn Inspect) {
+    see.corrected("decision", &unsynced.durable_decision(in_memory), &in_memory);
+}
+
+pub fn participant(participant: &Participant, unsynced: &Unsynced, see: &mut dyn Inspect) {
     see.group(msg!("On participants, volatile"));
     see.variable("status", &participant.status.name());
-    see.variable("decision", &participant.decision());
+    decision(participant.decision(), unsynced, see);
     see.variable("key", &participant.key);
     see.variable("locked", &participant.decision().is_none());
     see.variable("waitingFor", &participant.awaited);
@@ -107,7 +114,13 @@ pub fn coordinating(coordinator: &Coordinator, view: NodeView, cluster: &Cluster
         Phase::Decided(_) => tr!("waiting for acks").to_string(),
         Phase::Ended(_) => tr!("done").to_string(),
     };
-    let transaction = Some(Box::new(TransactionView { waits_for, participant: None }));
+    let request = Some(match coordinator.phase {
+        Phase::Idle => RequestStatus::Unknown,
+        Phase::Logging(_) => RequestStatus::Logging,
+        Phase::Voting | Phase::Decided(_) | Phase::Ended(_) => RequestStatus::Logged,
+    });
+
+    let transaction = Some(Box::new(TransactionView { waits_for, participant: None, request }));
     NodeView { doing, transaction, ..view }
 }
 
@@ -119,7 +132,11 @@ pub fn participant_view(participant: &Participant, disk: &Persistent) -> NodeVie
         phase: Some(lookup(status.name()).to_string()),
         doing: if is_blocked { tr!("blocked").to_string() } else { String::new() },
         card: Vec::from_iter(status.holds_lock().then(|| tr!("{key} is locked", key))),
-        transaction: Some(Box::new(TransactionView { waits_for: awaited, participant: Some(own) })),
+        transaction: Some(Box::new(TransactionView {
+            waits_for: awaited,
+            participant: Some(own),
+            request: None,
+        })),
         ..with_records(PARTICIPANT_STATUS, Glyph::Square, &disk.records)
     }
 }

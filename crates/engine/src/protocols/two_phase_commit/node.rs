@@ -11,6 +11,7 @@ use super::options::*;
 use super::participant::{self, Participant};
 use super::record::{Decision, Persistent, Record};
 use super::rules::{PERSIST_DECISION, RULES};
+use super::unsynced::{AFTER_FSYNC, Unsynced};
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::{Count, Headline, Moment, otherwise};
@@ -26,6 +27,7 @@ use crate::protocol::{NodeStatus, Protocol};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TwoPhaseCommit {
     stable: Persistent,
+    unsynced: Unsynced,
     role: Role,
 }
 
@@ -41,6 +43,7 @@ const HEADLINES: &[Headline<TwoPhaseCommit>] = &[
     ("{node} is blocked, and keeps its lock.", one_is_blocked),
     ("{count} participants are blocked.", several_are_blocked),
     ("The coordinator is down.", coordinator_is_down),
+    ("{node} is logging the {record} record.", is_logging),
     ("{node} has decided to commit.", |now| has_decided(now, Decision::Commit)),
     ("{node} has decided to abort.", |now| has_decided(now, Decision::Abort)),
     ("{node} needs {more}.", needs_votes),
@@ -99,7 +102,7 @@ impl Protocol for TwoPhaseCommit {
             Some(_) => Role::Participant(Participant::start(me, &disk, out)),
             None => Role::Coordinator(Coordinator::of(&disk.records)),
         };
-        TwoPhaseCommit { stable: disk, role }
+        TwoPhaseCommit { stable: disk, unsynced: Unsynced::default(), role }
     }
 
     fn on_restart(&mut self, out: &mut Outbox<Self>) {
@@ -127,20 +130,20 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>) {
-        if let Role::Participant(participant) = &mut self.role {
-            participant.on_read(request, out);
-        }
+        self.step(out, |_, _| None, |it, _, out| it.on_read(request, out));
     }
 
-    fn on_synced(&mut self, _write: WriteId, _out: &mut Outbox<Self>) {}
+    fn on_synced(&mut self, write: WriteId, _out: &mut Outbox<Self>) {
+        self.unsynced.on_synced(write);
+    }
 
     fn inspect(&self, see: &mut dyn Inspect) {
         match &self.role {
             Role::Coordinator(it) => {
-                inspect::coordinator(it, see);
-                see.variable("decision", &it.decision());
+                inspect::coordinator(it, &self.unsynced, see);
+                inspect::decision(it.decision(), &self.unsynced, see);
             }
-            Role::Participant(it) => inspect::participant(it, see),
+            Role::Participant(it) => inspect::participant(it, &self.unsynced, see),
         }
     }
 
@@ -160,7 +163,7 @@ impl Protocol for TwoPhaseCommit {
             Role::Coordinator(it) => {
                 let view =
                     inspect::with_records(self.status(), Glyph::Pentagon, &self.stable.records);
-                inspect::coordinating(it, view, cluster)
+                inspect::coordinating(&self.unsynced.visible(it), view, cluster)
             }
             Role::Participant(it) => inspect::participant_view(it, &self.stable),
         }
@@ -196,6 +199,8 @@ impl TwoPhaseCommit {
         as_participant: impl FnOnce(&mut Participant, &mut Persistent, &mut Outbox<Self>),
     ) {
         let before = self.stable.records.0.len();
+        out.set_held_rules(AFTER_FSYNC);
+
         match &mut self.role {
             Role::Coordinator(it) => {
                 let mut next = as_coordinator(it, out);
@@ -206,9 +211,8 @@ impl TwoPhaseCommit {
             }
             Role::Participant(it) => as_participant(it, &mut self.stable, out),
         }
-        if self.stable.records.0.len() > before {
-            out.write(self.stable.clone());
-        }
+
+        self.unsynced.persist(&self.stable.records.0[before..], &self.stable, out);
     }
 }
 
@@ -229,6 +233,10 @@ impl Host for TwoPhaseCommit {
 
     fn participant(&self) -> Option<&Participant> {
         if let Role::Participant(it) = &self.role { Some(it) } else { None }
+    }
+
+    fn unsynced(&self) -> &Unsynced {
+        &self.unsynced
     }
 
     fn decision(&self, disk: &Persistent) -> Option<Decision> {

@@ -29,8 +29,10 @@ pub static COOPERATIVE: OptionSpec = OptionSpec {
 };
 
 /// The options that every kind of two-phase commit refuses.
-pub const NO_CLIENT_RETRY: (&str, &str) =
-    ("client-retry", "its clients only read, and a read waits at its participant for the lock");
+pub const NO_CLIENT_RETRY: (&str, &str) = (
+    "client-retry",
+    "a read waits at its participant for the lock, and a lost request to commit is always retried",
+);
 
 /// A node has at most one of these timers running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

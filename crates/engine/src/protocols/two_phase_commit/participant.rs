@@ -170,8 +170,12 @@ impl Participant {
                 set_timer(CommitTimer::Decision, out);
             }
             status => {
-                let vote = vote_name(status != Status::Aborted);
-                out.cite(&REPEAT_VOTE, facts![vote, state = lookup(status.name())]);
+                // A no that follows a yes only reports the abort, so it is not called a vote.
+                let follows_yes = status == Status::Aborted && !disk.has_aborted_unprepared;
+                let word = vote_name(status != Status::Aborted);
+                let vote = (!follows_yes).then_some(word);
+                let reply = follows_yes.then_some(word);
+                out.cite(&REPEAT_VOTE, facts![vote, reply, state = lookup(status.name())]);
             }
         }
         let is_yes = self.status != Status::Aborted;
@@ -213,6 +217,7 @@ impl Participant {
     /// Commits or aborts, and releases the lock.
     fn decide<P: Host>(&mut self, decision: Decision, disk: &mut Persistent, out: &mut Outbox<P>) {
         disk.records.0.push(Record::Decided(decision));
+        disk.has_aborted_unprepared = self.status == Status::Working && decision == Decision::Abort;
         (self.status, self.awaited) = (status_after(decision), NodeSet::EMPTY);
         (self.has_asked, self.is_blocked) = (false, false);
         out.cancel_timer(CommitTimer::Idle.into());

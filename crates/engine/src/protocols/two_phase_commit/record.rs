@@ -6,6 +6,7 @@ use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::transaction::{ABORT, COMMIT};
 use crate::protocol::value::Value;
+use std::hash::{Hash, Hasher};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
@@ -106,9 +107,18 @@ impl Variable for Records {
 }
 
 /// The durable state of a participant, or of a coordinator that has a single disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Persistent {
     pub records: Records,
     /// On a participant, whether it is able to commit. A scenario sets this to false for a booking that fails.
     pub can_commit: Option<bool>,
+    /// True if the participant aborted without having voted yes, so that its vote is no.
+    pub has_aborted_unprepared: bool,
+}
+
+/// The last field affects no step, and is left out so that earlier fingerprints stay valid.
+impl Hash for Persistent {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.records, self.can_commit).hash(state);
+    }
 }

@@ -27,7 +27,7 @@ rules! {
     REPEAT_VOTE = "repeat-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant never changes its vote. One that has aborted votes no.",
         ["on Prepare, if already prepared or decided:", "  reply Vote(no) if aborted, and otherwise Vote(yes)"], line 1,
-        what "{me} votes {vote}.",
+        what "{me} votes {vote|}. {me} replies {reply|} to a repeated Prepare.",
         why "It has already {state}.";
     ABORT_ALONE = "abort-alone", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that has not voted yes may abort on its own at any time, because the coordinator cannot commit without its vote.",
@@ -44,7 +44,7 @@ rules! {
         ["when every participant has voted yes:", "  log commit"], line 0,
         what "{me} has enough yes votes to commit.",
         why "{voters} voted yes.",
-        counts voters through COUNT_VOTE: "decided to commit";
+        counts voters through COUNT_VOTE: "voted to commit";
     ABORT_ON_NO = "abort-on-no", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A single no vote aborts the transaction.",
         ["on Vote(no):", "  log abort"], line 1,
@@ -53,21 +53,26 @@ rules! {
     ABORT_ON_TIMEOUT = "abort-on-timeout", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "If a vote does not arrive in time, the coordinator aborts. That is safe, because no participant can have committed before the coordinator decides.",
         ["on vote timeout:", "  log abort"], line 1,
-        what "{me} times out, and aborts the transaction.",
+        what "{me} times out, and has to abort the transaction.",
         why "It has no vote from {missing}, and no participant can have committed yet.";
     ABORT_ON_REQUEST = "abort-on-request", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "Until the coordinator has decided, the client can ask it to abort.",
         ["on the client's request to abort, if undecided:", "  log abort"], line 1,
-        what "{me} aborts the transaction.",
+        what "{me} starts to abort the transaction.",
         why "The client asked it to {wanted} before any decision was made.";
     PERSIST_DECISION = "persist-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["decision_not_persisted"], "Atomicity"),
         "The coordinator persists its decision before it tells any participant. That write is the commit point: from then on, the outcome survives any crash.",
         ["after deciding:", "  log the decision, and fsync", "  send the decision"], line 1,
         also "{me} writes the {decision} record first.";
+    AWAIT_FSYNC = "await-fsync", "Our own rule", Switch::Fixed,
+        "A node sends nothing while one of its records is waiting for an fsync. A vote or a decision counts only once its record is on the disk, because a crash would lose it until then.",
+        ["after logging a record:", "  wait for the fsync", "  send the messages"], line 1,
+        also "{me} waits for its {record} record to reach the disk.",
+        why "A crash would still lose the record, so it sends nothing yet.";
     ANNOUNCE = "announce", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "In Phase 2, the coordinator sends its decision to the participants. One that voted no has already aborted, and needs no message.",
         ["once the decision is durable:", "  send Commit or Abort to the participants"], line 1,
-        also "{me} sends {message} to {participants|no participant}.",
+        also "{me} sends {message} to {participants|}.",
         why "The decision is final.";
     FOLLOW_DECISION = "follow-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that learns the decision logs it, commits or aborts, and releases its locks.",
@@ -125,7 +130,7 @@ rules! {
     RECOVER_UNDECIDED = "recover-undecided", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A coordinator that recovers with a start record but no decision aborts. No participant can have committed, because a decision is logged before it is sent.",
         ["on recovery, with start but no decision:", "  log abort"], line 1,
-        what "{me} aborts the unfinished transaction.",
+        what "{me} has to abort the unfinished transaction.",
         why "Its log has a start record but no decision, so no participant can have been told to commit.";
     RECOVER_DECIDED = "recover-decided", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "A coordinator that recovers with a decision but no end record sends the decision again, because it no longer knows which participants have it.",

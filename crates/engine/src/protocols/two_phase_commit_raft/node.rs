@@ -23,6 +23,7 @@ use crate::protocols::two_phase_commit::invariants::{Ghost, THEOREMS, invariants
 use crate::protocols::two_phase_commit::options::*;
 use crate::protocols::two_phase_commit::participant::{self, Participant};
 use crate::protocols::two_phase_commit::record::{Decision, Persistent};
+use crate::protocols::two_phase_commit::unsynced::{AFTER_FSYNC, Unsynced};
 
 /// The size in a `cluster` line is that of the Raft group.
 const COORDINATORS: MemberRole = MemberRole { usual: 3, sized: true, ..host::COORDINATORS };
@@ -33,6 +34,7 @@ const PARTICIPANTS: MemberRole = MemberRole { sized: false, ..host::PARTICIPANTS
 pub struct TwoPhaseCommitRaft {
     /// On a server of the coordinator, this is a copy of Raft's own durable state.
     stable: EitherDisk,
+    unsynced: Unsynced,
     role: Role,
 }
 
@@ -118,15 +120,16 @@ impl Protocol for TwoPhaseCommitRaft {
     }
 
     fn start(me: NodeId, disk: EitherDisk, out: &mut Outbox<Self>) -> Self {
+        let unsynced = Unsynced::default();
         match disk {
             EitherDisk::Raft(disk) => {
                 let replica = Box::new(Replica::start(me, disk, out));
                 let stable = EitherDisk::Raft(replica.raft.stable().clone());
-                TwoPhaseCommitRaft { stable, role: Role::Replica(replica) }
+                TwoPhaseCommitRaft { stable, unsynced, role: Role::Replica(replica) }
             }
             EitherDisk::Participant(ref own) => {
                 let role = Role::Participant(Participant::start(me, own, out));
-                TwoPhaseCommitRaft { stable: disk, role }
+                TwoPhaseCommitRaft { stable: disk, unsynced, role }
             }
         }
     }
@@ -167,6 +170,7 @@ impl Protocol for TwoPhaseCommitRaft {
     }
 
     fn on_synced(&mut self, write: WriteId, out: &mut Outbox<Self>) {
+        self.unsynced.on_synced(write);
         self.as_replica(|it| it.run_raft(out, |raft, out| raft.on_synced(write, out)));
     }
 
@@ -175,11 +179,12 @@ impl Protocol for TwoPhaseCommitRaft {
             Role::Replica(it) => {
                 it.raft.inspect(see);
                 let standby = Coordinator::of(&it.records);
-                inspect::coordinator(it.coordinator.as_ref().unwrap_or(&standby), see);
+                let coordinator = it.coordinator.as_ref().unwrap_or(&standby);
+                inspect::coordinator(coordinator, &self.unsynced, see);
                 see.variable("records", &it.records);
                 see.variable("decision", &it.records.decision());
             }
-            Role::Participant(it) => inspect::participant(it, see),
+            Role::Participant(it) => inspect::participant(it, &self.unsynced, see),
         }
     }
 
@@ -277,10 +282,11 @@ impl TwoPhaseCommitRaft {
             (&mut self.role, &mut self.stable)
         {
             let before = disk.records.0.len();
+            out.set_held_rules(AFTER_FSYNC);
             step(it, disk, out);
-            if disk.records.0.len() > before {
-                out.write(self.stable.clone());
-            }
+
+            let added = disk.records.0[before..].to_vec();
+            self.unsynced.persist(&added, &self.stable, out);
         }
     }
 }
@@ -292,6 +298,10 @@ impl Host for TwoPhaseCommitRaft {
 
     fn participant(&self) -> Option<&Participant> {
         if let Role::Participant(it) = &self.role { Some(it) } else { None }
+    }
+
+    fn unsynced(&self) -> &Unsynced {
+        &self.unsynced
     }
 
     fn decision(&self, disk: &EitherDisk) -> Option<Decision> {

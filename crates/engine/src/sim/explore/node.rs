@@ -141,6 +141,7 @@ impl Node {
             | Effect::NoteOverwrite(_)
             | Effect::Read { .. }
             | Effect::Reply { .. }
+            | Effect::HoldCitations { .. }
             | Effect::RefuseAdmin
             | Effect::Exit => {}
         }

@@ -269,16 +269,20 @@ impl RecoveryRun<'_, '_> {
         }
     }
 
-    /// Every node commits or aborts the transaction. The request to commit is repeated, because a crash may have lost it.
+    /// Every node commits or aborts the transaction. The commit is requested here only if the run
+    /// has made no request, because the simulated client must retry a lost one by itself.
     fn terminate(&mut self) -> Option<Missing> {
         self.heal();
         self.await_late_messages();
         if self.world().elects_coordinator() && self.lasting_leader().is_none() {
             return Some(Missing::Leader);
         }
-        let (proposer, value) =
-            (self.world().acting_coordinator()?, Operation::Word(COMMIT.into()));
-        self.act(Action::Propose { proposer, value, round: None });
+
+        if self.world().requested_decision().is_none() {
+            let proposer = self.world().acting_coordinator()?;
+            let value = Operation::Word(COMMIT.into());
+            self.act(Action::Propose { proposer, value, round: None });
+        }
         self.expect_everywhere("decision", Missing::Outcome)
     }
 

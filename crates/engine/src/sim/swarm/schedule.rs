@@ -222,6 +222,11 @@ impl Recorder {
                 let index = (0..protocol.timer_count()).find(is_it)?;
                 event.node.map(|node| RecordedAction::Move(Action::Fire(node, index)))
             }
+            EventKind::Retry if !world.coordinators().is_empty() => {
+                let value = world.requested_decision()?.clone();
+                let retry = Action::Propose { proposer: event.node?, value, round: None };
+                Some(RecordedAction::Move(retry))
+            }
             EventKind::Retry => {
                 let mut clients = world.clients().iter();
                 let asks = clients.find(|(_, client)| client.sent_in == event.step);

@@ -202,6 +202,7 @@ impl World {
         host.paused = false;
         host.disk.crash();
         host.held.clear();
+        host.held_citations.clear();
         host.queue.clear();
         host.timers.fill(None);
         host.next_timer = None;
@@ -338,10 +339,18 @@ impl World {
                 )
             }
         });
-        let proposal = Proposal { value: Command::new(value.clone(), None), round };
-        self.scratch.inputs.push_back((proposer, Input::Propose(proposal)));
-        self.run_inputs();
+        self.send_proposal(proposer, value, round);
         self.finish(event)
+    }
+
+    pub(super) fn send_proposal(&mut self, to: NodeId, value: &Operation, round: Option<u64>) {
+        if self.coordinators().contains(to) {
+            self.note_request_to_decide(value);
+        }
+
+        let proposal = Proposal { value: Command::new(value.clone(), None), round };
+        self.scratch.inputs.push_back((to, Input::Propose(proposal)));
+        self.run_inputs();
     }
 
     /// The oracle's choice reaches all the nodes that it names in one step, the leader first.

@@ -135,6 +135,9 @@ impl World {
                 }
                 Effect::RefuseAdmin => self.scratch.is_refused = true,
                 Effect::Exit => exits = true,
+                Effect::HoldCitations { rules, meanwhile } => {
+                    self.hold_citations(node, rules, *meanwhile);
+                }
                 Effect::Close(peer) => {
                     self.observer.routine.is_eventful = true;
                     self.break_connection(network::pair(node, peer));
@@ -206,6 +209,29 @@ impl World {
         }
     }
 
+    fn hold_citations(&mut self, node: NodeId, rules: &[&'static Rule], meanwhile: Citation) {
+        let host = &mut self.hosts[node.index()];
+        if host.disk.is_synced() {
+            return;
+        }
+
+        let write = host.disk.last_write();
+        let held = self.scratch.citations.extract_if(.., |it| rules.contains(&it.rule));
+        host.held_citations.extend(held.map(|citation| (write, citation)));
+        self.scratch.citations.push(meanwhile);
+    }
+
+    /// Cites the rules that have waited for the fsync in progress. Returns true if there are any.
+    pub(super) fn release_citations(&mut self, node: NodeId) -> bool {
+        let host = &mut self.hosts[node.index()];
+        let Some(sync) = &host.disk.syncing else { return false };
+
+        let count = host.held_citations.partition_point(|(write, _)| *write <= sync.write);
+        let released = host.held_citations.drain(..count);
+        self.scratch.citations.extend(released.map(|(_, citation)| citation));
+        count > 0
+    }
+
     /// Starts an fsync of the writes so far, if none is in progress. An fsync that takes no time completes immediately.
     pub(super) fn begin_sync(&mut self, node: NodeId) {
         if !self.hosts[node.index()].disk.has_waiting_write() {
@@ -221,6 +247,7 @@ impl World {
         if disk.begin(self.now, self.now + length, order) {
             self.scheduled = order;
             if length == Micros::ZERO {
+                self.release_citations(node);
                 self.disk_completes(node);
             }
         }

@@ -10,6 +10,7 @@ pub(super) enum Due {
     Timer(NodeId, usize),
     Sync(NodeId),
     Retry(ClientId),
+    RetryToDecide(NodeId),
     Work(NodeId),
     Load(NodeId),
 }
@@ -45,6 +46,7 @@ impl World {
             Due::Timer(node, timer) => self.fire(node, timer, false),
             Due::Sync(node) => self.complete_sync(node, false),
             Due::Retry(client) => self.retry(client, None),
+            Due::RetryToDecide(coordinator) => self.retry_to_decide(coordinator)?,
             Due::Work(node) => self.finish_work(node)?,
             Due::Load(leader) => self.send_load(leader),
         })
@@ -120,6 +122,9 @@ impl World {
                     consider(key, Due::Retry(id));
                 }
             }
+        }
+        if let Some((due, coordinator)) = self.next_retry_to_decide() {
+            consider((due.max(self.now), LAST), Due::RetryToDecide(coordinator));
         }
         if let Some(due) = self.load.due()
             && let Some(leader) = self.leader().filter(|it| self.host(*it).is_awake())
@@ -266,7 +271,11 @@ impl World {
         let syncing = self.hosts[node.index()].disk.syncing.as_ref();
         let cause = Cause::Step(syncing.map_or(0, |sync| sync.written_in));
         let event = self.begin(EventKind::Sync, Some(node), cause, by_hand);
-        self.remark(|cluster| tr!("{node}'s fsync finishes.", node = cluster.name(node)));
+        let has_waited = self.release_citations(node);
+        self.remark(|cluster| match (has_waited, cluster.name(node)) {
+            (true, node) => tr!("{node} had to wait for its fsync, which has now finished.", node),
+            (false, node) => tr!("{node}'s fsync finishes.", node),
+        });
         self.disk_completes(node);
         self.begin_sync(node);
         self.run_inputs();
@@ -355,6 +364,7 @@ impl World {
         event.stepped_down = changed.filter(|_| !event.kind.is_on_disk()).find(has_stepped_down);
         event.elected = self.settle_step();
         self.inform_load(&event);
+        self.follow_request_to_decide();
         event.changed =
             event.node.is_some_and(|node| self.host(node).variables.changed_in() == event.step);
         event.committed = self.observer.committed_len() > self.scratch.committed_before;

@@ -1,0 +1,158 @@
+//! Two-phase commit releases its locks after failures, and describes only what is durable.
+
+use crate::full_run::repetitions;
+use quorarium::protocol::cluster::NodeId;
+use quorarium::protocol::time::Micros;
+use quorarium::protocol::value::Value;
+use quorarium::session::Session;
+use quorarium::session::runner::play_observed;
+use quorarium::sim::action::Action;
+use quorarium::sim::event::EventKind;
+use quorarium::sim::world::World;
+use rand::seq::IteratorRandom;
+use rand::{RngExt, SeedableRng};
+use rand_chacha::ChaCha8Rng;
+use std::collections::BTreeMap;
+
+const SINGLE: &str = "cluster two-phase-commit 3; set disk 5ms";
+const OVER_RAFT: &str = "cluster two-phase-commit-raft 3; set disk 5ms; timeout C1; settle";
+
+/// Runs a scenario whose statements are separated by semicolons or line breaks.
+fn run(text: &str) -> Session {
+    let played = play_observed(&text.replace("; ", "\n"), &mut |_, _, _| {});
+    assert!(played.errors.is_empty(), "{text}: {:?}", played.errors);
+    played.session.unwrap()
+}
+
+/// The kinds of the steps whose explanation has these words.
+fn steps_saying(session: &Session, words: &str) -> Vec<EventKind> {
+    let lines = session.tell(0, session.position());
+    lines.iter().filter(|line| line.text().contains(words)).map(|line| line.event.kind).collect()
+}
+
+#[test]
+fn a_request_that_a_leader_loses_is_retried_once() {
+    for fault in ["drop all; crash C1; run 1s; restart C1; run 60s", "isolate C1; run 2s"] {
+        let session = run(&format!(
+            "cluster two-phase-commit-raft 3; timeout C1; settle; propose C1 commit; {fault}
+            expect count(locked = true) = 0 and count(status = committed) = 3"
+        ));
+        assert_eq!(steps_saying(&session, "The client retries"), [EventKind::Retry]);
+        assert_eq!(run(&session.to_scenario()).fingerprint(), session.fingerprint());
+    }
+}
+
+#[test]
+fn the_client_retries_its_latest_request() {
+    run(&format!(
+        "{SINGLE}; propose C1 commit; propose C1 abort; crash C1; restart C1; run 1s
+        expect all.decision = abort"
+    ));
+}
+
+#[test]
+fn a_logged_request_is_not_retried() {
+    for fault in ["crash C1; restart C1", "wipe C1"] {
+        let session = run(&format!("{SINGLE}; propose C1 commit; sync C1; {fault}; run 2s"));
+        assert_eq!(steps_saying(&session, "The client retries"), []);
+    }
+}
+
+#[test]
+fn votes_and_decisions_are_described_when_their_fsync_finishes() {
+    for setup in [SINGLE, OVER_RAFT] {
+        let session = run(&format!("{setup}; propose C1 commit; settle"));
+        for words in ["votes yes", "commits, and releases"] {
+            assert_eq!(steps_saying(&session, words), [EventKind::Sync; 3], "{setup}: {words}");
+        }
+    }
+}
+
+#[test]
+fn a_decision_that_a_crash_undoes_is_never_announced() {
+    let logging = format!("{SINGLE}; propose C1 commit; run until C1.yesVotes = [P1 P2 P3]");
+    let before = run(&format!("{logging}; expect C1.phase = logging and C1.decision = none"));
+    assert_eq!(before.headline().1, "C1 is logging the commit record.");
+
+    let after = run(&format!("{logging}; crash C1; restart C1; settle"));
+    assert_eq!(steps_saying(&after, "sends Commit"), []);
+    assert_eq!(steps_saying(&after, "The decision is final"), [EventKind::Sync]);
+}
+
+#[test]
+fn a_yes_vote_stays_yes_after_an_abort() {
+    for setup in ["", "rule off two-phase-commit.persist-prepare"] {
+        let session = run(&format!(
+            "cluster two-phase-commit 1\n{setup}
+            propose C1 commit; duplicate C1->P1 Prepare; deliver #1
+            propose C1 abort; deliver C1->P1 Abort; settle
+            expect P1.status = aborted and P1.vote = yes"
+        ));
+        assert_eq!(steps_saying(&session, "votes no"), []);
+    }
+}
+
+/// A world in which no node may ever show two different decisions.
+struct Watched {
+    world: World,
+    decisions: BTreeMap<NodeId, Value>,
+    retries: usize,
+}
+
+impl Watched {
+    fn run_for(&mut self, millis: u64) {
+        let end = self.world.now() + Micros::from_millis(millis);
+        while self.world.next_due().is_some_and(|due| due <= end) {
+            let event = self.world.advance(false).unwrap();
+            self.retries += usize::from(event.kind == EventKind::Retry);
+
+            let node = event.node.unwrap();
+            let decision = self.world.variable(node, "decision").unwrap();
+            if decision != Value::None {
+                assert_eq!(*self.decisions.entry(node).or_insert(decision.clone()), decision);
+            }
+        }
+        self.world.perform(&Action::Wait(end), false).unwrap();
+    }
+
+    /// Crashes, pauses or isolates a node for a while, and then repairs it.
+    fn disturb(&mut self, rng: &mut ChaCha8Rng) {
+        let any = self.world.cluster().nodes().choose(rng).unwrap();
+        let node = self.world.acting_coordinator().filter(|_| rng.random()).unwrap_or(any);
+        let others = self.world.cluster().others(node);
+        let links: Vec<_> = others.flat_map(|other| [(node, other), (other, node)]).collect();
+        let actions = match rng.random_range(0..4) {
+            0 => [Action::Cut(links.clone()), Action::Heal(links)],
+            1 => [Action::Pause(node), Action::Resume(node)],
+            _ => [Action::Crash(node), Action::Restart(node)],
+        };
+
+        for action in actions {
+            let longest = [4, 30, 700][rng.random_range(0..3)];
+            self.run_for(rng.random_range(0..longest));
+            self.world.perform(&action, false).unwrap();
+        }
+    }
+}
+
+#[test]
+fn after_one_request_and_random_failures_no_lock_stays() {
+    for setup in [SINGLE, OVER_RAFT] {
+        let start = run(&format!("{setup}; propose C1 commit"));
+        let mut retries = 0;
+        for seed in 0..repetitions(200, 5_000) {
+            let mut rng = ChaCha8Rng::seed_from_u64(seed);
+            let mut watched =
+                Watched { world: start.world().clone(), decisions: BTreeMap::new(), retries: 0 };
+            (0..4).for_each(|_| watched.disturb(&mut rng));
+            watched.run_for(3_000);
+            retries += watched.retries;
+
+            let world = watched.world;
+            let is_locked = |node| world.variable(node, "locked") == Some(Value::Bool(true));
+            assert!(!world.cluster().nodes().any(is_locked), "{setup}, seed {seed}");
+            assert_eq!(world.breaches(), [], "{setup}, seed {seed}");
+        }
+        assert!(retries > 0, "{setup}: no run lost its request");
+    }
+}
