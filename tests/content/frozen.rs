@@ -170,7 +170,7 @@ fn a_language_file_of_format_2_keeps_every_row() {
     let rows = File::read(text).unwrap().rows();
     assert!(written_keys(text).iter().all(|key| rows.iter().any(|(it, _)| it == key)));
     // These rows follow sentences that have been reworded.
-    assert!(rows.iter().any(|(key, _)| key == "{me} sends the write to {others|no other node}."));
+    assert!(rows.iter().any(|(key, _)| key == "{me} sends the write to {others|}."));
     assert!(rows.iter().any(|(_, it)| it == "{one} und {other} sind über {key} uneins."));
 }
 

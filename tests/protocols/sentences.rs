@@ -2,8 +2,10 @@
 //! that is cited with it.
 
 use crate::played::RUNS;
-use quorarium::protocol::fact::names;
+use quorarium::protocol::fact::{fill, names};
 use quorarium::protocol::rule::Rule;
+use quorarium::protocol::value::Value;
+use quorarium::session::open::open_scenario;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// True if translations of an earlier wording of the rule's sentences use this fact.
@@ -43,4 +45,49 @@ fn every_name_has_a_value_and_every_fact_is_used() {
         wrong.extend(names.iter().map(|name| format!("no rule uses `{name}` of {place:?}")));
     }
     assert!(wrong.is_empty(), "{}", wrong.into_iter().collect::<Vec<_>>().join("\n"));
+}
+
+/// The explanations of all steps of a scenario, whose statements semicolons may separate.
+fn explained(scenario: &str) -> String {
+    let session = open_scenario(&scenario.replace("; ", "\n")).unwrap().session;
+    session.tell(0, session.last_step()).iter().map(|line| line.text() + "\n").collect()
+}
+
+#[test]
+fn sentences_fit_a_cluster_of_one() {
+    let write = "run 2s; request x=1 to A";
+    let runs = [
+        ("paxos", "propose P1 tea", "P1 has the one promise that it needs."),
+        ("multi-paxos", write, "A has the one reply that it needs."),
+        ("zab", write, "The leader needs 1 ACK, and"),
+        ("raft", write, "there is nothing to do"),
+        ("register", write, "timestamp"),
+        ("quorum-register", write, "A stores x←1 with timestamp 1.A."),
+        ("two-phase-commit", "given P1 vote=no; propose C1 commit", "The decision is final."),
+    ];
+    let wrong = [" to no ", "pings no", "other replicas", "1 nodes", "1 servers", "1 acceptors"];
+
+    for (protocol, actions, expected) in runs {
+        let text = explained(&format!("cluster {protocol} 1; {actions}; run 200ms"));
+        assert!(text.contains(expected), "{text}");
+        assert!(!wrong.iter().any(|words| text.contains(words)), "{text}");
+    }
+}
+
+#[test]
+fn only_a_count_of_one_takes_the_singular() {
+    let filled = |template, name, number| fill(template, &[(name, Value::Number(number))]);
+    assert_eq!(filled("It needs {needed} votes.", "needed", 1), "It needs 1 vote.");
+    assert_eq!(filled("It needs {needed} votes.", "needed", 11), "It needs 11 votes.");
+    assert_eq!(filled("Entry {index} records it.", "index", 1), "Entry 1 records it.");
+}
+
+#[test]
+fn a_read_of_one_replica_says_why_it_waits_for_all() {
+    let text = explained(
+        "cluster quorum-register 3; set read-quorum 1; set write-quorum 3
+        request x=1 to A; settle; crash C; request get x as c2 to A; run 2s",
+    );
+    assert!(text.contains("In ABD, a read also waits for a write quorum of 3"), "{text}");
+    assert!(!text.contains("c2 receives"), "{text}");
 }

@@ -252,7 +252,11 @@ fn an_impossible_action_says_why() {
         (after_a_write("etcd", "crash A B\nwipe C\nbackup C"), "C has no data"),
         (after_a_write("etcd", "backup c1"), "not a cluster member"),
         ("cluster zab 3\nrestart A force-new-cluster".into(), "try Raft or etcd"),
-        ("cluster paxos 3\ncrash A1\ncorrupt A1 from 1".into(), "has no log"),
+        ("cluster paxos 3\ncrash A1\ncorrupt A1 from 1".into(), "cannot corrupt part of a disk"),
+        (
+            "cluster two-phase-commit-raft 3\ncrash C1\ncorrupt C1 from 1".into(),
+            "cannot corrupt part of a disk",
+        ),
     ] {
         let complaint = run_scenario(&text, "test", false).complaint;
         assert!(complaint.contains(says), "{text}\n{complaint}");

@@ -81,6 +81,7 @@ pub fn fill(english: &str, values: &[&dyn Display]) -> String {
 }
 
 /// Copies a template. For each placeholder, `write` gets the copy so far and the text between the braces.
+/// An English noun after a count of 1 becomes singular.
 #[inline(never)]
 pub fn substitute<'t>(template: &'t str, write: &mut dyn FnMut(&mut String, &'t str)) -> String {
     let (mut text, mut rest) = (String::new(), template);
@@ -89,9 +90,48 @@ pub fn substitute<'t>(template: &'t str, write: &mut dyn FnMut(&mut String, &'t 
     {
         text.push_str(before);
         write(&mut text, placeholder);
-        rest = after;
+        rest = agree_with_count(&mut text, placeholder, after);
     }
     text + rest
+}
+
+/// The placeholders that hold a count. After any other, a verb may follow: "entry 1 records".
+const COUNTS: [&str; 7] = ["all", "count", "needed", "refusals", "share", "size", "votes"];
+
+/// The nouns that follow a count which can be 1, each with its singular.
+const NOUNS: [(&str, &str); 15] = [
+    (" ACKs", " ACK"),
+    (" acceptors", " acceptor"),
+    (" acknowledgments", " acknowledgment"),
+    (" disks", " disk"),
+    (" matching replies", " matching reply"),
+    (" matching votes", " matching vote"),
+    (" members", " member"),
+    (" nodes", " node"),
+    (" promises", " promise"),
+    (" records", " record"),
+    (" replicas", " replica"),
+    (" replies", " reply"),
+    (" servers", " server"),
+    (" voters", " voter"),
+    (" votes", " vote"),
+];
+
+/// If `text` ends with a count of 1, moves the noun that `rest` begins with to it, in the singular.
+/// Returns what is left of the template.
+fn agree_with_count<'t>(text: &mut String, placeholder: &str, rest: &'t str) -> &'t str {
+    let is_one = text == "1" || text.ends_with(" 1");
+    if !is_one || !COUNTS.contains(&placeholder) {
+        return rest;
+    }
+
+    let noun = NOUNS.iter().find(|(plural, _)| rest.starts_with(plural));
+    let Some((plural, singular)) = noun else { return rest };
+    if let Some(start) = text.strip_suffix(" 1 of the 1") {
+        *text = format!("{start} the one");
+    }
+    text.push_str(singular);
+    &rest[plural.len()..]
 }
 
 /// True if these are the placeholders of a template, in order of first appearance.

@@ -151,7 +151,7 @@ rules! {
     HEARTBEAT = "heartbeat", "DSLabs, lab 3", Switch::Fixed,
         "The leader sends periodic heartbeats, so that no other node times out and starts a new ballot.",
         ["leader, on heartbeat timer:", "  send Heartbeat(ballot) to all others"],
-        what "{me} sends heartbeats to {others|no other node}.",
+        what "{me} sends heartbeats to {others|}.",
         why "{me} is the leader for ballot {ballot}.";
     HEED_LEADER = "heed-leader", "DSLabs, lab 3", Switch::Fixed,
         "When a node receives a Heartbeat from the current leader, it resets its election timer and replies with the number of the last slot it has executed.",

@@ -190,14 +190,17 @@ impl QuorumRegister {
                 let round = highest.map_or(0, |it| it.round) + 1;
                 let timestamp = Timestamp { round, node: self.me };
                 let empty = highest.is_none().then_some(replicas);
+                let others = out.cluster().founders() - self.me.into();
                 out.cite(
                     &CHOOSE_TIMESTAMP,
-                    facts![key, timestamp, highest, replicas, empty, write = Quoted(write)],
+                    facts![key, timestamp, highest, replicas, empty, others, write = Quoted(write)],
                 );
                 Version { timestamp, write: write.clone() }
             }
             (None, Some(newest)) if out.enforces(&WRITE_BACK) => {
-                out.cite(&WRITE_BACK, facts![client, replicas, write = Quoted(&newest.write)]);
+                let needed = out.cluster().quorums().commit(out.cluster().size());
+                let write = Quoted(&newest.write);
+                out.cite(&WRITE_BACK, facts![client, replicas, needed, write]);
                 newest
             }
             (None, newest) => {

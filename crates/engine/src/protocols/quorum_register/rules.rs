@@ -28,13 +28,13 @@ rules! {
     CHOOSE_TIMESTAMP = "choose-timestamp", "Lynch and Shvartsman 1997", Switch::Fixed,
         "A write gets a timestamp above the highest that the read quorum reported. The name of the replica breaks ties, so no two writes have the same timestamp.",
         ["when R replicas have replied to a write's Query:", "  timestamp := (highest counter + 1, me)", "  send Store(key, value, timestamp) to every replica"], line 1,
-        what "{me} stores {write} with timestamp {timestamp}, and sends it to the other replicas.",
+        what "{me} stores {write} with timestamp {timestamp}. It sends the write to {others|}.",
         why "The highest timestamp on {replicas} was {highest|}. {empty|} had no value for {key}.";
     WRITE_BACK = "write-back", "Attiya, Bar-Noy and Dolev 1995", safety(&["no_write_back"], "Linearizability"),
         "Before a read returns a value, it stores that value on a write quorum. Otherwise a later read could miss a value that an unfinished write has left on only a few replicas.",
         ["when R replicas have replied to a read's Query:", "  send Store(key, newest value, its timestamp) to every replica", "  wait for W acknowledgments"], line 1,
         what "{me} writes {write} back before it replies to {client}.",
-        why "The newest value on {replicas} may not have reached a write quorum yet.";
+        why "In ABD, a read also waits for a write quorum of {needed}, so that no later read can miss the value that it found on {replicas}.";
     KEEP_NEWER = "keep-newer", "Attiya, Bar-Noy and Dolev 1995", safety(&["last_arrival_wins"], "Timestamp Monotonicity"),
         "A replica replaces its value only with one that has a higher timestamp, because messages can arrive in any order.",
         ["on Store(key, value, timestamp):", "  if timestamp > timestamp[key]:", "    stored[key] := value", "    timestamp[key] := timestamp"], line 1,

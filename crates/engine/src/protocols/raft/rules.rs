@@ -132,7 +132,7 @@ rules! {
     HEARTBEAT = "heartbeat", "Raft §5.2", Switch::Fixed,
         "The leader sends AppendEntries periodically so that followers do not time out. Each of these heartbeats is either empty or carries entries that the follower is missing.",
         ["leader, on heartbeat timer:", "  send AppendEntries to all others"],
-        what "{me} sends heartbeats to {others|no other node}.",
+        what "{me} sends heartbeats to {others|}.",
         why "{me} is the leader of term {term}.";
     SEND_MISSING = "send-missing", "Raft §5.3", Switch::Fixed,
         "If a follower is missing entries, the leader sends those entries, starting at its nextIndex for that follower.",

@@ -13,7 +13,7 @@ rules! {
     TELL_THE_OTHERS = "tell-the-others", "Our own rule", Switch::Fixed,
         "When a node accepts a client's write, it sends the write to every other node once. The node does not resend lost messages.",
         ["for each other node:", "  send Write(key, value, timestamp)"],
-        what "{me} sends the write to {others|no other node}.";
+        what "{me} sends the write to {others|}.";
     NEWEST_WINS = "newest-wins", "Thomas 1979, timestamps", safety(&["last_arrival_wins"], "Newest Write Kept"),
         "If a node receives two writes to the same key, it keeps the write with the higher timestamp, regardless of which one arrives first. This rule is called last write wins.",
         ["on Write(key, value, timestamp):", "  if timestamp > register[key].timestamp:", "    register[key] := (timestamp, value)"], line 2,

@@ -304,7 +304,7 @@ rules! {
     PING = "ping", "Zab §V-B", Switch::Fixed,
         "The leader and its followers exchange heartbeats. If either side receives no messages for too long, it closes the connection.",
         ["leader, on heartbeat timer:", "  send PING to all followers", "follower: reply"], line 1,
-        what "{me} pings {followers|no followers}.";
+        what "{me} pings {followers|}.";
     HEAR_PING = "hear-ping", "Zab §V-B", Switch::Fixed,
         "A heartbeat, or a reply to a heartbeat, shows that the sender is alive. A follower replies to each heartbeat from its leader.",
         ["follower, on PING: reply; reset connection timer", "leader, on the reply: heard := heard + {f}"],

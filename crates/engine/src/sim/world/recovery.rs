@@ -138,7 +138,10 @@ impl World {
         let (host, name) = (self.host(node), self.cluster().name(node));
         let profile = self.protocol.profile();
         if host.disk.durable.truncated(u64::MAX, self.cluster()).is_none() {
-            return Err(format!("{} has no log; use `wipe {name}` instead", profile.title));
+            return Err(format!(
+                "this simulation of {} cannot corrupt part of a disk; use `wipe {name}` instead",
+                profile.title
+            ));
         }
         let view = self.disk_view(node).filter(|_| host.process.is_none());
         let view = view.ok_or_else(|| format!("{name} is running; use `crash {name}` first"))?;

@@ -195,7 +195,7 @@ rules! {
     MONITOR_NODES = "monitor-nodes", "Kubernetes, node_lifecycle_controller.go", Switch::Fixed,
         "The node controller checks each node's Lease. The controller uses its own clock to measure the time since the Lease was last renewed, and does not count any time before its own startup.",
         ["every 0.5 s: check each node"],
-        what "{me} believes that {heard} of {all} nodes are alive.";
+        what "{me} considers {heard} of {all} nodes alive.";
 
     GIVE_UP_NODE = "give-up-node", "Kubernetes, node_lifecycle_controller.go", Switch::Fixed,
         "If a node does not renew its Lease, the node controller sets the node's status to Unknown. Real Kubernetes also counts an update of the node's status as a heartbeat.",
