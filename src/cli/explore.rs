@@ -166,6 +166,8 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
     let input = Input::scenario(&arguments.file, limits)?;
     let explorer = Explorer::open(&input, limits, arguments)?;
     if !arguments.ask.is_empty() {
+        let warning = explorer.session.impossible_start().cloned();
+        arguments.strict.report(&input, warning.as_slice())?;
         return ask::run(&explorer.session, arguments);
     }
     let warnings = explorer.session.search_warnings(&input.text);
@@ -192,6 +194,7 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
         (end, _) => (end, search.depth() + 1),
     };
     let (coarse, tried) = (if question.is_coarse { "coarse " } else { "" }, search.depth());
+    let blame = explorer.session.blame().filter(|_| matches!(end, End::Found(..)));
     let (what, scenario) = match end {
         End::Found(failure, actions) => (
             failure.to_string(),
@@ -215,6 +218,7 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
         "{what} after {}; within these bounds, {shorter}",
         plural(steps, &format!("{coarse}step"))
     ));
+    blame.into_iter().for_each(say);
     qualify(&warnings);
     arguments.deliver(&scenario)?;
     Ok(1)

@@ -31,3 +31,28 @@ fn a_state_is_typed_corrected_and_started_from() {
             .await
     });
 }
+
+#[test]
+fn an_impossible_state_gets_a_warning_and_the_blame() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/lab/raft").await?;
+        page.press_in_menu("menu", "Can this happen?").await?;
+        page.press_button("Type the starting state").await?;
+        page.sees(".state-grid", "Starting state").await?;
+
+        page.keys(Key::Left + "S1: 1 2:x=1" + Key::Enter).await?;
+        page.keys("S2: 1" + Key::Enter + "S3: 1").await?;
+        for name in ["S2", "S3"] {
+            page.press(&format!(".state-grid [aria-label*={name}][aria-label*=currentTerm]"))
+                .await?;
+            page.keys("1").await?;
+        }
+        page.press_button("Remove empty nodes").await?;
+        page.press_button("Start from this state").await?;
+        page.sees(".impossible-start", "only S1 can have reached term 2").await?;
+
+        page.press_button("Who can win the next election?").await?;
+        page.sees(".answer", "The cause is the impossible starting state").await
+    });
+}

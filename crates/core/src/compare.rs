@@ -260,7 +260,8 @@ impl Comparison {
             Some(each.reduce(|first, later| later.and(first))??.on_line(line))
         });
         let commands = self.runs.iter().flat_map(|run| run.session.command_warnings(text));
-        in_order(commands.chain(found))
+        let starts = self.runs.iter().filter_map(|run| run.session.start_warning());
+        in_order(starts.chain(commands).chain(found))
     }
 
     /// The next instant at which something happens in any column, or `None` at the end.

@@ -60,7 +60,7 @@ impl Session {
         to_js(&self.problems)
     }
 
-    /// The warnings about ambiguous commands, such as `request x+=1`, which are sent as they are written. It lists those of
+    /// The warnings about an impossible starting state, and about ambiguous commands such as `request x+=1`. It lists those of
     /// the scenario, and then those of each call of `perform`, with line 1.
     #[wasm_bindgen(getter, unchecked_return_type = "Warning[]")]
     pub fn warnings(&self) -> JsResult<JsValue> {

@@ -150,6 +150,16 @@ impl AnyProtocol for Custom {
         Ok(())
     }
 
+    fn why_unreachable(
+        &self,
+        disks: &[AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Option<String> {
+        let given = disks.iter().map(|disk| disk.read::<Saved>().raft.clone());
+        Raft::why_unreachable(&given.collect::<Option<Vec<Persistent>>>()?, stated, cluster)
+    }
+
     fn empty_ghost(&self) -> AnyGhost {
         AnyGhost::new(Ghost::default())
     }

@@ -93,7 +93,9 @@ impl Experiment {
     pub fn warnings(&self, text: &str) -> Vec<Diagnostic> {
         let scenario = self.points.first().and_then(|point| self.scenario_at(*point, None));
         let Some(Ok(session)) = scenario.as_ref().map(Session::open) else { return Vec::new() };
-        before_running(text, session.facts(), session.protocol(), Inputs::with_anything)
+        let found =
+            before_running(text, session.facts(), session.protocol(), Inputs::with_anything);
+        session.with_start_warning(found)
     }
 
     fn carry_out(

@@ -290,6 +290,15 @@ impl<S: Service> AnyProtocol for Layer<S> {
         self.below().complete_disks(disks, stated, cluster)
     }
 
+    fn why_unreachable(
+        &self,
+        disks: &[AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Option<String> {
+        self.below().why_unreachable(disks, stated, cluster)
+    }
+
     fn recovery(&self) -> Option<&'static dyn Recovery> {
         self.below().recovery()
     }

@@ -103,6 +103,9 @@ impl Session {
             let why = breach.map_or_else(|| why.to_string(), violation);
             (line.event.step, (says.to_string(), why, section))
         });
+        let is_violation = world.breaches().iter().any(|it| it.step == about);
+        let why = if is_violation { self.with_blame(&why) } else { why };
+
         let ids: Vec<&str> = world.rules_off().iter().map(|rule| rule.id).collect();
         let warning = rules_off_label(&ids).or_else(|| unsafe_quorums(world));
         let is_cited = warning.is_none() && section != lookup(SIMULATION);

@@ -84,6 +84,17 @@ fn complete(
     Ok((GivenState { stated, disks }, reason))
 }
 
+/// The warning about a state that was accepted, although no run can lead to it.
+pub(super) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<Diagnostic> {
+    let state = setup.given.as_ref().filter(|it| !it.stated.allows_any_state)?;
+    let reason = setup.protocol.why_unreachable(&state.disks, &state.stated, &setup.nodes())?;
+
+    let message = format!(
+        "this starting state is impossible: {reason} Correct the given values, or a run may violate an invariant"
+    );
+    Some(Diagnostic::of_line(lines.first()?.0, message).into_warning())
+}
+
 /// Checks that no invariant is violated from the start. If the nodes run a learner's code, a violation may be its fault, so the
 /// run begins and shows it.
 pub(super) fn check_invariants(world: &World, lines: &[GivenLine]) -> Result<(), Diagnostic> {

@@ -216,7 +216,8 @@ impl Runner<'_> {
         if self.may_break {
             return Ok(());
         }
-        let doubt = match self.session.context.history.setup().disks.is_empty() {
+        let is_fresh = self.session.context.history.setup().disks.is_empty();
+        let doubt = match is_fresh || self.session.blame().is_some() {
             true => "",
             false => " Check that a run can lead to the state that the `given` lines describe.",
         };

@@ -68,10 +68,12 @@ impl Session {
     ) -> Result<Session, Diagnostic> {
         let (mut setup, text, given) = Session::read_setup(scenario, protocol, code)?;
         given::apply(&mut setup, &given)?;
+        let impossible_start = given::warning(&setup, &given);
+
         let session =
             Session::new(setup, text).map_err(|message| Diagnostic::invalid(message).on_line(1))?;
         given::check_invariants(session.world(), &given)?;
-        Ok(session)
+        Ok(Session { impossible_start, ..session })
     }
 
     /// The setup with empty disks, the text of its lines, and its `given` lines.

@@ -5,6 +5,7 @@ use super::quorum::top_up;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::given::Stated;
+use crate::protocol::quorum_sizes::QuorumKind::Election;
 
 /// An acceptor, and the number and the value of the proposal that it has accepted.
 pub(super) type Accepted<'a> = (NodeId, Ballot, &'a Command);
@@ -52,5 +53,34 @@ pub(super) fn presumed_promises(
             "Proposal {} has been accepted, but no {quorum} has promised it.",
             accepted.shown(cluster)
         )
+    })
+}
+
+/// Names a proposal whose proposer would have had to adopt an earlier value (P2c). The first
+/// proposal that departs from a value needs a quorum of promises that do not report it.
+pub(super) fn unadopted_value(
+    accepted: &[Accepted],
+    acceptors: NodeSet,
+    promised: impl Fn(NodeId) -> Option<Ballot>,
+    stated: &Stated,
+    cluster: &Cluster,
+) -> Option<String> {
+    accepted.iter().find_map(|&(_, n, value)| {
+        let (peer, higher, other) = accepted.iter().find(|it| it.1 > n && it.2 != value)?;
+
+        let holders: NodeSet = accepted.iter().filter(|it| it.1 == n).map(|it| it.0).collect();
+        let can_have_promised = |it: &NodeId| !stated.has(*it, "promised") || promised(*it) > Some(n);
+        let unaware = (acceptors - holders).iter().filter(can_have_promised).count();
+
+        (unaware < cluster.quorums().election(acceptors.len())).then(|| {
+            format!(
+                "{} has accepted {other} in proposal {}. But promises from {} would have included {value} from proposal {}, which {} accepted, so the proposer would have adopted {value}.",
+                cluster.name(*peer),
+                higher.shown(cluster),
+                cluster.quorums().name(Election),
+                n.shown(cluster),
+                cluster.list(holders.iter())
+            )
+        })
     })
 }

@@ -50,7 +50,7 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
         tr!(
             "This violates {invariant}: {because}",
             invariant = title(it.invariant),
-            because = it.because
+            because = session.with_blame(&it.because)
         )
     });
     format!("{} {}", sentences(&clauses), violation.unwrap_or_default()).trim().into()

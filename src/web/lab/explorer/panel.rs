@@ -1,11 +1,12 @@
 //! Draws the "Can this happen?" panel: the fields for a question, its bounds and its answer.
 
 use super::asking::Command;
-use super::{answer, job, menus};
+use super::{answer, menus, saving};
 use crate::find::reach::Query;
 use crate::find::reach::bounds::{Kind, MOST, assumptions, kinds};
 use crate::language::tr;
 use crate::live::style_sheets;
+use crate::protocol::headline::capitalised;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::worker;
 use crate::web::dom_events;
@@ -28,7 +29,7 @@ pub struct Code {
 
 const STYLE: &str = style_sheets!("side-panel.css", "explorer.css", "state-grid.css");
 
-lazy!(CODE: Code, explorer_after_scenarios, STYLE, Code { update: job::update, view, work: worker::work::<Query> });
+lazy!(CODE: Code, explorer_after_scenarios, STYLE, Code { update: saving::update, view, work: worker::work::<Query> });
 
 fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let (asking, list) = (&state.explorer.asking, NodeRef::default());
@@ -48,6 +49,7 @@ fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
                 <span class="grow" />
                 { close_button(Command::Close) }
             </div>
+            { impossible_start(state) }
             <div class="questions" ref={list}>
                 { words(state, lab) }
                 { menus::view(asking.draft.question.as_ref(), &asking.topics) }
@@ -67,6 +69,13 @@ fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
             { super::grid::view::view(state, lab) }
         </SidePanel>
     }
+}
+
+/// The warning about the starting state. It does not scroll, because it qualifies every answer.
+fn impossible_start(state: &LabState) -> Html {
+    let warning = state.run.session().impossible_start();
+    let sentence = warning.map(|it| capitalised(&it.clone().on_line(0).sentence()));
+    html! { if let Some(sentence) = sentence { <p class="impossible-start" role="alert">{ sentence }</p> } }
 }
 
 /// The field for a question in the reader's own words, and the questions that they may mean.
@@ -132,10 +141,15 @@ fn bounds(state: &LabState) -> Html {
             </label>
         }
     };
+    let step = world.steps();
+    let start = match asking.search.as_ref().is_some_and(|it| it.from.at.step != step) {
+        true => tr!("The next search starts at step {step}.", step),
+        false => tr!("Starts at step {step}.", step),
+    };
     html! {
         <div class="bounds">
             <p>
-                { tr!("Starts at step {step}.", step = world.steps()) }{ " " }{ bounds.sentences(workload) }{ " " }
+                { start }{ " " }{ bounds.sentences(workload) }{ " " }
                 <span>
                     <button type="button" class="inline" aria-expanded={asking.edits_bounds.to_string()} data-do={Command::EditBounds}>
                         { tr!("Edit bounds") }

@@ -72,22 +72,26 @@ struct Cluster {
     pending: Vec<(u32, Statement)>,
     /// The number of setup statements that are still to be skipped.
     set_up: usize,
+    /// The warning about the starting state, until it has been reported.
+    start_warning: Option<Diagnostic>,
 }
 
 impl Cluster {
     fn open(text: &str) -> Option<Cluster> {
         let scenario = parse(text).ok()?;
         let system;
+        let mut start_warning = None;
         let simulation: Box<dyn Simulation> = if scenario.is_fleet() {
             system = MULTI_RAFT;
             Box::new(FleetSession::open(&scenario, None).ok()?)
         } else {
             let session = Session::open(&scenario).ok()?;
             system = session.protocol();
+            start_warning = session.start_warning();
             Box::new(session)
         };
         let set_up = scenario.statements().count() - setup::after_setup(&scenario).count();
-        Some(Cluster { simulation, system, pending: Vec::new(), set_up })
+        Some(Cluster { simulation, system, pending: Vec::new(), set_up, start_warning })
     }
 
     fn examine(&mut self, block: &Block, lines: BlockLines, inputs: &Inputs) -> Vec<Diagnostic> {
@@ -95,6 +99,7 @@ impl Cluster {
         let facts = self.simulation.facts();
         let linter = Linter::new(facts, self.system, inputs);
         let mut found = unquoted::warnings(text, linter.has_service());
+        found.extend(self.start_warning.take());
         found.extend(
             numbered(text).filter_map(|(line, it)| Some(linter.statement(&it)?.on_line(line))),
         );

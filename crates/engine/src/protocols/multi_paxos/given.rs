@@ -1,10 +1,12 @@
 //! The disks that a scenario starts from: each slot must be a possible state of Paxos, and no ballot may be used twice.
 
 use super::node::Persistent;
-use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::Stated;
 use crate::protocols::ballot::Ballot;
-use crate::protocols::given_proposals::{Accepted, check_values, presumed_promises};
+use crate::protocols::given_proposals::{
+    Accepted, check_values, presumed_promises, unadopted_value,
+};
 
 pub(super) fn complete(
     disks: &mut [Persistent],
@@ -12,11 +14,7 @@ pub(super) fn complete(
     cluster: &Cluster,
 ) -> Result<(), String> {
     let nodes = cluster.founders();
-    for slot in 1..=disks.iter().map(|disk| disk.log.last()).max().unwrap_or(0) {
-        let vote = |node: NodeId| {
-            disks[node.index()].log.get(slot).map(|it| (node, it.ballot, &it.decree.command))
-        };
-        let accepted: Vec<Accepted> = nodes.iter().filter_map(vote).collect();
+    for (slot, accepted) in slots(disks, nodes) {
         check_values(&accepted, nodes, cluster).map_err(|why| format!("In slot {slot}, {why}"))?;
     }
 
@@ -43,4 +41,43 @@ pub(super) fn complete(
         presumed.iter().for_each(|node| disks[node.index()].promised = Some(highest));
     }
     Ok(())
+}
+
+pub(super) fn why_unreachable(
+    disks: &[Persistent],
+    stated: &Stated,
+    cluster: &Cluster,
+) -> Option<String> {
+    let nodes = cluster.founders();
+    let promised = |node: NodeId| disks[node.index()].promised;
+
+    for (node, ballot) in nodes.iter().filter_map(|node| Some((node, promised(node)?))) {
+        if let Some(owner) = ballot.proposer()
+            && stated.has(owner, "promised")
+            && promised(owner) < Some(ballot)
+        {
+            return Some(format!(
+                "{} has promised ballot {}, but {} has not. A node promises its own ballot before it sends a Prepare.",
+                cluster.name(node),
+                ballot.shown(cluster),
+                cluster.name(owner)
+            ));
+        }
+    }
+
+    slots(disks, nodes).find_map(|(slot, accepted)| {
+        let why = unadopted_value(&accepted, nodes, promised, stated, cluster)?;
+        Some(format!("in slot {slot}, {why}"))
+    })
+}
+
+/// Each slot, with the proposals that are accepted in it.
+fn slots(disks: &[Persistent], nodes: NodeSet) -> impl Iterator<Item = (u64, Vec<Accepted<'_>>)> {
+    let last = disks.iter().map(|disk| disk.log.last()).max().unwrap_or(0);
+    (1..=last).map(move |slot| {
+        let vote = |node: NodeId| {
+            disks[node.index()].log.get(slot).map(|it| (node, it.ballot, &it.decree.command))
+        };
+        (slot, nodes.iter().filter_map(vote).collect())
+    })
 }

@@ -165,6 +165,10 @@ impl Protocol for MultiPaxos {
         super::given::complete(disks, stated, cluster)
     }
 
+    fn why_unreachable(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Option<String> {
+        super::given::why_unreachable(disks, stated, cluster)
+    }
+
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
         // With its rule off, a variable was never on the disk.
         if !out.enforces(&PERSIST_PROMISE) {

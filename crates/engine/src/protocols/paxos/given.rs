@@ -5,7 +5,9 @@ use super::node::{ACCEPTORS, PROPOSERS, Persistent};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::Stated;
 use crate::protocols::ballot::Ballot;
-use crate::protocols::given_proposals::{Accepted, check_values, presumed_promises};
+use crate::protocols::given_proposals::{
+    Accepted, check_values, presumed_promises, unadopted_value,
+};
 
 pub(super) fn complete(
     disks: &mut [Persistent],
@@ -16,8 +18,7 @@ pub(super) fn complete(
     let acceptors: NodeSet = cluster.with_role(&ACCEPTORS).collect();
     let acceptor = |node: NodeId| given[node.index()].acceptor();
     let promised = |node| acceptor(node)?.promised;
-    let vote = |node| acceptor(node)?.accepted.as_ref().map(|vote| (node, vote.n, &vote.value));
-    let accepted: Vec<Accepted> = acceptors.iter().filter_map(vote).collect();
+    let accepted = accepted(&given, acceptors);
     check_values(&accepted, acceptors, cluster)?;
 
     let shown = acceptors.iter().filter_map(promised).chain(accepted.iter().map(|it| it.1));
@@ -47,4 +48,35 @@ pub(super) fn complete(
         *disk = disk.with_acceptor(Acceptor { promised: Some(highest), accepted });
     }
     Ok(())
+}
+
+pub(super) fn why_unreachable(
+    disks: &[Persistent],
+    stated: &Stated,
+    cluster: &Cluster,
+) -> Option<String> {
+    let acceptors: NodeSet = cluster.with_role(&ACCEPTORS).collect();
+    let promised = |node: NodeId| disks[node.index()].acceptor()?.promised;
+    let accepted = accepted(disks, acceptors);
+
+    let seen = acceptors.iter().filter_map(promised).chain(accepted.iter().map(|it| it.1));
+    for n in seen {
+        if n.proposer().is_some() && !cluster.with_role(&PROPOSERS).any(|node| node == n.node) {
+            return Some(format!(
+                "an acceptor has seen proposal {}, but {} is not a proposer.",
+                n.shown(cluster),
+                cluster.name(n.node)
+            ));
+        }
+    }
+
+    unadopted_value(&accepted, acceptors, promised, stated, cluster)
+}
+
+fn accepted(disks: &[Persistent], acceptors: NodeSet) -> Vec<Accepted<'_>> {
+    let vote = |node: NodeId| {
+        let vote = disks[node.index()].acceptor()?.accepted.as_ref()?;
+        Some((node, vote.n, &vote.value))
+    };
+    acceptors.iter().filter_map(vote).collect()
 }

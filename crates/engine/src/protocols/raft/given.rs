@@ -1,11 +1,14 @@
 //! The state that a scenario starts from. An entry shows that its term had a leader, and a snapshot or a commitIndex shows
-//! that entries were committed. A state that contradicts these facts is rejected with the reason. Values that were not stated
-//! are filled in only as far as is needed to keep the facts true.
+//! that entries were committed. A state that contradicts these facts is rejected, or gets a warning. Values that were not
+//! stated are filled in only as far as is needed to keep the facts true.
 
 mod commits;
+mod configurations;
 mod elections;
 mod leaders;
 mod logs;
+mod terms;
+mod votes;
 
 pub(super) use logs::parse_log;
 
@@ -15,6 +18,15 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::outbox::Outbox;
 use crate::protocol::quorum_sizes::QuorumKind::Election;
+
+/// The entry points of this module, which a lab downloads only when it needs them.
+#[derive(Clone, Copy)]
+pub(super) struct Checks {
+    pub complete: fn(&mut [Persistent], &Stated, &Cluster) -> Result<(), String>,
+    pub why_unreachable: fn(&[Persistent], &Stated, &Cluster) -> Option<String>,
+}
+
+pub(super) const CHECKS: Checks = Checks { complete, why_unreachable };
 
 /// What the `given` lines say beyond the contents of the disks.
 struct Claims<'a> {
@@ -74,11 +86,7 @@ fn up_to(disk: &Persistent, last: u64) -> Persistent {
     disk
 }
 
-pub(super) fn complete(
-    disks: &mut [Persistent],
-    stated: &Stated,
-    cluster: &Cluster,
-) -> Result<(), String> {
+fn complete(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> Result<(), String> {
     if !stated.allows_any_state {
         logs::check_matching(disks, cluster)?;
     }
@@ -98,8 +106,38 @@ pub(super) fn complete(
 
     let stated = &leaders::with_their_disks(stated, disks, cluster);
     keep_committed(disks, stated, cluster);
-    keep_elected(disks, stated, cluster);
+    terms::assume(disks, stated, cluster);
     check_snapshots(disks, cluster)
+}
+
+fn why_unreachable(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Option<String> {
+    let stated = &leaders::with_their_disks(stated, disks, cluster);
+    let claims = &Claims::new(disks, stated, cluster);
+
+    votes::missing_quorum(disks, claims)
+        .or_else(|| votes::missing_candidate(disks, claims))
+        .or_else(|| terms::repeatable_election(disks, cluster))
+        .or_else(|| losable_snapshot(disks, cluster))
+        .or_else(|| configurations::disjoint_quorums(disks, cluster))
+}
+
+/// Names a server that could be elected without the entries of the latest snapshot.
+fn losable_snapshot(disks: &[Persistent], cluster: &Cluster) -> Option<String> {
+    let servers = cluster.founders();
+    let holder = servers.iter().max_by_key(|node| disks[node.index()].log.start().index)?;
+    let last = disks[holder.index()].log.start();
+
+    let lacks = |log: &Log| log.start().index < last.index && !has(log, last);
+    let candidate = servers.iter().find(|node| {
+        lacks(&disks[node.index()].log) && could_win(disks, cluster, *node, |_| true)
+    })?;
+
+    Some(format!(
+        "{}'s snapshot shows that index {} is committed, but so few servers have that entry that {} could be elected without it.",
+        cluster.name(holder),
+        last.index,
+        cluster.name(candidate)
+    ))
 }
 
 /// Checks that the elections and commits behind the state can have happened, and fills in what they imply.
@@ -216,7 +254,7 @@ fn could_win(
 }
 
 /// Changes one disk after another, last server first, until the state is safe. If it never becomes safe, the stated values
-/// rule that out, and nothing is changed. Such states are allowed because Figure 7 of the paper is one.
+/// rule that out, and nothing is changed.
 fn fill_until(
     disks: &mut [Persistent],
     cluster: &Cluster,
@@ -238,15 +276,7 @@ fn keep_committed(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) 
         return;
     };
     let last = source.log.start();
-    let lacks = |disk: &Persistent| {
-        disk.log.start().index < last.index && disk.log.position(last.index) != Some(last)
-    };
-    let is_safe = |disks: &[Persistent]| {
-        !cluster
-            .founders()
-            .iter()
-            .any(|node| lacks(&disks[node.index()]) && could_win(disks, cluster, node, |_| true))
-    };
+    let is_safe = |disks: &[Persistent]| losable_snapshot(disks, cluster).is_none();
     fill_until(disks, cluster, is_safe, |node, disk| {
         // A log that was filled in for a commitIndex already reaches beyond the snapshot.
         let is_known = is_log_stated(stated, node) || disk.log.last_index() > last.index;
@@ -255,34 +285,6 @@ fn keep_committed(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) 
             disk.snapshot.clone_from(&source.snapshot);
             disk.current_term = disk.current_term.max(last.term);
             disk.count_members();
-        }
-    });
-}
-
-/// Finds the latest term that has an entry, and fills in votes until no server can win that term or an earlier one.
-fn keep_elected(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) {
-    let Some(holder) = cluster.founders().iter().max_by_key(|node| disks[node.index()].log.end())
-    else {
-        return;
-    };
-    let term = disks[holder.index()].log.end().term;
-    let could_take_term = |disks: &[Persistent], candidate: NodeId| {
-        let is_free = |disk: &Persistent| {
-            disk.current_term < term
-                || (disk.current_term == term && disk.voted_for.is_none_or(|it| it == candidate))
-        };
-        disks[candidate.index()].current_term < term
-            && could_win(disks, cluster, candidate, is_free)
-    };
-    let is_safe =
-        |disks: &[Persistent]| !cluster.founders().iter().any(|node| could_take_term(disks, node));
-    fill_until(disks, cluster, is_safe, |node, disk| {
-        if !stated.has(node, "currentTerm") {
-            disk.current_term = disk.current_term.max(term);
-        }
-        if disk.current_term == term && disk.log.end().term < term && !stated.has(node, "votedFor")
-        {
-            disk.voted_for = Some(holder);
         }
     });
 }

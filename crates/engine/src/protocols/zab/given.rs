@@ -1,7 +1,9 @@
 //! The disks that a scenario starts from: each epoch had one leader, and no epoch may be established twice.
 
+mod epochs;
 mod histories;
 
+pub(super) use epochs::why_unreachable;
 pub(super) use histories::{parse_history, parse_last_zxid};
 
 use super::node::Persistent;
@@ -49,10 +51,14 @@ pub(super) fn complete(
     let latest = disks.iter().map(|disk| disk.current_epoch).max().unwrap_or(0);
     let has_promised = |node: &NodeId| disks[node.index()].accepted_epoch >= latest;
     let unknown = servers.iter().filter(|node| !stated.has(*node, "acceptedEpoch")).collect();
-    // The stated values may rule that out. Such a state is still useful for comparing votes, so it is allowed.
+    // The stated values may rule that out. Such a state is still useful for comparing votes, so it only gets a warning.
     let presumed =
         top_up(servers.iter().filter(has_promised).collect(), unknown, majority(servers.len()))
             .unwrap_or_default();
     presumed.iter().for_each(|node| disks[node.index()].accepted_epoch = latest);
+
+    if !stated.allows_any_state {
+        epochs::assume_members(disks, stated, cluster);
+    }
     Ok(())
 }

@@ -9,7 +9,7 @@
 //!
 //! The count is a lower bound, so a possible state is never rejected. It allows for terms that left no entries, whose leaders
 //! can still have replicated older ones, as in Figure 8. A stated currentTerm limits when a server last received entries, but
-//! not when it voted, because exercises such as Figure 7 print no current terms and people take them from the logs.
+//! not when it voted, because a state that fails this check is rejected. `votes` warns about terms that are too low.
 
 use super::{Claims, before_term, has};
 use crate::protocol::cluster::{NodeId, NodeSet};
