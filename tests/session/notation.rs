@@ -1,7 +1,10 @@
 //! The notation of exercises: what is printed in a quiz can be typed, and gives the published answer.
 
+mod impossible_states;
 mod possible_logs;
+mod random_runs;
 mod real_states;
+mod shipped_states;
 
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::Session;

@@ -64,7 +64,7 @@ fn is_accepted(logs: &Logs, term: u8, has_leader: bool) -> bool {
         let role = if has_leader && name == 'A' { "leader" } else { "follower" };
         text += &format!("given {name} currentTerm={term} role={role} log={log:?}\n");
     }
-    Session::open(&parse(&text).unwrap()).is_ok()
+    Session::open(&parse(&text).unwrap()).is_ok_and(|it| it.impossible_start().is_none())
 }
 
 /// The impossible states that are accepted, without and with a leader. Fails if a possible state is rejected.

@@ -1,67 +1,116 @@
-//! States from real runs, written as an exercise would print them, are accepted and stay safe.
+//! States from real runs, written as an exercise would print them, get no warning and stay safe.
+//! A state that is pieced together from different times gets a warning, or else stays safe too.
 
 use super::open;
+use super::random_runs::{disturb, violation};
+use crate::full_run::repetitions;
 use quorarium::protocol::value::Value;
-use quorarium::scenario::parse::parse_statement;
 use quorarium::session::Session;
+use quorarium::session::open::open_scenario;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
-/// Starts elections or proposals while nodes are cut off or restarted at random, in rounds that often end halfway.
-fn disturb(session: &mut Session, random: &mut ChaCha8Rng) {
-    let names = session.facts().names();
-    for _ in 0..8 {
-        let [one, other] = [(); 2].map(|()| &names[random.random_range(0..names.len())]);
-        let (value, steps) = (random.random::<u32>(), random.random_range(1..30));
-        let fault = match random.random_range(0..4) {
-            0 => format!("crash {one}\nrestart {one}"),
-            _ => format!("isolate {one}"),
-        };
-        let lines = format!(
-            "heal\n{fault}\ntimeout {other}\npropose {other} v{value}\nstep {steps}\nrequest x={value}\nstep {}",
-            random.random_range(1..12)
-        );
-        for line in lines.lines() {
-            // Each protocol rejects some of these lines, and there may be nothing to heal or no leader to ask.
-            let _ = session.perform(&parse_statement(line).unwrap());
+const RAFT: &[&str] = &["votedFor", "log", "role", "commitIndex", "currentTerm"];
+const RAFT_DISK: &[&str] = &["votedFor", "log", "currentTerm"];
+const PAXOS: &[&str] = &["n", "promised", "accepted"];
+const MULTI_PAXOS: &[&str] = &["promised", "log"];
+const ZAB: &[&str] = &["acceptedEpoch", "currentEpoch", "history"];
+
+/// Each cluster, with the variables that can be given.
+const CLUSTERS: [(&str, &[&str]); 12] = [
+    ("raft 3", RAFT),
+    ("raft 5", RAFT),
+    ("raft 4\nset no-op off", RAFT_DISK),
+    ("raft 3\nset disk 5ms\nset parallel-disk on", RAFT_DISK),
+    ("raft 5\nset election-quorum 4\nset commit-quorum 2", RAFT_DISK),
+    ("paxos S1 S2 S3", PAXOS),
+    ("paxos S1 S2 S3 S4 S5", PAXOS),
+    ("multi-paxos 3\nset disk 5ms", MULTI_PAXOS),
+    ("multi-paxos 5", MULTI_PAXOS),
+    ("zab 3", ZAB),
+    ("zab 5", ZAB),
+    ("zab 3\nset mode zookeeper\nset disk 5ms", ZAB),
+];
+
+/// For each node, the `given` lines for some of its variables.
+fn given_lines(session: &Session, variables: &[&str], random: &mut ChaCha8Rng) -> Vec<String> {
+    let share = if random.random_bool(0.3) { 1.0 } else { 0.7 };
+    let lines = |(node, name): (usize, &String)| {
+        let value = |variable: &str| session.facts().variable(node, variable);
+
+        // With a given leader, a missing term would mean that the server is in no later one.
+        let mut given = variables.to_vec();
+        given.retain(|it| random.random_bool(share) || (variables == RAFT && *it == "currentTerm"));
+        // An index means nothing without its log, and a candidate cannot be given.
+        let has_log = given.contains(&"log");
+        given.retain(|variable| *variable != "commitIndex" || has_log);
+        given.retain(|variable| value(variable) != Some(Value::from_text("candidate")));
+
+        let mut text = String::new();
+        for variable in given {
+            let Some(mut value) = value(variable) else { continue };
+            if let Value::List(entries) = &mut value {
+                let omits_commands = variables != MULTI_PAXOS && random.random_bool(0.5);
+                entries.iter_mut().for_each(|entry| *entry = typed(entry, omits_commands));
+            }
+            text += &format!("given {name} {variable}={value}\n");
         }
+        text
+    };
+    session.facts().names().iter().enumerate().map(lines).collect()
+}
+
+/// An entry as an exercise prints it.
+fn typed(entry: &Value, omits_command: bool) -> Value {
+    match entry {
+        Value::None => Value::from_text("-"),
+        _ if omits_command => Value::from_text(entry.to_string().split(':').next().unwrap()),
+        _ => entry.clone(),
     }
 }
 
 #[test]
 fn any_part_of_a_real_state_is_accepted_and_stays_safe() {
-    let raft = &["votedFor", "log", "role", "commitIndex"][..];
-    for (cluster, variables) in
-        [("raft 3", raft), ("raft 5", raft), ("paxos S1 S2 S3", &["n", "promised", "accepted"])]
-    {
-        for seed in 0..40 {
+    for (cluster, variables) in CLUSTERS {
+        let few = if variables == RAFT || variables == PAXOS { 40 } else { 12 };
+        for seed in 0..repetitions(few, 300) {
             let mut random = ChaCha8Rng::seed_from_u64(seed);
-            let mut text = format!("cluster {cluster}\nseed {seed}\n");
-            let mut first = open(&text);
-            disturb(&mut first, &mut random);
-            assert_eq!(first.world().breaches(), [], "{}", first.to_scenario());
-            for (node, name) in first.facts().names().iter().enumerate() {
-                let value = |variable| first.facts().variable(node, variable);
-                let mut given: Vec<&str> = variables.to_vec();
-                given.retain(|_| random.random_bool(0.7));
-                // An index means nothing without its log, and a candidate cannot be given.
-                let has_log = given.contains(&"log");
-                given.retain(|variable| *variable != "commitIndex" || has_log);
-                given.retain(|variable| value(variable) != Some(Value::from_text("candidate")));
-                for variable in given.into_iter().chain(["currentTerm"]) {
-                    let Some(mut value) = value(variable) else { continue };
-                    if let (Value::List(entries), true) = (&mut value, random.random_bool(0.5)) {
-                        let term = |it: &Value| {
-                            Value::from_text(it.to_string().split(':').next().unwrap())
-                        };
-                        *entries = entries.iter().map(term).collect();
-                    }
-                    text += &format!("given {name} {variable}={value}\n");
-                }
+            let head = format!("cluster {cluster}\nseed {seed}\n");
+            let mut first = open(&head);
+            for _ in 0..=seed % 3 {
+                disturb(&mut first, &mut random);
             }
-            let mut second = open(&text);
-            disturb(&mut second, &mut random);
-            assert_eq!(second.world().breaches(), [], "{}", second.to_scenario());
+            assert_eq!(first.world().breaches(), [], "{}", first.to_scenario());
+
+            let text = head + &given_lines(&first, variables, &mut random).concat();
+            let second = open(&text);
+            assert_eq!(second.impossible_start(), None, "{text}");
+            assert_eq!(violation(&second, 1), None);
         }
     }
+}
+
+#[test]
+fn a_mix_of_disks_from_different_times_gets_a_warning_or_stays_safe() {
+    let mut warnings = 0;
+    for (cluster, variables) in CLUSTERS {
+        for seed in 0..repetitions(15, 150) {
+            let mut random = ChaCha8Rng::seed_from_u64(seed);
+            let mut text = format!("cluster {cluster}\nseed {seed}\n");
+            let mut run = open(&text);
+            let times = [(); 3].map(|()| {
+                disturb(&mut run, &mut random);
+                given_lines(&run, variables, &mut random)
+            });
+            let nodes = 0..times[0].len();
+            text.extend(nodes.map(|node| &*times[random.random_range(0..times.len())][node]));
+
+            let Ok(opened) = open_scenario(&text) else { continue };
+            match opened.session.impossible_start() {
+                Some(_) => warnings += 1,
+                None => assert_eq!(violation(&opened.session, 2), None),
+            }
+        }
+    }
+    assert!(warnings >= 10, "only {warnings} states got a warning");
 }
