@@ -14,7 +14,6 @@ use super::table::Tally;
 use super::target::Target;
 use super::{Anchor, Form, Point, Shape, count as tally, key, values};
 use crate::language::{lookup, tr};
-use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::session::consequences::Mark;
 use crate::session::decided::cell_at;
@@ -168,11 +167,6 @@ fn buffered(node: &NodeScene) -> &[LogCell] {
 
 fn log(node: &NodeScene) -> &[LogCell] {
     latest_view(node).map_or(&[], |view| &view.log)
-}
-
-/// The command that an entry shows.
-fn command_of(scene: &Scene, cell: &LogCell) -> String {
-    written(if scene.extras.omits.commands { "" } else { &cell.label })
 }
 
 /// The entry that a node's row shows at an index.

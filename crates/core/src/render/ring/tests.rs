@@ -194,6 +194,19 @@ fn a_lesson_that_counts_nothing_shows_no_rivals() {
 }
 
 #[test]
+fn every_log_of_figure_7_shows_its_last_entry_beside_a_panel() {
+    let text = crate::presets::named("raft", "figure-7").unwrap().text;
+    let scene = open_within(text, None).unwrap().session.restarted().unwrap().scene();
+
+    for frame in [LAB, Frame { width: 946, height: 536 }] {
+        let drawn = Drawn::of(&scene, frame);
+        for (node, last) in [10, 9, 4, 11, 12, 7, 11].into_iter().enumerate() {
+            assert!(drawn.get(&format!("cell-{node}-{last}")).is_some(), "{node} in {frame:?}");
+        }
+    }
+}
+
+#[test]
 fn hidden_entries_are_counted_and_the_selected_entry_is_never_among_them() {
     let writes = "request x=1; run 9ms; ".repeat(18);
     let scene = session(&format!("cluster raft 3; WRITTEN; {writes}run 9ms")).scene();

@@ -1,6 +1,9 @@
 //! Chooses the indexes that the logs show. The others are folded, each run of them into one narrow column.
 
-use super::{cell_of, command_of, end, log};
+use super::{cell_of, end, log};
+use crate::protocol::command::written;
+use crate::protocol::inspect::LogCell;
+use crate::protocol::sort::sort_by_number;
 use crate::render::layout::{Layout, letters};
 use crate::render::target::Target;
 use crate::session::consequences::Mark;
@@ -30,6 +33,8 @@ pub(super) struct Font {
     pub digit: i32,
     /// False if the entries are so narrow that only their color shows their term.
     pub has_numbers: bool,
+    /// False if the entries show only their numbers, so that more of them fit.
+    pub has_commands: bool,
 }
 
 /// One index, or a run of indexes that are folded.
@@ -51,7 +56,12 @@ impl Font {
             300.. if layout.frame.width >= 1_000 => (" ample", 96, 72),
             _ => ("", 78, 72),
         };
-        Font { class, letter, digit, has_numbers: room >= 2_400 }
+        Font { class, letter, digit, has_numbers: room >= 2_400, has_commands: true }
+    }
+
+    /// The command that an entry shows.
+    pub fn command_of(self, scene: &Scene, cell: &LogCell) -> String {
+        written(if self.has_commands && !scene.extras.omits.commands { &cell.label } else { "" })
     }
 
     pub fn is_on_slide(self) -> bool {
@@ -88,13 +98,43 @@ pub(super) fn of(
     for (class, letter) in
         HALL.into_iter().filter(|it| scene.extras.is_on_slide && 2 * it.1 <= layout.rows.cell())
     {
-        let (_, columns) =
-            best.insert(laid_out(Font { class, letter, digit: letter, has_numbers: true }));
+        let (_, columns) = best.insert(laid_out(Font {
+            class,
+            letter,
+            digit: letter,
+            has_numbers: true,
+            ..usual
+        }));
         if !columns.iter().any(|it| it.is_folded) {
             break;
         }
     }
-    best.unwrap_or_else(|| laid_out(usual))
+    if let Some(best) = best {
+        return best;
+    }
+
+    // Logs that end in different terms are compared by their last entries, so those matter more
+    // than the commands. In a small picture, the commands would come and go too often.
+    let full = laid_out(usual);
+    if layout.frame.width < 860 || shows_ends(scene, &full.1) || !end_in_different_terms(scene) {
+        return full;
+    }
+    let brief = laid_out(Font { has_commands: false, ..usual });
+    if shows_ends(scene, &brief.1) { brief } else { full }
+}
+
+/// The last entry of each log.
+fn last_entries(scene: &Scene) -> impl Iterator<Item = &LogCell> {
+    scene.nodes.iter().filter_map(|node| log(node).last())
+}
+
+fn shows_ends(scene: &Scene, columns: &[Column]) -> bool {
+    last_entries(scene).all(|cell| columns.iter().any(|it| !it.is_folded && it.first == cell.index))
+}
+
+fn end_in_different_terms(scene: &Scene) -> bool {
+    let mut pairs = last_entries(scene).zip(last_entries(scene).skip(1));
+    scene.vocabulary.has_log() && pairs.any(|(one, next)| one.epoch != next.epoch)
 }
 
 fn in_font(
@@ -109,7 +149,7 @@ fn in_font(
     let width = |index: u64| {
         let cells = scene.nodes.iter().filter_map(|node| cell_of(node, index));
         let widths = cells.map(|cell| {
-            match (letters(&cell.number).min(NUMBER), letters(&command_of(scene, cell))) {
+            match (letters(&cell.number).min(NUMBER), letters(&font.command_of(scene, cell))) {
                 // Entries that show only their terms are packed tightly, so that an exercise's whole log fits.
                 (number, 0) => ((room + GAP) / last.min(40) as i32 - GAP)
                     .min(440)
@@ -173,7 +213,10 @@ fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = 
         Mark::Tag { .. } => None,
     });
     let named = [selected, scene.extras.index, counted].into_iter().flatten();
-    named.chain(overwritten).chain(divergence(scene))
+
+    let mut ends: Vec<u64> = last_entries(scene).map(|cell| cell.index).collect();
+    sort_by_number(&mut ends, |index| u64::MAX - index);
+    named.chain(overwritten).chain(divergence(scene)).chain(ends)
 }
 
 /// The first index at which a log has another entry than the longest log.

@@ -56,7 +56,7 @@ impl Slot {
     /// Draws an entry, with its number before its command. An entry without a command shows only its number.
     pub fn entry(self, scene: &Scene, place: usize, cell: &LogCell, is_new: bool) -> Shape {
         let (Slot { height, font, .. }, width) = (self, self.column.width);
-        let (node, command) = (&scene.nodes[place], super::command_of(scene, cell));
+        let (node, command) = (&scene.nodes[place], font.command_of(scene, cell));
         let number = shortened(&cell.number, NUMBER as usize);
         let digits = if font.has_numbers && !command.is_empty() { letters(&number) } else { 0 };
         let room = (width - font.around_command(digits)) / font.letter;
@@ -118,6 +118,8 @@ impl Slot {
             scene.hue(*epoch),
             self.font.class
         );
+        let number = epoch.number.to_string();
+        let command: &str = if self.font.has_commands { command } else { &number };
         let command = shortened(command, ((width - 40) / self.font.letter).max(1) as usize);
         let to = Point::new(width - 30, height / 2);
         let strike = Shape::new("strike", "strike", Point::new(30, height / 2), Form::Line { to });
