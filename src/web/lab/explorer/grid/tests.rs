@@ -191,5 +191,6 @@ fn every_example_is_a_possible_state() {
         let mut grid = grid(&format!("cluster {protocol} 5\nseed 3"));
         grid.fill_in_example();
         assert!(text(&mut grid).contains("S1 S2 S3; seed 3; given S1 "), "{protocol}");
+        assert_eq!(grid.open().unwrap().impossible_start(), None, "{protocol}");
     }
 }
