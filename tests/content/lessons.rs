@@ -10,6 +10,7 @@ mod order;
 mod paths;
 mod pictures;
 mod playing;
+mod resuming;
 mod solutions;
 mod stops;
 mod wording;

@@ -5,6 +5,7 @@
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
 mod detours;
+mod resuming;
 mod script;
 mod stage;
 mod view;
@@ -35,6 +36,8 @@ pub struct Player {
     /// The indexes of the goals in `seen`, which would otherwise be searched for every block that is shown.
     goals: Vec<usize>,
     goals_from: Option<BranchPoint>,
+    /// The blocks of the goals that have been reached, in that order, and where each was reached.
+    reached: Vec<(usize, BranchPoint)>,
     /// The point at which the script waits for the reader, or from which the open goals are attempted.
     stop: BranchPoint,
     /// The author's headlines so far.
@@ -109,6 +112,7 @@ impl Player {
             seen: Vec::new(),
             goals: Vec::new(),
             goals_from: None,
+            reached: Vec::new(),
             stop: session.point(),
             headlines: Vec::new(),
             slid: None,
@@ -468,9 +472,12 @@ impl Player {
             _ => None,
         });
         let mut is_new = false;
-        for (goal, reached) in goals.zip(reached) {
-            is_new |= reached && !goal.is_reached;
-            goal.is_reached |= reached;
+        for ((goal, block), reached) in goals.zip(&self.goals).zip(reached) {
+            if reached && !goal.is_reached {
+                is_new = true;
+                goal.is_reached = true;
+                self.reached.push((*block, session.point()));
+            }
             let ways = if goal.is_reached { Vec::new() } else { goal.task.ways_to_lose() };
             let lost = ways.iter().find(|(lost, _)| holds(lost, session) == Ok(true));
             let reason = lost.map(|(_, reason)| filled(reason, session.facts(), &mut Vec::new()));

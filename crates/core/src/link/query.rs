@@ -56,6 +56,18 @@ impl Query {
         self.0.iter().find(|parameter| parameter.name() == name)
     }
 
+    /// The decoded values of all parameters with this name.
+    #[doc(hidden)]
+    pub fn values(&self, name: &str) -> Vec<String> {
+        self.0.iter().filter(|it| it.name() == name).filter_map(Parameter::value).collect()
+    }
+
+    /// The value of the first parameter with this name, if it is valid.
+    #[doc(hidden)]
+    pub fn parsed<T: std::str::FromStr>(&self, name: &str) -> Option<T> {
+        self.get(name)?.value()?.parse().ok()
+    }
+
     /// Removes the parameters that `is_taken` selects, and returns them.
     pub fn take(&mut self, is_taken: &dyn Fn(&Parameter) -> bool) -> Query {
         Query(self.0.extract_if(.., |parameter| is_taken(parameter)).collect())

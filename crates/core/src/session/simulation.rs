@@ -33,6 +33,11 @@ pub trait Simulation {
     fn goals_reached(&self) -> Vec<bool>;
     /// The current position in the history.
     fn point(&self) -> BranchPoint;
+    /// Where a position is after the whole run has been written as text and opened again.
+    #[doc(hidden)]
+    fn point_in_text(&self, point: &BranchPoint) -> HistoryPoint {
+        point.at
+    }
     /// Continues from an earlier position, to show a solution.
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
     /// Like [`Simulation::return_to`], on a new branch with this name.
@@ -78,6 +83,9 @@ impl Simulation for Session {
     }
     fn point(&self) -> BranchPoint {
         BranchPoint::of(self)
+    }
+    fn point_in_text(&self, point: &BranchPoint) -> HistoryPoint {
+        super::export::point_in_text(&self.context.history, &point.branch, point.at)
     }
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic> {
         self.branch_off(point, "solution")

@@ -58,7 +58,11 @@ impl Player {
         done.map_err(|message| self.wrong_in(block, &message))
     }
 
-    fn run_value(&mut self, index: Option<usize>, session: &mut Session) -> Result<(), String> {
+    pub(super) fn run_value(
+        &mut self,
+        index: Option<usize>,
+        session: &mut dyn Simulation,
+    ) -> Result<(), String> {
         session.branch_off(&self.stop, "slider").map_err(|error| error.message)?;
         let Some((index, (block, slider))) = index.zip(self.slider()) else { return Ok(()) };
         let Some(value) = slider.values.get(index).cloned() else { return Ok(()) };

@@ -1,0 +1,87 @@
+//! A reader returns to the same place in a part, given its record and the text of the run.
+
+use super::{COURSE, source};
+use crate::full_run::repetitions;
+use quorarium::lesson::Lesson;
+use quorarium::lesson::player::{Pending, Player, ShownBlock, perform};
+use quorarium::session::open::open_scenario;
+use quorarium::session::{Session, Simulation};
+use std::rc::Rc;
+
+const OWN: &str = include_str!("../../data/frozen/own-format6.md");
+
+/// What the reader sees of the text.
+fn text(player: &Player) -> Vec<ShownBlock> {
+    let mut blocks = player.seen().to_vec();
+    for block in &mut blocks {
+        if let ShownBlock::Goal(goal) = block {
+            goal.in_reach = None;
+        }
+    }
+    blocks
+}
+
+/// Returns what differs after a reload.
+fn reload(player: &Player, session: &Session) -> Option<&'static str> {
+    let (mut resumed, mut script) = Player::enter(player.lesson().clone(), player.part()).unwrap();
+    let mut run = open_scenario(&session.to_whole_scenario()).unwrap().session;
+    assert!(resumed.resume(&player.record(session), &mut script, &mut run));
+
+    let checks = [
+        ("state", run.fingerprint() == session.fingerprint()),
+        ("position", run.point().at == session.point_in_text(&session.point())),
+        ("record", resumed.record(&run) == player.record(session)),
+        ("text", text(&resumed) == text(player) && resumed.slid() == player.slid()),
+    ];
+    checks.iter().find(|(_, is_same)| !is_same).map(|(what, _)| *what)
+}
+
+/// Plays a part with a detour before each stop, and reloads after each stop.
+fn play(lesson: Rc<Lesson>, part: usize) -> Vec<&'static str> {
+    let (mut player, mut session) = Player::enter(lesson, part).unwrap();
+    let mut differences = Vec::new();
+
+    while player.pending() != Pending::Nothing {
+        let open = player.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
+        if let Some(block) = open {
+            player.hint(block);
+            player.show_solution(block, &mut session).unwrap();
+        } else {
+            perform(&mut session, "run 1ms").unwrap();
+            player.return_to_stop(&mut session).unwrap();
+            player.choose(1);
+            player.go_on(&mut session).unwrap();
+        }
+        differences.extend(reload(&player, &session));
+    }
+
+    player.slide(Some(1), &mut session).unwrap();
+    perform(&mut session, "run 5ms").unwrap();
+    differences.extend(reload(&player, &session));
+    differences
+}
+
+#[test]
+fn a_part_resumes_at_each_of_its_stops() {
+    let mut wrong = Vec::new();
+    for (path, source) in COURSE.lessons.iter().step_by(repetitions(9, 1)) {
+        let lesson = Rc::new(source.lesson.clone());
+        for part in (0..source.lines.len()).filter(|part| !lesson.has_fleet(*part)) {
+            let differences = play(lesson.clone(), part);
+            wrong.extend(differences.iter().map(|it| format!("{path}, part {}: {it}", part + 1)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_record_is_ignored_once_the_script_has_changed() {
+    let enter = |text: &str| Player::enter(Rc::new(source(text).lesson), 0).unwrap();
+    let (mut player, mut run) = enter(OWN);
+    player.go_on(&mut run).unwrap();
+
+    let (mut changed, mut script) = enter(&OWN.replace("cluster raft 3", "cluster raft 5"));
+
+    assert!(!changed.resume(&player.record(&run), &mut script, &mut run));
+    assert!(player.has_begun() && !changed.has_begun());
+}
