@@ -1,7 +1,9 @@
 //! Turns events of the document into actions: the only place that reads `data-do`.
 
 use super::action::{UiAction, fill};
+use super::browser::location;
 use super::keys::Key;
+use super::storage::saved_work;
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
@@ -51,6 +53,10 @@ pub fn focus_action(event: &Event) -> Option<UiAction> {
 /// The action for a control's new value. Search fields and most sliders act on `input`, and other controls on `change`.
 pub fn change_action(event: &Event) -> Option<UiAction> {
     let control = element(event.target())?;
+    if event.type_() == "input" {
+        save_draft(&control, &value(&control));
+    }
+
     let text = control.get_attribute("data-do").filter(|_| is_control(&control))?;
     // A slider that runs a statement acts only on release, or every intermediate value would become a step.
     let acts_at_once = matches!(control.get_attribute("type").as_deref(), Some("range" | "search"))
@@ -69,10 +75,18 @@ pub fn submit_action(event: &Event) -> Option<UiAction> {
     let text = form.get_attribute("data-do")?;
     let fields = form.query_selector_all("[name]").ok()?;
     let fields = (0..fields.length()).filter_map(|at| fields.get(at)?.dyn_into::<Element>().ok());
+    fields.clone().for_each(|field| save_draft(&field, ""));
     let values: Vec<(String, String)> = fields
         .map(|field| (field.get_attribute("name").unwrap_or_default(), value(&field)))
         .collect();
     UiAction::parse(&fill(&text, values.iter().map(|(name, value)| (&**name, value.trim_end()))))
+}
+
+/// Saves the text of a form's field under the name in its `data-draft`, if it has one.
+fn save_draft(field: &Element, text: &str) {
+    if let Some(name) = field.get_attribute("data-draft") {
+        saved_work().save_for_visit(&location::visit_id(), &name, text);
+    }
 }
 
 /// A key that was pressed.

@@ -22,8 +22,10 @@ pub mod share;
 pub mod sheets;
 mod shell;
 mod tasks;
+mod unfinished;
 
 pub use address::{Addressed, Keep, Snapshot};
+pub use address_bar::resume_address;
 pub use component::{lasting_player, player};
 pub use handle::{Handle, Remote};
 pub(crate) use playable::built_around;

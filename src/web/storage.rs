@@ -1,12 +1,14 @@
 //! Keeps the reader's work in the browser: scenarios, code and practice records.
 //!
 //! [`Storage`] is the place, and [`saved`] decides what happens to the texts that the reader types into a scenario editor.
+//! `unfinished` uses the same entries for forms, and for what a page was in the middle of.
 
 #[cfg(target_arch = "wasm32")]
 mod local;
 pub mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+mod unfinished;
 
 #[cfg(target_arch = "wasm32")]
 pub use local::{LocalStorage, is_losing_texts, resume, saved_work};

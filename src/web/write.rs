@@ -42,6 +42,8 @@ mod share;
 mod task_pane;
 #[cfg(target_arch = "wasm32")]
 mod testing;
+#[cfg(target_arch = "wasm32")]
+mod unfinished;
 
 #[cfg(target_arch = "wasm32")]
 pub(super) use page::CODE;

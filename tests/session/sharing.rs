@@ -206,6 +206,8 @@ fn an_address_is_asked_for_when_something_changed() {
     assert!(fragment(&mut lab, there).unwrap().0, "the history before is one press of Back away");
     does(&mut lab, &["play"]);
     assert!(!lab.update_moment(), "not while it plays");
+    does(&mut lab, &["do crash A"]);
+    assert!(lab.playback.is_playing && lab.update_moment() && !lab.update_moment());
 }
 
 fn saved(lab: &mut LabState) -> (String, String) {

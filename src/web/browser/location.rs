@@ -50,12 +50,28 @@ pub fn reload() {
     let _ = window().location().reload();
 }
 
+/// Identifies the current entry of the browser's history. The id survives a reload, and is empty
+/// in an embed.
+pub(crate) fn visit_id() -> String {
+    let Some(history) = window().history().ok().filter(|_| !is_embed()) else {
+        return String::new();
+    };
+
+    history.state().ok().and_then(|state| state.as_string()).unwrap_or_else(|| {
+        let id = ((js_sys::Math::random() * 1e15) as u64).to_string();
+        let _ = history.replace_state(&id.as_str().into(), "");
+        id
+    })
+}
+
 /// Shows another address in the bar, without going there: as a new entry of the browser's history, or in place of the
 /// present one. A browser may refuse too many in a short time: the next one will do.
 pub fn set_address(address: &str, is_new: bool) {
     let Ok(history) = window().history() else { return };
     let _ = match is_new {
         true => history.push_state_with_url(&JsValue::NULL, "", Some(address)),
-        false => history.replace_state_with_url(&JsValue::NULL, "", Some(address)),
+        false => {
+            history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(address))
+        }
     };
 }

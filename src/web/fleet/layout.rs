@@ -15,7 +15,9 @@ use crate::web::player::header::{
     Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
 };
 use crate::web::widgets::buttons::button;
+use crate::web::widgets::field::unsent;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
@@ -148,7 +150,7 @@ impl FleetPage {
                 }
                 { button("btn quiet wide", if self.clock.shows_whole { tr!("Show 16 s") } else { tr!("Show whole run") }, Command::WholeRun) }
                 <form class="wide" data-do="do {line}">
-                    <input class="field mono" name="line" aria-label={tr!("Statement to run")} placeholder="request pear=1" spellcheck="false" autocomplete="off" />
+                    { memo(StatementField) }
                 </form>
                 <div class="inv">
                     <button type="button" class={classes!("i", violated.map(|_| "bad"))} data-do="sheet invariants">
@@ -170,6 +172,19 @@ impl FleetPage {
                 <input type="range" aria-label={tr!("Time")} aria-valuetext={seconds(moment.at)} data-do="seek {}" step="20000"
                     min={window.start.0.to_string()} max={window.end().0.to_string()} ~value={moment.at.0.to_string()} />
             </div>
+        }
+    }
+}
+
+/// The field for a statement. It is drawn only once, so that the reader's text stays in it.
+#[derive(PartialEq)]
+struct StatementField;
+
+impl Memo for StatementField {
+    fn draw(&self) -> Html {
+        html! {
+            <input class="field mono" name="line" aria-label={tr!("Statement to run")} placeholder="request pear=1"
+                data-draft="line" value={unsent("line")} spellcheck="false" autocomplete="off" />
         }
     }
 }

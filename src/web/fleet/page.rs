@@ -239,6 +239,14 @@ impl Playable for FleetPage {
         self.story.is_none().then(|| self.wanted()).flatten().map(Wanted::snapshot)
     }
 
+    fn unfinished(&self) -> Option<Query> {
+        Some(self.record_branches())
+    }
+
+    fn resume(&mut self, work: &Query) {
+        self.resume_branches(work);
+    }
+
     fn script(&self) -> Option<String> {
         self.moment().filter(|_| self.story.is_none()).map(|it| self.text_until(it.session, it.at))
     }

@@ -83,6 +83,34 @@ impl FleetPage {
         }
     }
 
+    /// The branches, if there are more than the one that the address holds.
+    pub(super) fn record_branches(&self) -> Query {
+        let mut record = Query::default();
+        if self.branches.len() > 1 {
+            record.push("current", &self.branch.to_string());
+            for Branch { name, saved } in &self.branches {
+                record.push("branch", name);
+                record.push("text", &saved.text);
+            }
+        }
+
+        record
+    }
+
+    pub(super) fn resume_branches(&mut self, record: &Query) {
+        let branch = |(name, text)| Branch { name, saved: Wanted { text, ..Wanted::default() } };
+        let names = record.values("branch").into_iter();
+        let branches: Vec<_> = names.zip(record.values("text")).map(branch).collect();
+
+        // After a visit to the lab, the page already has its branches.
+        if self.branches.len() == 1
+            && let Some(current) = record.parsed("current").filter(|it| *it < branches.len())
+        {
+            self.branches = branches;
+            self.branch = current;
+        }
+    }
+
     /// Spends one frame on the run that is loading.
     pub(super) fn continue_loading(&mut self, mut session: FleetSession, mut purpose: Purpose) {
         if let Err(error) = self.clock.work(&mut session, UNDRAWN_MS) {

@@ -4,6 +4,8 @@
 //! console is downloaded when the console first opens.
 
 mod commands;
+#[cfg(target_arch = "wasm32")]
+mod record;
 #[cfg(test)]
 mod tests;
 #[cfg(target_arch = "wasm32")]

@@ -11,7 +11,7 @@ use super::turns::Part;
 use super::{LabParts, client_history, console, deck, links, sheets, views};
 use crate::chunks::has_scenarios;
 use crate::language::{lookup, tr};
-use crate::link::View;
+use crate::link::{Query, View};
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
@@ -236,6 +236,14 @@ impl Playable for LiveLab {
     fn offer(&self, _: bool) -> Option<Offer> {
         let is_own_link = self.has_story || self.state.sharing.is_embedded;
         Some((self.handle.loaded(sheets::CODE)?.offer)(&self.state, is_own_link))
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        Some(self.state.console.record())
+    }
+
+    fn resume(&mut self, work: &Query) {
+        self.state.console.resume(work);
     }
 
     fn fingerprint(&self) -> Option<u64> {

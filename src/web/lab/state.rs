@@ -17,6 +17,7 @@ use crate::protocol::time::Micros;
 use crate::render::target::Target;
 use crate::scenario::section::SectionKind;
 use crate::scenario::statement::Statement;
+use crate::session::capacity::full_notice;
 use crate::session::reader::{self, READER};
 use crate::session::scene::Scene;
 use crate::session::{Session, trust};
@@ -134,8 +135,14 @@ impl LabState {
 
     /// Advances by one animation frame. `at` is the frame's timestamp in milliseconds.
     pub fn tick(&mut self, at: f64) {
-        if !crash::has_panicked() {
-            self.playback.tick(&mut self.run, at);
+        if crash::has_panicked() {
+            return;
+        }
+
+        let was_playing = self.playback.is_playing;
+        self.playback.tick(&mut self.run, at);
+        if was_playing && !self.playback.is_playing && self.run.session().is_full() {
+            self.sharing.notice = full_notice().to_string();
         }
     }
 
@@ -307,6 +314,7 @@ impl LabState {
         match run.session_mut().perform(statement) {
             Ok(()) => {
                 run.forget_after(position);
+                self.sharing.address.forget_moment();
                 // The sheet closes so that the reader can watch the result.
                 if matches!(
                     statement,

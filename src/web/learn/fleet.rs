@@ -7,6 +7,7 @@ use crate::language::tr;
 use crate::lesson::Lesson;
 use crate::lesson::player::{Player, perform};
 use crate::lesson::solution::Solution;
+use crate::link::Query;
 use crate::link::lesson_source::LessonSource;
 use crate::protocol::time::Micros;
 use crate::render::fleet::{Moment, still};
@@ -116,6 +117,25 @@ impl Playable for FleetLesson {
 
     fn caption(&self) -> Option<Caption> {
         Some(Caption { title: self.part.lesson.title.clone(), ..self.page.caption()? })
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        let session = self.page.session.as_ref()?;
+        let now = &self.part.now;
+
+        Some(match now.player.has_begun() || now.player.has_strayed(session) {
+            true => now.record(session, &session.to_scenario(session.fleet().now())),
+            false => Query::default(),
+        })
+    }
+
+    fn resume(&mut self, work: &Query) {
+        let open = |text: &str| FleetSession::run(text, None).ok();
+        if let Some(session) = &mut self.page.session
+            && let Some(run) = self.part.now.resume(work, session, open)
+        {
+            self.page = FleetPage::for_lesson(&self.page.handle, run);
+        }
     }
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {

@@ -10,9 +10,11 @@ use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player, statements};
 use crate::lesson::prose::resolve_target;
 use crate::lesson::solution::Solution;
+use crate::link::Query;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
 use crate::session::Session;
+use crate::session::open::open_scenario;
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::Lazy;
 use crate::web::browser::{self, location};
@@ -221,6 +223,32 @@ impl Playable for LabLesson {
 
     fn snapshot(&self) -> Option<Snapshot> {
         Some(Snapshot::fixed(&self.part.source.address(self.part.at)))
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        let session = self.lab.state.run.session();
+        let player = &self.part.now.player;
+        let mut work = self.lab.unfinished()?;
+
+        let has_run = session.last_step() > player.stop() || session.branches().len() > 1;
+        if has_run || player.has_begun() || player.has_strayed(session) {
+            work = work.and(self.part.now.record(session, &session.to_whole_scenario()));
+            self.stops.iter().for_each(|step| work.push("continued", &step.to_string()));
+        }
+        Some(work)
+    }
+
+    fn resume(&mut self, work: &Query) {
+        let state = &mut self.lab.state;
+        let open = |text: &str| Some(open_scenario(text).ok()?.session);
+        if let Some(run) = self.part.now.resume(work, state.run.session_mut(), open) {
+            state.replace(run);
+            state.playback.narration = state.run.sentence();
+            self.figure.iter_mut().for_each(Figure::clear);
+            self.stops = work.values("continued").iter().flat_map(|it| it.parse()).collect();
+        }
+
+        self.lab.resume(work);
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {

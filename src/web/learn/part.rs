@@ -8,6 +8,7 @@ use crate::lesson::progress::Progress;
 use crate::lesson::prose::LinkTarget;
 use crate::lesson::solution::Solution;
 use crate::lesson::{Detail, Lesson, Place};
+use crate::link::Query;
 use crate::link::lesson_source::{ENDING, LessonSource, along};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
@@ -67,6 +68,33 @@ impl ReaderState {
             solution: (0, None),
             progress: storage::load_progress(),
         }
+    }
+
+    /// The position and the text of the run, for [`ReaderState::resume`].
+    pub fn record(&self, run: &dyn Simulation, text: &str) -> Query {
+        let mut record = self.player.record(run);
+        record.push("run", text);
+        self.verdict.iter().for_each(|block| record.push("verdict", &block.to_string()));
+        self.solution.1.iter().for_each(|text| record.push("solution", text));
+
+        record
+    }
+
+    /// Returns to a recorded position, and gives the run that `open` makes from its text, which
+    /// has to replace the part's new `session`. Returns `None` if the record does not fit the part.
+    pub fn resume<S: Simulation>(
+        &mut self,
+        record: &Query,
+        session: &mut S,
+        open: fn(&str) -> Option<S>,
+    ) -> Option<S> {
+        let mut run = open(&record.parsed::<String>("run")?)?;
+        self.player.resume(record, session, &mut run).then_some(())?;
+
+        let reached = self.player.goals().filter(|(_, goal)| goal.is_reached).count();
+        self.solution = (reached, record.parsed("solution"));
+        self.verdict = record.parsed("verdict");
+        Some(run)
     }
 
     /// True if something to read or to do is waiting behind the answer that is shown.

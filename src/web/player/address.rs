@@ -82,13 +82,11 @@ pub struct Addressed {
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
     pub make: fn(Snapshot) -> Loading<Addressed>,
-    pub save: fn(&Snapshot, &str) -> Option<(String, String)>,
     pub read_file: fn(File) -> Loading<Result<String, String>>,
 }
 
 lazy!(CODE: Code, address in scenarios, "", Code {
     make: |snapshot| Box::pin(async move { snapshot.make().await }),
-    save: Snapshot::save,
     read_file: |file| Box::pin(async move { read_file(&file).await }),
 });
 
@@ -136,12 +134,16 @@ impl Snapshot {
         let (place, text) =
             (self.path.trim_matches(['#', '/']), self.whole.as_ref().or(self.text.as_ref())?);
         let id = saved_work().save_run(place, self.replaces.as_deref().unwrap_or(previous), text);
-        // The link has no fingerprint, because the reader may go on to edit the saved text.
-        let link = Link { source: Some(Source::Saved(id)), fingerprint: None, ..self.link.clone() };
-        Some((self.address_of(&link), text.clone()))
+        Some((self.address_of_saved(id), text.clone()))
     }
 
-    fn address_of(&self, link: &Link) -> String {
+    /// The address has no fingerprint, because the reader may go on to edit the saved text.
+    pub(super) fn address_of_saved(&self, id: String) -> String {
+        let source = Some(Source::Saved(id));
+        self.address_of(&Link { source, fingerprint: None, ..self.link.clone() })
+    }
+
+    pub(super) fn address_of(&self, link: &Link) -> String {
         self.own.clone().and(link.query()).address(&self.path)
     }
 }

@@ -9,10 +9,24 @@ use crate::link::Query;
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::browser::location;
+use crate::web::storage::{is_losing_texts, saved_work};
 use gloo_timers::callback::Timeout;
 
 /// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
 const REST_MS: u32 = 500;
+
+/// The names under which a visit saves an address that never reached the address bar, and its run.
+const ADDRESS: &str = "address";
+const RUN: &str = "run";
+
+/// If the reader has returned to a page that was ahead of its address, brings the address up to date.
+pub fn resume_address() {
+    let visit = location::visit_id();
+    if let Some(address) = saved_work().of_visit(&visit, ADDRESS) {
+        saved_work().save_for_visit(&visit, ADDRESS, "");
+        location::set_address(&address, false);
+    }
+}
 
 /// What to do with an address once it has been made.
 pub(super) type Then = Box<dyn FnOnce(&Addressed)>;
@@ -29,6 +43,10 @@ pub(super) struct AddressBar {
     made: u32,
     /// What the address bar should hold. If it holds anything else, the reader is leaving the page.
     fragment: String,
+    /// The entry of the browser's history that holds it.
+    visit: String,
+    /// True from a change of the page until the address bar shows it.
+    is_behind: bool,
     rest: Option<Timeout>,
     /// The text that was last saved in the browser because it did not fit in the address.
     saved: String,
@@ -38,8 +56,7 @@ pub(super) struct AddressBar {
 pub(super) struct Made {
     revision: u32,
     addressed: Addressed,
-    /// The snapshot, and the code that can save it.
-    source: Option<(Snapshot, Code)>,
+    source: Option<Snapshot>,
     /// The address of the run that this one replaced.
     replaced: Option<String>,
     then: Option<Then>,
@@ -47,8 +64,17 @@ pub(super) struct Made {
 
 impl AddressBar {
     pub fn new() -> AddressBar {
-        let (fragment, saved) = (location::fragment(), String::new());
-        AddressBar { current: None, story: None, revision: 0, made: 0, fragment, rest: None, saved }
+        AddressBar {
+            current: None,
+            story: None,
+            revision: 0,
+            made: 0,
+            fragment: location::fragment(),
+            visit: location::visit_id(),
+            is_behind: false,
+            rest: None,
+            saved: String::new(),
+        }
     }
 
     /// Starts again from the address that the reader has gone to.
@@ -80,6 +106,7 @@ impl AddressBar {
 impl Player {
     /// Updates the address: at once if a sheet shows it, and otherwise after a rest.
     pub fn address_changed(&mut self) {
+        self.address.is_behind = true;
         if self.shown.sheet.is_some_and(Sheet::needs_address) {
             return self.update_address(None, None);
         }
@@ -128,7 +155,7 @@ impl Player {
     /// Takes an address that has been made: shows it, saves the run if the address cannot hold it, and tells the page.
     pub fn show_address(&mut self, Made { revision, mut addressed, source, replaced, then }: Made) {
         let is_latest = revision == self.address.revision;
-        let keep = source.as_ref().map(|(snapshot, _)| snapshot.keep).unwrap_or_default();
+        let keep = source.as_ref().map(|snapshot| snapshot.keep).unwrap_or_default();
         if self.is_at_own_address() && keep != Keep::Nowhere && (is_latest || replaced.is_some()) {
             let mut shown = addressed.address.clone().ok().filter(|_| !addressed.is_abridged);
             let needs_saving = match keep {
@@ -137,14 +164,14 @@ impl Player {
                 _ => shown.is_none(),
             };
             if needs_saving
-                && let Some((snapshot, code)) = &source
-                && let Some((address, text)) = (code.save)(snapshot, &self.address.saved)
+                && let Some(snapshot) = &source
+                && let Some((address, text)) = snapshot.save(&self.address.saved)
             {
                 self.address.saved.clone_from(&text);
                 (shown, addressed.saved) = (shown.or(Some(address)), Some(text));
             }
             if let Some(shown) = shown {
-                self.write_address(&shown, source.as_ref().map(|it| &it.0), replaced);
+                self.write_address(&shown, source.as_ref(), replaced);
             }
         }
         then.into_iter().for_each(|then| then(&addressed));
@@ -171,11 +198,8 @@ impl Player {
         if !self.is_at_own_address() {
             return;
         }
-        let (path, query) = Query::split(address);
-        let mut query = query.and(of.map(|it| it.local.clone()).unwrap_or_default());
-        if self.shown.is_presenting && query.get("present").is_none() {
-            query.push("present", "1");
-        }
+        let address = self.with_local_parameters(address, of);
+        let query = Query::split(&address).1;
         // If the text has replaced the one that the current entry refers to, Back could not return to that.
         let saved = query.get("saved");
         let is_overwritten =
@@ -186,8 +210,68 @@ impl Player {
             location::set_address(&replaced, false);
             self.remote.notify(tr!("Use the browser's Back button to return to the previous run."));
         }
-        location::set_address(&query.address(path), is_new);
+        location::set_address(&address, is_new);
+
         self.address.fragment = location::fragment();
+        self.address.visit = location::visit_id();
+        // Safari refuses an address if there have been too many.
+        self.address.is_behind = self.address.rest.is_some() || self.address.fragment != address;
+        if !self.address.is_behind && !self.has_private_address() {
+            for name in [ADDRESS, RUN] {
+                saved_work().save_for_visit(&self.address.visit, name, "");
+            }
+        }
+    }
+
+    /// An address with the parameters that only the address bar has.
+    fn with_local_parameters(&self, address: &str, of: Option<&Snapshot>) -> String {
+        let (path, query) = Query::split(address);
+        let mut query = query.and(of.map(|it| it.local.clone()).unwrap_or_default());
+        if self.shown.is_presenting && query.get("present").is_none() {
+            query.push("present", "1");
+        }
+
+        query.address(path)
+    }
+
+    /// The page's entry of the browser's history, which the reader may have left already.
+    pub fn visit_id(&self) -> String {
+        if self.is_at_own_address() { location::visit_id() } else { self.address.visit.clone() }
+    }
+
+    /// True if the address refers to the run that [`Player::save_address`] saved, and so is no link.
+    pub fn has_private_address(&self) -> bool {
+        let id = Query::split(&self.address.fragment).1.parsed::<String>("saved");
+        id.is_some_and(|id| id.ends_with(&self.address.visit))
+    }
+
+    /// Saves the address for [`resume_address`], if the page is ahead of the address bar. There is
+    /// no time to compress the run, so the address refers to it in the storage.
+    pub fn save_address(&self) -> Option<()> {
+        let is_playing = self.page.playhead().is_some_and(|it| it.is_playing);
+        let snapshot = (self.address.is_behind || is_playing).then(|| self.page.snapshot())??;
+        let work = saved_work();
+        let visit = self.visit_id();
+
+        let address = match (&snapshot.text, snapshot.keep) {
+            (_, Keep::Nowhere) => return None,
+            (None, _) => snapshot.address_of(&snapshot.link),
+            (_, Keep::Address) if self.address.text().is_none() => return None,
+            (_, keep) if keep == Keep::AddressAndStorage || !self.address.saved.is_empty() => {
+                snapshot.save(&self.address.saved)?.0
+            }
+            (Some(text), _) => {
+                let text = snapshot.whole.as_ref().unwrap_or(text);
+                snapshot.address_of_saved(work.save_for_visit(&visit, RUN, text))
+            }
+        };
+
+        // An older address is better than one whose run the storage has rejected.
+        let address = self.with_local_parameters(&address, Some(&snapshot));
+        if address != self.address.fragment && !is_losing_texts() {
+            work.save_for_visit(&visit, ADDRESS, &address);
+        }
+        Some(())
     }
 }
 
@@ -195,11 +279,11 @@ impl Made {
     async fn fill(&mut self, code: Code, snapshot: Option<Snapshot>, replaced: Option<Snapshot>) {
         if let Some(replaced) = replaced {
             let address = (code.make)(replaced.clone()).await.address.ok();
-            self.replaced = address.or_else(|| Some((code.save)(&replaced, "")?.0));
+            self.replaced = address.or_else(|| Some(replaced.save("")?.0));
         }
         if let Some(snapshot) = snapshot {
             self.addressed = (code.make)(snapshot.clone()).await;
-            self.source = Some((snapshot, code));
+            self.source = Some(snapshot);
         }
     }
 }

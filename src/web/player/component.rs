@@ -5,13 +5,14 @@ use super::embedded::{Frame, Reported};
 use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
+use super::unfinished::Unfinished;
 use super::{Layout, Playable, Remote, Shell, Snapshot, bare, search, sheets};
 use crate::language::in_english;
 use crate::link::Query;
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
 use crate::web::browser::{self, listen};
 use crate::web::embed::options::Theme;
-use crate::web::widgets::sheet::follow_sheet;
+use crate::web::widgets::sheet::{follow_sheet, place_menu};
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -69,6 +70,9 @@ pub(super) enum Message {
     Changed,
     /// Enough time has passed since a change to update the address.
     Rested,
+    /// The text of some field has changed.
+    Typed,
+    SaveWork,
     Keep(Box<Snapshot>),
     WithAddress(Then),
     Addressed(Box<Made>),
@@ -80,6 +84,7 @@ pub(super) struct Player {
     /// The shell as it is drawn. Change it through [`Player::shell`].
     pub shown: StoredShell,
     pub address: AddressBar,
+    pub unfinished: Unfinished,
     pub presenter: Option<Box<dyn Presenter>>,
     pub reported: Reported,
     /// The open sheet, and whether the page was busy, after the previous change.
@@ -120,6 +125,7 @@ impl Component for Player {
             remote,
             shown: StoredShell { has_keys: true, ..StoredShell::default() },
             address: AddressBar::new(),
+            unfinished: Unfinished::default(),
             presenter: None,
             reported: Reported::default(),
             before: (None, false),
@@ -142,7 +148,9 @@ impl Component for Player {
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let (query, is_presenting) = read_address(ctx.props());
+        self.leave();
         self.address.restart();
+        self.unfinished = Unfinished::default();
         *self.shell().is_presenting |= is_presenting;
         self.page.visit(query);
         self.needs_measuring = true;
@@ -170,6 +178,7 @@ impl Component for Player {
                 }
             }
             Message::Measure => {
+                place_menu();
                 self.presenter.iter().for_each(|it| it.fit(&mut *self.page));
                 if !self.page.measure() {
                     return false;
@@ -187,10 +196,12 @@ impl Component for Player {
                 self.address_changed();
                 return false;
             }
-            // A lab says so again when it pauses.
-            Message::Rested
-                if self.page.steps().and(self.page.playhead()).is_some_and(|it| it.is_playing) =>
-            {
+            Message::Typed => {
+                self.save_work_soon();
+                return false;
+            }
+            Message::SaveWork => {
+                self.save_work();
                 return false;
             }
             Message::Rested => self.update_address(None, None),
@@ -209,6 +220,8 @@ impl Component for Player {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if std::mem::take(&mut self.needs_measuring) {
+            // The browser may paint before the message arrives.
+            place_menu();
             ctx.link().send_message(Message::Measure);
         }
         if self.page.shell().is_none() {
@@ -225,10 +238,20 @@ impl Component for Player {
             done.emit(in_english(|| self.page.stills()));
         }
     }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        self.leave();
+    }
 }
 
 fn listeners(ctx: &Context<Player>) -> Vec<EventListener> {
+    // A message might not be handled before the page is gone.
+    let link = ctx.link().clone();
+    let leave = move |_: &Event| link.get_component().iter().for_each(|player| player.leave());
+
     vec![
+        browser::on(&gloo_utils::window(), "pagehide", leave),
+        listen(ctx, "input", |_| Some(Message::Typed)),
         listen(ctx, "keydown", |event| Some(Message::Key(event.clone()))),
         listen(ctx, "resize", |_| Some(Message::Measure)),
         listen(ctx, "dragover", |event| dom_events::dropped(event).and(None)),
@@ -254,6 +277,7 @@ impl Player {
         };
         let (Some(action), has_own_shell) = (action, self.page.shell().is_some()) else { return };
         self.shown.outcome.clear();
+        self.save_work_soon();
         match action {
             UiAction::Theme => browser::toggle_theme(),
             UiAction::Fetch => self.remote.chunks.borrow_mut().try_again(),
@@ -392,6 +416,7 @@ impl Player {
     /// Starts what follows from a change: frames, downloads and presenter mode.
     fn settle(&mut self) {
         in_language_of(&self.remote.page.mode, || self.page.refresh());
+        self.resume();
         self.page.shell().iter().for_each(|shell| self.shown.follow(shell));
         let (sheet, is_busy) = (self.shown.sheet, self.page.is_busy());
         let (old_sheet, was_busy) = std::mem::replace(&mut self.before, (sheet, is_busy));

@@ -211,6 +211,7 @@ impl<P: Playable> Handle<P> {
     /// Takes the page out of its player, so that its state can be handed to the page that opens next.
     pub fn leave(&self, take: impl FnOnce(P) + 'static) {
         self.change(|player| {
+            player.leave();
             let page = std::mem::replace(&mut player.page, bare(Html::default()));
             if let Ok(page) = (page as Box<dyn Any>).downcast() {
                 take(*page);

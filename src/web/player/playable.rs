@@ -127,6 +127,19 @@ pub trait Playable: Any {
         }
     }
 
+    /// What the reader has done here that the [`Playable::snapshot`] does not hold. The player
+    /// saves it for this entry of the browser's history.
+    fn unfinished(&self) -> Option<Query> {
+        self.inner()?.unfinished()
+    }
+
+    /// Takes that work back after a reload or the Back button, once the page is no longer busy.
+    fn resume(&mut self, work: &Query) {
+        if let Some(inner) = self.inner_mut() {
+            inner.resume(work);
+        }
+    }
+
     /// Goes to another address of the same page. Only a [`super::lasting_player`] calls this.
     fn visit(&mut self, query: Query) {
         if let Some(inner) = self.inner_mut() {

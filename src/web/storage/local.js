@@ -71,8 +71,21 @@ export function resume() {
   const [id, address] = [take(TAB) ?? Math.random().toString(36).slice(2, 10), take(ADDRESS)];
   // A field saves its text when a reload begins, but by then the browser has chosen the address to load.
   const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  if (load?.type === 'reload' && address?.includes('?saved=')) history.replaceState(null, '', address);
-  addEventListener('pageshow', () => take(TAB));
-  addEventListener('pagehide', () => attempt(() => (session()?.setItem(TAB, id), session()?.setItem(ADDRESS, location.hash))));
+  if (load?.type === 'reload' && address) history.replaceState(history.state, '', address);
+
+  /** @type {string | undefined} */
+  let chosen;
+  addEventListener('beforeunload', () => {
+    chosen = location.hash;
+    // These fields take a value only when they lose the focus.
+    const field = document.querySelector('input:focus:is([data-do], [type=number])');
+    if (field instanceof HTMLElement) field.blur();
+  });
+  addEventListener('pageshow', () => [TAB, ADDRESS].forEach(take));
+  addEventListener('pagehide', () => {
+    attempt(() => session()?.setItem(TAB, id));
+    if (location.hash !== chosen) attempt(() => session()?.setItem(ADDRESS, location.hash));
+  });
+
   return id;
 }

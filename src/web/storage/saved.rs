@@ -2,7 +2,7 @@
 //!
 //! Each text is an entry named `quorarium-draft:PLACE#TAB-NUMBER`, where the place is the path of its page. Its first line is
 //! `quorarium draft 2 KIND TIME`, and the text follows unchanged. Only the tab that created an entry changes its text, so tabs
-//! cannot overwrite each other's work. Nothing is ever removed to make room.
+//! cannot overwrite each other's work. No such text is ever removed to make room.
 //!
 //! Version 1 has only drafts, with the first line `quorarium draft 1`. Their names end with the place, or with `#1`, `#2` and
 //! so on if they were set aside.
@@ -143,7 +143,7 @@ impl SavedWork<'_> {
         all.into_iter().filter(|it| it.place() == place && is_due(it)).max_by_key(|it| it.time)
     }
 
-    fn write(&self, id: String, kind: Kind, text: &str) -> String {
+    pub(super) fn write(&self, id: String, kind: Kind, text: &str) -> String {
         let entry = Entry { id, kind, time: self.now, text: text.to_string() };
         self.put(&entry);
         entry.id

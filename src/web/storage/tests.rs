@@ -111,3 +111,34 @@ fn an_edit_replaces_its_story_but_another_story_or_another_tab_does_not() {
     tab(&storage, "b", 2).save_run(LAB, &edited, &longer);
     assert_eq!(texts(&storage), [&edited, other, &longer]);
 }
+
+#[test]
+fn a_tab_keeps_its_own_form_and_a_new_tab_continues_the_latest() {
+    let storage = Memory::default();
+    tab(&storage, "a", 0).save_form("grid", "first");
+    tab(&storage, "b", 1).save_form("grid", "second");
+    let forms = || ["a", "b", "c"].map(|name| tab(&storage, name, 9).form("grid"));
+    assert_eq!(forms(), ["first", "second", "second"]);
+
+    tab(&storage, "b", 2).save_form("grid", "");
+    assert_eq!(forms(), ["first", "", ""]);
+}
+
+#[test]
+fn only_old_visits_make_room_for_new_ones() {
+    let storage = Memory::default();
+    let work = tab(&storage, "a", 0);
+    work.save_run(LAB, "", STORY);
+    work.save_form("grid", "typed");
+
+    for visit in 0..=200 {
+        tab(&storage, "a", visit).save_for_visit(&visit.to_string(), "work", "text");
+    }
+
+    assert_eq!(
+        ["0", "1", "200"].map(|it| work.of_visit(it, "work").is_some()),
+        [false, true, true]
+    );
+    assert_eq!(work.form("grid"), "typed");
+    assert_eq!(texts(&storage), [STORY]);
+}

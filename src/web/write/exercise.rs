@@ -4,6 +4,7 @@ use super::code_pane::Callbacks;
 use super::commands::{Command, Event};
 use super::desk::{Desk, Menu};
 use crate::language::tr;
+use crate::link::Query;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser;
 use crate::web::keys::Key;
@@ -106,6 +107,14 @@ impl Playable for ExercisePage {
 
     fn snapshot(&self) -> Option<Snapshot> {
         self.snapshot.clone()
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        Some(self.desk.record(&self.lab.state))
+    }
+
+    fn resume(&mut self, work: &Query) {
+        self.desk.resume(&mut self.lab.state, work);
     }
 
     fn open_file(&mut self, file: Result<(String, String), String>) -> Result<(), String> {

@@ -20,7 +20,7 @@ use yew::AttrValue;
 pub struct Opened {
     pub code: Rc<str>,
     pub schedule: String,
-    last_step: u64,
+    pub last_step: u64,
 }
 
 /// The step, its fingerprint and the selected message.
@@ -32,6 +32,8 @@ pub struct Runs {
     pub opened: Option<Opened>,
     /// The schedule and the step of a link whose code has not run yet.
     pub linked: Option<(String, Option<u64>)>,
+    /// All branches of the run before a reload, as long as they wait for their code.
+    pub earlier: Option<String>,
     /// The failure that the page opened with, and its code.
     pub first_failure: Option<(Rc<str>, Failed)>,
     /// What the run has shown, if the lab does not say it.
@@ -225,6 +227,7 @@ impl Desk {
         let source = code.source().unwrap_or_default();
         self.runs.first_failure = ending.failed().map(|failed| (source.into(), failed));
         step.into_iter().for_each(|step| state.apply(UiAction::Seek(step)));
+        self.reopen_earlier(state, code);
     }
 
     /// Opens the first run without a click, if it is one of a built-in starter.
@@ -245,6 +248,7 @@ impl Desk {
     /// Takes what a link holds. Its code is only shown, until the learner clicks.
     pub fn take_shared(&mut self, Shared { schedule, code }: Shared, step: Option<u64>) {
         self.runs.linked = Some((schedule, step));
+        self.runs.earlier = None;
         if let Some(code) = code {
             (self.runs.opened, self.runs.first_failure) = (None, None);
             (self.runs.marks, self.screen.is_task_expanded) = (Annotated::default(), false);

@@ -10,7 +10,7 @@ use crate::web::lab::story::StoryTab;
 pub const TOO_LONG: &str =
     msg!("This run is too long to fit in a link. Save it to a file instead.");
 
-/// The link to the current step, which is rebuilt when the reader pauses.
+/// The link to the current step, which is rebuilt when the reader acts or pauses.
 #[derive(Default)]
 pub struct Address {
     /// The URL or an error message, or `None` while the URL is being built.
@@ -51,7 +51,9 @@ impl Address {
 impl LabState {
     /// Marks the URL as stale and returns true if the position has changed. Called after every action.
     pub fn update_moment(&mut self) -> bool {
-        if self.playback.is_playing || self.sharing.is_opening {
+        // The steps that playback takes by itself are too many to get an address each.
+        let is_only_playing = self.playback.is_playing && self.sharing.address.moment.is_some();
+        if is_only_playing || self.sharing.is_opening {
             return false;
         }
         let moment = Some(self.moment());

@@ -1,0 +1,67 @@
+//! Saves the work that a page's address does not hold, and hands it back when the reader returns.
+
+use super::component::{Message, Player};
+use super::page::Mode;
+use crate::link::Query;
+use crate::web::crash;
+use crate::web::storage::saved_work;
+use gloo_timers::callback::Timeout;
+
+/// The name under which the work of a visit is saved.
+const WORK: &str = "work";
+
+/// How long the work waits after an action, in milliseconds, because it can include a whole run.
+const REST_MS: u32 = 500;
+
+#[derive(Default)]
+pub(super) struct Unfinished {
+    /// False until the page has taken back its earlier work, which must not be overwritten before.
+    is_resumed: bool,
+    rest: Option<Timeout>,
+}
+
+impl Player {
+    /// Hands the page its earlier work as soon as the page has opened.
+    pub fn resume(&mut self) {
+        if self.unfinished.is_resumed || self.remote.page.mode != Mode::Alone || self.page.is_busy()
+        {
+            return;
+        }
+        self.unfinished.is_resumed = true;
+
+        let visit = self.visit_id();
+        if let Some(work) = saved_work().of_visit(&visit, WORK) {
+            // Work that crashes the page must not do so again after every reload.
+            saved_work().save_for_visit(&visit, WORK, "");
+            self.page.resume(&Query::parse(&work));
+            self.page.refresh();
+            self.save_work();
+        }
+
+        if self.has_private_address() {
+            self.address_changed();
+        }
+    }
+
+    pub fn save_work_soon(&mut self) {
+        let send = self.remote.send.clone();
+        self.unfinished.rest = Some(Timeout::new(REST_MS, move || send.emit(Message::SaveWork)));
+    }
+
+    pub fn save_work(&self) {
+        if self.unfinished.is_resumed
+            && !crash::has_panicked()
+            && let Some(work) = self.page.unfinished()
+        {
+            saved_work().save_for_visit(&self.visit_id(), WORK, &work.to_string());
+        }
+    }
+
+    /// Saves everything at once, because the reader is leaving the page.
+    pub fn leave(&self) {
+        if self.unfinished.is_resumed && !crash::has_panicked() {
+            self.save_work();
+            self.save_address();
+        }
+    }
+}
