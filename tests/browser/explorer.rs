@@ -44,6 +44,8 @@ fn a_question_is_typed_answered_linked_and_stopped() {
         page.open("#/learn").await?;
         page.open(&address).await?;
         page.sees(".answer", "Yes, in 4 steps").await?;
+        page.sees(".schedule .now", "S3 grants its vote").await?;
+        assert_eq!(page.step().await?, 3, "the link's step wins over the end of the answer");
         page.press(".explorer [name=subject]").await?;
         page.keys("Who" + Key::Enter).await?;
         page.press_labeled(".explorer button", "Search").await?;

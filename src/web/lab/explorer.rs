@@ -22,6 +22,8 @@ pub(crate) mod panel;
 mod plan;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod question;
+#[cfg(target_arch = "wasm32")]
+mod saving;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod search;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -46,6 +48,9 @@ pub(super) struct Explorer {
     asking: asking::Asking,
     #[cfg(any(test, target_arch = "wasm32"))]
     grid: grid::SharedGrid,
+    /// True once the saved question has been read.
+    #[cfg(target_arch = "wasm32")]
+    is_resumed: bool,
     #[cfg(target_arch = "wasm32")]
     job: Option<job::Searching>,
 }

@@ -8,12 +8,16 @@ use super::topics::Topics;
 use crate::find::reach::{Answer, Ending};
 use crate::language::tr;
 use crate::web::lab::state::LabState;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
 pub fn view(state: &LabState, search: &Search) -> Html {
     let (asking, is_list) = (&state.explorer.asking, search.is_list());
     let shown = asking.shown_answer();
+    let warning = state.explorer.job.as_ref().and_then(|it| it.warning());
+    let can_retry = warning.is_some() || matches!(search.report.ending, Some(Ending::Failed(_)));
+
     html! {
         <div key={search.number} class="answer">
             <div class="gist">
@@ -23,12 +27,15 @@ pub fn view(state: &LabState, search: &Search) -> Html {
                     } else {
                         { tr!("Can this condition become true?") }{ " " }<code>{ &search.title }</code>
                     }
+                    { " " }{ tr!("(from step {step})", step = search.from.at.step) }
                 </p>
                 <div class="ruling">
                     <h3>{ search.headline() }</h3>
                     if !is_list { { run_button(search, 0, shown.is_some()) } }
                     if !is_list && search.says_no() { { deeper() } }
+                    if can_retry { { button("btn", tr!("Retry"), Command::Retry) } }
                 </div>
+                if let Some(warning) = warning { <p role="alert">{ warning }</p> }
                 if search.is_running {
                     <progress aria-label={tr!("Searching…")} value={search.report.depth.to_string()} max={search.bounds.steps.to_string()} />
                 }

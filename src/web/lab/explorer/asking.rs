@@ -36,6 +36,8 @@ commands! {
         SetBound(index: usize, value: u8) = "bound",
         /// Repeats the search with wider bounds.
         Deeper = "deeper",
+        /// Repeats a search that has failed or stalled.
+        Retry = "retry",
         /// Opens the schedule for one condition of the search.
         Show(condition: usize) = "show",
         /// Plays that schedule from its beginning.
@@ -48,12 +50,16 @@ commands! {
         Given = "given",
         /// Asks the question in the parameters of an address.
         Link(parameters: String) = "link",
+        /// Puts a saved question into the fields.
+        Resume(record: String) = "resume",
     }
 }
 
 #[derive(Default)]
 pub(super) struct Asking {
     pub draft: Draft,
+    /// True from a change of the draft until it has been saved.
+    pub is_unsaved: bool,
     /// The bounds that suit the draft.
     suited: Bounds,
     pub edits_bounds: bool,
@@ -73,6 +79,8 @@ pub(super) struct Asking {
     pub query: Option<Query>,
     pub shown: Option<Shown>,
     pub starts_here: bool,
+    /// The step of an answer that a link has opened, at which the lab stays during the search.
+    linked: Option<Bookmark>,
 }
 
 impl Asking {
@@ -150,10 +158,15 @@ impl LabState {
                 values.get_mut(index).into_iter().for_each(|it| *it = value);
                 (asking.draft.bounds, asking.draft.has_own_bounds) =
                     (Some(Bounds::of(values)), true);
+                asking.is_unsaved = true;
             }
             Command::Deeper => {
                 let Some(search) = &asking.search else { return };
                 let bounds = search.bounds.deeper(search.report.ending == Some(Ending::Exhausted));
+                self.search_again(bounds);
+            }
+            Command::Retry => {
+                let Some(bounds) = asking.search.as_ref().map(|it| it.bounds) else { return };
                 self.search_again(bounds);
             }
             Command::Show(condition) => _ = self.show(condition),
@@ -172,6 +185,10 @@ impl LabState {
             Command::StartHere => (asking.starts_here, asking.search) = (true, None),
             Command::Given => self.open_grid(),
             Command::Link(parameters) => self.follow_question(link::Query::parse(&parameters)),
+            Command::Resume(record) => {
+                asking.draft.resume(&link::Query::parse(&record), &asking.topics);
+                self.plan();
+            }
         }
     }
 
@@ -183,6 +200,7 @@ impl LabState {
     fn redraft(&mut self, change: impl FnOnce(&mut Draft, &Topics)) {
         let asking = &mut self.explorer.asking;
         change(&mut asking.draft, &asking.topics);
+        asking.is_unsaved = true;
         (asking.search, asking.query) = (None, None);
         self.plan();
     }
@@ -228,6 +246,7 @@ impl LabState {
         self.read_topics();
         let asking = &mut self.explorer.asking;
         (asking.search, asking.query) = (None, None);
+        asking.linked = None;
         if asking.draft.settle(&asking.topics) {
             let plan = self.plan();
             self.explorer.asking.draft.error = self.start_search(plan).err();
@@ -257,7 +276,7 @@ impl LabState {
         asking.search = Some(Search {
             number: asking.count,
             title: question.as_ref().map_or(text.clone(), |it| it.sentence(topics)),
-            id: question.as_ref().map_or(text.clone(), |it| it.id(topics.family)),
+            id: asking.draft.id(topics),
             meaning: question.as_ref().map(|it| meaning(it, topics, bounds)).unwrap_or_default(),
             owners: topics.owners(goals.iter().filter_map(|(subject, _)| subject.entry())),
             wider: wider.filter(|_| bounds == asking.suited && !asking.draft.has_own_bounds),
@@ -291,7 +310,12 @@ impl LabState {
         };
         search.hear(report);
         if let Some(bounds) = search.wider.filter(|_| search.says_no()) {
-            return self.search_again(bounds);
+            let linked = self.linked_place();
+            self.search_again(bounds);
+            return self.stay_at(linked);
+        }
+        if !search.is_running && self.explorer.asking.linked == Some(self.run.place()) {
+            return self.show_current_branch();
         }
         let is_done = !search.is_running && !search.is_list();
         if is_done && search.place() == self.run.place() && !self.playback.is_playing {
@@ -301,10 +325,21 @@ impl LabState {
         }
     }
 
+    /// The step that a link has opened, unless the reader has left it.
+    fn linked_place(&self) -> Option<Bookmark> {
+        self.explorer.asking.linked.clone().filter(|it| *it == self.run.place())
+    }
+
+    /// Returns to a link's step after its search has been started from an earlier one.
+    fn stay_at(&mut self, linked: Option<Bookmark>) {
+        self.explorer.asking.linked = linked.filter(|place| self.go(place));
+    }
+
     /// The address parameters that ask the question again. They include it only where it would be about the same state.
     fn question_parameters(&self) -> link::Query {
         let (asking, mut query) = (&self.explorer.asking, link::Query::default());
-        let is_answered = self.is_on_answer() && asking.shown_answer().is_some();
+        let is_answered = (self.is_on_answer() && asking.shown_answer().is_some())
+            || self.linked_place().is_some();
         let search =
             asking.search.as_ref().filter(|it| is_answered || it.place() == self.run.place());
         query.push("ask", search.map_or("", |it| &it.id));
@@ -323,7 +358,10 @@ impl LabState {
         if text.is_empty() {
             return;
         }
-        if let Some(step) = query.take_value("start", |it| it.parse::<u64>().ok()) {
+        // Without `start`, the link's step is where the search starts, and not a step of its answer.
+        let start = query.parsed::<u64>("start");
+        let linked = start.and(query.get("k")).map(|_| self.run.place());
+        if let Some(step) = start {
             let fork =
                 self.run.session().fork().map(|(start, _)| start).filter(|it| it.step == step);
             self.sharing.address.stay_in_entry();
@@ -331,12 +369,15 @@ impl LabState {
         }
         self.read_topics();
         self.redraft(|draft, topics| match Question::named(&text, topics) {
+            // After a reload, the reader's own words stay.
+            _ if draft.id(topics) == text => {}
             Some(question) => draft.choose(Some(question)),
             None => draft.type_condition(&text),
         });
         let draft = &mut self.explorer.asking.draft;
         (draft.bounds, draft.has_own_bounds) = (query.take_value("bounds", Bounds::parse), false);
         self.ask();
+        self.stay_at(linked);
     }
 }
 

@@ -4,6 +4,7 @@ use super::question::Question;
 use super::topics::Topics;
 use super::words::{self, Doubt, Reading};
 use crate::find::reach::Bounds;
+use crate::link::Query;
 use crate::protocol::headline::capitalised;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
@@ -57,6 +58,39 @@ impl Draft {
         match words::read(text, topics) {
             Reading::Exact(question) => self.set(text, Some(question), ""),
             Reading::Unclear(_) => self.set(text, None, ""),
+        }
+    }
+
+    /// The name of the question in an address, or else the condition.
+    pub fn id(&self, topics: &Topics) -> String {
+        self.question.as_ref().map_or(self.condition.clone(), |it| it.id(topics.family))
+    }
+
+    /// What the reader has typed and chosen, for [`Draft::resume`].
+    pub fn record(&self, topics: &Topics) -> Query {
+        let mut record = Query::default();
+        record.push("words", &self.words);
+        record
+            .push(if self.question.is_some() { "question" } else { "condition" }, &self.id(topics));
+        if let Some(bounds) = self.bounds.filter(|_| self.has_own_bounds) {
+            record.push("bounds", &bounds.print());
+        }
+
+        record
+    }
+
+    /// Takes back a record. Of a question about a node or an entry that this run does not have,
+    /// only the words come back.
+    pub fn resume(&mut self, record: &Query, topics: &Topics) {
+        let text = |name| record.parsed::<String>(name).unwrap_or_default();
+        let words = text("words");
+        let question = Question::named(&text("question"), topics);
+        let condition = text("condition");
+
+        if question.is_some() || !words.is_empty() || !condition.is_empty() {
+            self.set(&words, question, &condition);
+            self.bounds = Bounds::parse(&text("bounds"));
+            self.has_own_bounds = self.bounds.is_some();
         }
     }
 

@@ -1,10 +1,12 @@
 //! The grid in which the reader types the state of an exercise, with a row for each node.
 //!
 //! This file has its cells and how typing moves among them. `reading` fills them from text, `writing` turns them into a
-//! scenario, and `lab` connects them to the run.
+//! scenario, `lab` connects them to the run, and `saving` keeps them in the browser.
 
 mod lab;
 mod reading;
+#[cfg(target_arch = "wasm32")]
+mod saving;
 #[cfg(test)]
 mod tests;
 #[cfg(target_arch = "wasm32")]

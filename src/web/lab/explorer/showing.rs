@@ -73,6 +73,20 @@ impl LabState {
         self.playback.stop_at(&mut self.run);
     }
 
+    /// Lists the steps of the schedule that the current branch holds, and stays at the current step.
+    pub(super) fn show_current_branch(&mut self) {
+        let here = self.run.place();
+        let last = self.run.shown.last_step;
+        let end = self.run.session_mut().at_step(last, Session::fingerprint);
+
+        let mut schedules = self.explorer.asking.search.iter().flat_map(|it| &it.report.schedules);
+        let condition =
+            schedules.position(|it| it.as_ref().is_some_and(|it| it.fingerprint == end));
+        if condition.and_then(|it| self.show(it)).is_some() {
+            self.go(&here);
+        }
+    }
+
     /// Goes to the end of the schedule for a condition, and returns the step at which it starts.
     pub(super) fn show(&mut self, condition: usize) -> Option<u64> {
         let asking = &self.explorer.asking;

@@ -329,3 +329,20 @@ fn a_condition_with_a_constant_result_is_rejected_with_the_reason() {
     }
     assert!(session.read_goal("committed contains x=2 or S1.state[x] = 1").is_ok());
 }
+
+#[test]
+fn a_saved_question_comes_back_with_its_words_and_its_bounds() {
+    let mut first = lab(THREE);
+    send(&mut first, Command::Words("can S2 win the next election".into()));
+    send(&mut first, Command::SetBound(0, 7));
+    let asking = &first.explorer.asking;
+    assert!(asking.is_unsaved);
+
+    let mut second = lab(THREE);
+    send(&mut second, Command::Resume(asking.draft.record(&asking.topics).to_string()));
+
+    let resumed = &second.explorer.asking;
+    assert_eq!(resumed.draft.words, "can S2 win the next election");
+    assert_eq!(resumed.draft.id(&resumed.topics), "next-leader:S2");
+    assert_eq!(resumed.bounds().steps, 7);
+}

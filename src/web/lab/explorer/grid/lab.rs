@@ -38,6 +38,8 @@ impl LabState {
             (format!("{}.scenario", session.protocol()), session.written_as(&text));
         self.stash_and_open(session);
         self.sharing.origin = Some(Origin { name, source: None, written });
+        self.sharing.saving.is_typed = true;
+        self.sharing.saving.is_due = true;
         self.playback.narration = tr!("The run starts from the state that you typed.").to_string();
         if edits_text {
             self.show_story(StoryTab::Text);

@@ -22,8 +22,13 @@ pub fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let is_open = grid.borrow().is_open;
     let start = lab.callback(|lab, edits_text| lab.state.start_from_grid(edits_text));
     let close = lab.callback(|lab, ()| lab.state.explorer.grid.borrow_mut().is_open = false);
+    let discard = lab.callback(|lab, _: MouseEvent| {
+        lab.state.explorer.grid.take().forget_saved();
+        lab.state.open_grid();
+        browser::focus(".state-grid input");
+    });
     if is_open {
-        html! { <Dialog {grid} {start} {close} /> }
+        html! { <Dialog {grid} {start} {close} {discard} /> }
     } else {
         Html::default()
     }
@@ -35,6 +40,7 @@ struct Props {
     /// Starts a run from the grid, and opens its text if the value is true.
     start: Callback<bool>,
     close: Callback<()>,
+    discard: Callback<MouseEvent>,
 }
 
 /// The lab may have changed the grid in place.
@@ -58,6 +64,7 @@ impl Editor {
     /// Makes a change, which returns the cell to go on in.
     fn edit(&self, change: impl FnOnce(&mut Grid) -> Option<Place>) {
         let next = change(&mut self.grid.borrow_mut());
+        self.grid.borrow().save();
         self.awaited.set(next.or(self.awaited.get()));
         self.move_focus();
         self.link.send_message(Message::Edited);
@@ -126,6 +133,7 @@ impl Component for Dialog {
 
     fn create(ctx: &Context<Self>) -> Self {
         let (grid, link) = (ctx.props().grid.clone(), ctx.link().clone());
+        grid.borrow_mut().resume();
         let awaited = Rc::new(Cell::new(Some(grid.borrow().first_cell(0))));
         Dialog {
             element: NodeRef::default(),
@@ -141,6 +149,8 @@ impl Component for Dialog {
             Message::Start(edits_text) => {
                 self.has_tried = grid.borrow_mut().open().is_none();
                 if !self.has_tried {
+                    // From here on, the state is saved as a run.
+                    grid.borrow().forget_saved();
                     start.emit(edits_text);
                 }
             }
@@ -182,6 +192,7 @@ impl Component for Dialog {
                         <button type="button" class="btn" disabled={!grid.has_room()} onclick={add}>{ tr!("Add node") }</button>
                         <button type="button" class="btn quiet" hidden={!grid.is_blank()} onclick={example}>{ tr!("Fill in an example") }</button>
                         <button type="button" class="btn quiet" hidden={!grid.has_spare_rows()} onclick={trim}>{ tr!("Remove empty nodes") }</button>
+                        <button type="button" class="btn quiet" hidden={!grid.is_draft()} onclick={&ctx.props().discard}>{ tr!("Discard draft") }</button>
                     </div>
                     <div role="alert">
                         if let Some(problem) = general { <p class="state-problem">{ &problem.message }</p> }
