@@ -109,3 +109,25 @@ fn the_javascript_editor_completes_indents_and_lets_the_keyboard_out() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn a_completion_that_is_due_after_the_editor_has_closed_throws_no_error() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/compare/one-command").await?;
+        page.press_button("Edit script").await?;
+        page.reach_control("#text.rich", "").await?;
+
+        // CodeMirror's timer for completions is held back, so the test does not race against it.
+        let hold = "const set = setTimeout; window.held = [];
+            window.setTimeout = (call, ...rest) => /startUpdate/.test(call) ? -held.push(call) : set(call, ...rest)";
+        page.evaluate(hold).await?;
+        page.keys("#").await?;
+        page.until("the timer", "held.length > 0").await?;
+        page.press_button("Run").await?;
+        page.until("the editor closes", "!document.querySelector('#text')").await?;
+
+        page.evaluate("held.forEach(call => call())").await?;
+        page.assert_no_console_errors().await
+    });
+}

@@ -59,14 +59,12 @@ pub(super) struct Setup {
     bundle: Bundle,
     settings: Object,
     page: Object,
-    answers: Vec<Answer>,
 }
 
 impl Setup {
     /// `help_hint` is shown below the text when there is nothing to explain. `phrases` replace CodeMirror's own English phrases.
     pub fn new(bundle: Bundle, help_hint: &str, phrases: &[(&str, &str)]) -> Setup {
-        let setup =
-            Setup { bundle, settings: Object::new(), page: Object::new(), answers: Vec::new() };
+        let setup = Setup { bundle, settings: Object::new(), page: Object::new() };
         let phrases = [&[("Completions", tr!("Completions"))], phrases].concat();
         setup.set("phrases", to_js(&phrases));
         setup.set("insertHint", tr!("Press `Tab` to insert."));
@@ -84,8 +82,9 @@ impl Setup {
         let answer = Answer::new(move |first: Option<String>, second: Option<String>| {
             answer(first.unwrap_or_default(), second.unwrap_or_default())
         });
-        let _ = Reflect::set(&self.page, &name.into(), answer.as_ref());
-        self.answers.push(answer);
+        // The garbage collector owns the function, because CodeMirror's timer for completions can
+        // still call it after the editor has been destroyed.
+        let _ = Reflect::set(&self.page, &name.into(), &answer.into_js_value());
     }
 
     /// Adds an event that the bundle reports.
@@ -100,14 +99,13 @@ impl Setup {
     /// Creates an empty editor in a shadow root of `host`.
     pub fn mount(self, host: &Element) -> Option<CodeMirror> {
         let view = self.bundle.mount(host, &self.settings, &self.page).ok()?;
-        Some(CodeMirror { view, _answers: self.answers })
+        Some(CodeMirror { view })
     }
 }
 
 /// An editor on the page. Dropping it destroys the editor.
 pub(super) struct CodeMirror {
     pub view: View,
-    _answers: Vec<Answer>,
 }
 
 impl Drop for CodeMirror {
