@@ -48,6 +48,12 @@ impl Reader {
         self.is_on
     }
 
+    /// Makes the story follow a branch to its new name.
+    pub fn follow_rename(&mut self, old: &str, new: &str) {
+        let names = self.left.iter_mut().map(|it| &mut it.branch).chain([&mut self.first_branch]);
+        names.filter(|name| *name == old).for_each(|name| *name = new.to_string());
+    }
+
     pub fn has_taken_over(&self) -> bool {
         self.left.is_some()
     }

@@ -7,6 +7,7 @@ use crate::protocol::profile::Workload;
 use crate::render::stage::{self, Stage};
 use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
+use crate::session::capacity::{LAB_STEPS_MAX, full_notice};
 use crate::session::consequences::LostWrite;
 use crate::session::explanation::Explanation;
 use crate::session::scene::NodeScene;
@@ -37,7 +38,8 @@ pub struct LabRun {
 }
 
 impl LabRun {
-    pub fn new(session: Session) -> LabRun {
+    pub fn new(mut session: Session) -> LabRun {
+        session.set_capacity(LAB_STEPS_MAX);
         let mut trace_cache = TraceCache::default();
         let shown = trace_cache.read(&session, false, 0);
         let scenario_ends = session.scenario_ends();
@@ -129,6 +131,12 @@ impl LabRun {
     /// run does not show it.
     pub(super) fn left_this_branch_at(&self) -> Option<u64> {
         self.departure.as_ref().filter(|it| it.branch == self.shown.branch()).map(|it| it.step)
+    }
+
+    /// Makes the remembered positions follow a branch to its new name.
+    pub(super) fn follow_rename(&mut self, old: &str, new: &str) {
+        let places = self.scenario_ends.iter_mut().chain(&mut self.bookmark);
+        places.filter(|it| it.branch == old).for_each(|it| it.branch = new.to_string());
     }
 
     /// Treats the actions after this step of the current branch as the reader's own.
@@ -274,8 +282,11 @@ impl LabRun {
         }
     }
 
-    /// Explains that no event is pending, and suggests what to do.
+    /// Explains why no step can be taken, and suggests what to do.
     pub fn needs_request(&self) -> String {
+        if self.session.is_full() {
+            return full_notice().to_string();
+        }
         if self.shown.scene.network_manual && !self.shown.scene.messages.is_empty() {
             return tr!(
                 "Messages are waiting. Deliver one, or turn off manual delivery in Settings."

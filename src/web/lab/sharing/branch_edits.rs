@@ -2,6 +2,7 @@
 
 use super::BrowserEffect;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::session::reader::READER;
 use crate::session::scene::BranchSummary;
 use crate::sim::history::Comparison;
 use crate::web::lab::run::LabRun;
@@ -60,8 +61,25 @@ impl LabState {
         let renamed = self.run.session_mut().rename(&name, new.trim());
         if renamed.is_ok() {
             self.sharing.branches.renaming = None;
+            self.follow_rename(&name, new.trim());
         }
         self.branches_changed(renamed);
+    }
+
+    /// Puts a branch's new name into the run's text, and wherever else the lab remembers it.
+    fn follow_rename(&mut self, old: &str, new: &str) {
+        self.run.follow_rename(old, new);
+        self.reader.follow_rename(old, new);
+
+        if old != new
+            && let Some(origin) = &mut self.sharing.origin
+            && let Some(written) =
+                READER.get().and_then(|it| (it.renamed)(&origin.written, old, new))
+        {
+            origin.written = written;
+            // The preset or the hosted file still has the old name, so a link cannot refer to it.
+            origin.source = None;
+        }
     }
 
     pub(super) fn delete(&mut self, branch: usize) -> BrowserEffect {
