@@ -28,7 +28,16 @@ const ONE_AT_A_TIME: &str = "A Raft leader sends a follower that is behind one A
 
 const AMBIGUOUS: &str = "An ambiguous command is sent as it is, with a warning.";
 
+const TERM_7: &str = "Figure 7 starts with the votes that elected the leader of term 7.";
+
+fn state_differs() -> Value {
+    json!({ "notice": "The state at this step differs from the one that was shared. \
+        The scenario or the simulator has changed since the link was created." })
+}
+
 const CORRECTIONS: &[Correction] = &[
+    Correction { release: "97bc6ca", link: "raft, figure 7", now: state_differs, reason: TERM_7 },
+    Correction { release: "8f70330", link: "raft, figure 7", now: state_differs, reason: TERM_7 },
     Correction {
         release: "8f70330",
         link: "raft, x+=1",
@@ -50,10 +59,7 @@ const CORRECTIONS: &[Correction] = &[
     Correction {
         release: "97bc6ca",
         link: "raft, a follower catches up",
-        now: || {
-            json!({ "notice": "The state at this step differs from the one that was shared. \
-                The scenario or the simulator has changed since the link was created." })
-        },
+        now: state_differs,
         reason: ONE_AT_A_TIME,
     },
     Correction {
