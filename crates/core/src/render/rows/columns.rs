@@ -153,7 +153,8 @@ fn in_font(
                 // Entries that show only their terms are packed tightly, so that an exercise's whole log fits.
                 (number, 0) => ((room + GAP) / last.min(40) as i32 - GAP)
                     .min(440)
-                    .max(font.letter * number + 80),
+                    .max(font.letter * number + 80)
+                    .max(72 * letters(&index.to_string())),
                 (number, label) => {
                     font.around_command(number) + font.letter * label.clamp(least, LETTERS.1)
                 }
