@@ -6,6 +6,8 @@ use crate::language::tr;
 use crate::live::style_sheets;
 use crate::web::action::Sheet;
 use crate::web::browser;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The styles of all sheets.
@@ -40,6 +42,16 @@ pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
             </section>
         </>
     }
+}
+
+/// Tells the open menu where its button is, because not all supported browsers have CSS anchors.
+pub fn place_menu() {
+    let Some(menu) = browser::find(".sheet.dropdown") else { return };
+    let button = browser::find(".top [aria-haspopup][aria-expanded=true]");
+    let left = button.map_or(0, |it| it.get_bounding_client_rect().left() as i32);
+
+    let style = menu.unchecked_ref::<HtmlElement>().style();
+    let _ = style.set_property("--button-left", &format!("{left}px"));
 }
 
 /// An item of a menu. `detail` is shown at its right end.
