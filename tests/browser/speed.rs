@@ -10,10 +10,10 @@ use crate::site;
 
 const FOURTH: &str = "title ZAB pays twice too.\ncluster zab 3\nset latency 2ms\nvary disk 0ms..10ms by 1ms\nmeasure latency\ncurve 2*disk + rtt";
 
-/// Counts the messages of workers, and the workers that were ended.
+/// Counts the reports of workers, and the workers that were ended.
 const WATCH_WORKERS: &str = "window.heard = window.ended = 0;
     Worker = class extends Worker {
-        constructor(...given) { super(...given); this.addEventListener('message', () => heard++) }
+        constructor(...given) { super(...given); this.addEventListener('message', ({ data }) => data && heard++) }
         terminate() { super.terminate(); ended++ }
     }";
 

@@ -13,12 +13,12 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
 
-/// Counts the messages from workers, because a job also succeeds on the main thread.
+/// Counts the reports from workers, because a job also succeeds on the main thread.
 const COUNT_REPORTS: &str = "window.reports = 0;
     window.Worker = class extends Worker {
         constructor(...given) {
             super(...given);
-            this.addEventListener('message', () => reports++);
+            this.addEventListener('message', ({ data }) => data && reports++);
         }
     }";
 

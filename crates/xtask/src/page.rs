@@ -138,7 +138,8 @@ impl Program<'_> {
         let first_screen = include_str!("first_screen.js").replace("{/* screens */}", screens);
         let boot = self.linked(include_str!("boot.js")) + include_str!("early_picture.js");
         let boot = write("boot", boot + &first_screen)?;
-        let worker = write("worker", self.linked(include_str!("worker.js")) + &bundles.imports)?;
+        let worker = self.linked(include_str!("worker.js")) + &bundles.imports;
+        let worker = write("worker", worker + include_str!("worker_downloads.js"))?;
 
         Ok(format!(
             "{}<meta name=\"worker\" content=\"./{worker}\">\n<script src=\"./{boot}\"></script>",

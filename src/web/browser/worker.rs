@@ -1,22 +1,30 @@
 //! Runs long jobs in a web worker, which is this same program without a document. If no worker can start, for example on a
 //! page opened from disk, the job runs on the main thread and yields regularly.
 
+mod watchdog;
+
+use crate::language::tr;
 use crate::web::browser;
 use gloo_events::EventListener;
-use gloo_timers::callback::Interval;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Date, Reflect, Uint8Array};
 use serde::{Serialize, de::DeserializeOwned};
-use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
+use watchdog::Watchdog;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
+
+/// The seconds without a report or downloaded data after which a worker counts as silent.
+const PATIENCE_SECONDS: u32 = 15;
 
 /// A job that reports its progress.
 pub trait Job: Serialize + DeserializeOwned + 'static {
     /// The worker's name, which tells the worker which chunk to fetch.
     const WORKER: &str;
+
+    /// The seconds after a report at which the worker counts as silent.
+    const SECONDS_BETWEEN_REPORTS: u32 = PATIENCE_SECONDS;
 
     /// A progress report.
     type Report: Serialize + DeserializeOwned + 'static;
@@ -26,11 +34,20 @@ pub trait Job: Serialize + DeserializeOwned + 'static {
     async fn run(self, tell: &dyn Fn(Self::Report) -> bool, pauses: bool);
 }
 
-/// Receives each report, or `None` if the worker failed to start or crashed.
-pub type Hear<J> = Callback<Option<<J as Job>::Report>>;
+/// What the page learns about a job. The owner passes it to [`Supervised::hear`].
+pub enum News<R> {
+    Report(R),
+    /// The worker has sent nothing for a while. It keeps running, because it may only be slow.
+    Silent,
+    /// The worker failed to start, or crashed.
+    Failed,
+}
+
+/// Receives the news of a job.
+pub type Hear<J> = Callback<News<<J as Job>::Report>>;
 
 /// A running job. Dropping it cancels the job.
-pub struct Running<J: Job> {
+struct Running<J: Job> {
     worker: Option<(Worker, [EventListener; 2])>,
     /// A job on the main thread holds only a weak reference to this callback, and stops once it is dropped.
     _hear: Rc<Hear<J>>,
@@ -38,17 +55,15 @@ pub struct Running<J: Job> {
 
 impl<J: Job> Running<J> {
     /// Starts a job in a worker if `tries_worker` is set and a worker can be created, and otherwise on the main thread.
-    pub fn start(job: J, hear: Hear<J>, tries_worker: bool) -> Running<J> {
+    fn start(job: J, hear: Hear<J>, tries_worker: bool) -> Running<J> {
         let worker = tries_worker.then(|| Self::in_worker(&job, &hear)).flatten();
         let hear = Rc::new(hear);
         if worker.is_none() {
             let listener = Rc::downgrade(&hear);
             yew::platform::spawn_local(async move {
-                job.run(
-                    &|report| listener.upgrade().map(|hear| hear.emit(Some(report))).is_some(),
-                    true,
-                )
-                .await;
+                let tell =
+                    |it| listener.upgrade().map(|hear| hear.emit(News::Report(it))).is_some();
+                job.run(&tell, true).await;
             });
         }
         Running { worker, _hear: hear }
@@ -61,13 +76,28 @@ impl<J: Job> Running<J> {
         let script = browser::find("meta[name=worker]")?.get_attribute("content")?;
         let worker = Worker::new_with_options(&script, &options).ok()?;
         worker.post_message(&encoded(job)).ok()?;
-        let listeners = ["message", "error"].map(|kind| {
-            let hear = hear.clone();
-            browser::on(&worker, kind, move |event| {
-                hear.emit(event.dyn_ref::<MessageEvent>().and_then(|it| decoded(&it.data())))
-            })
-        });
-        Some((worker, listeners))
+
+        let on_error = hear.clone();
+        let errors = browser::on(&worker, "error", move |_| on_error.emit(News::Failed));
+        let messages = Self::watch(&worker, hear.clone());
+        Some((worker, [errors, messages]))
+    }
+
+    /// Passes on a worker's reports and its silences, until the listener is dropped.
+    fn watch(worker: &Worker, hear: Hear<J>) -> EventListener {
+        let on_silence = hear.clone();
+        let watchdog = Watchdog::new(PATIENCE_SECONDS, move || on_silence.emit(News::Silent));
+
+        browser::on(worker, "message", move |event| {
+            let data = event.unchecked_ref::<MessageEvent>().data();
+            // The worker's script sends an empty message whenever a download makes progress.
+            if data.is_null() {
+                return watchdog.restart(PATIENCE_SECONDS);
+            }
+
+            watchdog.restart(J::SECONDS_BETWEEN_REPORTS);
+            hear.emit(decoded(&data).map_or(News::Failed, News::Report));
+        })
     }
 }
 
@@ -79,67 +109,55 @@ impl<J: Job> Drop for Running<J> {
     }
 }
 
-/// Ends a worker that has stopped reporting, as one does while a learner's code is stuck inside a built-in function. Dropping
-/// this value stops watching.
-pub struct Watchdog {
-    _listener: EventListener,
-    _interval: Interval,
-}
-
-const SILENT_SECONDS_MAX: u32 = 5;
-
-impl Watchdog {
-    fn new(worker: &Worker, on_silence: Callback<()>) -> Watchdog {
-        // Counting ticks, not time, avoids a false alarm after the page itself was blocked or asleep.
-        let ticks = Rc::new(Cell::new(None));
-        let heard = ticks.clone();
-        let _listener = browser::on(worker, "message", move |_| heard.set(Some(0)));
-        let worker = worker.clone();
-        let _interval = Interval::new(1000, move || {
-            ticks.set(ticks.get().map(|ticks| ticks + 1));
-            // The first tick can come right after a report.
-            if ticks.get() > Some(SILENT_SECONDS_MAX) {
-                ticks.set(None);
-                worker.terminate();
-                on_silence.emit(());
-            }
-        });
-        Watchdog { _listener, _interval }
-    }
-}
-
 /// A job that is tried once more on the main thread if its worker cannot start.
 pub struct Supervised<J: Job> {
     /// What is needed for that second try, until there is no reason for one.
     retry: Option<(J, Hear<J>)>,
     running: Option<Running<J>>,
+    is_silent: bool,
     pub has_crashed: bool,
 }
 
 impl<J: Job + Clone> Supervised<J> {
     pub fn start(job: J, hear: Hear<J>) -> Supervised<J> {
         let running = Some(Running::start(job.clone(), hear.clone(), true));
-        Supervised { retry: Some((job, hear)), running, has_crashed: false }
+        Supervised { retry: Some((job, hear)), running, is_silent: false, has_crashed: false }
     }
 
-    /// Passes on a report unless the job has been stopped. `None` means that the job failed. A job that has already
-    /// reported is not tried again, because it would crash the page too.
-    pub fn hear<R>(&mut self, report: Option<R>) -> Option<R> {
+    /// Records the news, and returns its report unless the job has been stopped. A job that fails
+    /// after it has reported is not tried again, because it would crash the page too.
+    pub fn hear<R>(&mut self, news: News<R>) -> Option<R> {
         self.running.as_ref()?;
-        let retry = self.retry.take();
-        if report.is_none() {
-            self.running = retry.map(|(job, hear)| Running::start(job, hear, false));
-            self.has_crashed = self.running.is_none();
+        self.is_silent = matches!(news, News::Silent);
+
+        match news {
+            News::Report(report) => {
+                self.retry = None;
+                return Some(report);
+            }
+            News::Failed => {
+                self.running =
+                    self.retry.take().map(|(job, hear)| Running::start(job, hear, false));
+                self.has_crashed = self.running.is_none();
+            }
+            News::Silent => {}
         }
-        report
+        None
     }
 
-    /// Ends the worker and calls `on_silence` if it sends no report for five seconds. The count starts at the first report, because
-    /// a download can take longer, so the job must report once before it runs code that can hang. Drop the result when the job is
-    /// done. A job on the main thread cannot be watched.
-    pub fn watch(&self, on_silence: Callback<()>) -> Option<Watchdog> {
-        let (worker, _) = self.running.as_ref()?.worker.as_ref()?;
-        Some(Watchdog::new(worker, on_silence))
+    /// The message to show next to Retry while the worker is silent.
+    pub fn warning(&self) -> Option<&'static str> {
+        if !(self.is_silent && self.is_running()) {
+            return None;
+        }
+        Some(tr!(
+            "The background task is not responding. It may be slow or stuck. Keep waiting, or retry."
+        ))
+    }
+
+    /// True if the worker has reported, and then gone silent.
+    pub fn is_silent_after_report(&self) -> bool {
+        self.is_silent && self.retry.is_none()
     }
 
     pub fn stop(&mut self) {

@@ -16,6 +16,7 @@ use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled};
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::Stills;
 use yew::prelude::*;
@@ -51,8 +52,7 @@ impl AllRules {
         protocol: &'static dyn AnyProtocol,
         bounds: usize,
     ) -> AllRules {
-        let hear = handle
-            .callback(|page, report: Option<Option<_>>| page.searching.hear(report.flatten()));
+        let hear = handle.callback(|page, news| page.searching.hear(news));
         let searching =
             Searching::start(Search::All(protocol.profile().name.to_string(), bounds), hear);
         AllRules { handle, protocol, bounds, searching }
@@ -124,6 +124,12 @@ impl AllRules {
             (searched.situations as f64 * 1_000.0 / self.searching.milliseconds().max(1.0)) as u64;
         html! {
             <>
+                if self.searching.can_retry() {
+                    <p class="status" role="alert">
+                        <span>{ self.searching.warning().unwrap_or_default() }</span>
+                        { button("btn", tr!("Retry"), Command::Bounds(self.bounds)) }
+                    </p>
+                }
                 <ul class="inv">{ for theorems.map(|it| html! { <li class="i">{ icon(icon::TICK) }{ *it }</li> }) }</ul>
                 <dl class="scope">
                     <dt>{ tr!("Covered") }</dt><dd>{ format!("{}.", searched.scope) }</dd>
@@ -161,7 +167,7 @@ impl Playable for AllRules {
                     <div class="choices">{ for sizes(self.protocol).iter().enumerate().map(choice) }</div>
                     <a class="btn" href={format!("#/find/{}", self.protocol.profile().name)}>{ tr!("Turn off a rule") }</a>
                 </aside>
-                <section class="result" aria-busy={is_running.to_string()}>
+                <section class="result" aria-busy={(is_running && !self.searching.can_retry()).to_string()}>
                     <h1>{ headline }</h1>
                     <p class="status" role="status">
                         <span>{ sentences }</span>

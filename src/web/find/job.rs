@@ -5,7 +5,7 @@ use crate::find::Case;
 use crate::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
 use crate::protocol::erased::AnyProtocol;
 use crate::web::browser::lazy::load_protocol;
-use crate::web::browser::worker::{Hear, Job, Supervised, run_slices};
+use crate::web::browser::worker::{Hear, Job, News, Supervised, run_slices};
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
 
@@ -77,8 +77,11 @@ impl Searching {
         Searching { job: Supervised::start(search, hear), report: (Progress::NOT_BEGUN, 0.0) }
     }
 
-    pub fn hear(&mut self, report: Option<Report>) {
-        let Some(report) = self.job.hear(report) else { return };
+    pub fn hear(&mut self, news: News<Option<Report>>) {
+        // An empty report means that the search could not begin.
+        let news = if matches!(news, News::Report(None)) { News::Failed } else { news };
+        let Some(report) = self.job.hear(news).flatten() else { return };
+
         if report.0.is_done {
             self.job.stop();
         }
@@ -95,6 +98,14 @@ impl Searching {
 
     pub fn has_crashed(&self) -> bool {
         self.job.has_crashed
+    }
+
+    pub fn warning(&self) -> Option<&'static str> {
+        self.job.warning()
+    }
+
+    pub fn can_retry(&self) -> bool {
+        self.has_crashed() || self.warning().is_some()
     }
 
     pub fn progress(&self) -> &Progress {

@@ -28,6 +28,7 @@ commands! {
     pub enum Command: "rule" {
         Guess(index: usize) = "guess",
         Stop = "stop",
+        Retry = "retry",
         /// Shows a step with the rule off and on, side by side.
         Inspect(step: u64) = "inspect",
         /// Opens the run in the lab, with the rule on or off.
@@ -83,8 +84,10 @@ impl OneRule {
         if self.searching.as_ref().is_some_and(|it| it.is_running() || it.progress().is_done) {
             return;
         }
-        let hear = self.handle.callback(|page, report: Option<Option<_>>| {
-            page.searching.iter_mut().for_each(|it| it.hear(report.clone().flatten()));
+        let hear = self.handle.callback(|page, news| {
+            if let Some(searching) = &mut page.searching {
+                searching.hear(news);
+            }
         });
         let search = Search::Without(self.protocol().to_string(), self.case.rule.id.to_string());
         self.searching = Some(Searching::start(search, hear));
@@ -111,6 +114,10 @@ impl OneRule {
                 self.handle.with_address(|_| async {});
             }
             Command::Stop => self.searching.iter_mut().for_each(Searching::stop),
+            Command::Retry => {
+                self.searching = None;
+                self.search();
+            }
             Command::Inspect(step) => {
                 (self.is_side_by_side, self.step, self.chosen_step) = (true, step, Some(step))
             }
@@ -172,6 +179,7 @@ impl OneRule {
     /// The length of the counterexample, and whether a shorter one may exist.
     fn progress(&self, searching: &Searching) -> Html {
         let state = match searching.progress() {
+            _ if let Some(warning) = searching.warning() => warning.to_string(),
             it if it.is_shortest() => tr!("No shorter counterexample exists.").to_string(),
             it if it.scenario.is_some() && searching.is_running() => {
                 tr!("Looking for a shorter one…").to_string()
@@ -185,6 +193,7 @@ impl OneRule {
                     if let Some(steps) = steps { <b>{ tr!("The counterexample has {steps} steps.", steps) }</b>{ " " } }
                     <span>{ state }</span>
                 </p>
+                if searching.can_retry() { <button type="button" class="btn" data-do={Command::Retry}>{ tr!("Retry") }</button> }
                 if searching.is_running() { <button type="button" class="btn stop" data-do={Command::Stop}>{ tr!("Stop") }</button> }
             </div>
         }
@@ -221,7 +230,7 @@ impl Playable for OneRule {
                     <a class="btn" href={format!("#/find/{}", self.protocol())}>{ tr!("Try another rule") }</a>
                 </aside>
                 if let Some(searching) = &self.searching {
-                    <section class="result" aria-busy={self.is_searching().to_string()}>
+                    <section class="result" aria-busy={self.is_busy().to_string()}>
                         <h1>{ self.headline() }</h1>
                         { self.progress(searching) }
                         if let Some(diagram) = self.diagram() {
@@ -371,8 +380,10 @@ impl Playable for OneRule {
         self.apply(UiAction::Headline(is_forward))
     }
 
+    /// A busy embed stays hidden, so it must not wait for a silent worker.
     fn is_busy(&self) -> bool {
-        self.is_searching()
+        let can_retry = self.searching.as_ref().is_some_and(Searching::can_retry);
+        self.is_searching() && (!can_retry || self.handle.is_for_still())
     }
 
     fn is_moving(&self) -> bool {

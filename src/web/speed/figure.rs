@@ -9,7 +9,7 @@ use crate::experiment::{Experiment, claim, figure};
 use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
-use crate::web::browser::worker::Supervised;
+use crate::web::browser::worker::{News, Supervised};
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
 use crate::web::player::Snapshot;
@@ -113,8 +113,7 @@ pub struct Figure {
 
 pub enum Message {
     Opened(Result<Rc<Experiment>, String>, Option<String>),
-    /// A report of the job, or `None` if its worker failed.
-    Report(Option<Report>),
+    Report(News<Report>),
     Start,
     Stop,
     Resized,
@@ -167,8 +166,8 @@ impl Component for Figure {
                 }
             }
             Message::Opened(Err(problem), _) => self.state = State::Wrong(problem),
-            Message::Report(report) => {
-                self.hear(report);
+            Message::Report(news) => {
+                self.hear(news);
                 self.publish(ctx);
             }
             Message::Start => self.start(ctx),
@@ -275,9 +274,9 @@ impl Figure {
         self.state = State::Running(Supervised::start(job, ctx.link().callback(Message::Report)));
     }
 
-    fn hear(&mut self, report: Option<Report>) {
+    fn hear(&mut self, news: News<Report>) {
         let State::Running(job) = &mut self.state else { return };
-        match job.hear(report) {
+        match job.hear(news) {
             Some(Report::Progress(results)) => self.results = results,
             Some(Report::Done(results, csv)) => {
                 (self.results, self.state) = (results, State::Done(csv))
@@ -349,10 +348,11 @@ impl Figure {
 
     /// How far the runs are, or why they are not running.
     fn status(&self, ctx: &Context<Self>) -> Html {
+        let warning = if let State::Running(job) = &self.state { job.warning() } else { None };
         let (says, button, message): (_, _, fn(MouseEvent) -> Message) = match &self.state {
             State::Opening | State::Done(_) => return Html::default(),
             State::Wrong(problem) => return html! { <p class="wrong" role="alert">{ problem }</p> },
-            State::Running(_) => ("", tr!("Stop"), |_| Message::Stop),
+            State::Running(_) => (warning.unwrap_or_default(), tr!("Stop"), |_| Message::Stop),
             State::Halted(why) => (&**why, tr!("Run all"), |_| Message::Start),
         };
         let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
@@ -362,6 +362,9 @@ impl Figure {
                 if says.is_empty() {
                     <progress aria-label={tr!("Runs")} max={runs.to_string()} value={self.results.done.to_string()} />
                     <span>{ self.progress() }</span>
+                }
+                if warning.is_some() {
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Start)}>{ tr!("Retry") }</button>
                 }
                 <button type="button" class="btn" onclick={ctx.link().callback(message)}>{ button }</button>
             </p>

@@ -2,6 +2,7 @@
 
 use super::job::Progress;
 use crate::web::action::commands::commands;
+use crate::web::browser::worker::News;
 
 commands! {
     pub enum Command: "write" {
@@ -53,8 +54,6 @@ pub enum Event {
     Stored,
     /// The code that a learning management system kept from an earlier visit.
     Restored(String),
-    /// A report of the test with this number, or `None` if its worker failed.
-    Report(u32, Option<Progress>),
-    /// The worker of the test with this number was ended, because it had stopped reporting.
-    Silent(u32),
+    /// News of the test with this number.
+    Report(u32, News<Progress>),
 }

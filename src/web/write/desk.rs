@@ -240,8 +240,7 @@ impl Desk {
                 self.set_code(code.into())
             }
             Event::Restored(_) => {}
-            Event::Report(number, progress) => self.take_report(state, number, progress),
-            Event::Silent(number) => self.testing.give_up_silent(number),
+            Event::Report(number, news) => self.take_report(state, number, news),
         }
     }
 

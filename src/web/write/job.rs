@@ -52,6 +52,7 @@ lazy!(
 
 impl Job for Tests {
     const WORKER: &str = "write";
+    const SECONDS_BETWEEN_REPORTS: u32 = 5;
     type Report = Progress;
 
     async fn run(self, tell: Tell<'_>, pauses: bool) {

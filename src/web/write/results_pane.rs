@@ -24,7 +24,9 @@ impl Desk {
             }
             _ => None,
         };
+        let warning = self.testing.warning();
         let note = match results {
+            _ if let Some(warning) = warning => warning,
             None => {
                 tr!("Test checks the rules, plays scripted failures, and searches random runs.")
             }
@@ -42,7 +44,8 @@ impl Desk {
             <section class="verdicts" data-state={state} aria-labelledby="tests-title">
                 <div class="head">
                     <h2 id="tests-title" tabindex="-1">{ tr!("Tests") }</h2>
-                    <p>{ note }</p>
+                    <p role={warning.map(|_| "alert")}>{ note }</p>
+                    if warning.is_some() || state == "unfinished" { { button("btn", tr!("Retry"), Command::Test) } }
                     if let Some((command, label)) = action { { button("btn", label, command) } }
                 </div>
                 <div class="layers" tabindex="0" role="group" aria-label={tr!("Test results")}>

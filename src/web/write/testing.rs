@@ -10,7 +10,7 @@ use crate::exercise::report::{Layer, Verdict};
 use crate::language::tr;
 use crate::lesson::exercise::solution_file;
 use crate::web::browser::files;
-use crate::web::browser::worker::{Supervised, Watchdog};
+use crate::web::browser::worker::{News, Supervised};
 use crate::web::lab::state::LabState;
 use std::rc::Rc;
 use yew::Callback;
@@ -23,7 +23,7 @@ pub struct Testing {
     pub results: Option<Results>,
     /// False if the tested code is not the learner's own, so that a pass does not count.
     pub is_own: bool,
-    job: Option<(Supervised<Tests>, Option<Watchdog>)>,
+    job: Option<Supervised<Tests>>,
     /// Counts the jobs, so that a late report of an earlier one is ignored.
     number: u32,
     /// The schedules that have failed, the latest first.
@@ -35,12 +35,15 @@ impl Testing {
         self.job.is_some()
     }
 
+    pub fn warning(&self) -> Option<&'static str> {
+        self.job.as_ref()?.warning()
+    }
+
     fn start(&mut self, tests: Tests, events: &Callback<Event>) {
         (self.job, self.number) = (None, self.number + 1);
         let number = self.number;
         let job = Supervised::start(tests, events.reform(move |it| Event::Report(number, it)));
-        let watchdog = job.watch(events.reform(move |()| Event::Silent(number)));
-        self.job = Some((job, watchdog));
+        self.job = Some(job);
     }
 
     pub fn stop(&mut self) {
@@ -55,19 +58,11 @@ impl Testing {
         }
     }
 
-    pub fn give_up_silent(&mut self, number: u32) {
-        if number == self.number {
-            self.give_up(tr!(
-                "the tests did not respond for 5 seconds. Check for a loop around a slow built-in function."
-            ));
-        }
-    }
-
     /// Records a report. Returns true if it is the last one.
-    fn hear(&mut self, number: u32, progress: Option<Progress>) -> bool {
+    fn hear(&mut self, number: u32, news: News<Progress>) -> bool {
         let job = self.job.as_mut().filter(|_| number == self.number);
-        let (Some((job, _)), Some(results)) = (job, &mut self.results) else { return false };
-        match job.hear(progress) {
+        let (Some(job), Some(results)) = (job, &mut self.results) else { return false };
+        match job.hear(news) {
             Some(Progress::Running(report)) => results.hear(report),
             Some(Progress::Finished(report)) => {
                 results.hear(report);
@@ -76,6 +71,10 @@ impl Testing {
             }
             Some(Progress::Broken(why)) => self.give_up(&why),
             None if job.has_crashed => self.give_up(tr!("the tests crashed. Try again.")),
+            // Only ending the worker stops a learner's code inside a built-in function.
+            None if job.is_silent_after_report() => self.give_up(tr!(
+                "the tests did not respond for 5 seconds. Check for a loop around a slow built-in function."
+            )),
             Some(Progress::Started) | None => {}
         }
         false
@@ -110,8 +109,8 @@ impl Desk {
         self.testing.start(Tests { source, plan, earlier: Vec::new(), first_seed }, &self.events);
     }
 
-    pub fn take_report(&mut self, state: &mut LabState, number: u32, progress: Option<Progress>) {
-        let is_last = self.testing.hear(number, progress);
+    pub fn take_report(&mut self, state: &mut LabState, number: u32, news: News<Progress>) {
+        let is_last = self.testing.hear(number, news);
         // The lab must not go on showing a violation that has been fixed.
         if self.has_passed_first_layer() && self.failure().is_none() && self.is_lab_outdated() {
             self.replay(state);

@@ -4,7 +4,7 @@ use super::asking;
 use crate::find::reach::{Query, Reach, Report};
 use crate::language::tr;
 use crate::web::browser::lazy::load_protocols;
-use crate::web::browser::worker::{Job, Supervised, run_slices};
+use crate::web::browser::worker::{Job, News, Supervised, run_slices};
 use crate::web::lab::live::LiveLab;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -35,14 +35,20 @@ impl Job for Query {
 /// A running search, and the reports that the lab has not read yet.
 pub struct Searching {
     job: Supervised<Query>,
-    inbox: Rc<RefCell<Vec<Option<Report>>>>,
+    inbox: Rc<RefCell<Vec<News<Report>>>>,
+}
+
+impl Searching {
+    pub fn warning(&self) -> Option<&'static str> {
+        self.job.warning()
+    }
 }
 
 /// Runs the panel's commands, and starts, follows or ends the job of the latest search.
 pub fn update(LiveLab { state, handle, appearance, .. }: &mut LiveLab) {
     let mut reports = Vec::new();
     if let Some(Searching { job, inbox }) = &mut state.explorer.job {
-        reports.extend(inbox.take().into_iter().filter_map(|report| job.hear(report)));
+        reports.extend(inbox.take().into_iter().filter_map(|news| job.hear(news)));
         reports.extend(job.has_crashed.then(|| Report::failed(tr!("The search crashed.").into())));
     }
     if !state.explorer.is_stale {
@@ -58,8 +64,8 @@ pub fn update(LiveLab { state, handle, appearance, .. }: &mut LiveLab) {
         let inbox = Rc::<RefCell<Vec<_>>>::default();
         let outbox = Rc::clone(&inbox);
         let lab = handle.clone();
-        let hear = Callback::from(move |report| {
-            outbox.borrow_mut().push(report);
+        let hear = Callback::from(move |news| {
+            outbox.borrow_mut().push(news);
             lab.redraw();
         });
         explorer.job = Some(Searching { job: Supervised::start(query, hear), inbox });
