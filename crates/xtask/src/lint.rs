@@ -10,6 +10,8 @@ use crate::test_build::{self, Build};
 use crate::{dist, install};
 
 const PRETTIER: &str = "tests/types/node_modules/prettier/bin/prettier.cjs";
+const STYLELINT: &str = "tests/types/node_modules/stylelint/bin/stylelint.mjs";
+pub(crate) const STYLELINT_CONFIG: &str = "tests/types/stylelint.config.js";
 
 /// Checks the Rust sources with rustfmt, and the style sheets with Prettier.
 pub fn format(project: &Project) -> Result<()> {
@@ -22,6 +24,16 @@ pub fn format(project: &Project) -> Result<()> {
     prettier.args([PRETTIER, "--check", "**/*.css"]).current_dir(&project.root);
     run(&mut prettier)
         .with_context(|| format!("run `node {PRETTIER} --write '**/*.css'` to fix the formatting"))
+}
+
+/// Checks that the style sheets work in the oldest browsers that the README promises.
+pub fn css(project: &Project) -> Result<()> {
+    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
+    install::packages(&project.root.join("tests/types"))?;
+
+    let mut stylelint = Command::new("node");
+    stylelint.args([STYLELINT, "--config", STYLELINT_CONFIG]);
+    run(stylelint.args(["static/**/*.css", "crates/*/src/**/*.css"]).current_dir(&project.root))
 }
 
 /// The npm package of actionlint is a library, so a script calls it.

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::output::{self, read_text};
 use crate::project::{Project, on_path, run};
-use crate::{install, npm_bundles, test_build};
+use crate::{install, lint, npm_bundles, test_build};
 
 /// The files of the project; its compiler is installed beside them.
 const FOLDER: &str = "tests/types";
@@ -19,6 +19,7 @@ const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.
 const TYPED_SCRIPTS: &[&str] = &[
     "crates/xtask/src/early_picture.js",
     "crates/xtask/src/first_screen.js",
+    "crates/xtask/src/worker_downloads.js",
     "crates/xtask/dist/src/early_fetch.js",
     "crates/xtask/dist/src/prefetch.js",
     "bundles/build.js",
@@ -69,7 +70,7 @@ pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     run(Command::new(&node)
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
         .args(["--max-warnings", "0", "--config", &config, &config, HARNESS])
-        .arg(npm_bundles::FOLDER)
+        .args([npm_bundles::FOLDER, lint::STYLELINT_CONFIG])
         .args(TYPED_SCRIPTS)
         .args(TEST_SCRIPTS)
         .args(NODE_FOLDERS)
