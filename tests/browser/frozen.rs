@@ -36,6 +36,12 @@ fn state_differs() -> Value {
 }
 
 const CORRECTIONS: &[Correction] = &[
+    Correction {
+        release: "8f70330",
+        link: "embed, figure 7 with a branch",
+        now: || json!({ "notice": "Line 7: this starting state is impossible: d has an entry from term 7, so a majority voted for that term's leader. But only L and d can have reached term 7. Correct the given values, or a run may violate an invariant." }),
+        reason: "The link holds its own copy of an impossible state, which opens with a warning.",
+    },
     Correction { release: "97bc6ca", link: "raft, figure 7", now: state_differs, reason: TERM_7 },
     Correction { release: "8f70330", link: "raft, figure 7", now: state_differs, reason: TERM_7 },
     Correction {
