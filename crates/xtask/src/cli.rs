@@ -52,6 +52,9 @@ pub enum Task {
         /// The folder that `dist` wrote.
         #[arg(long, value_name = "FOLDER", default_value = "site")]
         out: PathBuf,
+        /// Fail if an outage of the live site could lose a version of embed.js.
+        #[arg(long)]
+        strict: bool,
     },
     /// Build the web app as a single file that works offline.
     SingleFile {
@@ -125,7 +128,7 @@ pub struct TestOptions {
     /// Build the web app and run a subset of its tests in another browser.
     #[arg(long, value_name = "firefox|webkit")]
     browser: Vec<String>,
-    /// Repeat the browser tests in every lab, size and lesson, and also test the development server and Trunk.
+    /// Repeat the browser tests in every lab, size and lesson, and also test Firefox, WebKitGTK, the development server and Trunk.
     #[arg(long)]
     pub full: bool,
 }

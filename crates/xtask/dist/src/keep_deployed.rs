@@ -29,11 +29,18 @@ const KEEP_FOR: u64 = 24 * 60 * 60;
 type List = BTreeMap<String, Option<u64>>;
 
 /// Adds the files from the site at `QUORARIUM_URL` to a folder that `cargo xtask dist` has just created.
-pub fn keep_deployed(site: &Path) -> Result<()> {
+pub fn keep_deployed(site: &Path, is_strict: bool) -> Result<()> {
     let url =
         public_url()?.context("the live site is unknown: set QUORARIUM_URL to its address")?;
     let now = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
-    let kept = keep(site, now, |name| download(&format!("{url}{name}")))?;
+
+    let kept = keep(site, now, |name| match download(&format!("{url}{name}")) {
+        Err(error) if !is_strict => {
+            eprintln!("warning: {error:#}. With --strict, an outage stops the deployment");
+            Ok(None)
+        }
+        result => result,
+    })?;
     println!("{}: kept {kept} files from {url}", site.display());
     Ok(())
 }
@@ -49,7 +56,7 @@ fn keep(site: &Path, now: u64, fetch: impl Fn(&str) -> Result<Option<Vec<u8>>>) 
     let deployed = fetch(LIST).context(OUTAGE)?;
     let deployed = deployed.and_then(|bytes| serde_json::from_slice::<List>(&bytes).ok());
     if deployed.is_none() {
-        eprintln!("warning: the live site has no valid {LIST}, so no files are kept");
+        eprintln!("warning: the live site supplied no valid {LIST}, so no files are kept");
     }
 
     let mut kept = 0;
@@ -66,7 +73,7 @@ fn keep(site: &Path, now: u64, fetch: impl Fn(&str) -> Result<Option<Vec<u8>>>) 
                 list.insert(name, Some(replaced));
                 kept += 1;
             }
-            Ok(None) => eprintln!("warning: the live site no longer has {name}"),
+            Ok(None) => eprintln!("warning: the live site did not supply {name}"),
             Err(error) if is_embed_script(&name) => return Err(error.context(OUTAGE)),
             Err(error) => eprintln!("warning: could not keep {name}: {error:#}"),
         }
