@@ -4,6 +4,9 @@
 const TAB = 'quorarium-tab';
 const ADDRESS = 'quorarium-address';
 
+/** How much a browser may round its clocks. */
+const CLOCK_ERROR_MS = 100;
+
 /**
  * The entries that could not be stored. They last for this visit, so that moving between pages loses nothing.
  * @type {Map<string, string>}
@@ -68,15 +71,15 @@ function take(name) {
  * there only between page loads.
  */
 export function resume() {
-  const [id, address] = [take(TAB) ?? Math.random().toString(36).slice(2, 10), take(ADDRESS)];
-  // A field saves its text when a reload begins, but by then the browser has chosen the address to load.
-  const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  if (load?.type === 'reload' && address) history.replaceState(history.state, '', address);
+  const id = take(TAB) ?? Math.random().toString(36).slice(2, 10);
+  const [leftAt, visit, address] = take(ADDRESS)?.split(' ') ?? [];
 
-  /** @type {string | undefined} */
-  let chosen;
+  // The address can still change after a reload has begun. The browser then loads the older one, and drops its state.
+  const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  const wasReloaded = load?.type === 'reload' && Number(leftAt) >= performance.timeOrigin - CLOCK_ERROR_MS;
+  if (wasReloaded && address) history.replaceState(visit || null, '', address);
+
   addEventListener('beforeunload', () => {
-    chosen = location.hash;
     // These fields take a value only when they lose the focus.
     const field = document.querySelector('input:focus:is([data-do], [type=number])');
     if (field instanceof HTMLElement) field.blur();
@@ -84,7 +87,7 @@ export function resume() {
   addEventListener('pageshow', () => [TAB, ADDRESS].forEach(take));
   addEventListener('pagehide', () => {
     attempt(() => session()?.setItem(TAB, id));
-    if (location.hash !== chosen) attempt(() => session()?.setItem(ADDRESS, location.hash));
+    attempt(() => session()?.setItem(ADDRESS, [Date.now(), history.state, location.hash].join(' ')));
   });
 
   return id;
