@@ -5,6 +5,7 @@ use rand_chacha::ChaCha8Rng;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::frozen::sample;
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -147,5 +148,49 @@ fn a_comparison_that_is_too_long_for_a_link_survives_a_reload() {
         page.refresh().await?;
         page.press_button("Edit script").await?;
         page.assert_editor_holds(&script, "after a reload").await
+    });
+}
+
+#[test]
+fn unfinished_work_of_format_2_keeps_opening() {
+    let Some(browser) = Browser::open() else { return };
+    let sample = sample("unfinished-format2.json");
+    let store = "const [sample] = arguments;
+        Object.assign(localStorage, sample.localStorage);
+        history.replaceState(sample.visit, '', sample.fragment)";
+
+    browser.run(async |page| {
+        for (name, trace) in
+            [("lesson", ".cap.lie"), ("exercise", ".node.down"), ("forms", "#condition")]
+        {
+            page.open("#/learn").await?;
+            page.execute(store, vec![sample[name].clone()]).await?;
+            page.refresh().await?;
+            page.until(name, &format!("document.querySelector('{trace}')")).await?;
+        }
+        page.until(
+            "the question",
+            "document.querySelector('#condition').value === 'nextLeader = C'",
+        )
+        .await?;
+
+        let cell = "document.querySelector('#state-0-entry-2')?.value";
+        page.press_button("Type the starting state").await?;
+        page.until("the grid", &format!("{cell} === '7'")).await?;
+        page.press_button("Discard draft").await?;
+        page.until("an empty grid", &format!("{cell} === ''")).await
+    });
+}
+
+#[test]
+fn the_address_follows_an_action_during_playback() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/lab/raft").await?;
+        page.press(".transport .play").await?;
+        page.press(".dock [data-do^='do request']").await?;
+
+        page.until("the run in the address", "location.hash.includes('?s=')").await?;
+        page.reach_control(".transport .play", "Pause").await.map(drop)
     });
 }
