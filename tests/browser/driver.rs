@@ -99,8 +99,22 @@ impl Engine {
                 "browserName": "firefox",
                 "moz:firefoxOptions": {
                     "args": ["-headless"],
-                    // Its driver would let a page read the disk, which it may not do at people's.
-                    "prefs": { "ui.prefersReducedMotion": 1, "security.fileuri.strict_origin_policy": true },
+                    // Without this variable, Firefox ignores `services.settings.server`.
+                    "env": { "MOZ_REMOTE_SETTINGS_DEVTOOLS": "1" },
+                    "prefs": {
+                        "ui.prefersReducedMotion": 1,
+                        // Its driver would let a page read the disk, which it may not do at people's.
+                        "security.fileuri.strict_origin_policy": true,
+                        // The driver turns off updates and telemetry, and these stop the remaining
+                        // background requests.
+                        "services.settings.server": "data:,#remote-settings-dummy/v1",
+                        "media.gmp-manager.updateEnabled": false,
+                        "network.captive-portal-service.enabled": false,
+                        "network.connectivity-service.enabled": false,
+                        "network.dns.disabled": true,
+                        "network.proxy.type": 0,
+                        "network.trr.mode": 5,
+                    },
                 },
             }),
             Engine::WebKit => json!({

@@ -34,6 +34,7 @@ const TOOLS: Stage = ("tools", native::other_packages);
 const STAGES: &[Stage] = &[
     ("install", install_everything),
     FORMAT,
+    ("css", |run| lint::css(run.project)),
     ("workflows", |run| lint::workflows(run.project)),
     ("python", |run| python::check(run.project)),
     ("clippy", |run| lint::clippy(run.project, run.is_full)),
@@ -50,7 +51,11 @@ const STAGES: &[Stage] = &[
 ];
 
 /// The stages that `--full` adds.
-const FULL: &[Stage] = &[("serve", |run| browser::ignored(run, None)), ("trunk", browser::trunk)];
+const FULL: &[Stage] = &[
+    ("tour", browser::tour),
+    ("serve", |run| browser::ignored(run, None)),
+    ("trunk", browser::trunk),
+];
 
 /// Stages that run only when they are named, mostly because they are slow or need downloads.
 const ON_DEMAND: &[Stage] = &[
@@ -193,7 +198,7 @@ mod tests {
         };
         assert_eq!(
             names(true, &[]).unwrap(),
-            [names(false, &[]).unwrap(), vec!["serve", "trunk"]].concat()
+            [names(false, &[]).unwrap(), vec!["tour", "serve", "trunk"]].concat()
         );
         assert_eq!(names(false, &["firefox", "page"]).unwrap(), ["page", "firefox"]);
         assert!(

@@ -23,6 +23,9 @@ const SHORTER_HALF: [&str; 10] = [
     "touch::",
 ];
 
+/// The tests that a full run repeats in Firefox and WebKitGTK.
+const TOUR: [&str; 3] = ["--nocapture", "tour::", "workers::"];
+
 /// The number of browser tests that run concurrently per core. A single test spends half its time waiting for frames.
 const BROWSERS_PER_CORE: usize = 2;
 
@@ -53,15 +56,28 @@ pub(super) fn trunk(run: &mut Run) -> Result<()> {
     ignored(run, Some(local::trunk(run.project)?))
 }
 
+pub(super) fn tour(run: &mut Run) -> Result<()> {
+    in_firefox(run, &TOUR).context("in Firefox")?;
+    in_webkit(run, &TOUR).context("in WebKitGTK")
+}
+
 pub(super) fn firefox(run: &mut Run) -> Result<()> {
-    install::tools(&[Tool::Firefox])?;
-    let driver = local::geckodriver(run.project)?;
-    in_browser(run, &SHORTER_HALF, [driver, ("TEST_BROWSER", "firefox".into())])
+    in_firefox(run, &SHORTER_HALF)
 }
 
 pub(super) fn webkit(run: &mut Run) -> Result<()> {
+    in_webkit(run, &SHORTER_HALF)
+}
+
+fn in_firefox(run: &Run, which: &[&str]) -> Result<()> {
+    install::tools(&[Tool::Firefox])?;
+    let driver = local::geckodriver(run.project)?;
+    in_browser(run, which, [driver, ("TEST_BROWSER", "firefox".into())])
+}
+
+fn in_webkit(run: &Run, which: &[&str]) -> Result<()> {
     install::tools(&[Tool::WebKitDriver, Tool::Xvfb])?;
-    in_browser(run, &SHORTER_HALF, [("TEST_BROWSER", "webkit".into())])
+    in_browser(run, which, [("TEST_BROWSER", "webkit".into())])
 }
 
 /// Runs the tests that match the filters, or all of them. They build the page if it is out of date.
