@@ -17,7 +17,7 @@ pub fn is_kubernetes(scenario: &str) -> bool {
 }
 
 /// The topics of the protocols that have many scenarios, each with the names of its scenarios.
-const SCENARIOS: [(&str, &str, &str); 11] = [
+const SCENARIOS: [(&str, &str, &str); 13] = [
     ("raft", msg!("Leader election"), "split-vote pause one-way-cut"),
     (
         "raft",
@@ -36,6 +36,12 @@ const SCENARIOS: [(&str, &str, &str); 11] = [
          joint-consensus removed-server",
     ),
     ("raft", msg!("Byzantine faults"), "lying-leader"),
+    ("two-phase-commit", msg!("Without crashes"), "one-no-vote"),
+    (
+        "two-phase-commit",
+        msg!("Crashes and recovery"),
+        "blocked recovery cooperative-termination slow-disk",
+    ),
     ("pbft", msg!("Without liars"), "normal-case crashed-primary catching-up quorum-lost"),
     ("pbft", msg!("Byzantine faults"), "equivocation lying-new-primary two-liars three-replicas"),
     ("etcd", "Kubernetes", KUBERNETES),
