@@ -23,13 +23,20 @@ const LESSON: f64 = 850.0;
 const WRITE_A_NODE: f64 = 1150.0;
 const FONTS: f64 = 60.0;
 
-/// A service, Multi-Raft or an experiment adds its own code to that of a protocol. An embed or a
-/// lesson that runs one has the same extra room as a service's lab.
-const EXTRA_ROOM: f64 = SERVICE_LAB - LAB;
+/// A service or an experiment adds its own code to that of a protocol. An embed or a lesson that
+/// runs one has the same extra room as a service's lab.
+const SERVICE_ROOM: f64 = SERVICE_LAB - LAB;
 
-fn runs_on_a_protocol(path: &str) -> bool {
-    let services = catalog::entries().filter(|lab| lab.on.is_some()).map(|lab| lab.name);
-    services.chain(["fleet", "speed"]).any(|name| path.starts_with(&format!("later/{name}")))
+/// Multi-Raft also adds its own simulator and its own page.
+const MULTI_RAFT_ROOM: f64 = 240.0;
+
+/// How much a page may exceed its budget because it downloads this file.
+fn extra_room(path: &str) -> Option<f64> {
+    let services = catalog::entries().filter(|lab| lab.on.is_some());
+    let services = services.map(|lab| (lab.name, SERVICE_ROOM));
+
+    let mut chunks = services.chain([("speed", SERVICE_ROOM), ("fleet", MULTI_RAFT_ROOM)]);
+    chunks.find_map(|(name, room)| path.starts_with(&format!("later/{name}")).then_some(room))
 }
 
 fn kilobytes(path: &str) -> f64 {
@@ -51,8 +58,7 @@ async fn open_within(page: &Page, address: &str, budget: f64) -> WebDriverResult
     paths.extend(address.starts_with("#/embed").then(|| size::EMBED.to_owned()));
     assert!(paths.iter().any(|it| it.ends_with(".wasm")), "the program was not counted: {paths:?}");
 
-    let has_extra_code = paths.iter().any(|path| runs_on_a_protocol(path));
-    let budget = if has_extra_code { budget + EXTRA_ROOM } else { budget };
+    let budget = budget + paths.iter().find_map(|path| extra_room(path)).unwrap_or_default();
     let total: f64 = paths.iter().map(|path| kilobytes(path)).sum();
     println!("{total:7.1} of {budget:4} KB  {address}");
     assert!(total <= budget, "{address} downloads {total:.1} of {budget} KB: {paths:#?}");
