@@ -1,4 +1,4 @@
-//! Holds the stated epochs against the histories. A majority promises an epoch before any server
+//! Checks the stated epochs against the histories. A majority promises an epoch before any server
 //! joins it, and a majority joins it before its leader proposes a transaction.
 
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
@@ -56,10 +56,7 @@ impl Established {
     ) -> NodeSet {
         let fits = |&node: &NodeId| {
             let disk = &disks[node.index()];
-            let is_open = !stated.has(node, "currentEpoch")
-                && stated.number(node, "acceptedEpoch").is_none_or(|it| it >= self.epoch);
-
-            (disk.current_epoch >= self.epoch || is_open)
+            may_have_reached(self.epoch, node, disk, stated)
                 && (!is_history_stated(stated, node)
                     || self.last_before(disk) == self.initial.last())
         };
@@ -106,7 +103,19 @@ impl Established {
     }
 }
 
-fn is_history_stated(stated: &Stated, node: NodeId) -> bool {
+/// True if the epochs that are stated for a server allow it to be in this epoch or a later one.
+pub(super) fn may_have_reached(
+    epoch: u64,
+    node: NodeId,
+    disk: &Persistent,
+    stated: &Stated,
+) -> bool {
+    let is_open = !stated.has(node, "currentEpoch")
+        && stated.number(node, "acceptedEpoch").is_none_or(|it| it >= epoch);
+    disk.current_epoch >= epoch || is_open
+}
+
+pub(super) fn is_history_stated(stated: &Stated, node: NodeId) -> bool {
     stated.has(node, "history") || stated.has(node, "lastZxid")
 }
 

@@ -1,9 +1,11 @@
 //! Given histories: their notation, and what a last zxid implies about the transactions before it.
 
-use crate::protocol::cluster::Cluster;
+use super::epochs::{is_history_stated, may_have_reached};
+use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::{Command, Operation};
 use crate::protocol::domain::parse_zxid;
 use crate::protocol::given::{HOLES, Stated};
+use crate::protocols::quorum::majority;
 use crate::protocols::zab::history::{History, Transaction, Zxid};
 use crate::protocols::zab::node::Persistent;
 
@@ -89,8 +91,20 @@ pub fn fill_in(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> 
     while let Some(next) = (0..open.len()).min_by_key(|at| open[*at]) {
         let (Zxid { epoch, counter }, node) = open.swap_remove(next);
         let is_known = |index: &usize| *index != node && open.iter().all(|it| it.1 != *index);
-        let mut history =
-            initial_history(epoch, (0..disks.len()).filter(is_known).map(|it| &disks[it]));
+
+        let fits_a_majority = |initial: &History| {
+            let can_have_joined = |&server: &NodeId| {
+                let disk = &disks[server.index()];
+                let is_fixed = is_known(&server.index()) && is_history_stated(stated, server);
+                may_have_reached(epoch, server, disk, stated)
+                    && (!is_fixed || before(epoch, disk).last() == initial.last())
+            };
+            let servers = cluster.founders();
+            servers.iter().filter(can_have_joined).count() >= majority(servers.len())
+        };
+
+        let known = (0..disks.len()).filter(is_known).map(|it| &disks[it]);
+        let mut history = initial_history(epoch, known, fits_a_majority);
         for counter in 1..=counter {
             history.push(unstated(Zxid { epoch, counter }));
         }
@@ -99,18 +113,27 @@ pub fn fill_in(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> 
     Ok(())
 }
 
-/// The transactions that an epoch started with. A server that joined the epoch has exactly those. Without such a server, they
-/// are the most recent history from before the epoch, which is sure to include everything that was committed.
-fn initial_history<'d>(epoch: u64, disks: impl Iterator<Item = &'d Persistent>) -> History {
-    let earlier = |disk: &Persistent| {
+/// The transactions that an epoch started with. A server that joined the epoch has exactly those.
+/// Without such a server, they are the most recent history with which a majority can have joined.
+fn initial_history<'d>(
+    epoch: u64,
+    disks: impl Iterator<Item = &'d Persistent>,
+    fits_a_majority: impl Fn(&History) -> bool,
+) -> History {
+    let rank = |disk: &&Persistent| {
         let has_joined = disk.current_epoch == epoch
             || disk.history.index_of(Zxid { epoch, counter: 1 }).is_some();
-        let mut history = disk.history.clone();
-        history.truncate(history.index_up_to(Zxid::of_epoch(epoch)));
-        (has_joined, history)
+        let history = before(epoch, disk);
+        (has_joined, has_joined || fits_a_majority(&history), history.last())
     };
-    let best = disks.map(earlier).max_by_key(|(has_joined, history)| (*has_joined, history.last()));
-    best.map(|(_, history)| history).unwrap_or_default()
+    disks.max_by_key(rank).map(|disk| before(epoch, disk)).unwrap_or_default()
+}
+
+/// The transactions on a disk that are from earlier epochs.
+fn before(epoch: u64, disk: &Persistent) -> History {
+    let mut history = disk.history.clone();
+    history.truncate(history.index_up_to(Zxid::of_epoch(epoch)));
+    history
 }
 
 /// Gives each transaction without a command the command that another history states for the same zxid.
