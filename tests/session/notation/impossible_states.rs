@@ -49,12 +49,39 @@ fn a_violation_is_blamed_on_the_state() {
 }
 
 #[test]
-fn a_state_is_not_blamed_if_a_rule_is_off() {
+fn a_state_gets_no_warning_if_a_rule_is_off_from_the_start() {
     let text = UNSAFE.replace("seed 1", "rule off raft.consistency-check");
     let opened = open_scenario(&text).unwrap();
 
     assert_eq!(opened.warnings, []);
-    assert_eq!(opened.session.blame(), None);
+}
+
+#[test]
+fn a_state_is_not_blamed_if_something_else_may_be_the_cause() {
+    let start = scenario("raft 3", "A log=[1 2]; B C term=1");
+    for (action, is_blamed) in [
+        ("restart A", true),
+        ("rule off raft.consistency-check", false),
+        ("wipe A", false),
+        ("corrupt A from 1", false),
+    ] {
+        let session = open_scenario(&format!("{start}\ncrash A\n{action}")).unwrap().session;
+
+        assert!(session.impossible_start().is_some(), "{action}");
+        assert_eq!(session.blame().is_some(), is_blamed, "{action}");
+    }
+}
+
+#[test]
+fn an_epoch_starts_from_a_history_with_which_a_majority_can_have_joined() {
+    for (cluster, given) in [
+        ("zab 5", "A lastZxid=2.1; B lastZxid=1.5; C D E lastZxid=1.3"),
+        ("zab 3", "A lastZxid=2.1; B lastZxid=1.5 currentEpoch=1; C lastZxid=1.3"),
+    ] {
+        let text = scenario(cluster, given) + "\nexpect A.history = [1.1 1.2 1.3 2.1]";
+        let outcome = run_scenario(&text, "f", false);
+        assert_eq!((outcome.code, outcome.warnings.len()), (0, 0), "{text}{outcome:?}");
+    }
 }
 
 #[test]

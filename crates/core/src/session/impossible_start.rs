@@ -3,6 +3,7 @@
 use super::Session;
 use crate::language::tr;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::sim::event::EventKind;
 
 impl Session {
     /// The reason why no run can lead to the state that the `given` lines describe.
@@ -17,11 +18,16 @@ impl Session {
     }
 
     /// The sentence that blames a violation on the starting state. There is none if a learner's
-    /// code or a rule that is off may be the cause.
+    /// code, a rule that is off or a lost disk may be the cause.
     #[doc(hidden)]
     pub fn blame(&self) -> Option<&'static str> {
         let world = self.world();
-        (self.impossible_start.is_some() && world.is_sound() && !world.has_code())
+        self.impossible_start.as_ref()?;
+
+        let mut records = (1..=self.position()).filter_map(|step| self.history().record(step));
+        let has_lost_data = records.any(|it| it.kind.is_on_disk() && it.kind != EventKind::Backup);
+
+        (world.is_sound() && !world.has_code() && !has_lost_data)
             .then(|| tr!("The cause is the impossible starting state, not the protocol."))
     }
 
