@@ -61,6 +61,7 @@ fn a_value_with_an_equals_sign_is_the_value_that_was_proposed() {
 fn the_notation_of_another_field_gets_a_warning() {
     for (start, change, says) in [
         (PROMISE, "accepted=1.P1", "NUMBER:VALUE"),
+        (PROMISE, "accepted=7pm:dinner", "NUMBER:VALUE"),
         (PROMISE, "accepted=tea@1", "NUMBER:VALUE"),
         (ACCEPT, "value=1.P1:tea", "write only tea"),
         (ACCEPT, "value=none", "cannot be empty"),

@@ -40,7 +40,8 @@ fn an_operation_of_several_words_is_an_error_with_advice() {
 #[test]
 fn an_ordinary_word_or_key_gets_no_warning() {
     for command in
-        "r=1 W=2 r1 w1=5 rx=1 ready red wry row1 rev=2 sets r[0]=1 x=a:Rx1 ré 語".split(' ')
+        "r=1 W=2 r1 w1=5 rx=1 RF=3 WA=5 r.x=1 ready red wry row1 rev=2 sets r[0]=1 x=a:Rx1 ré 語"
+            .split(' ')
     {
         assert_eq!(warnings_of(&request(command)), "");
     }

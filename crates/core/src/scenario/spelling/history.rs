@@ -63,9 +63,9 @@ fn operands<'t>(verb: &str, text: &'t str) -> Option<(&'t str, &'t str)> {
 
     let is_usual_key = matches!(key, "x" | "y" | "z" | "X" | "Y" | "Z");
     let is_operation = match verb {
-        "R" | "W" => is_usual_key || !value.is_empty(),
+        "R" | "W" => is_usual_key || !(value.is_empty() || rest.starts_with('=')),
         // The key of `rx=1` is rx.
-        _ if rest.starts_with('=') => separated.is_some() && is_usual_key,
+        _ if rest.starts_with('=') => separated.is_some() && is_usual_key && verb.len() > 1,
         "r" | "w" => is_usual_key,
         // The word `ready` does not read y.
         _ => is_usual_key && (separated.is_some() || !text.eq_ignore_ascii_case("y")),

@@ -49,7 +49,7 @@ impl Linter<'_> {
 /// What follows the number in a text such as `2:x=1` or `1.P1:tea`.
 fn after_number(text: &str) -> Option<&str> {
     let (number, rest) = text.split_once(':')?;
-    number.starts_with(|first: char| first.is_ascii_digit()).then_some(rest)
+    number.split('.').next()?.parse::<u64>().is_ok().then_some(rest)
 }
 
 fn about_value(text: &str) -> Option<String> {

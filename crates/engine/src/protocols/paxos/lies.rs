@@ -55,7 +55,8 @@ fn tell(
     liar: &Liar<Paxos>,
 ) -> Result<(), String> {
     let text = change.1;
-    let is_numbered = text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(':');
+    let round = text.split(['.', ':']).next().unwrap_or_default();
+    let is_numbered = text.contains(':') && round.parse::<u64>().is_ok();
 
     match (change, &mut *message) {
         (("value", _), Accept { proposal } | Accepted { proposal }) => {
