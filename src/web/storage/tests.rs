@@ -142,3 +142,14 @@ fn only_old_visits_make_room_for_new_ones() {
     assert_eq!(work.form("grid"), "typed");
     assert_eq!(texts(&storage), [STORY]);
 }
+
+#[test]
+fn a_very_long_run_survives_a_visit_to_another_page() {
+    let storage = Memory::default();
+    tab(&storage, "a", 0).save_for_visit("lab", "work", "text");
+    tab(&storage, "a", 1).save_for_visit("lab", "run", &"step\n".repeat(300_000));
+
+    let later = tab(&storage, "a", 2);
+    later.save_for_visit("lesson", "work", "text");
+    assert!(later.of_visit("lab", "work").is_some() && later.of_visit("lab", "run").is_some());
+}

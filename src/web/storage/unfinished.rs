@@ -46,7 +46,7 @@ impl SavedWork<'_> {
         if self.get(&id).is_none() {
             let mut others = self.around(&id);
             while (others.len() >= ENTRIES_MAX
-                || others.iter().map(|it| it.text.len()).sum::<usize>() > BYTES_MAX)
+                || is_too_large(others.iter().map(|it| it.text.len())))
                 && let Some(oldest) = (0..others.len()).min_by_key(|at| others[*at].time)
                 && others[oldest].time < self.now
             {
@@ -56,6 +56,11 @@ impl SavedWork<'_> {
 
         self.write(id, Kind::Draft, text);
     }
+}
+
+/// The largest entry does not count, or one long run would evict all others, and then itself.
+fn is_too_large(sizes: impl Iterator<Item = usize> + Clone) -> bool {
+    sizes.clone().sum::<usize>() - sizes.max().unwrap_or_default() > BYTES_MAX
 }
 
 fn visit_id(visit: &str, name: &str) -> String {
