@@ -11,7 +11,7 @@ given e currentTerm=8 votedFor=L log=[1 1 1 4 4 4 4]
 given f log=[1 1 1 2 2 2 3 3 3 3 3]
 ";
 
-/// The same logs as a student would copy them, so that each server's term is that of its last entry.
+/// The same logs as a student would copy them, without the servers' terms and votes.
 pub const FIGURE_7_LOGS: &str = "cluster raft L a b c d e f
 given L log=[1 1 1 4 4 5 5 6 6 6]
 given a log=[1 1 1 4 4 5 5 6 6]

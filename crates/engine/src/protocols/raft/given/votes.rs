@@ -1,4 +1,4 @@
-//! Holds the stated terms and votes against the elections that the state shows (§5.2). A server
+//! Checks the stated terms and votes against the elections that the state shows (§5.2). A server
 //! that has moved past a term can have cast any vote in it.
 
 use super::{Claims, before_term, is_log_stated};
