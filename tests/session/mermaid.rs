@@ -101,7 +101,8 @@ fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
         let mut session = session(preset.text);
         for step in [session.last_step(), session.last_step() / 2, 0] {
             session.seek(step);
-            let lines = lines(&mermaid::sequence(&session, 1));
+            let diagram = mermaid::sequence(&session, 1);
+            let lines = lines(&diagram);
             let heads = |head: char| {
                 let is_so =
                     move |line: &&Line| matches!(line, Line::Arrow { head: it, .. } if *it == head);
@@ -123,7 +124,9 @@ fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
                 .sum();
             // PBFT's requests and replies cross the network, so they are among the deliveries.
             let of_clients = if preset.protocol == "pbft" { 0 } else { calls + again };
-            assert_eq!(heads('>'), arrived + of_clients, "{}, step {step}", preset.name);
+            // A transaction's client is not in the diagram, so its retry is a note.
+            let noted = diagram.matches(": client retries\n").count();
+            assert_eq!(heads('>') + noted, arrived + of_clients, "{}, step {step}", preset.name);
             assert!(heads('x') >= lost, "{}, step {step}", preset.name);
             assert_eq!(heads(')'), session.scene().messages.len(), "{}, {step}", preset.name);
             notes += lines.iter().filter(|line| matches!(line, Line::Note(_))).count();

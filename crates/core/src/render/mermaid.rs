@@ -33,7 +33,11 @@ pub fn sequence(session: &Session, from: u64) -> String {
         }
     }
     clients.sort_unstable();
-    let mut diagram = Diagram { weave: &space_time, text: "sequenceDiagram\n".to_string() };
+    let mut diagram = Diagram {
+        weave: &space_time,
+        has_clients: !clients.is_empty(),
+        text: "sequenceDiagram\n".to_string(),
+    };
     diagram.line("accTitle: ", heading(session));
     clients.iter().for_each(|name| diagram.participant("actor", name));
     space_time.names.iter().for_each(|name| diagram.participant("participant", name));
@@ -56,6 +60,7 @@ pub fn sequence(session: &Session, from: u64) -> String {
 /// A diagram under construction.
 struct Diagram<'a> {
     weave: &'a SpaceTime,
+    has_clients: bool,
     text: String,
 }
 
@@ -89,7 +94,7 @@ impl Diagram<'_> {
             .partition(|flight| flight.number == 0 && flight.is_reply);
         asks.into_iter().for_each(|flight| self.arrow(flight, ">>", ""));
         ended(Delivery::Lost(step)).for_each(|flight| self.arrow(flight, "x", ""));
-        if let Some(words) = note(event) {
+        if let Some(words) = note(event, self.has_clients) {
             let node = self.name(&MessageEnd::Node(event.node));
             self.line(&format!("Note over {node}: "), words);
         }
@@ -105,11 +110,13 @@ impl Diagram<'_> {
 }
 
 /// The text of a note, if the arrows alone do not explain the step.
-fn note(event: &LaneEvent) -> Option<&str> {
-    let is_said = matches!(
-        event.kind,
-        EventKind::Request | EventKind::Retry | EventKind::Lose | EventKind::Delay
-    );
+fn note(event: &LaneEvent, has_clients: bool) -> Option<&str> {
+    let is_said = match event.kind {
+        // A transaction's client is not in the diagram, so its retry has no arrow.
+        EventKind::Retry => has_clients,
+        kind => matches!(kind, EventKind::Request | EventKind::Lose | EventKind::Delay),
+    };
+
     match &*event.label {
         _ if is_said => None,
         "" if event.kind.is_intervention() => event.says.trim_end_matches('.').split(". ").next(),
