@@ -1,11 +1,11 @@
 //! Commands of the key-value store that a line has without quotes, such as `x+=1`.
 //!
 //! Any single word is a valid command, and old links have such words without quotes. So a scenario sends an ambiguous
-//! command as it is and gets a warning. Only a form in which a person types a new command rejects it.
+//! command as it is and gets a warning. Only the lab's request form rejects a misleading sign.
 
 use super::diagnostic::Diagnostic;
 use super::section;
-use super::spelling::command::{ambiguity, ambiguous, is_respelled};
+use super::spelling::command::{ambiguity, ambiguous, is_respelled, misleading_sign};
 use super::spelling::lowercase;
 use super::token::{has_no_boundary, in_quotes, opens_quote, split};
 use super::word::Word;
@@ -56,10 +56,19 @@ impl<'l> Unquoted<'l> {
 
     /// The error for a command that has more than one possible meaning.
     pub fn ambiguity(&self) -> Option<Diagnostic> {
+        self.doubt(ambiguity)
+    }
+
+    /// The error for a command with a sign that does not do what it seems to.
+    pub(crate) fn misleading_sign(&self) -> Option<Diagnostic> {
+        self.doubt(misleading_sign)
+    }
+
+    fn doubt(&self, reason: fn(&str) -> Option<String>) -> Option<Diagnostic> {
         let why = match split(self.command) {
             Err(_) => "its quotation mark is never closed".to_string(),
             Ok(_) if self.command.starts_with(opens_quote) => return None,
-            Ok(_) => ambiguity(self.command)?,
+            Ok(_) => reason(self.command)?,
         };
         Some(ambiguous(&self.word(), &why))
     }

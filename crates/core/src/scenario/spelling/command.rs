@@ -53,7 +53,7 @@ pub(crate) fn ambiguity(command: &str) -> Option<String> {
 }
 
 /// Why a sign in a command does not do what it seems to.
-fn misleading_sign(command: &str) -> Option<String> {
+pub(in crate::scenario) fn misleading_sign(command: &str) -> Option<String> {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let is_name = |text: &str| !text.is_empty() && text.chars().all(char::is_alphanumeric);
     let (key, value) = command.split_once('=').unwrap_or((command, ""));
