@@ -1,6 +1,6 @@
 //! A value means the same in `change` as it does in `given` and in conditions.
 
-use super::{all_end_with, warnings_of};
+use super::warnings_of;
 use quorarium::session::runner::end_of_scenario;
 
 const PROMISE: &str = "cluster paxos proposers=2 acceptors=3 learners=1\nnetwork manual\n\
@@ -26,7 +26,6 @@ fn a_claimed_proposal_has_the_number_that_was_typed() {
         let text = format!("{PROMISE} accepted={claim}\nsettle\nexpect chosen = {chosen}");
         assert_eq!(warnings_of(&text), "");
     }
-    all_end_with(1, &[(format!("{PROMISE} accepted=1.P9:tea"), "not a valid proposal number")]);
 }
 
 #[test]
@@ -62,6 +61,8 @@ fn the_notation_of_another_field_gets_a_warning() {
     for (start, change, says) in [
         (PROMISE, "accepted=1.P1", "NUMBER:VALUE"),
         (PROMISE, "accepted=7pm:dinner", "NUMBER:VALUE"),
+        (PROMISE, "accepted=1.P9:tea", "NUMBER:VALUE"),
+        (PROMISE, "accepted=0:tea", "NUMBER:VALUE"),
         (PROMISE, "accepted=tea@1", "NUMBER:VALUE"),
         (ACCEPT, "value=1.P1:tea", "write only tea"),
         (ACCEPT, "value=none", "cannot be empty"),

@@ -2,7 +2,9 @@
 
 use super::{Linter, warning};
 use crate::catalog::find_protocol;
+use crate::protocol::cluster::numbered_name;
 use crate::protocol::lies::Form;
+use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::spelling::command::ambiguity;
@@ -37,12 +39,25 @@ impl Linter<'_> {
         }
     }
 
-    /// Recognizes a number without its value, and a pair in another order or with another sign.
+    /// Recognizes an invalid number, a number without its value, and a pair in another order or with another sign.
     fn about_proposal(&self, text: &str) -> Option<String> {
         let is_pair = text.contains([':', ',', ';', '@', '/']);
         let has_proposer = text.contains('.') && text.split(['.', '=']).any(|it| self.is_node(it));
-        (after_number(text).is_none() && (is_pair || has_proposer))
+        (!self.is_proposal(text) && (is_pair || has_proposer))
             .then(|| "it is not NUMBER:VALUE: write a proposal as 10:X or 1.P1:X".to_string())
+    }
+
+    /// True for a valid round, optionally a node of this cluster, and a value.
+    fn is_proposal(&self, text: &str) -> bool {
+        let Some((number, value)) = text.split_once(':') else { return false };
+        let mut parts = number.splitn(2, '.');
+        let round = parts.next().and_then(|round| round.parse().ok());
+        let is_known =
+            |name| self.is_node(name) || numbered_name(name).is_some_and(|it| self.is_node(&it));
+
+        round.is_some_and(|round| (1..=COUNTER_MAX).contains(&round))
+            && parts.next().is_none_or(is_known)
+            && !value.is_empty()
     }
 }
 

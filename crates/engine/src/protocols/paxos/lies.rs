@@ -55,8 +55,6 @@ fn tell(
     liar: &Liar<Paxos>,
 ) -> Result<(), String> {
     let text = change.1;
-    let round = text.split(['.', ':']).next().unwrap_or_default();
-    let is_numbered = text.contains(':') && round.parse::<u64>().is_ok();
 
     match (change, &mut *message) {
         (("value", _), Accept { proposal } | Accepted { proposal }) => {
@@ -64,8 +62,8 @@ fn tell(
         }
         (_, Accept { proposal } | Accepted { proposal }) => proposal.n.round = number(change)?,
         (_, Prepare { n }) => n.round = number(change)?,
-        (_, Promise { accepted, .. }) if is_numbered || text == "none" => {
-            *accepted = vote(liar.witness.cluster(), text)?;
+        (_, Promise { accepted, .. }) if let Ok(claim) = vote(liar.witness.cluster(), text) => {
+            *accepted = claim;
         }
         // The proposer adopts the value with the highest number, so a value without a number gets
         // the proposer's own.
