@@ -5,6 +5,7 @@
 //! Its variables ([`inspect`]), the rules it cites ([`rule::Rule`]), its headlines ([`headline::Headline`]) and its
 //! invariants ([`invariant::Invariant`]) are part of the contract, so that nothing outside needs a protocol's types.
 
+pub mod about;
 pub mod card;
 pub mod clock;
 pub mod cluster;
@@ -77,6 +78,8 @@ pub enum LinkState {
 pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// Names, rules and options: all that is known without running it.
     const PROFILE: Profile;
+    /// Titles, keywords and search setups, which pages read without downloading the protocol.
+    const ABOUT: about::About = about::About::NOTHING;
     /// The options and actions that make no sense for it.
     const REFUSALS: refusals::Refusals = refusals::Refusals::NONE;
     /// The ways in which its nodes can lie, or `None` if they cannot be made Byzantine.

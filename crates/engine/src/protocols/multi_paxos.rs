@@ -41,6 +41,7 @@
 //! reads without the log, and batching of commands into one slot. Since no slot is ever dropped, nothing can be dropped
 //! too early.
 
+mod about;
 pub mod acceptor;
 mod counts;
 pub mod design_choices;
@@ -53,6 +54,7 @@ pub mod learning;
 pub mod message;
 pub mod node;
 pub mod options;
+mod profile;
 mod quorums;
 pub mod replication;
 pub mod rules;

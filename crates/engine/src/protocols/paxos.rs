@@ -37,6 +37,7 @@
 //! A node has one role, or is a server that plays all three (§2.1). A server's messages to itself use the network like any
 //! other, as exercises draw them.
 
+mod about;
 pub mod acceptor;
 pub mod design_choices;
 mod given;
@@ -49,6 +50,7 @@ pub mod message;
 pub mod node;
 pub mod options;
 mod phase;
+mod profile;
 pub mod proposer;
 mod quorums;
 pub mod rules;

@@ -7,6 +7,7 @@
 //! Signatures are modeled, not computed: a certificate is a set of signers, and `signatures` keeps a liar from naming a signer
 //! whose message it has not received.
 
+mod about;
 mod card;
 mod certificate;
 mod checkpoints;
@@ -21,6 +22,7 @@ mod message;
 mod node;
 mod options;
 mod ordering;
+mod profile;
 mod retransmission;
 mod rules;
 mod signatures;

@@ -8,6 +8,7 @@
 //! Shvartsman, "Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts" (1997), which adds the query
 //! before a write, so that there can be several writers.
 
+mod about;
 mod design_choices;
 mod headlines;
 mod inspect;
@@ -15,6 +16,7 @@ mod invariants;
 mod message;
 mod node;
 mod operation;
+mod profile;
 mod replica;
 mod rules;
 

@@ -31,6 +31,7 @@
 //!
 //! The extensions are off by default, and the membership changes only on request. Without them, a run follows Figure 2.
 
+mod about;
 pub mod append_entries;
 mod card;
 mod counts;
@@ -47,6 +48,7 @@ pub mod message;
 pub mod node;
 pub mod options;
 pub mod pre_vote;
+mod profile;
 pub mod reads;
 mod recovery;
 pub mod replication;

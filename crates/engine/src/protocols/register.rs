@@ -17,12 +17,14 @@
 //! The text is Thomas, "A majority consensus approach to concurrency control for multiple copy databases" (1979). Only
 //! its rule for applying updates by timestamp is used; its majority vote is left out, on purpose.
 
+mod about;
 pub mod design_choices;
 mod headlines;
 pub mod inspect;
 pub mod invariants;
 pub mod message;
 pub mod node;
+mod profile;
 pub mod rules;
 
 pub use crate::deprecated::register::*;

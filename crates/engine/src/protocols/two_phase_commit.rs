@@ -14,6 +14,7 @@
 //! The coordinator says which records it needs, and continues once they are durable. It does not know where they are kept, so
 //! the same code runs on a single disk here, and on a Raft group in the protocol next to this one.
 
+mod about;
 pub(super) mod coordinator;
 mod design_choices;
 pub(super) mod headlines;
@@ -24,6 +25,7 @@ pub(super) mod message;
 mod node;
 pub(super) mod options;
 pub(super) mod participant;
+mod profile;
 pub(super) mod record;
 pub(super) mod rules;
 pub(super) mod unsynced;

@@ -7,10 +7,12 @@
 //! Spanner runs two-phase commit over Paxos groups in the same way (Corbett and others, 2012, §2.1 and §4.2.1). Gray and Lamport,
 //! "Consensus on Transaction Commit" (2006), explain why consensus on the decision removes the blocking.
 
+mod about;
 mod design_choices;
 mod headlines;
 mod node;
 mod parts;
+mod profile;
 mod replica;
 mod rules;
 

@@ -36,6 +36,7 @@
 //! must be greater), it puts small bounds on crashes and epochs (there are none here), and it has no time (here timers end
 //! phases). Its published state counts are therefore not reproduced here yet.
 
+mod about;
 pub mod broadcast;
 mod card;
 mod counts;
@@ -52,6 +53,7 @@ pub mod invariants;
 pub mod message;
 pub mod node;
 pub mod options;
+mod profile;
 pub mod rules;
 pub mod state;
 pub mod sync_plan;

@@ -1,23 +1,21 @@
 //! The node: acceptor, leader and replica in one, and its steps on a message, a timer or a request.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::PaxosMessage;
 use super::options::*;
 use super::rules::*;
 use super::slots::{Decree, Slots, Vote};
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
-use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
-use crate::protocol::profile::{Profile, Transport};
-use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
+use crate::protocol::profile::Profile;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
@@ -122,35 +120,8 @@ impl Timer for PaxosTimer {
 }
 
 impl Protocol for MultiPaxos {
-    const PROFILE: Profile = Profile {
-        name: "multi-paxos",
-        title: "Multi-Paxos",
-        description: "A stable leader runs Paxos for each slot of a replicated log. Once a slot's value is chosen, it never changes.",
-        vocabulary: Vocabulary {
-            epoch: "ballot",
-            letter: "",
-            sample: "3.A",
-            place: "slot",
-            decided: "chosen",
-        },
-        roles: &[
-            (Glyph::Hexagon, "leader"),
-            (Glyph::Diamond, "candidate"),
-            (Glyph::Circle, "follower"),
-        ],
-        transport: Transport::Datagram,
-        rules: RULES,
-        options: OPTIONS,
-        extensions: QUORUM_OPTIONS,
-        domains: &[
-            ("promised", Domain::Number(Numbering::Ballot)),
-            ("ballot", Domain::Number(Numbering::Ballot)),
-            ("log", Domain::Entries(Numbering::Ballot)),
-            ("promises", Domain::Nodes),
-        ],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
 
     type Message = PaxosMessage;
     type Timer = PaxosTimer;

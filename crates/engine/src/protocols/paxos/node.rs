@@ -1,27 +1,24 @@
 //! The node: its member roles with their states, and the one that handles each input.
 
 use super::acceptor::Acceptor;
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::learner::Learner;
 use super::message::PaxosMessage;
-use super::options::OPTIONS;
 use super::phase::Phase;
 use super::proposer::Proposer;
 use super::rules::*;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
-use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
-use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{BallotRow, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
-use crate::protocol::profile::{Profile, Transport, Workload};
-use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
+use crate::protocol::profile::Profile;
 use crate::protocol::value::Value;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
@@ -59,7 +56,7 @@ pub const LEARNERS: MemberRole = MemberRole {
 };
 
 /// The nodes that play all three roles, as in most implementations and exercises (PMS §2.5).
-const SERVERS: MemberRole = MemberRole {
+pub(super) const SERVERS: MemberRole = MemberRole {
     name: msg!("server"),
     plural: msg!("servers"),
     letter: 'S',
@@ -169,41 +166,8 @@ impl Timer for PaxosTimer {
 }
 
 impl Protocol for Paxos {
-    const PROFILE: Profile = Profile {
-        name: "paxos",
-        title: "Basic Paxos",
-        description: "Proposers compete to get a single value chosen. Once a value is chosen, every later proposer adopts that value.",
-        vocabulary: Vocabulary {
-            epoch: "round",
-            letter: "",
-            sample: "3.P1",
-            place: "instance",
-            decided: "chosen",
-        },
-        roles: &[
-            (Glyph::Pentagon, "proposer"),
-            (Glyph::Square, "acceptor"),
-            (Glyph::Eye, "learner"),
-        ],
-        member_roles: &[PROPOSERS, ACCEPTORS, LEARNERS],
-        combined_role: Some(&SERVERS),
-        workload: Workload::Proposals(&PROPOSERS),
-        transport: Transport::Datagram,
-        rules: RULES,
-        options: OPTIONS,
-        extensions: QUORUM_OPTIONS,
-        domains: &[
-            ("role", Domain::Word(&["proposer", "acceptor", "learner", "server"])),
-            ("n", Domain::Number(Numbering::Ballot)),
-            ("promised", Domain::Number(Numbering::Ballot)),
-            ("accepted", Domain::Entry(Numbering::Ballot)),
-            ("phase", Domain::Word(&["idle", "prepare", "accept", "done"])),
-            ("promises", Domain::Nodes),
-            ("accepts", Domain::Nodes),
-        ],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;

@@ -1,20 +1,19 @@
 //! The replica: its profile and state, the dispatch of its inputs, and its timers.
 
 use super::certificate::{Assignment, Certificate, CheckpointProof, faults, primary, quorum};
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::log::Persistent;
 use super::message::{PbftMessage, ViewChange};
-use super::options::{CHECKPOINT_INTERVAL, STATUS_INTERVAL, VIEW_CHANGE_TIMEOUT};
-use super::rules::{MATCHING_REPLIES, RESTART, RULES};
+use super::options::{STATUS_INTERVAL, VIEW_CHANGE_TIMEOUT};
+use super::rules::{MATCHING_REPLIES, RESTART};
 use crate::machine::key_value::KeyValue;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::Command;
-use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Environment, Outbox, Request, WriteId};
@@ -126,44 +125,9 @@ impl Pbft {
 }
 
 impl Protocol for Pbft {
-    const PROFILE: Profile = Profile {
-        name: "pbft",
-        title: "PBFT",
-        description: "Four replicas agree on the order of requests, even if one of them lies. Every replica checks with every other.",
-        vocabulary: Vocabulary {
-            epoch: "view",
-            letter: "V",
-            sample: "3",
-            place: "sequence number",
-            decided: "committed",
-        },
-        roles: &[
-            (Glyph::Hexagon, "primary"),
-            (Glyph::Diamond, "changing"),
-            (Glyph::Circle, "backup"),
-        ],
-        domains: &[("primary", Domain::Node), ("viewChanges", Domain::Nodes)],
-        rules: RULES,
-        options: &[&VIEW_CHANGE_TIMEOUT, &CHECKPOINT_INTERVAL, &STATUS_INTERVAL],
-        stances: DESIGN_CHOICES,
-        runs_with: &[("client-network", "on"), ("client-retry", "200ms")],
-        ..Profile::PLAIN
-    };
-
-    const REFUSALS: Refusals = Refusals {
-        options: &[
-            ("election-quorum commit-quorum", "its quorums always have 2f + 1 replicas"),
-            (
-                "clients rate entry-cost",
-                "the load generator trusts a single reply. Use `request` instead",
-            ),
-        ],
-        sizes: Some((
-            &[4, 7, 3],
-            "it needs 3f + 1 replicas: choose 4 or 7, or 3 to see why three are not enough",
-        )),
-        ..Refusals::NONE
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
+    const REFUSALS: Refusals = super::profile::REFUSALS;
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;

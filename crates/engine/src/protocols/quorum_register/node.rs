@@ -1,21 +1,18 @@
 //! The node: its profile and state, and the dispatch of its inputs.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::{RegisterMessage, Timestamp};
 use super::operation::Pending;
 use super::replica::{Persistent, apply};
-use super::rules::RULES;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::domain::Domain;
 use crate::protocol::headline::Headline;
-use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec};
 use crate::protocol::outbox::{Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
-use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::translation::msg;
@@ -47,43 +44,10 @@ pub(super) static RESEND_AFTER: OptionSpec = OptionSpec {
     description: "How long a replica waits for a quorum before it resends its Query or Store.",
 };
 
-const NO_RETRIES: &str =
-    "a retried write would get a second timestamp, and so could take effect twice";
-
 impl Protocol for QuorumRegister {
-    const PROFILE: Profile = Profile {
-        name: "quorum-register",
-        title: "Quorum register",
-        description: "Any replica serves a read or a write by contacting a quorum (ABD). That is linearizable, but it is not consensus.",
-        vocabulary: Vocabulary {
-            epoch: "timestamp",
-            letter: "",
-            sample: "3.A",
-            place: "version",
-            decided: "stored",
-        },
-        roles: &[(Glyph::Circle, "replica")],
-        domains: &[
-            ("phase", Domain::Word(&["idle", "query", "store"])),
-            ("replied", Domain::Nodes),
-        ],
-        rules: RULES,
-        options: &[&READ_QUORUM, &WRITE_QUORUM, &RESEND_AFTER],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
-
-    const REFUSALS: Refusals = Refusals {
-        options: &[
-            ("client-retry", NO_RETRIES),
-            (
-                "election-quorum commit-quorum",
-                "it has no leader and no log. Set read-quorum and write-quorum instead",
-            ),
-        ],
-        retried_writes: Some(NO_RETRIES),
-        ..Refusals::NONE
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
+    const REFUSALS: Refusals = super::profile::REFUSALS;
 
     type Message = RegisterMessage;
     type Timer = ResendTimer;

@@ -1,6 +1,5 @@
 //! The server: its state as Figure 2 groups it, and its steps on a message, a timer or a request.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::log::Log;
@@ -11,19 +10,19 @@ use super::reads::Reads;
 use super::recovery::RaftRecovery;
 use super::rules::*;
 use super::snapshot::{Received, Snapshot};
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::deferred::Deferred;
-use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
-use crate::protocol::profile::{Profile, Transport};
+use crate::protocol::profile::Profile;
 use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::snapshot::SavedState;
@@ -238,45 +237,8 @@ pub(crate) fn provide_given() {
 }
 
 impl Protocol for Raft {
-    const PROFILE: Profile = Profile {
-        name: "raft",
-        title: "Raft",
-        description: "An elected leader replicates its log to the followers, and a committed entry is never lost.",
-        vocabulary: Vocabulary {
-            epoch: "term",
-            letter: "T",
-            sample: "3",
-            place: "index",
-            decided: "committed",
-        },
-        roles: &[
-            (Glyph::Hexagon, "leader"),
-            (Glyph::Diamond, "candidate"),
-            (Glyph::Circle, "follower"),
-        ],
-        transport: Transport::Datagram,
-        is_administered: true,
-        after_changes: &[("pre-vote", "on"), ("check-quorum", "on"), ("no-op", "on")],
-        rules: RULES,
-        options: OPTIONS,
-        extensions: EXTENSIONS,
-        domains: &[
-            (
-                "role",
-                Domain::Word(&["leader", "candidate", "pre-candidate", "follower", "learner"]),
-            ),
-            ("votedFor", Domain::Node),
-            ("log", Domain::Entries(Numbering::Term)),
-            ("config", Domain::Nodes),
-            ("oldConfig", Domain::Nodes),
-            ("learners", Domain::Nodes),
-            ("votesGranted", Domain::Nodes),
-            ("nextIndex", Domain::ByNode),
-            ("matchIndex", Domain::ByNode),
-        ],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;

@@ -1,20 +1,19 @@
 //! The node: its state, and its steps.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::{Stamp, Write};
 use super::rules::*;
 use crate::machine::key_value::written_key;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
-use crate::protocol::domain::Domain;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::headline::Headline;
-use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
-use crate::protocol::profile::{Guarantee, Profile, Transport};
+use crate::protocol::profile::Profile;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::translation::msg;
 use litemap::LiteMap;
@@ -47,26 +46,8 @@ impl Timer for NoTimer {
 }
 
 impl Protocol for Register {
-    const PROFILE: Profile = Profile {
-        name: "register",
-        title: "Register",
-        description: "Nodes replicate a value without waiting for a quorum. The last write wins, and lost writes are never recovered.",
-        vocabulary: Vocabulary {
-            epoch: "counter",
-            letter: "#",
-            sample: "3",
-            place: "version",
-            decided: "stored",
-        },
-        roles: &[(Glyph::Circle, "node")],
-        domains: &[("role", Domain::Word(&["replica"]))],
-        transport: Transport::Datagram,
-        guarantee: Guarantee::Nothing,
-        rules: RULES,
-        options: &[],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
 
     type Message = Write;
     type Timer = NoTimer;

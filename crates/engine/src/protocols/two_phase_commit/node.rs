@@ -1,24 +1,24 @@
 //! The node of plain two-phase commit: a participant, or the coordinator with its own disk.
 
 use super::coordinator::Coordinator;
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::*;
-use super::host::{COORDINATORS, Host, PARTICIPANTS};
-use super::inspect::{self, DOMAINS, PARTICIPANT_STATUS};
+use super::host::{COORDINATORS, Host};
+use super::inspect::{self, PARTICIPANT_STATUS};
 use super::invariants::{Ghost, THEOREMS, invariants};
 use super::message::CommitMessage;
 use super::options::*;
 use super::participant::{self, Participant};
 use super::record::{Decision, Persistent, Record};
-use super::rules::{PERSIST_DECISION, RULES};
+use super::rules::PERSIST_DECISION;
 use super::unsynced::{AFTER_FSYNC, Unsynced};
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::{Count, Headline, Moment, otherwise};
-use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{Glyph, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
-use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
 use crate::protocol::theory::Explorable;
 use crate::protocol::{NodeStatus, Protocol};
@@ -54,39 +54,9 @@ const HEADLINES: &[Headline<TwoPhaseCommit>] = &[
 static INVARIANTS: [(Invariant, Check<TwoPhaseCommit>); 3] = invariants();
 
 impl Protocol for TwoPhaseCommit {
-    const PROFILE: Profile = Profile {
-        name: "two-phase-commit",
-        title: "Two-phase commit",
-        description: "A transaction commits on every participant or on none. If the coordinator crashes at the wrong moment, they are blocked.",
-        vocabulary: Vocabulary {
-            epoch: "",
-            letter: "",
-            sample: "",
-            place: "record",
-            decided: "logged",
-        },
-        roles: &[(Glyph::Pentagon, COORDINATORS.name), (Glyph::Square, PARTICIPANTS.name)],
-        member_roles: &[COORDINATORS, PARTICIPANTS],
-        workload: Workload::Transaction(&COORDINATORS),
-        guarantee: Guarantee::Atomicity,
-        domains: DOMAINS,
-        rules: RULES,
-        options: &[&COOPERATIVE, &VOTE_TIMEOUT, &DECISION_TIMEOUT, &IDLE_TIMEOUT],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
-
-    const REFUSALS: Refusals = Refusals {
-        options: &[
-            NO_CLIENT_RETRY,
-            (
-                "election-quorum commit-quorum read-quorum write-quorum",
-                "it has no quorums: a commit needs the vote of every participant",
-            ),
-        ],
-        several: Some((&COORDINATORS, "use `cluster two-phase-commit-raft` to replicate it")),
-        ..Refusals::NONE
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
+    const REFUSALS: Refusals = super::profile::REFUSALS;
 
     type Message = CommitMessage;
     type Timer = CommitTimer;

@@ -1,33 +1,27 @@
 //! The node: a participant, or a server of the coordinator.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
-use super::parts::{ALL_RULES, EitherDisk, EitherMessage, EitherTimer};
+use super::parts::{EitherDisk, EitherMessage, EitherTimer};
 use super::replica::Replica;
-use crate::protocol::cluster::{Cluster, MemberRole, NodeId, NodeSet};
-use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::about::About;
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
-use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
 use crate::protocol::theory::Explorable;
 use crate::protocol::{NodeStatus, Protocol};
-use crate::protocols::raft::{self, Raft};
+use crate::protocols::raft::Raft;
 use crate::protocols::two_phase_commit::coordinator::Coordinator;
 use crate::protocols::two_phase_commit::headlines::votes;
 use crate::protocols::two_phase_commit::host::{self, Host};
-use crate::protocols::two_phase_commit::inspect::{self, DOMAINS, PARTICIPANT_STATUS};
+use crate::protocols::two_phase_commit::inspect::{self, PARTICIPANT_STATUS};
 use crate::protocols::two_phase_commit::invariants::{Ghost, THEOREMS, invariants};
-use crate::protocols::two_phase_commit::options::*;
 use crate::protocols::two_phase_commit::participant::{self, Participant};
 use crate::protocols::two_phase_commit::record::{Decision, Persistent};
 use crate::protocols::two_phase_commit::unsynced::{AFTER_FSYNC, Unsynced};
-
-/// The size in a `cluster` line is that of the Raft group.
-const COORDINATORS: MemberRole = MemberRole { usual: 3, sized: true, ..host::COORDINATORS };
-const PARTICIPANTS: MemberRole = MemberRole { sized: false, ..host::PARTICIPANTS };
 
 /// A node of two-phase commit with a replicated coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,66 +40,10 @@ enum Role {
 
 static INVARIANTS: [(Invariant, Check<TwoPhaseCommitRaft>); 3] = invariants();
 
-const ALL_DOMAINS: [(&str, Domain); DOMAINS.len() + 2] = {
-    let (mut all, mut index) = ([("votedFor", Domain::Node); DOMAINS.len() + 2], 0);
-    while index < DOMAINS.len() {
-        all[index] = DOMAINS[index];
-        index += 1;
-    }
-    all[index] = ("log", Domain::Entries(Numbering::Term));
-    all
-};
-
 impl Protocol for TwoPhaseCommitRaft {
-    const PROFILE: Profile = Profile {
-        name: "two-phase-commit-raft",
-        title: "Two-phase commit over Raft",
-        description: "The coordinator is a Raft group, so a new leader finishes the transaction that a crash would have blocked.",
-        vocabulary: Raft::PROFILE.vocabulary,
-        roles: &[
-            (Glyph::Hexagon, "leader"),
-            (Glyph::Diamond, "candidate"),
-            (Glyph::Circle, "follower"),
-            (Glyph::Square, PARTICIPANTS.name),
-        ],
-        member_roles: &[COORDINATORS, PARTICIPANTS],
-        workload: Workload::Transaction(&COORDINATORS),
-        guarantee: Guarantee::Atomicity,
-        domains: &ALL_DOMAINS,
-        rules: &ALL_RULES,
-        options: &[
-            &COOPERATIVE,
-            &VOTE_TIMEOUT,
-            &DECISION_TIMEOUT,
-            &IDLE_TIMEOUT,
-            &raft::options::ELECTION_TIMEOUT,
-            &raft::options::HEARTBEAT_INTERVAL,
-            &raft::options::HEARTBEAT_ENTRIES,
-            &raft::options::NO_OP,
-            &raft::options::BATCH,
-            &raft::options::PIPELINE,
-            &raft::options::PARALLEL_DISK,
-        ],
-        extensions: raft::options::EXTENSIONS,
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
-
-    const REFUSALS: Refusals = Refusals {
-        options: &[
-            NO_CLIENT_RETRY,
-            ("no-op", "a new leader needs its no-op to learn whether the transaction was decided"),
-            (
-                "batch pipeline parallel-disk window snapshot-after snapshot-records",
-                "its log holds only the few records of one transaction",
-            ),
-            (
-                "pre-vote check-quorum reads clock-drift config-on early-step-down election-quorum commit-quorum",
-                "its coordinator runs Raft without extensions",
-            ),
-        ],
-        ..Refusals::NONE
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
+    const REFUSALS: Refusals = super::profile::REFUSALS;
 
     type Message = EitherMessage;
     type Timer = EitherTimer;

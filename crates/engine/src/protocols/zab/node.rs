@@ -1,6 +1,5 @@
 //! The server: its state, and its steps on a message, a timer, a request, a disk or a connection.
 
-use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::history::{History, Zxid};
 use super::invariants::{self, Ghost};
@@ -9,16 +8,16 @@ use super::options::*;
 use super::rules::*;
 use super::state::{Following, Looking, OnSynced, Phase, Role, Summary};
 use super::vote::{ServerState, Vote};
+use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
-use crate::protocol::profile::{Guarantee, Profile, Transport};
+use crate::protocol::profile::Profile;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
 
@@ -78,41 +77,8 @@ impl Timer for ZabTimer {
 }
 
 impl Protocol for Zab {
-    const PROFILE: Profile = Profile {
-        name: "zab",
-        title: "ZAB",
-        description: "ZooKeeper's atomic broadcast: a new leader first synchronizes with a quorum, and each leader's writes are delivered in order.",
-        vocabulary: Vocabulary {
-            epoch: "epoch",
-            letter: "e",
-            sample: "3",
-            place: "index",
-            decided: "committed",
-        },
-        roles: &[
-            (Glyph::Hexagon, "leading"),
-            (Glyph::Diamond, "looking"),
-            (Glyph::Circle, "following"),
-        ],
-        transport: Transport::Connection,
-        fifo: Some(&FIFO),
-        guarantee: Guarantee::LinearizableWrites,
-        awaits_next_epoch: true,
-        rules: RULES,
-        options: OPTIONS,
-        domains: &[
-            ("phase", Domain::Word(&["election", "discovery", "synchronization", "broadcast"])),
-            ("history", Domain::Entries(Numbering::Zxid)),
-            ("lastZxid", Domain::Number(Numbering::Zxid)),
-            ("lastCommitted", Domain::Number(Numbering::Zxid)),
-            ("vote", Domain::Node),
-            ("cepochs", Domain::Nodes),
-            ("ackEpochs", Domain::Nodes),
-            ("ackLeaders", Domain::Nodes),
-        ],
-        stances: DESIGN_CHOICES,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = super::profile::PROFILE;
+    const ABOUT: About = super::about::ABOUT;
 
     type Message = ZabMessage;
     type Timer = ZabTimer;

@@ -1,0 +1,39 @@
+//! What the simulator and the lab know about Multi-Paxos without running it.
+
+use super::design_choices::DESIGN_CHOICES;
+use super::options::*;
+use super::rules::*;
+use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::inspect::{Glyph, Vocabulary};
+use crate::protocol::profile::{Profile, Transport};
+use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "multi-paxos",
+    title: "Multi-Paxos",
+    description: "A stable leader runs Paxos for each slot of a replicated log. Once a slot's value is chosen, it never changes.",
+    vocabulary: Vocabulary {
+        epoch: "ballot",
+        letter: "",
+        sample: "3.A",
+        place: "slot",
+        decided: "chosen",
+    },
+    roles: &[
+        (Glyph::Hexagon, "leader"),
+        (Glyph::Diamond, "candidate"),
+        (Glyph::Circle, "follower"),
+    ],
+    transport: Transport::Datagram,
+    rules: RULES,
+    options: OPTIONS,
+    extensions: QUORUM_OPTIONS,
+    domains: &[
+        ("promised", Domain::Number(Numbering::Ballot)),
+        ("ballot", Domain::Number(Numbering::Ballot)),
+        ("log", Domain::Entries(Numbering::Ballot)),
+        ("promises", Domain::Nodes),
+    ],
+    stances: DESIGN_CHOICES,
+    ..Profile::PLAIN
+};

@@ -1,0 +1,5 @@
+//! What the other pages and the searches say about Basic Paxos.
+
+use crate::protocol::about::About;
+
+pub(super) const ABOUT: About = About::NOTHING;

@@ -1,0 +1,5 @@
+//! What the other pages and the searches say about Raft.
+
+use crate::protocol::about::About;
+
+pub(super) const ABOUT: About = About::NOTHING;

@@ -1,0 +1,28 @@
+//! What the simulator and the lab know about the register without running it.
+
+use super::design_choices::DESIGN_CHOICES;
+use super::rules::*;
+use crate::protocol::domain::Domain;
+use crate::protocol::inspect::{Glyph, Vocabulary};
+use crate::protocol::profile::{Guarantee, Profile, Transport};
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "register",
+    title: "Register",
+    description: "Nodes replicate a value without waiting for a quorum. The last write wins, and lost writes are never recovered.",
+    vocabulary: Vocabulary {
+        epoch: "counter",
+        letter: "#",
+        sample: "3",
+        place: "version",
+        decided: "stored",
+    },
+    roles: &[(Glyph::Circle, "node")],
+    domains: &[("role", Domain::Word(&["replica"]))],
+    transport: Transport::Datagram,
+    guarantee: Guarantee::Nothing,
+    rules: RULES,
+    options: &[],
+    stances: DESIGN_CHOICES,
+    ..Profile::PLAIN
+};

@@ -1,0 +1,44 @@
+//! What the simulator and the lab know about two-phase commit without running it.
+
+use super::design_choices::DESIGN_CHOICES;
+use super::host::{COORDINATORS, PARTICIPANTS};
+use super::inspect::DOMAINS;
+use super::options::*;
+use super::rules::RULES;
+use crate::protocol::inspect::{Glyph, Vocabulary};
+use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::refusals::Refusals;
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "two-phase-commit",
+    title: "Two-phase commit",
+    description: "A transaction commits on every participant or on none. If the coordinator crashes at the wrong moment, they are blocked.",
+    vocabulary: Vocabulary {
+        epoch: "",
+        letter: "",
+        sample: "",
+        place: "record",
+        decided: "logged",
+    },
+    roles: &[(Glyph::Pentagon, COORDINATORS.name), (Glyph::Square, PARTICIPANTS.name)],
+    member_roles: &[COORDINATORS, PARTICIPANTS],
+    workload: Workload::Transaction(&COORDINATORS),
+    guarantee: Guarantee::Atomicity,
+    domains: DOMAINS,
+    rules: RULES,
+    options: &[&COOPERATIVE, &VOTE_TIMEOUT, &DECISION_TIMEOUT, &IDLE_TIMEOUT],
+    stances: DESIGN_CHOICES,
+    ..Profile::PLAIN
+};
+
+pub(super) const REFUSALS: Refusals = Refusals {
+    options: &[
+        NO_CLIENT_RETRY,
+        (
+            "election-quorum commit-quorum read-quorum write-quorum",
+            "it has no quorums: a commit needs the vote of every participant",
+        ),
+    ],
+    several: Some((&COORDINATORS, "use `cluster two-phase-commit-raft` to replicate it")),
+    ..Refusals::NONE
+};

@@ -1,0 +1,79 @@
+//! What the simulator and the lab know about two-phase commit over Raft without running it.
+
+use super::design_choices::DESIGN_CHOICES;
+use super::parts::ALL_RULES;
+use crate::protocol::Protocol;
+use crate::protocol::cluster::MemberRole;
+use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::inspect::Glyph;
+use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::refusals::Refusals;
+use crate::protocols::raft::{self, Raft};
+use crate::protocols::two_phase_commit::host;
+use crate::protocols::two_phase_commit::inspect::DOMAINS;
+use crate::protocols::two_phase_commit::options::*;
+
+/// The size in a `cluster` line is that of the Raft group.
+pub(super) const COORDINATORS: MemberRole =
+    MemberRole { usual: 3, sized: true, ..host::COORDINATORS };
+pub(super) const PARTICIPANTS: MemberRole = MemberRole { sized: false, ..host::PARTICIPANTS };
+
+const ALL_DOMAINS: [(&str, Domain); DOMAINS.len() + 2] = {
+    let (mut all, mut index) = ([("votedFor", Domain::Node); DOMAINS.len() + 2], 0);
+    while index < DOMAINS.len() {
+        all[index] = DOMAINS[index];
+        index += 1;
+    }
+    all[index] = ("log", Domain::Entries(Numbering::Term));
+    all
+};
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "two-phase-commit-raft",
+    title: "Two-phase commit over Raft",
+    description: "The coordinator is a Raft group, so a new leader finishes the transaction that a crash would have blocked.",
+    vocabulary: Raft::PROFILE.vocabulary,
+    roles: &[
+        (Glyph::Hexagon, "leader"),
+        (Glyph::Diamond, "candidate"),
+        (Glyph::Circle, "follower"),
+        (Glyph::Square, PARTICIPANTS.name),
+    ],
+    member_roles: &[COORDINATORS, PARTICIPANTS],
+    workload: Workload::Transaction(&COORDINATORS),
+    guarantee: Guarantee::Atomicity,
+    domains: &ALL_DOMAINS,
+    rules: &ALL_RULES,
+    options: &[
+        &COOPERATIVE,
+        &VOTE_TIMEOUT,
+        &DECISION_TIMEOUT,
+        &IDLE_TIMEOUT,
+        &raft::options::ELECTION_TIMEOUT,
+        &raft::options::HEARTBEAT_INTERVAL,
+        &raft::options::HEARTBEAT_ENTRIES,
+        &raft::options::NO_OP,
+        &raft::options::BATCH,
+        &raft::options::PIPELINE,
+        &raft::options::PARALLEL_DISK,
+    ],
+    extensions: raft::options::EXTENSIONS,
+    stances: DESIGN_CHOICES,
+    ..Profile::PLAIN
+};
+
+pub(super) const REFUSALS: Refusals = Refusals {
+    options: &[
+        NO_CLIENT_RETRY,
+        ("no-op", "a new leader needs its no-op to learn whether the transaction was decided"),
+        (
+            "batch pipeline parallel-disk window snapshot-after snapshot-records",
+            "its log holds only the few records of one transaction",
+        ),
+        (
+            "pre-vote check-quorum reads clock-drift config-on early-step-down election-quorum commit-quorum",
+            "its coordinator runs Raft without extensions",
+        ),
+    ],
+    ..Refusals::NONE
+};
