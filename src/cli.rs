@@ -37,7 +37,7 @@ mod png {
 
 use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;
-use quorarium::{hero, reference};
+use quorarium_core::{hero, reference};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use strict::Strict;

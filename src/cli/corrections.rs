@@ -1,6 +1,6 @@
 //! Points from an error to the correction in `docs/upgrading.md` that may have caused it.
 
-use quorarium::scenario::diagnostic::{Cause, Diagnostic, ErrorKind};
+use quorarium_core::scenario::diagnostic::{Cause, Diagnostic, ErrorKind};
 
 /// What a correction is about, and whether it can affect a script.
 type Correction = (&'static str, fn(&Script) -> bool);

@@ -2,7 +2,7 @@
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::Encoding;
-use quorarium::text::{self, NotText};
+use quorarium_core::text::{self, NotText};
 
 /// Parses the value of `--encoding`.
 pub fn named(label: &str) -> Result<&'static Encoding, &'static str> {

@@ -6,16 +6,16 @@ use super::input::{self, Input};
 use super::output::{is_closed, progress, say};
 use super::strict::Strict;
 use super::{Failure, corrections, run};
-use quorarium::find::reach::search_lines;
-use quorarium::protocol::theory::Theory;
-use quorarium::protocol::value::grouped;
-use quorarium::protocols::theory;
-use quorarium::scenario::diagnostic::Diagnostic;
-use quorarium::session::{Session, swarm_export};
-use quorarium::sim::explore::{Bounds, End, Job, Limits, Question, Search, Threads, Watch};
-use quorarium::sim::swarm::Failure as SearchFailure;
-use quorarium::sim::world::World;
-use quorarium::wording::plural;
+use quorarium_core::find::reach::search_lines;
+use quorarium_core::protocol::theory::Theory;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::protocols::theory;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::session::{Session, swarm_export};
+use quorarium_core::sim::explore::{Bounds, End, Job, Limits, Question, Search, Threads, Watch};
+use quorarium_core::sim::swarm::Failure as SearchFailure;
+use quorarium_core::sim::world::World;
+use quorarium_core::wording::plural;
 use std::fs;
 use std::num::NonZero;
 use std::path::PathBuf;
@@ -294,7 +294,7 @@ impl Explorer {
             run::end_of(input, limits).map_err(|failure| Failure::invalid(failure.message))?;
         let invalid = |why: String| Failure::invalid(format!("{}: {why}", input.name));
         if session.world().has_code() {
-            return Err(invalid(quorarium::session::code::NO_SEARCH.to_string()));
+            return Err(invalid(quorarium_core::session::code::NO_SEARCH.to_string()));
         }
         let theory = theory(session.protocol()).ok_or_else(|| {
             invalid(format!(

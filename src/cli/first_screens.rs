@@ -2,18 +2,18 @@
 //! The browser test `first_screen` compares this list with the files that the program then asks for.
 
 use super::Failure;
-use quorarium::catalog::{entries, find_protocol};
-use quorarium::compare::COMPARISONS;
-use quorarium::exercise::catalog::EXERCISE_LESSONS;
-use quorarium::find::{ADVERSARY, undecided};
-use quorarium::handout::HANDOUTS;
-use quorarium::hero::HERO;
-use quorarium::language::{ENGLISH, LANGUAGES};
-use quorarium::lesson::course::lessons;
-use quorarium::lesson::{Block, Lesson};
-use quorarium::practice::families;
-use quorarium::presets;
-use quorarium::scenario::parse::parse;
+use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::find::{ADVERSARY, undecided};
+use quorarium_core::handout::HANDOUTS;
+use quorarium_core::hero::HERO;
+use quorarium_core::language::{ENGLISH, LANGUAGES};
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::practice::families;
+use quorarium_core::presets;
+use quorarium_core::scenario::parse::parse;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 use std::fs;

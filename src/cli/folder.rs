@@ -1,6 +1,6 @@
 //! The files in a folder, in the order in which people number them and without what operating systems leave there.
 
-use quorarium::text::natural_order;
+use quorarium_core::text::natural_order;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};

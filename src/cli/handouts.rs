@@ -1,8 +1,8 @@
 //! `quorarium compile-handouts`: builds the reference pages that the web app downloads.
 
 use super::{Failure, folder};
-use quorarium::handout::{HANDOUTS, Handout, build};
-use quorarium::lesson::collection::File;
+use quorarium_core::handout::{HANDOUTS, Handout, build};
+use quorarium_core::lesson::collection::File;
 use std::fs;
 use std::path::Path;
 

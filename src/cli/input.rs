@@ -2,13 +2,13 @@
 //! quote them.
 
 use super::{Failure, corrections};
-use quorarium::compare::COMPARISONS;
-use quorarium::experiment::EXPERIMENTS;
-use quorarium::lesson::collection::File;
-use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium::scenario::word::did_you_mean;
-use quorarium::session::fleet;
-use quorarium::{presets, text};
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::experiment::EXPERIMENTS;
+use quorarium_core::lesson::collection::File;
+use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
+use quorarium_core::scenario::word::did_you_mean;
+use quorarium_core::session::fleet;
+use quorarium_core::{presets, text};
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;

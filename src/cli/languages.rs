@@ -3,8 +3,8 @@
 use super::input::{Input, Limits};
 use super::output::say;
 use super::{Failure, folder};
-use quorarium::language::file::File;
-use quorarium::language::is_tag;
+use quorarium_core::language::file::File;
+use quorarium_core::language::is_tag;
 use std::fs;
 use std::path::Path;
 

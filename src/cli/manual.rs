@@ -1,7 +1,7 @@
 //! `quorarium compile-manual`: writes the pages of the manual.
 
 use super::{Failure, folder};
-use quorarium::static_pages;
+use quorarium_core::static_pages;
 use std::fs;
 use std::path::Path;
 

@@ -10,9 +10,9 @@ use super::Failure;
 use super::input::Limits;
 use super::output::{progress, say, write};
 use clap::{ValueEnum, value_parser};
-use quorarium::practice::worksheet::{self, Document, Sheet, to_html, to_markdown};
-use quorarium::practice::{Family, families};
-use quorarium::wording::plural;
+use quorarium_core::practice::worksheet::{self, Document, Sheet, to_html, to_markdown};
+use quorarium_core::practice::{Family, families};
+use quorarium_core::wording::plural;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -4,9 +4,9 @@ use super::input::{Input, Limits};
 use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
 use super::{Failure, exit_code, fleet};
-use quorarium::session::Session;
-use quorarium::session::json::{self, Step};
-use quorarium::session::runner::{self, Played};
+use quorarium_core::session::Session;
+use quorarium_core::session::json::{self, Step};
+use quorarium_core::session::runner::{self, Played};
 use std::path::{Path, PathBuf};
 
 /// The arguments of `run`.

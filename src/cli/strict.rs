@@ -3,8 +3,8 @@
 use super::Failure;
 use super::input::{Input, quote};
 use super::output::warn;
-use quorarium::scenario::diagnostic::Diagnostic;
-use quorarium::wording::plural;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::wording::plural;
 
 /// The flag of every command that reads scenarios.
 #[derive(clap::Args, Clone, Copy)]

@@ -1,20 +1,20 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
 use super::output::{progress, say};
-use quorarium::catalog::{entries, find_protocol};
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::rule::Rule;
-use quorarium::protocols::ProtocolEntry;
-use quorarium::scenario::phrase::MULTI_RAFT;
-use quorarium::scenario::statement::MACHINE;
-use quorarium::session::fleet::swarm::Run;
-use quorarium::session::setup::with_machine;
-use quorarium::session::swarm_export;
-use quorarium::sim::action::Action;
-use quorarium::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
-use quorarium::sim::world::{Setup, World};
-use quorarium::wording::plural;
+use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::erased::AnyProtocol;
+use quorarium_core::protocol::rule::Rule;
+use quorarium_core::protocols::ProtocolEntry;
+use quorarium_core::scenario::phrase::MULTI_RAFT;
+use quorarium_core::scenario::statement::MACHINE;
+use quorarium_core::session::fleet::swarm::Run;
+use quorarium_core::session::setup::with_machine;
+use quorarium_core::session::swarm_export;
+use quorarium_core::sim::action::Action;
+use quorarium_core::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
+use quorarium_core::sim::world::{Setup, World};
+use quorarium_core::wording::plural;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -144,7 +144,7 @@ fn names(
         Some((_, machine)) => with_machine(&arguments.protocol, machine)?.name,
         None => &arguments.protocol,
     };
-    if quorarium::catalog::is_custom(name) {
+    if quorarium_core::catalog::is_custom(name) {
         return Err(format!("{name} runs your own code: use `quorarium test FILE` instead"));
     }
     let Some(protocol) = find_protocol(name).and_then(ProtocolEntry::protocol) else {
@@ -302,7 +302,7 @@ fn save(name: &str, seed: u32, scenario: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium::sim::swarm::Finding;
+    use quorarium_core::sim::swarm::Finding;
 
     fn report(seed: u32, broke: Option<&'static str>) -> Report {
         let found = broke.map(|broke| Finding {

@@ -16,7 +16,7 @@ pub mod root {
     /// The old name of [`crate::web::lab::view_options`].
     #[deprecated(note = "use `quorarium::web::lab::view_options`")]
     pub mod chosen {
-        pub type View = crate::link::View;
+        pub type View = quorarium_core::link::View;
     }
 
     /// The old table of chunks.
@@ -39,10 +39,10 @@ pub mod root {
         pub use crate::web::lab::drag::*;
     }
 
-    /// The old path of [`crate::link`].
+    /// The old path of [`quorarium_core::link`].
     #[deprecated(note = "use `quorarium::link`")]
     pub mod link {
-        pub use crate::link::{
+        pub use quorarium_core::link::{
             LINK_MAX, Link, Source, TEXT_MAX, few, from_base64url, quotable, to_base64url,
         };
 
@@ -57,31 +57,31 @@ pub mod root {
         }
     }
 
-    /// The old path of [`crate::link::route`].
+    /// The old path of [`quorarium_core::link::route`].
     #[deprecated(note = "use `quorarium::link::route`")]
     pub mod route {
-        pub use crate::link::route::{Route, no_protocol};
+        pub use quorarium_core::link::route::{Route, no_protocol};
     }
 
-    /// The old path of [`crate::link::lesson_source`].
+    /// The old path of [`quorarium_core::link::lesson_source`].
     #[deprecated(note = "use `quorarium::link::lesson_source`")]
     pub mod lesson_source {
-        pub use crate::link::lesson_source::LessonSource;
+        pub use quorarium_core::link::lesson_source::LessonSource;
     }
 
-    /// The old path of [`crate::reference`].
+    /// The old path of [`quorarium_core::reference`].
     #[cfg(not(target_arch = "wasm32"))]
     #[deprecated(note = "use `quorarium::reference`")]
     pub mod reference {
-        pub use crate::reference::*;
+        pub use quorarium_core::reference::*;
     }
 }
 
 #[cfg(target_arch = "wasm32")]
 pub mod embed {
-    use crate::link::route::Route;
     use crate::web::lab::embedded;
     use crate::web::player::page::{Mode, Page};
+    use quorarium_core::link::route::Route;
 
     #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
     pub fn page(name: &str, query: &str) -> yew::Html {

@@ -18,9 +18,9 @@ pub(crate) use lessons::LessonCommand;
 pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
-use crate::link::View;
-use crate::render::target::Target;
-use crate::session::bookmark::Bookmark;
+use quorarium_core::link::View;
+use quorarium_core::render::target::Target;
+use quorarium_core::session::bookmark::Bookmark;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiAction {

@@ -8,11 +8,11 @@ pub mod png;
 pub mod worker;
 
 use super::crash;
-use crate::live::current_styles;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
 use js_sys::Object;
+use quorarium_core::live::current_styles;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{

@@ -12,8 +12,8 @@ mod playback;
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
-use crate::live::style_sheets;
 use page::ComparePage;
+use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
 pub use crate::deprecated::web::compare::*;

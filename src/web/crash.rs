@@ -61,7 +61,7 @@ pub fn report(notes: &Notes, step: u64, message: &str) -> String {
         "" => String::new(),
         action => format!("# then: {action}\n"),
     };
-    let (scenario, section) = crate::scenario::section::split(&notes.scenario);
+    let (scenario, section) = quorarium_core::scenario::section::split(&notes.scenario);
     let (lines, scenario) = (message.replace('\n', "\n# "), scenario.trim_end());
     format!(
         "# quorarium {version}: internal error at step {step}\n# {lines}\n\n{scenario}\n\

@@ -25,4 +25,4 @@ pub use crate::deprecated::web::embed::*;
 
 /// The styles.
 #[cfg(target_arch = "wasm32")]
-pub const STYLE: &str = crate::live::style_sheets!("embed.css");
+pub const STYLE: &str = quorarium_core::live::style_sheets!("embed.css");

@@ -21,7 +21,7 @@ pub use runs::refusal;
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
-use crate::live::style_sheets;
+use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("fleet.css", "fleet-pictures.css", "editor.css");

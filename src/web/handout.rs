@@ -7,9 +7,9 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::loader::{Show, loader};
 use super::widgets::shell::{failed, loading};
-use crate::handout::{Handout, OPENING, glossary};
-use crate::language::{lookup, tr};
-use crate::live::style_sheets;
+use quorarium_core::handout::{Handout, OPENING, glossary};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("handout.css");

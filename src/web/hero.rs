@@ -1,10 +1,10 @@
-//! The start page's cluster: its requests and its caption. [`crate::hero`] has its initial state and its static picture.
+//! The start page's cluster: its requests and its caption. [`quorarium_core::hero`] has its initial state and its static picture.
 
 use super::lab::state::LabState;
-use crate::hero;
-use crate::sim::event::EventKind;
+use quorarium_core::hero;
+use quorarium_core::sim::event::EventKind;
 
-pub use crate::hero::{HERO, first_picture};
+pub use quorarium_core::hero::{HERO, first_picture};
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
@@ -31,9 +31,12 @@ pub fn is_disturbed(state: &LabState) -> bool {
 
 /// The caption below the button. It invites the reader to crash the leader, and then follows the election.
 #[cfg(any(test, target_arch = "wasm32"))]
-pub(super) fn narration(scene: &crate::session::scene::Scene, is_disturbed: bool) -> String {
-    use crate::language::tr;
-    use crate::protocol::inspect::Glyph;
+pub(super) fn narration(
+    scene: &quorarium_core::session::scene::Scene,
+    is_disturbed: bool,
+) -> String {
+    use quorarium_core::language::tr;
+    use quorarium_core::protocol::inspect::Glyph;
 
     let running = || {
         scene

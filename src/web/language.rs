@@ -1,12 +1,12 @@
 //! The language of the page: which one the reader chose, and whether it covers the page that is shown.
 
 use super::browser::{deployment, files};
-use crate::language::{
+use crate::web::browser::lazy::lazy;
+use gloo_utils::document_element;
+use quorarium_core::language::{
     ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, stop_translating,
     translate_if_covered,
 };
-use crate::web::browser::lazy::lazy;
-use gloo_utils::document_element;
 use std::cell::Cell;
 use yew::prelude::*;
 

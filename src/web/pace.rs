@@ -1,7 +1,7 @@
 //! Turns wall time into simulated time, by the rules of `session::watching`.
 
-use crate::protocol::time::Micros;
-use crate::session::watching;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::session::watching;
 
 pub use crate::deprecated::web::pace::*;
 

@@ -3,9 +3,9 @@
 use super::browser::lazy::{Lazy, Loaded};
 use super::player::page::Page;
 use super::{compare, find, fleet, practice, speed, write};
-use crate::catalog::find_protocol;
-use crate::link::route::Route;
-use crate::protocols::ProtocolEntry;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::link::route::Route;
+use quorarium_core::protocols::ProtocolEntry;
 use yew::Html;
 
 /// Draws a page from the name and the query in its address.

@@ -25,7 +25,7 @@ pub(crate) mod slide;
 pub use crate::deprecated::web::present::*;
 
 /// The styles.
-pub const STYLE: &str = crate::live::style_sheets!("present.css");
+pub const STYLE: &str = quorarium_core::live::style_sheets!("present.css");
 
 /// Goes to another address and keeps presenting there, unless that address is a list of lessons.
 #[cfg(target_arch = "wasm32")]
@@ -36,7 +36,7 @@ pub(crate) fn visit_presenting(address: &str) {
 /// The address that [`visit_presenting`] goes to.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn presenting(address: &str) -> String {
-    let (path, mut query) = crate::link::Query::split(address);
+    let (path, mut query) = quorarium_core::link::Query::split(address);
     if path != "#/learn" || query.get("file").is_some() {
         query.push("present", "1");
     }

@@ -1,10 +1,10 @@
 //! The list of pages, from which the menus and the search are built, and the part of the manual that explains each page.
 
-use crate::catalog;
-use crate::handout::{HANDOUTS, Handout};
-use crate::language::{lookup, tr};
-use crate::link::route::Route;
-use crate::protocols::ProtocolEntry;
+use quorarium_core::catalog;
+use quorarium_core::handout::{HANDOUTS, Handout};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::route::Route;
+use quorarium_core::protocols::ProtocolEntry;
 
 /// A link to a page.
 pub struct Entry {

@@ -10,9 +10,9 @@ use super::browser::lazy::lazy;
 use super::browser::worker;
 use super::player::page::Page;
 use super::player::player;
-use crate::live::style_sheets;
-use crate::session::Session;
 use figure::{Figure, Room};
+use quorarium_core::live::style_sheets;
+use quorarium_core::session::Session;
 use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("cards.css", "speed-pictures.css", "speed.css", "editor.css");

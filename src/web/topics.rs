@@ -3,8 +3,8 @@
 pub mod option_names;
 pub mod rules;
 
-use crate::language::msg;
-use crate::presets::{self, Preset};
+use quorarium_core::language::msg;
+use quorarium_core::presets::{self, Preset};
 
 /// An English heading, and the items below it.
 pub type Topic<T> = (&'static str, Vec<T>);
@@ -102,8 +102,8 @@ pub fn options<T>(options: impl Iterator<Item = (&'static str, T)>) -> Vec<Topic
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalog;
-    use crate::session::open::open_scenario;
+    use quorarium_core::catalog;
+    use quorarium_core::session::open::open_scenario;
 
     #[test]
     fn a_long_list_of_scenarios_has_a_heading_above_each_scenario() {

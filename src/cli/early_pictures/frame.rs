@@ -1,9 +1,9 @@
 //! What surrounds the stage of an early picture: the header, the headline and an empty dock.
 
-use quorarium::render::stage;
-use quorarium::text::escaped;
 use quorarium::web::lab::headline;
 use quorarium::web::lab::state::LabState;
+use quorarium_core::render::stage;
+use quorarium_core::text::escaped;
 
 /// The note in the place of the controls.
 pub const LOADING: &str = "The simulator is still loading. Its controls will appear here.";

@@ -1,16 +1,16 @@
 //! The stage of an early picture. Its layout depends on the window, so it is drawn in several sizes, and the page interpolates
 //! between them.
 
-use quorarium::render::emphasis::Emphasis;
-use quorarium::render::layout::Beside;
-use quorarium::render::selection::{self, Mark};
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::target::Target;
-use quorarium::render::{Form, Frame, Shape, quorum, svg};
-use quorarium::session::scene::Scene;
-use quorarium::session::why::Quorum;
-use quorarium::text::escaped;
 use quorarium::web::lab::state::LabState;
+use quorarium_core::render::emphasis::Emphasis;
+use quorarium_core::render::layout::Beside;
+use quorarium_core::render::selection::{self, Mark};
+use quorarium_core::render::stage::{self, Seen, StageParams};
+use quorarium_core::render::target::Target;
+use quorarium_core::render::{Form, Frame, Shape, quorum, svg};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::why::Quorum;
+use quorarium_core::text::escaped;
 
 /// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes
 /// at which the nodes stop moving apart. Two adjacent widths enclose a step at which the layout changes.

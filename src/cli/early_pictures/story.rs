@@ -1,9 +1,9 @@
 //! The column of a lesson's early picture: its first text, and its question or goal.
 
-use quorarium::lesson::Block;
-use quorarium::lesson::player::{Player, Question, ShownBlock};
-use quorarium::lesson::prose::{Inline, LinkTarget, Prose, Text};
-use quorarium::text::escaped;
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::player::{Player, Question, ShownBlock};
+use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use quorarium_core::text::escaped;
 
 /// `diagram` is the HTML of the part's diagram.
 pub fn story(player: &Player, diagram: &str) -> String {

@@ -3,11 +3,11 @@
 use super::{Arguments, Most};
 use crate::cli::Failure;
 use crate::cli::output::{is_closed, progress, say};
-use quorarium::find::reach::bounds::{MOST, assumptions};
-use quorarium::find::reach::{Answer, Bounds, Ending, Query, Reach, Report};
-use quorarium::protocol::value::grouped;
-use quorarium::session::Session;
-use quorarium::wording::plural;
+use quorarium_core::find::reach::bounds::{MOST, assumptions};
+use quorarium_core::find::reach::{Answer, Bounds, Ending, Query, Reach, Report};
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::session::Session;
+use quorarium_core::wording::plural;
 
 /// Answers each question, and returns the exit code: 1 if something can happen, 0 if nothing can, and otherwise 3.
 pub fn run(session: &Session, arguments: &Arguments) -> Result<u8, Failure> {

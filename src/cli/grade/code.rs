@@ -3,11 +3,11 @@
 
 use crate::cli::Failure;
 use crate::cli::output::{progress, say};
-use quorarium::custom::NodeCode;
-use quorarium::exercise::plan::Plan;
-use quorarium::exercise::tester::Tester;
-use quorarium::lesson::Exercise;
-use quorarium::lesson::check::exercises::outcome;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::exercise::plan::Plan;
+use quorarium_core::exercise::tester::Tester;
+use quorarium_core::lesson::Exercise;
+use quorarium_core::lesson::check::exercises::outcome;
 use serde::{Deserialize, Serialize};
 use std::error::Error;
 use std::io::{self, Write};

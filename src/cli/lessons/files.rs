@@ -3,10 +3,12 @@
 use crate::cli::input::{Input, Limits, is_stdin, quote, read_bytes};
 use crate::cli::watch::Watcher;
 use crate::cli::{Failure, folder};
-use quorarium::lesson::collection::{Collection, File, assemble_with, is_course_file, lesson_stem};
-use quorarium::lesson::compile::has_front_matter;
-use quorarium::scenario::diagnostic::Diagnostic;
-use quorarium::text::decode;
+use quorarium_core::lesson::collection::{
+    Collection, File, assemble_with, is_course_file, lesson_stem,
+};
+use quorarium_core::lesson::compile::has_front_matter;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::text::decode;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 

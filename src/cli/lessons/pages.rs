@@ -3,10 +3,10 @@
 use super::files::Lessons;
 use crate::cli::input::Limits;
 use crate::cli::{Failure, handouts, languages, png};
-use quorarium::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
-use quorarium::lesson::compile::Source;
-use quorarium::lesson::player::PlayError;
-use quorarium::static_pages;
+use quorarium_core::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
+use quorarium_core::lesson::compile::Source;
+use quorarium_core::lesson::player::PlayError;
+use quorarium_core::static_pages;
 use std::path::{Path, PathBuf};
 use std::{fs, panic, thread};
 

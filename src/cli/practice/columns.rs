@@ -5,7 +5,7 @@ use super::heading::{Heading, key};
 use super::name::{Listed, normalized};
 use super::table::{DELIMITERS, Row, lines, rows};
 use crate::cli::output::warn;
-use quorarium::scenario::word::unknown;
+use quorarium_core::scenario::word::unknown;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 

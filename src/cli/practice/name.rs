@@ -1,7 +1,7 @@
 //! One student's name. It determines the student's sheet, so every way to encode it must lead to one spelling.
 
 use encoding_rs::WINDOWS_1252;
-use quorarium::text::is_invisible;
+use quorarium_core::text::is_invisible;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::decompose_compatible;
 

@@ -6,7 +6,7 @@ use crate::cli::input::{Limits, is_stdin, read_bytes};
 use crate::cli::output::warn;
 use crate::cli::{Failure, encoding};
 use encoding_rs::{Encoding, WINDOWS_1252};
-use quorarium::lesson::collection::File;
+use quorarium_core::lesson::collection::File;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 

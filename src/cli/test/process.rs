@@ -3,7 +3,7 @@
 use super::answers;
 use super::pipe::{LINE_BYTES_MAX, NoReply, PATIENCE, Pipe};
 use super::printable;
-use quorarium::protocol::code::{Code, Fault};
+use quorarium_core::protocol::code::{Code, Fault};
 use serde_json::{Value as Json, json};
 use std::cell::{Cell, RefCell};
 use std::ffi::OsString;

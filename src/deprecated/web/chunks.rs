@@ -1,7 +1,5 @@
 //! The table of all chunks. Each module now declares its own chunk with `lazy!`.
 
-use crate::language::tr;
-use crate::protocols::{Missing, ProtocolEntry};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::{self, Arrival, Lazy, Loaded};
 use crate::web::keys::KEYS;
@@ -16,6 +14,8 @@ use crate::web::player::{keys_sheet, menus, search};
 use crate::web::widgets::sheet::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::{compare, find, fleet, language, learn, present, speed, studio};
+use quorarium_core::language::tr;
+use quorarium_core::protocols::{Missing, ProtocolEntry};
 use std::pin::Pin;
 use yew::{Context, Html};
 

@@ -1,7 +1,5 @@
 //! The lab as a component of its own. The player now draws it.
 
-use crate::link::Query;
-use crate::session::open::open_shared;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::{Arrival, Chunks};
 use crate::web::browser::{listen, location};
@@ -14,6 +12,8 @@ use crate::web::player::page::Page;
 use crate::web::player::{Playable, Remote, bare, built_around, lasting_player};
 use crate::web::widgets::shell::lost;
 use gloo_events::EventListener;
+use quorarium_core::link::Query;
+use quorarium_core::session::open::open_shared;
 use std::convert::Infallible;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The old pacing, in which the whole clock slowed down while a message was in flight.
 
-use crate::protocol::time::Micros;
-use crate::session::watching::{self, shown_ms};
 use crate::web::lab::playback::Playback;
 use crate::web::lab::run::LabRun;
 use crate::web::pace::{Pace, Speed};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::session::watching::{self, shown_ms};
 
 /// The real delay at 1× speed before a step that takes no simulated time, in milliseconds. It lets the reader follow a
 /// series of manual actions.

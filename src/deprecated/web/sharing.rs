@@ -1,11 +1,11 @@
 //! The methods with which a lab made its own address and ran tasks that were given as text. The player now does both.
 
-use crate::language::lookup;
-use crate::link::{Link, TEXT_MAX};
 use crate::web::action::{CommonTask, Sheet};
 use crate::web::lab::sharing::BrowserEffect;
 use crate::web::lab::sharing::address::TOO_LONG;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::lookup;
+use quorarium_core::link::{Link, TEXT_MAX};
 
 impl LabState {
     /// Carries out a task that is given as text, and returns the part of it that only the browser can do.

@@ -1,7 +1,7 @@
 //! The position in a story, as presenter mode kept it before the lab had a story reader.
 
-use crate::language::lookup;
-use crate::session::Session;
+use quorarium_core::language::lookup;
+use quorarium_core::session::Session;
 
 /// A note, where it stands, and what only the lecturer is to know there.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,5 @@
 //! A lab's asynchronous work as a chain of tasks. The lab now leaves that work to the player.
 
-use crate::language::tr;
-use crate::link::route::Route;
-use crate::link::{Link, Query};
 use crate::web::browser::lazy::missing_protocols;
 use crate::web::browser::{files, location};
 use crate::web::lab::links::{self, Ready};
@@ -12,6 +9,9 @@ use crate::web::lab::state::LabState;
 use crate::web::player::SAVE_INSTEAD;
 use crate::web::player::address::{packed, read_file};
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::language::tr;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Link, Query};
 use std::pin::Pin;
 use web_sys::File;
 
@@ -109,7 +109,7 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
                 Task::Done(if copied.await {
                     tr!("Copied.")
                 } else {
-                    crate::language::lookup(SAVE_INSTEAD)
+                    quorarium_core::language::lookup(SAVE_INSTEAD)
                 })
             })
         }

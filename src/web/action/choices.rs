@@ -1,7 +1,7 @@
 //! The choices that actions name: dialogs, panels, filters and the spacing of steps.
 
-use crate::link::names;
-use crate::render::target::Target;
+use quorarium_core::link::names;
+use quorarium_core::render::target::Target;
 use std::fmt;
 use std::str::FromStr;
 

@@ -1,15 +1,15 @@
 //! Access to files on the page's server, local files, the clipboard and local storage.
 
 use super::location;
-use crate::language::tr;
-use crate::link::quotable;
-use crate::text::decode;
 use crate::web::browser;
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
 use js_sys::futures::JsFuture;
 use js_sys::{JSON, Promise, Uint8Array};
+use quorarium_core::language::tr;
+use quorarium_core::link::quotable;
+use quorarium_core::text::decode;
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{File, HtmlElement, HtmlInputElement, Response, Storage, Url};

@@ -7,19 +7,19 @@
 //! A chunk's file repeats the code that it shares with other chunks. If only the chunk `OTHER` loads it, name it
 //! `NAME_after_OTHER`, and its file leaves out whatever that chunk has brought.
 //!
-//! The chunk `scenarios` holds the parser and the conditions (see [`crate::chunks`]). A chunk that uses either must come after
+//! The chunk `scenarios` holds the parser and the conditions (see [`quorarium_core::chunks`]). A chunk that uses either must come after
 //! it, directly or by way of another chunk. Loading `NAME_after_scenarios` loads `scenarios` first, and its file is called just
 //! `NAME`. There are two exceptions. The console opens at once, and the lab holds its commands back until the parser is there.
 //! Write a node has the parser in its own file.
 
 use super::{StyleSheet, files};
-use crate::catalog::{custom, find_protocol};
-use crate::chunks::fetch_scenarios;
-use crate::language::{lookup, msg, tr};
-use crate::protocols::{Missing, ProtocolEntry};
-use crate::render::stage;
-use crate::scenario::parse::parse;
-use crate::scenario::section::SectionKind;
+use quorarium_core::catalog::{custom, find_protocol};
+use quorarium_core::chunks::fetch_scenarios;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocols::{Missing, ProtocolEntry};
+use quorarium_core::render::stage;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::section::SectionKind;
 use std::any::Any;
 use std::pin::Pin;
 use yew::prelude::*;

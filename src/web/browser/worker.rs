@@ -3,11 +3,11 @@
 
 mod watchdog;
 
-use crate::language::tr;
 use crate::web::browser;
 use gloo_events::EventListener;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Date, Reflect, Uint8Array};
+use quorarium_core::language::tr;
 use serde::{Serialize, de::DeserializeOwned};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};

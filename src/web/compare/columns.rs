@@ -2,20 +2,20 @@
 //! row on the shared timeline.
 
 use super::page::{Command, ComparePage};
-use crate::compare::answer::{Finding, finding};
-use crate::compare::report::{milliseconds, status};
-use crate::compare::{Comparison, Run, picture, timeline, uptime};
-use crate::language::{lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::headline::capitalised;
-use crate::protocol::time::Micros;
-use crate::render::Frame;
-use crate::render::layout::Beside;
-use crate::render::stage::{self, StageParams};
-use crate::session::scene::{NodeScene, Scene};
-use crate::session::sources::{source_name, sources};
-use crate::sim::trace::TraceLine;
 use crate::web::widgets::svg::image;
+use quorarium_core::compare::answer::{Finding, finding};
+use quorarium_core::compare::report::{milliseconds, status};
+use quorarium_core::compare::{Comparison, Run, picture, timeline, uptime};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::epoch::Epoch;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::Frame;
+use quorarium_core::render::layout::Beside;
+use quorarium_core::render::stage::{self, StageParams};
+use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::session::sources::{source_name, sources};
+use quorarium_core::sim::trace::TraceLine;
 use yew::prelude::*;
 
 /// The layout and size available to a run.

@@ -1,13 +1,13 @@
 //! A comparison's part of the dock: the current note, the invariants, the seed, and the script as a timeline.
 
 use super::page::{Command, ComparePage};
-use crate::compare::report::milliseconds;
-use crate::compare::{Comparison, picture};
-use crate::language::{lookup, tr};
-use crate::render::Frame;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::number_field::NumberField;
 use crate::web::widgets::svg::image;
+use quorarium_core::compare::report::milliseconds;
+use quorarium_core::compare::{Comparison, picture};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::render::Frame;
 use yew::prelude::*;
 
 impl ComparePage {

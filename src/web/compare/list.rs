@@ -1,9 +1,9 @@
 //! The list of comparisons, each with its question.
 
 use super::page::Command;
-use crate::compare::{COMPARISONS, ComparisonPreset};
-use crate::language::{lookup, tr};
 use crate::web::widgets::buttons::card;
+use quorarium_core::compare::{COMPARISONS, ComparisonPreset};
+use quorarium_core::language::{lookup, tr};
 use yew::prelude::*;
 
 /// The list. `has_failed` is true if the comparison in the address could not be loaded.

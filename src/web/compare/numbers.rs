@@ -1,10 +1,10 @@
 //! The Numbers view, a table of each command's cost in each run.
 
-use crate::compare::report::{MEASURES, spread, verdict};
-use crate::compare::{Comparison, Run, transaction};
-use crate::language::{lookup, tr};
-use crate::protocol::command::written;
-use crate::session::cost::Cost;
+use quorarium_core::compare::report::{MEASURES, spread, verdict};
+use quorarium_core::compare::{Comparison, Run, transaction};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::command::written;
+use quorarium_core::session::cost::Cost;
 use yew::prelude::*;
 
 /// The whole table, with a sentence about what is counted.

@@ -3,15 +3,6 @@
 use super::columns::{Column, Room};
 use super::playback::Playback;
 use super::{list, numbers};
-use crate::assist::check::{Check, all_errors, with_warnings};
-use crate::compare::report::milliseconds;
-use crate::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
-use crate::language::{lookup, tr};
-use crate::link::{Link, Query, View, quotable};
-use crate::protocol::time::Micros;
-use crate::render::still::WIDTH;
-use crate::render::stylesheet::{Theme, stylesheet};
-use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::load_protocols;
@@ -24,6 +15,15 @@ use crate::web::widgets::icon;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
+use quorarium_core::assist::check::{Check, all_errors, with_warnings};
+use quorarium_core::compare::report::milliseconds;
+use quorarium_core::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Link, Query, View, quotable};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::still::WIDTH;
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::scenario::diagnostic::Diagnostic;
 use yew::prelude::*;
 
 commands! {

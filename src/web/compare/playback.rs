@@ -1,10 +1,10 @@
 //! The common clock of a comparison. A step goes to the next event in any of its runs.
 
-use crate::compare::Comparison;
-use crate::protocol::time::Micros;
 use crate::web::action::UiAction;
 use crate::web::browser;
 use crate::web::pace::{Advance, Pace, Tween};
+use quorarium_core::compare::Comparison;
+use quorarium_core::protocol::time::Micros;
 
 #[derive(Default)]
 pub struct Playback {

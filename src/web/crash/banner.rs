@@ -1,9 +1,9 @@
 //! The error banner that is shown over the last good step after a panic.
 
-use crate::language::tr;
 use crate::web::browser::files;
 use gloo_events::EventListener;
 use gloo_utils::document;
+use quorarium_core::language::tr;
 use std::panic::PanicHookInfo;
 use web_sys::{Document, Element};
 

@@ -2,9 +2,9 @@
 
 use super::mailbox::FrameCommand;
 use super::options::{Controls, Options, Panel};
-use crate::language::tr;
 use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::transport::{button, play_button, step_button};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The icon of a link that leaves the embed.

@@ -1,6 +1,6 @@
 //! The address that Quorarium is served from, and whether other people can reach it.
 
-use crate::language::tr;
+use quorarium_core::language::tr;
 use std::net::Ipv4Addr;
 
 /// The page's URL as an embed's code names it. The single-file page cannot be framed, so it uses the URL that was configured at
@@ -10,7 +10,7 @@ pub fn public_page() -> String {
     use crate::web::browser::location;
     match location::has_folder() {
         true => location::page().split('?').next().unwrap_or_default().to_string(),
-        false => crate::PUBLIC_URL.unwrap_or("/quorarium/").to_string(),
+        false => quorarium_core::PUBLIC_URL.unwrap_or("/quorarium/").to_string(),
     }
 }
 

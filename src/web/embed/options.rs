@@ -1,8 +1,8 @@
 //! The options of an embed, parsed from a URL such as `#/embed/raft/figure-8?k=20&controls=step`.
 
-use crate::language::tr;
-use crate::link::route::Route;
-use crate::link::{Parameter, QUESTION_PARAMETERS, Query, few, quotable};
+use quorarium_core::language::tr;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Parameter, QUESTION_PARAMETERS, Query, few, quotable};
 
 /// An optional part of the embed, shown next to the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

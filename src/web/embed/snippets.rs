@@ -1,10 +1,10 @@
 //! Generates the code that adds an embed to a page, for each supported publishing tool.
 
 use super::spec::{Size, Spec};
-use crate::find::undecided::Undecided;
-use crate::language::tr;
-use crate::link::{Kind, Query};
-use crate::text::escaped;
+use quorarium_core::find::undecided::Undecided;
+use quorarium_core::language::tr;
+use quorarium_core::link::{Kind, Query};
+use quorarium_core::text::escaped;
 
 pub use crate::deprecated::web::snippets::*;
 

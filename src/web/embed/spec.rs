@@ -1,9 +1,9 @@
 //! An author's choice of content, size and options for an embed, and its addresses.
 
 use super::options::{Controls, Options, Panel, Subject, is_lesson};
-use crate::language::{ENGLISH, LANGUAGES, tr};
-use crate::link::{Kind, Query, quotable};
-use crate::protocol::digest::Digest;
+use quorarium_core::language::{ENGLISH, LANGUAGES, tr};
+use quorarium_core::link::{Kind, Query, quotable};
+use quorarium_core::protocol::digest::Digest;
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,15 +3,6 @@
 mod panels;
 
 use super::{read_link, toolbar};
-use crate::find::undecided::{Hand, PROTOCOL, Undecided};
-use crate::find::{ADVERSARY, still};
-use crate::language::tr;
-use crate::link::{Link, Query};
-use crate::render::still::WIDTH;
-use crate::render::stylesheet::{Theme, stylesheet};
-use crate::render::undecided::picture;
-use crate::sim::adversary::by_chance;
-use crate::sim::explore::VALUES;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::pace::{Pace, Speed};
@@ -22,6 +13,15 @@ use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::Speeds;
+use quorarium_core::find::undecided::{Hand, PROTOCOL, Undecided};
+use quorarium_core::find::{ADVERSARY, still};
+use quorarium_core::language::tr;
+use quorarium_core::link::{Link, Query};
+use quorarium_core::render::still::WIDTH;
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::undecided::picture;
+use quorarium_core::sim::adversary::by_chance;
+use quorarium_core::sim::explore::VALUES;
 use yew::prelude::*;
 
 /// The milliseconds of a step at normal speed.

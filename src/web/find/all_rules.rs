@@ -2,16 +2,6 @@
 
 use super::job::{Search, Searching};
 use super::{NO_RULE, read_link, toolbar};
-use crate::find::search::sizes;
-use crate::find::still;
-use crate::language::tr;
-use crate::link::Query;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::value::grouped;
-use crate::protocols::theory;
-use crate::render::still::WIDTH;
-use crate::render::stylesheet::{Theme, stylesheet};
-use crate::sim::explore::Bounds;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::player::header::Toolbar;
@@ -19,6 +9,16 @@ use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled}
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::find::search::sizes;
+use quorarium_core::find::still;
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
+use quorarium_core::protocol::erased::AnyProtocol;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::protocols::theory;
+use quorarium_core::render::still::WIDTH;
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::sim::explore::Bounds;
 use yew::prelude::*;
 
 /// The index of the bounds that are searched first.

@@ -1,14 +1,14 @@
 //! A counterexample as a diagram that forks where the rule first matters, or one of its steps as two clusters side by side.
 
 use super::one_rule::Command;
-use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
-use crate::find::{Case, describe_violation};
-use crate::language::{lookup, tr};
-use crate::protocol::invariant;
-use crate::render::Frame;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
+use quorarium_core::find::counterexample::{Counterexample, Figure, TraceStep, folded};
+use quorarium_core::find::{Case, describe_violation};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::invariant;
+use quorarium_core::render::Frame;
 use yew::prelude::*;
 
 /// If at most this many steps come before the fork, they stand in the same row as the fork.

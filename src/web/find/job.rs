@@ -1,12 +1,12 @@
 //! A search as a worker's job, and its progress as the page sees it.
 
-use crate::catalog::find_protocol;
-use crate::find::Case;
-use crate::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
-use crate::protocol::erased::AnyProtocol;
 use crate::web::browser::lazy::load_protocol;
 use crate::web::browser::worker::{Hear, Job, News, Supervised, run_slices};
 use js_sys::Date;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::find::Case;
+use quorarium_core::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
+use quorarium_core::protocol::erased::AnyProtocol;
 use serde::{Deserialize, Serialize};
 
 /// What is searched.

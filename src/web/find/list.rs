@@ -1,16 +1,16 @@
 //! The list of a protocol's safety rules, each of which can be turned off.
 
 use super::NO_RULE;
-use crate::catalog::entries;
-use crate::find::{ADVERSARY, Case};
-use crate::language::{lookup, tr};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocols::theory;
-use crate::session::sources::source_name;
 use crate::web::player::Playable;
 use crate::web::player::header::Toolbar;
 use crate::web::topics::rules::topic_at;
 use crate::web::widgets::buttons::card;
+use quorarium_core::catalog::entries;
+use quorarium_core::find::{ADVERSARY, Case};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::erased::AnyProtocol;
+use quorarium_core::protocols::theory;
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 pub struct List(pub &'static dyn AnyProtocol);

@@ -2,14 +2,6 @@
 
 use super::job::{Search, Searching};
 use super::{diagram, read_link, status, toolbar};
-use crate::find::counterexample::Counterexample;
-use crate::find::{Case, describe_violation, still};
-use crate::language::{lookup, tr};
-use crate::link::{Link, Query, View};
-use crate::protocol::invariant;
-use crate::render::still::WIDTH;
-use crate::render::stylesheet::{Theme, stylesheet};
-use crate::session::sources::source_name;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::pace::Pace;
@@ -19,6 +11,14 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
+use quorarium_core::find::counterexample::Counterexample;
+use quorarium_core::find::{Case, describe_violation, still};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Link, Query, View};
+use quorarium_core::protocol::invariant;
+use quorarium_core::render::still::WIDTH;
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 /// For how many milliseconds each step is shown during playback.

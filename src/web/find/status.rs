@@ -1,12 +1,12 @@
 //! The sentences that say how far a search for a counterexample got, and what it covered.
 
 use super::job::Searching;
-use crate::find::Case;
-use crate::find::search::Progress;
-use crate::language::tr;
-use crate::protocol::value::grouped;
-use crate::scenario::statement::MACHINE;
-use crate::sim::swarm::Failure;
+use quorarium_core::find::Case;
+use quorarium_core::find::search::Progress;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::scenario::statement::MACHINE;
+use quorarium_core::sim::swarm::Failure;
 
 /// The state of a search that has not proved its counterexample to be the shortest.
 pub fn state(searching: &Searching) -> String {

@@ -1,12 +1,12 @@
 //! A position in a Multi-Raft run, as its address gives it.
 
 use super::views::View;
-use crate::fleet::descriptor::RangeId;
-use crate::link::{Link, Query, Source};
-use crate::protocol::time::Micros;
-use crate::session::fleet::presets::PRESETS;
 use crate::web::player::Snapshot;
 use crate::web::player::address::text_of;
+use quorarium_core::fleet::descriptor::RangeId;
+use quorarium_core::link::{Link, Query, Source};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::session::fleet::presets::PRESETS;
 
 /// A run, and what is shown of it.
 #[derive(Clone, Default)]

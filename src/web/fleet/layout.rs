@@ -4,12 +4,6 @@ use super::clock::times;
 use super::command::Command;
 use super::page::FleetPage;
 use super::views::View;
-use crate::language::{lookup, tr};
-use crate::protocol::invariant;
-use crate::protocol::value::grouped;
-use crate::render::Frame;
-use crate::render::fleet::{Moment, counted, seconds, timeline};
-use crate::scenario::statement::AnnotationKind;
 use crate::web::player::Playable;
 use crate::web::player::header::{
     Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
@@ -19,6 +13,12 @@ use crate::web::widgets::field::unsent;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::image;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::invariant;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::render::Frame;
+use quorarium_core::render::fleet::{Moment, counted, seconds, timeline};
+use quorarium_core::scenario::statement::AnnotationKind;
 use yew::prelude::*;
 
 /// The icons of the three views.

@@ -5,18 +5,18 @@ use super::command::Command;
 use super::gauge::bar;
 use super::page::FleetPage;
 use super::views::View;
-use crate::fleet::history::{Health, RangeStatus};
-use crate::fleet::options::{KEYS, Keepalive};
-use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
-use crate::render::fleet::{Moment, range};
-use crate::sim::load::RATE;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
 use crate::web::widgets::svg::image;
+use quorarium_core::fleet::history::{Health, RangeStatus};
+use quorarium_core::fleet::options::{KEYS, Keepalive};
+use quorarium_core::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::render::fleet::{Moment, range};
+use quorarium_core::sim::load::RATE;
 use yew::prelude::*;
 
 /// The heartbeat strategies, each with its option's value and the milliseconds between heartbeats.

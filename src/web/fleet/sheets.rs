@@ -3,19 +3,19 @@
 use super::command::Command;
 use super::page::FleetPage;
 use super::runs::Branch;
-use crate::assist::check::{Check, all_errors, with_warnings};
-use crate::assist::values::Values;
-use crate::fleet::Fleet;
-use crate::language::{lookup, msg, tr};
-use crate::protocol::invariant;
-use crate::protocol::invariant::Invariant;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::session::fleet::FleetSession;
-use crate::session::fleet::presets::PRESETS;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::player::Playable;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::Editor;
+use quorarium_core::assist::check::{Check, all_errors, with_warnings};
+use quorarium_core::assist::values::Values;
+use quorarium_core::fleet::Fleet;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocol::invariant;
+use quorarium_core::protocol::invariant::Invariant;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::session::fleet::FleetSession;
+use quorarium_core::session::fleet::presets::PRESETS;
 use yew::prelude::*;
 
 const HELP: [(&str, &str); 4] = [

@@ -1,9 +1,9 @@
 //! The replicas of a store on a canvas. Only the squares that have changed are painted.
 
 use super::command::Command;
-use crate::fleet::descriptor::RangeId;
-use crate::render::fleet::{Grid, Square};
 use crate::web::action::UiAction;
+use quorarium_core::fleet::descriptor::RangeId;
+use quorarium_core::render::fleet::{Grid, Square};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};

@@ -4,18 +4,18 @@ use super::command::Command;
 use super::gauge::bar;
 use super::page::FleetPage;
 use super::squares::Squares;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::history::{Health, StoreStatus};
-use crate::fleet::{SECOND, StoreId, store_name};
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
-use crate::render::fleet::{Moment, Square, counted, range, seconds, state};
-use crate::scenario::word::worded;
-use crate::session::sources::source_name;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
+use quorarium_core::fleet::descriptor::RangeId;
+use quorarium_core::fleet::history::{Health, StoreStatus};
+use quorarium_core::fleet::{SECOND, StoreId, store_name};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::render::fleet::{Moment, Square, counted, range, seconds, state};
+use quorarium_core::scenario::word::worded;
+use quorarium_core::session::sources::source_name;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -281,7 +281,7 @@ fn balance(moment: &Moment) -> Html {
             <p class="legend">{ tr!("When the allocator is on, it balances leaders, replicas and load across the stores.") }<span class="fair">{ tr!("fair share") }</span></p>
             <div class="listed" tabindex="0" role="group" aria-label={tr!("Balance")}>
                 <table class="balance">
-                    <thead><tr><th>{ tr!("Store") }</th>{ for measures.iter().map(|it| html! { <th>{ crate::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
+                    <thead><tr><th>{ tr!("Store") }</th>{ for measures.iter().map(|it| html! { <th>{ quorarium_core::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
                     <tbody>{ for moment.stores().map(row) }</tbody>
                 </table>
                 <ol class="remarks" aria-label={tr!("Recent events")}>

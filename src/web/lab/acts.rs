@@ -3,8 +3,8 @@
 use super::recording::READ_ONLY;
 use super::state::LabState;
 use super::suggestions::{Suggestion, suggestions};
-use crate::language::{lookup, tr};
 use crate::web::widgets::icon::icon;
+use quorarium_core::language::{lookup, tr};
 use yew::prelude::*;
 
 /// The row of buttons, or the reason why there are none. `has_extra` adds the fifth button of a page other than the lab's own.

@@ -1,14 +1,14 @@
 //! The captions during playback. Only key events get one, and each stays long enough to read.
 
 use super::run::LabRun;
-use crate::language::{lookup, tr};
-use crate::protocol::command::in_sentence;
-use crate::protocol::fact::fill;
-use crate::protocol::inspect::{Glyph, NodeView};
-use crate::render::node::shortened;
-use crate::session::scene::Scene;
-use crate::sim::event::EventKind;
-use crate::sim::trace::TraceLine;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::command::in_sentence;
+use quorarium_core::protocol::fact::fill;
+use quorarium_core::protocol::inspect::{Glyph, NodeView};
+use quorarium_core::render::node::shortened;
+use quorarium_core::session::scene::Scene;
+use quorarium_core::sim::event::EventKind;
+use quorarium_core::sim::trace::TraceLine;
 use std::rc::Rc;
 
 /// The shortest time that a caption stays, and the time for each of its words, in real milliseconds.

@@ -1,13 +1,13 @@
 //! The band below the stage that shows the clients' history. The code that draws it is downloaded when it first appears.
 
 use super::state::LabState;
-use crate::language::tr;
-use crate::render::Frame;
-use crate::render::client_history::{STYLE, draw};
-use crate::session::client_history::ClientHistory;
-use crate::session::scene::Scene;
 use crate::web::browser::lazy::lazy;
 use crate::web::widgets::svg::image;
+use quorarium_core::language::tr;
+use quorarium_core::render::Frame;
+use quorarium_core::render::client_history::{STYLE, draw};
+use quorarium_core::session::client_history::ClientHistory;
+use quorarium_core::session::scene::Scene;
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;

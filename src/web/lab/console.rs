@@ -12,11 +12,11 @@ mod tests;
 mod view;
 
 use super::state::LabState;
-use crate::console::{Line, Rejection};
-use crate::link::View;
-use crate::protocol::cluster::NodeId;
-use crate::render::stage::{self, Stage};
-use crate::scenario::statement::RECIPE;
+use quorarium_core::console::{Line, Rejection};
+use quorarium_core::link::View;
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::render::stage::{self, Stage};
+use quorarium_core::scenario::statement::RECIPE;
 #[cfg(target_arch = "wasm32")]
 pub(super) use view::{code, follow};
 

@@ -13,9 +13,6 @@ use super::page::LabPage;
 use super::reader::cues::Place;
 use super::reader::moves::{self, let_run};
 use super::state::LabState;
-use crate::link::route::Route;
-use crate::presets;
-use crate::render::target::Target;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
@@ -24,6 +21,9 @@ use crate::web::present::command::Command;
 use crate::web::present::presentation::unit;
 use crate::web::present::story::go_to_outcome;
 use crate::web::present::visit_presenting;
+use quorarium_core::link::route::Route;
+use quorarium_core::presets;
+use quorarium_core::render::target::Target;
 
 /// How much the picture is enlarged on a 1920 by 1080 slide, so that the text of a log entry is 32 pixels high, and no
 /// text is smaller than 24.

@@ -4,9 +4,6 @@ use super::acts::acts;
 use super::page::LabPage;
 use super::toolbar::{back_link, origin};
 use super::words;
-use crate::language::{lookup, tr};
-use crate::link::View;
-use crate::render::layout::Beside;
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox;
 use crate::web::embed::options::{Controls, Panel};
@@ -14,6 +11,9 @@ use crate::web::keys::Key;
 use crate::web::player::page::Page;
 use crate::web::player::{Layout, Playable, bare, built_around, player};
 use crate::web::widgets::shell::lost;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::View;
+use quorarium_core::render::layout::Beside;
 use yew::prelude::*;
 
 /// Draws the embedded lab of a protocol.

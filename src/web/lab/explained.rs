@@ -1,9 +1,9 @@
 //! Explains the selected target's state. The explanation is computed only while the reader has asked to see it.
 
 use super::run::LabRun;
-use crate::render::target::Target;
-use crate::session::scene::Scene;
-use crate::session::why::{About, Quorum, Why};
+use quorarium_core::render::target::Target;
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::why::{About, Quorum, Why};
 use std::rc::Rc;
 
 /// The cached explanation, and the query that it answers.

@@ -1,10 +1,10 @@
 //! The statements of the buttons that a new lab shows. They work before the parser has been downloaded.
 
 use super::state::LabState;
-use crate::scenario::command::CommandText;
-use crate::scenario::phrase::NodeVerb;
-use crate::scenario::statement::Statement;
-use crate::scenario::word::Word;
+use quorarium_core::scenario::command::CommandText;
+use quorarium_core::scenario::phrase::NodeVerb;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
 
 /// The statement of a Crash, Restart, Heal or Write button, if the line is exactly what such a button sends.
 pub fn statement(state: &LabState, line: &str) -> Option<Statement> {
@@ -29,10 +29,10 @@ pub fn statement(state: &LabState, line: &str) -> Option<Statement> {
 #[cfg(test)]
 mod tests {
     use super::statement;
-    use crate::scenario::parse::parse_statement;
     use crate::web::action::UiAction;
     use crate::web::lab::state::{LabState, open_session};
     use crate::web::lab::suggestions::suggestions;
+    use quorarium_core::scenario::parse::parse_statement;
 
     #[test]
     fn the_buttons_of_a_new_lab_mean_the_same_without_the_parser() {

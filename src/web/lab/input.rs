@@ -2,14 +2,14 @@
 
 use super::run::LabRun;
 use super::state::LabState;
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
-use crate::render::target::Target;
-use crate::scenario::statement::Statement;
-use crate::scenario::word::Word;
-use crate::session::scene::Scene;
-use crate::sim::history::Record;
 use crate::web::action::{Sheet, UiAction};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
+use quorarium_core::session::scene::Scene;
+use quorarium_core::sim::history::Record;
 
 /// Resolves a context-dependent action. Returns `None` if the action has no effect in the current state.
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {

@@ -5,16 +5,16 @@ use super::reader::view as reader;
 use super::sharing::ScenarioText;
 use super::state::{LabState, SEED, fresh_text};
 use super::story::StoryTab;
-use crate::catalog::is_custom;
-use crate::language::tr;
-use crate::link::route::KUBERNETES;
-use crate::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use crate::web::browser::lazy::{Loading, lazy, load_protocols};
 use crate::web::browser::{deployment, files, location, set_theme};
 use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
+use quorarium_core::catalog::is_custom;
+use quorarium_core::language::tr;
+use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 
 /// A new Kubernetes lab. Its control plane has already started, so that the first command gets a reply.
 const KUBERNETES_LAB: &str = "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n";

@@ -9,9 +9,6 @@ use super::scrolling::Scrolling;
 use super::state::LabState;
 use super::turns::Part;
 use super::{LabParts, client_history, console, deck, links, sheets, views};
-use crate::chunks::has_scenarios;
-use crate::language::{lookup, tr};
-use crate::link::{Query, View};
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
@@ -22,6 +19,9 @@ use crate::web::player::{Caption, Handle, Layout, Playable, Playhead, Remote, Sh
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::Speeds;
 use gloo_events::EventListener;
+use quorarium_core::chunks::has_scenarios;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Query, View};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -10,11 +10,6 @@ use super::suggestions::manual_step;
 use super::toolbar::toolbar;
 use super::turns::Part;
 use super::{sheets, views};
-use crate::catalog::find_protocol;
-use crate::language::lookup;
-use crate::link::Query;
-use crate::link::route::no_protocol;
-use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::embed::options::Controls;
@@ -27,6 +22,11 @@ use crate::web::player::{
 use crate::web::widgets::shell::lost;
 use crate::web::{browser, player};
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::lookup;
+use quorarium_core::link::Query;
+use quorarium_core::link::route::no_protocol;
+use quorarium_core::protocols::ProtocolEntry;
 use yew::prelude::*;
 
 /// Draws the lab of a protocol. It keeps its view options and its stashed run when the reader follows a link to another run.

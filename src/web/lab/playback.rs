@@ -3,14 +3,14 @@
 use super::captions::Captions;
 use super::run::LabRun;
 use super::transition::Transition;
-use crate::protocol::time::Micros;
-use crate::render::layout::Bounds;
-use crate::render::message::{Board, Flights};
-use crate::session::scene::Scene;
-use crate::session::traffic::{Tempo, Traffic};
-use crate::session::watching;
 use crate::web::crash;
 use crate::web::pace::{Advance, Pace, Speed};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::layout::Bounds;
+use quorarium_core::render::message::{Board, Flights};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::traffic::{Tempo, Traffic};
+use quorarium_core::session::watching;
 use std::rc::Rc;
 
 /// The maximum number of steps per frame at any speed, which keeps the page responsive.

@@ -2,11 +2,11 @@
 
 use super::drag::{self, Dragged};
 use super::drawing::Drawing;
-use crate::render::target::Target;
-use crate::render::{Form, Point, Shape};
-use crate::session::scene::{MessageEnd, MessageScene, Scene};
 use crate::web::action::UiAction;
 use crate::web::dom_events;
+use quorarium_core::render::target::Target;
+use quorarium_core::render::{Form, Point, Shape};
+use quorarium_core::session::scene::{MessageEnd, MessageScene, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, PointerEvent};
 

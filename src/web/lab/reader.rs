@@ -11,9 +11,9 @@ mod tests;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 
-use crate::scenario::statement::AnnotationKind;
-use crate::session::Session;
-use crate::session::bookmark::Bookmark;
+use quorarium_core::scenario::statement::AnnotationKind;
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::Bookmark;
 
 #[derive(Default)]
 // Natively, only tests use the reader.

@@ -1,8 +1,8 @@
 //! The lab while it shows a recording, which the reader can step through but cannot change.
 
 use super::state::LabState;
-use crate::language::{lookup, msg, tr};
 use crate::web::action::{Sheet, UiAction};
+use quorarium_core::language::{lookup, msg, tr};
 
 /// The reason why the lab offers no actions.
 pub(super) const READ_ONLY: &str =

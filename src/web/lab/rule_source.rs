@@ -1,8 +1,8 @@
 //! The source code that implements a protocol's rules. It is in a separate file that is fetched on demand.
 
-use crate::language::tr;
 use crate::web::browser::{deployment, files};
 use js_sys::{JSON, Reflect};
+use quorarium_core::language::tr;
 use std::pin::Pin;
 use wasm_bindgen::JsValue;
 

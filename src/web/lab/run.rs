@@ -2,15 +2,15 @@
 
 use super::explained::Explained;
 use super::view_model::{TraceCache, ViewModel};
-use crate::language::{lookup, tr};
-use crate::protocol::profile::Workload;
-use crate::render::stage::{self, Stage};
-use crate::session::Session;
-use crate::session::bookmark::{Bookmark, BranchPoint};
-use crate::session::capacity::{LAB_STEPS_MAX, full_notice};
-use crate::session::consequences::LostWrite;
-use crate::session::explanation::Explanation;
-use crate::session::scene::NodeScene;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::profile::Workload;
+use quorarium_core::render::stage::{self, Stage};
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::session::capacity::{LAB_STEPS_MAX, full_notice};
+use quorarium_core::session::consequences::LostWrite;
+use quorarium_core::session::explanation::Explanation;
+use quorarium_core::session::scene::NodeScene;
 use std::rc::Rc;
 
 /// The maximum number of steps to take in search of the next headline.

@@ -1,8 +1,8 @@
 //! Scrolls the panels to follow the current step. A panel scrolls only once per change, so the reader can scroll away.
 
 use super::state::LabState;
-use crate::session::why::Why;
 use crate::web::browser;
+use quorarium_core::session::why::Why;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;

@@ -12,17 +12,17 @@ pub mod search;
 
 use super::state::LabState;
 use super::suggestions::repairs;
-use crate::lesson::player::Player;
-use crate::link::Link;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use quorarium_core::lesson::player::Player;
+use quorarium_core::link::Link;
 
-use crate::scenario::statement::Statement;
-use crate::scenario::word::Word;
 use address::Address;
 use branch_edits::BranchEdits;
 pub(crate) use consent::Withheld;
 pub use opening::{Origin, ScenarioText};
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
 use search::Search;
 
 commands! {

@@ -19,13 +19,13 @@ use super::live::LiveLab;
 use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, LabTask};
 use super::state::LabState;
-use crate::language::{lookup, tr};
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::player::share::Offer;
 use crate::web::player::{Remote, SAVE_INSTEAD};
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::language::{lookup, tr};
 use yew::prelude::*;
 
 /// The entry points of this chunk.

@@ -1,11 +1,11 @@
 //! The partitions that the Partition menu offers.
 
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::sort::sort_by_number;
-use crate::protocols::quorum::majority;
-use crate::session::partition::is_quorum;
-use crate::session::scene::{NodeScene, Scene};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::{NodeId, NodeSet};
+use quorarium_core::protocol::sort::sort_by_number;
+use quorarium_core::protocols::quorum::majority;
+use quorarium_core::session::partition::is_quorum;
+use quorarium_core::session::scene::{NodeScene, Scene};
 
 /// The ready-made partitions, each with its label and the nodes that it separates from the other members.
 pub(super) fn offered(scene: &Scene) -> Vec<(String, NodeSet)> {

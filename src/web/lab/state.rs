@@ -10,23 +10,23 @@ use super::sharing::Sharing;
 use super::story::Story;
 use super::view_options::{Panel, Spacing, ViewOptions};
 use super::{first_clicks, input};
-use crate::catalog::{custom, is_custom};
-use crate::language::{lookup, tr};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::time::Micros;
-use crate::render::target::Target;
-use crate::scenario::section::SectionKind;
-use crate::scenario::statement::Statement;
-use crate::session::capacity::full_notice;
-use crate::session::reader::{self, READER};
-use crate::session::scene::Scene;
-use crate::session::{Session, trust};
-use crate::sim::event::EventKind;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
+use quorarium_core::catalog::{custom, is_custom};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::erased::AnyProtocol;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::section::SectionKind;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::capacity::full_notice;
+use quorarium_core::session::reader::{self, READER};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::{Session, trust};
+use quorarium_core::sim::event::EventKind;
 use std::rc::Rc;
 
-pub use crate::session::reader::SEED;
+pub use quorarium_core::session::reader::SEED;
 
 /// How many more earlier steps each click on "Show more" adds.
 const EARLIER: u64 = 40;

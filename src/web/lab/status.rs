@@ -1,11 +1,11 @@
 //! The line below the timeline: the time, the step, the branch and the invariants.
 
 use super::state::LabState;
-use crate::language::tr;
-use crate::session::InvariantStatus;
-use crate::session::branch_name::shown_name;
 use crate::web::pace::clock;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::session::InvariantStatus;
+use quorarium_core::session::branch_name::shown_name;
 use yew::prelude::*;
 
 pub fn status(state: &LabState) -> Html {

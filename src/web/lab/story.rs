@@ -16,7 +16,7 @@ mod tests;
 
 use super::reader::Reader;
 use super::state::LabState;
-use crate::link::names;
+use quorarium_core::link::names;
 use std::cell::Cell;
 
 names! {

@@ -9,10 +9,10 @@ pub use extra::manual_step;
 pub use requests::{choices as requests, next_proposal};
 
 use super::state::LabState;
-use crate::language::tr;
-use crate::protocol::inspect::Glyph;
-use crate::session::scene::{NodeScene, Scene};
 use crate::web::icons;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::inspect::Glyph;
+use quorarium_core::session::scene::{NodeScene, Scene};
 
 /// A button of the bottom bar, or an item of the menu that such a button opens.
 #[derive(Clone, Debug, PartialEq, Eq)]

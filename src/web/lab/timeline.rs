@@ -2,8 +2,8 @@
 
 use super::state::LabState;
 use super::views::ViewCache;
-use crate::language::tr;
 use crate::web::widgets::memo::memo;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// Draws the timeline, with the story's flags if `has_stops` is set. `hover` receives the pointer's x position.

@@ -1,6 +1,6 @@
 //! Labels for the buttons that fire a timer. Each says what will happen, because a timer's name alone often does not.
 
-use crate::language::{lookup, msg, tr};
+use quorarium_core::language::{lookup, msg, tr};
 
 /// The label of the button that fires this timer, in a node's panel.
 pub(in crate::web) fn label(timer: &str) -> String {

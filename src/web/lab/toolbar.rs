@@ -1,15 +1,15 @@
 //! A lab's part of the header: its name, its view and the way back to the page that opened it.
 
 use super::state::LabState;
-use crate::language::{lookup, tr};
-use crate::link::route::Route;
-use crate::link::{Query, View};
-use crate::session::scene::Scene;
 use crate::web::action::Sheet;
 use crate::web::player::header::{
     Toolbar, branch_button, menu_button, rules_off_chip, warning_chip,
 };
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Query, View};
+use quorarium_core::session::scene::Scene;
 use yew::prelude::*;
 
 /// Warns that a rule is off, that the quorums do not intersect, or that too many nodes are Byzantine.

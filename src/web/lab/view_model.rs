@@ -1,14 +1,14 @@
 //! The view model of a step, which is rebuilt whenever the step changes.
 
-use crate::language::{msg, tr};
-use crate::protocol::fact::fill;
-use crate::protocol::invariant;
-use crate::session::explanation::Explanation;
-use crate::session::scene::{BranchSummary, Scene};
-use crate::session::traffic::HEARTBEAT;
-use crate::session::{InvariantStatus, Session};
-use crate::sim::event::Cause;
-use crate::sim::trace::TraceLine;
+use quorarium_core::language::{msg, tr};
+use quorarium_core::protocol::fact::fill;
+use quorarium_core::protocol::invariant;
+use quorarium_core::session::explanation::Explanation;
+use quorarium_core::session::scene::{BranchSummary, Scene};
+use quorarium_core::session::traffic::HEARTBEAT;
+use quorarium_core::session::{InvariantStatus, Session};
+use quorarium_core::sim::event::Cause;
+use quorarium_core::sim::trace::TraceLine;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

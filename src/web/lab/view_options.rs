@@ -2,12 +2,12 @@
 
 use super::state::LabState;
 use super::story::StoryTab;
-pub use crate::link::View;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::profile::Workload;
-use crate::render::target::Target;
 use crate::web::action::UiAction;
 pub use crate::web::action::{EventFilter, Panel, Sheet, Spacing};
+pub use quorarium_core::link::View;
+use quorarium_core::protocol::cluster::{NodeId, NodeSet};
+use quorarium_core::protocol::profile::Workload;
+use quorarium_core::render::target::Target;
 
 impl Panel {
     /// The most informative panel for a target.

@@ -8,18 +8,18 @@ use super::panels::past::PastPanel;
 use super::rule_source::Sources;
 use super::state::LabState;
 use super::view_options::Spacing;
-use crate::language::tr;
-use crate::link::View;
-use crate::live::style_sheets;
-use crate::render::layout::Layout;
-use crate::render::timeline::{self, Timeline, stops};
-use crate::render::{Frame, Shape, quorum, space_time as diagram};
-use crate::session::causal_past::{CausalPast, causal_past, is_noticed};
-use crate::session::scene::Scene;
-use crate::session::space_time::SpaceTime;
 use crate::web::browser::lazy::lazy;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
+use quorarium_core::language::tr;
+use quorarium_core::link::View;
+use quorarium_core::live::style_sheets;
+use quorarium_core::render::layout::Layout;
+use quorarium_core::render::timeline::{self, Timeline, stops};
+use quorarium_core::render::{Frame, Shape, quorum, space_time as diagram};
+use quorarium_core::session::causal_past::{CausalPast, causal_past, is_noticed};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::space_time::SpaceTime;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -240,7 +240,7 @@ fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<
         record.map(|it| vocabulary.epoch_of(it.epoch, it.node)).unwrap_or_default()
     };
     let line = |step: &u64| (*step, state.run.shown.scene.hue(epoch_of(*step)), says(state, *step));
-    let is_unknown = |other: &&crate::session::space_time::LaneEvent| {
+    let is_unknown = |other: &&quorarium_core::session::space_time::LaneEvent| {
         let is_elsewhere = other.step < step && other.node != event.node;
         is_elsewhere && is_noticed(other.kind) && !past.has(other.step)
     };

@@ -1,8 +1,8 @@
 //! The words around a lab's picture: the sentence below the headline, the scenario's caption, and the rules that are off.
 
 use super::state::LabState;
-use crate::language::tr;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The caption of the last key event during playback. Otherwise the description of the step, and a button that opens the

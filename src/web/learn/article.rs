@@ -4,17 +4,17 @@ use super::column::Column;
 use super::experiment::experiment;
 use super::part::LessonPart;
 use super::paths;
-use crate::handout::Handout;
-use crate::language::{lookup, tr};
-use crate::lesson::player::ShownBlock;
-use crate::lesson::progress::Progress;
-use crate::lesson::{Block, Detail, Part as Page};
-use crate::link::lesson_source::LessonSource;
-use crate::protocol::options::{OptionSpec, OptionValue};
-use crate::scenario::evaluate::Facts;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::player::header::{Toolbar, labeled};
 use crate::web::widgets::icon;
+use quorarium_core::handout::Handout;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::player::ShownBlock;
+use quorarium_core::lesson::progress::Progress;
+use quorarium_core::lesson::{Block, Detail, Part as Page};
+use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_core::protocol::options::{OptionSpec, OptionValue};
+use quorarium_core::scenario::evaluate::Facts;
 use yew::prelude::*;
 
 /// The state of the run that the lesson's text depends on.
@@ -171,7 +171,7 @@ impl LessonPart {
 
 /// A comparison, and the link to it.
 fn compare(name: &str) -> Html {
-    let asks = crate::compare::find_comparison(name).map(|known| known.asks());
+    let asks = quorarium_core::compare::find_comparison(name).map(|known| known.asks());
     let (question, about) = asks.map_or((tr!("Protocol comparison"), ""), |(question, about)| {
         (lookup(question), lookup(about))
     });

@@ -1,10 +1,10 @@
 //! The column of a lesson. Its text scrolls, and the guide stays below it: the question or the goals, and the one button that
 //! leads through the lesson.
 
-use crate::language::tr;
 use crate::web::browser::{self, SizeWatch};
 use crate::web::widgets::icon::icon;
 use gloo_events::EventListener;
+use quorarium_core::language::tr;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

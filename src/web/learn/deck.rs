@@ -3,11 +3,6 @@
 use super::figure::Figure;
 use super::lesson::LabLesson;
 use super::part::LessonPart;
-use crate::language::{is_translating, tr};
-use crate::lesson::Block;
-use crate::lesson::player::{Outcome, Pending, Question, ShownBlock};
-use crate::lesson::prose::{Prose, plain};
-use crate::session::bookmark::Bookmark;
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::deck::{self, Extras, Stride};
@@ -21,6 +16,11 @@ use crate::web::present::slide::words;
 use crate::web::present::slides::{Click, Round, Slide, Slides};
 use crate::web::present::visit_presenting;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{is_translating, tr};
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::player::{Outcome, Pending, Question, ShownBlock};
+use quorarium_core::lesson::prose::{Prose, plain};
+use quorarium_core::session::bookmark::Bookmark;
 use yew::prelude::*;
 
 lazy!(CODE: NewPresenter, present_after_learn, "", |remote| present(remote, Box::new(LessonDeck(None))));

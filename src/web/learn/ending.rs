@@ -1,8 +1,8 @@
 //! Draws the ending of a path: what the reader has learned, and what to do with it.
 
-use crate::language::{lookup, tr};
-use crate::lesson::path::guide::{Guide, Suggestion, Target};
-use crate::link::lesson_source::{LessonSource, along};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::path::guide::{Guide, Suggestion, Target};
+use quorarium_core::link::lesson_source::{LessonSource, along};
 use yew::prelude::*;
 
 /// Draws those parts of the ending that the path has. `course` is any lesson of its course.

@@ -1,9 +1,9 @@
 //! The plot of an experiment among the prose. Its code is fetched when a lesson first shows one.
 
-use crate::language::tr;
 use crate::web::browser::StyleSheet;
 use crate::web::speed;
 use crate::web::widgets::loader::{Show, loader};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 pub fn experiment(text: &str) -> Html {

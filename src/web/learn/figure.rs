@@ -1,14 +1,14 @@
 //! The figure that a part shows next to its picture: a diagram, or the latency breakdown of the last write.
 
-use crate::language::tr;
-use crate::lesson::Part;
-use crate::lesson::player::Player;
-use crate::render::diagram::Diagram;
-use crate::session::Simulation;
-use crate::session::bookmark::Bookmark;
 use crate::web::lab::state::LabState;
 use crate::web::speed::Speed;
 use crate::web::widgets::svg::image;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::Part;
+use quorarium_core::lesson::player::Player;
+use quorarium_core::render::diagram::Diagram;
+use quorarium_core::session::Simulation;
+use quorarium_core::session::bookmark::Bookmark;
 use yew::prelude::*;
 
 pub struct Figure {

@@ -2,11 +2,11 @@
 
 use super::article::RunState;
 use super::part::LessonPart;
-use crate::language::tr;
-use crate::lesson::player::Goal;
-use crate::lesson::prose::filled;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::lesson::player::Goal;
+use quorarium_core::lesson::prose::filled;
 use yew::prelude::*;
 
 /// The icon of Show me.

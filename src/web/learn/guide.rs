@@ -4,10 +4,10 @@ use super::article::RunState;
 use super::column::Onward;
 use super::goals::{BULB, EYE};
 use super::part::LessonPart;
-use crate::language::tr;
-use crate::lesson::player::{Pending, ShownBlock};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::lesson::player::{Pending, ShownBlock};
 use yew::prelude::*;
 
 const LEFT: &str = "m15 5-7 7 7 7";
@@ -131,6 +131,6 @@ impl LessonPart {
 
 /// Capitalizes a text and ends it with a period, unless it already ends with a period or a question mark.
 fn sentence(words: &str) -> String {
-    let words = crate::protocol::headline::capitalised(words);
+    let words = quorarium_core::protocol::headline::capitalised(words);
     if words.ends_with(['.', '?']) { words } else { format!("{words}.") }
 }

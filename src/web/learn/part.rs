@@ -2,19 +2,19 @@
 
 use super::score::{self, Grader};
 use super::{order, storage};
-use crate::language::{lookup, tr};
-use crate::lesson::player::{Pending, PlayError, Player, ShownBlock, Simulation};
-use crate::lesson::progress::Progress;
-use crate::lesson::prose::LinkTarget;
-use crate::lesson::solution::Solution;
-use crate::lesson::{Detail, Lesson, Place};
-use crate::link::Query;
-use crate::link::lesson_source::{ENDING, LessonSource, along};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
 use crate::web::player::page::Page;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::player::{Pending, PlayError, Player, ShownBlock, Simulation};
+use quorarium_core::lesson::progress::Progress;
+use quorarium_core::lesson::prose::LinkTarget;
+use quorarium_core::lesson::solution::Solution;
+use quorarium_core::lesson::{Detail, Lesson, Place};
+use quorarium_core::link::Query;
+use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
 use std::rc::Rc;
 
 /// A part of a lesson, being played.

@@ -1,10 +1,10 @@
 //! Draws the paths through a course, and the reader's progress along one of them.
 
-use crate::language::{lookup, tr};
-use crate::lesson::course::Listed;
-use crate::lesson::path::LearningPath;
-use crate::lesson::progress::Progress;
-use crate::link::lesson_source::{LessonSource, along};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::Listed;
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::lesson::progress::Progress;
+use quorarium_core::link::lesson_source::{LessonSource, along};
 use yew::prelude::*;
 
 pub(super) fn is_done(lesson: &Listed, progress: &Progress) -> bool {

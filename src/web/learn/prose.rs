@@ -1,15 +1,15 @@
 //! Draws a lesson's prose, with its links and the explanations that they open.
 
 use super::part::LessonPart;
-use crate::catalog::find_protocol;
-use crate::language::{lookup, tr};
-use crate::lesson::course::headword;
-use crate::lesson::exercise::links::exercise_address;
-use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
-use crate::protocols::ProtocolEntry;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::language::authored;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::headword;
+use quorarium_core::lesson::exercise::links::exercise_address;
+use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use quorarium_core::protocols::ProtocolEntry;
 use yew::prelude::*;
 
 impl LessonPart {
@@ -106,7 +106,7 @@ impl LessonPart {
                 html! { <a class="web" href={exercise_address(name, &self.lesson, &self.source)} target="_blank">{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Find(name)) => {
-                html! { <a class="btn finds" href={crate::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
+                html! { <a class="btn finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }

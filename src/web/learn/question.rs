@@ -1,10 +1,10 @@
 //! Draws a question: its choices, and then which one was right and why.
 
 use super::part::LessonPart;
-use crate::language::tr;
-use crate::lesson::player::{Outcome, Question};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::lesson::player::{Outcome, Question};
 use yew::prelude::*;
 
 impl LessonPart {
@@ -17,7 +17,7 @@ impl LessonPart {
     ) -> Html {
         let name = format!("answer-{at}");
         let is_open = question.outcome.is_none();
-        let choice = |(place, choice): (usize, &crate::lesson::Choice)| {
+        let choice = |(place, choice): (usize, &quorarium_core::lesson::Choice)| {
             let is_chosen = question.chosen == Some(place);
             let is_right = question.outcome == Some(Outcome::Right(place));
             let is_wrong =

@@ -4,12 +4,12 @@
 //! they are graded again when it sends them back. A frame is one exercise, so only its first lesson is scored.
 
 use super::{Code, code, storage};
-use crate::lesson::Lesson;
-use crate::lesson::progress::Progress;
-use crate::lesson::solution::{Grade, Solution};
-use crate::session::Session;
 use crate::web::browser::location;
 use crate::web::embed::splice::{self, State};
+use quorarium_core::lesson::Lesson;
+use quorarium_core::lesson::progress::Progress;
+use quorarium_core::lesson::solution::{Grade, Solution};
+use quorarium_core::session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 

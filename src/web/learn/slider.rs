@@ -1,8 +1,8 @@
 //! Draws a part's slider, and the result of the value that it is set to.
 
 use super::part::LessonPart;
-use crate::language::tr;
 use crate::web::action::{LessonCommand, UiAction};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 impl LessonPart {

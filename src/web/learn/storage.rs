@@ -1,7 +1,7 @@
 //! The reader's progress in the browser's storage.
 
-use crate::lesson::progress::Progress;
 use crate::web::browser::files;
+use quorarium_core::lesson::progress::Progress;
 use std::cell::RefCell;
 
 /// The name under which the progress is stored.

@@ -3,12 +3,12 @@
 use super::course::{OURS, address, present, sign};
 use super::paths::{self, is_done};
 use super::storage;
-use crate::handout::{HANDOUTS, Handout};
-use crate::language::{lookup, tr};
-use crate::lesson::course::{COURSE, CoursePart, Entry, Listed, lessons};
-use crate::lesson::path::{LearningPath, minutes};
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::handout::{HANDOUTS, Handout};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, Listed, lessons};
+use quorarium_core::lesson::path::{LearningPath, minutes};
 use yew::prelude::*;
 
 /// Draws the lessons by group. On a phone, the groups start collapsed.

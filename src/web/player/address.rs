@@ -1,11 +1,11 @@
 //! Addresses that contain a text: making them, and reading the text back.
 
-use crate::language::{msg, tr};
-use crate::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable};
 use crate::web::browser::files::{self, Unreadable};
 use crate::web::browser::lazy::{Loading, lazy};
 use crate::web::browser::location;
 use crate::web::storage::saved_work;
+use quorarium_core::language::{msg, tr};
+use quorarium_core::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable};
 use web_sys::File;
 
 pub(super) const TOO_LONG: &str =

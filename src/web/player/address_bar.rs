@@ -4,13 +4,13 @@ use super::address::{self, Code};
 use super::component::{Message, Player};
 use super::page::Mode;
 use super::{Addressed, Keep, Snapshot};
-use crate::language::tr;
-use crate::link::Query;
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::browser::location;
 use crate::web::storage::{is_losing_texts, saved_work};
 use gloo_timers::callback::Timeout;
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
 
 /// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
 const REST_MS: u32 = 500;

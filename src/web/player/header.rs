@@ -1,14 +1,14 @@
 //! The header of every page: the site's navigation, the page's own controls, Search, Share and a menu for the rest.
 
-use crate::language::tr;
-use crate::link::route::Route;
-use crate::session::branch_name::shown_name;
-use crate::session::consequences::rules_off_label;
 use crate::web::action::Sheet;
 use crate::web::browser::location;
 use crate::web::language;
 use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::transport::button;
+use quorarium_core::language::tr;
+use quorarium_core::link::route::Route;
+use quorarium_core::session::branch_name::shown_name;
+use quorarium_core::session::consequences::rules_off_label;
 use yew::prelude::*;
 
 /// A page's own part of the header.

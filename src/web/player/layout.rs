@@ -4,11 +4,11 @@ use super::component::Player;
 use super::header::header;
 use super::page::Mode;
 use super::{Layout, Playhead, sheets};
-use crate::language::tr;
 use crate::web::action::CommonTask;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::sheet::notice;
 use crate::web::widgets::transport::transport;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 impl Player {

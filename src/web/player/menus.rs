@@ -1,14 +1,14 @@
 //! The menus of the header.
 
-use crate::handout::REFERENCE;
-use crate::language::{LANGUAGES, lookup, tr};
-use crate::link::route::Route;
 use crate::web::action::Sheet;
 use crate::web::browser::{self, location};
 use crate::web::language;
 use crate::web::site::{self, Entry};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::sheet::{item, linked_item};
+use quorarium_core::handout::REFERENCE;
+use quorarium_core::language::{LANGUAGES, lookup, tr};
+use quorarium_core::link::route::Route;
 use yew::prelude::*;
 
 /// What the page offers to a teacher.

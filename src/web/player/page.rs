@@ -1,11 +1,11 @@
 //! What the router gives every page: how the page is shown, and a slot through which one page hands a run to the next.
 
 use super::embedded::Frame;
-use crate::lesson::path::LearningPath;
-use crate::link::Query;
-use crate::link::lesson_source::{LessonSource, along};
 use crate::web::embed::options::Options;
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::link::Query;
+use quorarium_core::link::lesson_source::{LessonSource, along};
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;

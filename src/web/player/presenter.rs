@@ -1,8 +1,6 @@
 //! Presenter mode. The presenter runs the presentation, and a [`Deck`] makes the slides of one kind of page.
 
 use super::{Caption, Playable, Remote};
-use crate::language::tr;
-use crate::link::Query;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
@@ -11,6 +9,8 @@ use crate::web::present::command::Command;
 use crate::web::present::notes_channel::NotesUpdate;
 use crate::web::present::presentation::{Presentation, unit};
 use crate::web::present::slide::{Layout, band, words};
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -4,7 +4,6 @@
 use super::component::Player;
 use super::page::Embedding;
 use super::{Shell, embedded};
-use crate::language::tr;
 use crate::web::action::UiAction;
 use crate::web::browser::{files, location};
 use crate::web::embed::mailbox::FrameCommand;
@@ -12,6 +11,7 @@ use crate::web::embed::options::content_of;
 use crate::web::language;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::sheet::notice;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// What an embed needs to know in order to retry.

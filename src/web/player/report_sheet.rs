@@ -1,10 +1,10 @@
 //! The sheet "Report a problem". It sends nothing: the reader copies its text or follows its link.
 
 use super::share::{Shared, copyable, save};
-use crate::language::{lookup, tr};
-use crate::link::Query;
 use crate::web::browser::location;
 use crate::web::problem_report::{details, new_issue, repository_url};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::Query;
 use yew::prelude::*;
 
 /// The sheet's content.

@@ -6,9 +6,9 @@ pub mod results;
 pub(crate) use results::CODE;
 
 use super::Remote;
-use crate::language::tr;
 use crate::web::action::CommonTask;
 use crate::web::{browser, dom_events};
+use quorarium_core::language::tr;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

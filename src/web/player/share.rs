@@ -1,8 +1,6 @@
 //! The Share sheet, which offers a page as a link, an embed, an image or a text.
 
 use super::menus::Teaching;
-use crate::language::{lookup, msg, tr};
-use crate::render::stylesheet::with_fixed_theme;
 use crate::web::action::CommonTask;
 use crate::web::browser::{self, files, location, png};
 use crate::web::embed::options::content_of;
@@ -11,6 +9,8 @@ use crate::web::embed::{host, snippets};
 use crate::web::language;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::render::stylesheet::with_fixed_theme;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

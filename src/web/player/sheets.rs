@@ -7,13 +7,13 @@ use super::menus::{Teaching, menu};
 use super::report_sheet::report;
 use super::search::{self, search};
 use super::share::{Offer, Shared, share, studio_address};
-use crate::language::{msg, tr};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
 use crate::web::keys::KEYS;
 use crate::web::widgets::sheet::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::language::{msg, tr};
 use yew::prelude::*;
 
 /// Draws the open sheet.

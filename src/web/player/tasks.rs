@@ -2,10 +2,10 @@
 
 use super::address::{self, Addressed, TOO_LONG};
 use super::component::Player;
-use crate::language::{lookup, msg, tr};
-use crate::link::Query;
 use crate::web::action::CommonTask;
 use crate::web::browser::{files, location};
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::link::Query;
 use web_sys::File;
 
 pub const SAVE_INSTEAD: &str =

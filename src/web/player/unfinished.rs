@@ -2,10 +2,10 @@
 
 use super::component::{Message, Player};
 use super::page::Mode;
-use crate::link::Query;
 use crate::web::crash;
 use crate::web::storage::saved_work;
 use gloo_timers::callback::Timeout;
+use quorarium_core::link::Query;
 
 /// The name under which the work of a visit is saved.
 const WORK: &str = "work";

@@ -1,13 +1,13 @@
 //! The figure of a problem. Logs and tables are HTML, so that they wrap and screen readers can move through them. Networks
 //! and histories are the pictures that a still also has.
 
-use crate::language::tr;
-use crate::practice::drawing::{describe, describe_log, draw, term_class};
-use crate::practice::problem::{Figure, LogRow, Message};
-use crate::render::Frame;
-use crate::render::flow::Flow;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
+use quorarium_core::language::tr;
+use quorarium_core::practice::drawing::{describe, describe_log, draw, term_class};
+use quorarium_core::practice::problem::{Figure, LogRow, Message};
+use quorarium_core::render::Frame;
+use quorarium_core::render::flow::Flow;
 use yew::prelude::*;
 
 pub fn figure(figure: &Figure, is_revealed: bool, room: &Measured) -> Html {

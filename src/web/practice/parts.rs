@@ -3,11 +3,11 @@
 use super::attempt::Attempt;
 use super::figures::{Logs, figure, message};
 use super::page::Command;
-use crate::language::{lookup, tr};
-use crate::practice::problem::{Figure, LogRow, Part, Problem};
-use crate::session::sources::source_name;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 /// A label of up to this many characters gets a column of its own. A longer one stands above its choices.

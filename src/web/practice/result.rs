@@ -2,10 +2,10 @@
 
 use super::page::{Command, Place, Practice, minute, planner};
 use super::record::{GOAL, Outcome};
-use crate::language::{lookup, tr};
-use crate::lesson::course::lessons;
-use crate::practice::problem::Problem;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::practice::problem::Problem;
 use yew::prelude::*;
 
 /// Tells the student that the problem is not new.

@@ -6,14 +6,14 @@ mod standalone;
 use super::attempt::Attempt;
 use super::record::{ENTRY, GOAL, Id, Keeper, Outcome, Record};
 use super::visit::{Planner, Return, missed};
-use crate::link::{Link, Query};
-use crate::practice::topics::TOPICS;
-use crate::practice::{families, find_family, still};
-use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::action::UiAction;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use crate::web::storage::{Memory, Storage};
+use quorarium_core::link::{Link, Query};
+use quorarium_core::practice::topics::TOPICS;
+use quorarium_core::practice::{families, find_family, still};
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
 use standalone::assert_standalone;
 use std::collections::BTreeSet;
 

@@ -3,9 +3,9 @@
 use super::page::{Command, Practice};
 use super::record::GOAL;
 use super::visit::{Visit, missed};
-use crate::language::{lookup, tr};
-use crate::practice::{Family, Group, families};
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::practice::{Family, Group, families};
 use yew::prelude::*;
 
 /// How many missed problems the list names.

@@ -2,9 +2,9 @@
 
 use super::command::Command;
 use super::presentation::Presentation;
-use crate::language::tr;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::transport::{button, play_button};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 const NOTES: &str = "M4 4h11v11H4zM9 19h11V8";

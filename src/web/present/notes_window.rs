@@ -2,12 +2,12 @@
 
 use super::command::Command;
 use super::notes_channel::{self, NotesUpdate};
-use crate::language::tr;
 use crate::web::browser::location;
 use crate::web::browser::{StyleSheet, on};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
+use quorarium_core::language::tr;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;

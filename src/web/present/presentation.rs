@@ -4,13 +4,13 @@ use super::command::{Command, key_action};
 use super::controls::controls;
 use super::notes_channel::{self, NotesUpdate};
 use super::qr;
-use crate::language::tr;
 use crate::web::action::UiAction;
 use crate::web::browser::{self, StyleSheet, on};
 use crate::web::keys::Key;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
+use quorarium_core::language::tr;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

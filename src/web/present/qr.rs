@@ -1,8 +1,8 @@
 //! The link to a presentation, as text and as a QR code, for the audience's phones.
 
-use crate::language::tr;
 use crate::web::widgets::memo::{Memo, memo};
 use qrcodegen::{QrCode, QrCodeEcc};
+use quorarium_core::language::tr;
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The slides of a part of a lesson, through which the clicker goes forward and back.
 
-use crate::language::tr;
-use crate::lesson::player::Pending;
-use crate::session::bookmark::Bookmark;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::player::Pending;
+use quorarium_core::session::bookmark::Bookmark;
 
 /// The view of the audience at one click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

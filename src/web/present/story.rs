@@ -1,6 +1,6 @@
 //! Finds the outcome of a detour from a story.
 
-use crate::session::Session;
+use quorarium_core::session::Session;
 
 pub use crate::deprecated::web::story::*;
 

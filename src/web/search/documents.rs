@@ -1,21 +1,21 @@
 //! Everything that the search can find, in English.
 
 use super::actions::{ACTIONS, Action};
-use crate::catalog::find_protocol;
-use crate::compare::COMPARISONS;
-use crate::exercise::catalog::EXERCISE_LESSONS;
-use crate::experiment;
-use crate::find::listed_rules;
-use crate::handout::glossary;
-use crate::language::{in_english, msg};
-use crate::lesson::course::{ABOUT, ASKED, TERMS, lessons};
-use crate::lesson::path::LearningPath;
-use crate::link::lesson_source::along;
-use crate::practice::topics::TOPICS;
-use crate::presets::{LECTURE_CARDS, PRESETS, Preset};
-use crate::session::fleet;
 use crate::web::site::{self, Entry};
 use crate::web::topics;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::experiment;
+use quorarium_core::find::listed_rules;
+use quorarium_core::handout::glossary;
+use quorarium_core::language::{in_english, msg};
+use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::link::lesson_source::along;
+use quorarium_core::practice::topics::TOPICS;
+use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
+use quorarium_core::session::fleet;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

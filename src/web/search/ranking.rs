@@ -9,8 +9,8 @@
 
 use super::documents::{self, Document, Kind};
 use super::words::{Analyzer, SYNONYM, Word, fold, split};
-use crate::language::INSTALLED;
-use crate::scenario::word::distance;
+use quorarium_core::language::INSTALLED;
+use quorarium_core::scenario::word::distance;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The weight of a match in each part of a document.

@@ -3,10 +3,10 @@
 use super::actions::ACTIONS;
 use super::documents::{self, Document, EXAMPLES, Kind};
 use super::ranking::Index;
-use crate::language::file::File;
-use crate::language::install;
-use crate::link::route::Route;
-use crate::static_pages;
+use quorarium_core::language::file::File;
+use quorarium_core::language::install;
+use quorarium_core::link::route::Route;
+use quorarium_core::static_pages;
 use std::path::Path;
 
 /// A query, the end of the expected result's address (or a glossary term, or the title of an action), and the lowest rank that it may have.

@@ -2,13 +2,6 @@
 
 use super::job::{self, Job, Report};
 use super::strip::Playing;
-use crate::experiment::measurement::{Point, Results};
-use crate::experiment::plot::Plot;
-use crate::experiment::strip::Strip;
-use crate::experiment::{Experiment, claim, figure};
-use crate::language::{lookup, tr};
-use crate::protocol::headline::capitalised;
-use crate::render::Frame;
 use crate::web::browser::worker::{News, Supervised};
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
@@ -17,6 +10,13 @@ use crate::web::player::address::in_lab;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use gloo_events::EventListener;
+use quorarium_core::experiment::measurement::{Point, Results};
+use quorarium_core::experiment::plot::Plot;
+use quorarium_core::experiment::strip::Strip;
+use quorarium_core::experiment::{Experiment, claim, figure};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::render::Frame;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

@@ -1,11 +1,11 @@
 //! An experiment as the job of a worker.
 
-use crate::experiment::Experiment;
-use crate::experiment::measurement::{Measurement, Results};
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
+use quorarium_core::experiment::Experiment;
+use quorarium_core::experiment::measurement::{Measurement, Results};
 use serde::{Deserialize, Serialize};
 
 /// The milliseconds between two reports.

@@ -2,12 +2,6 @@
 
 use super::figure::{Figure, Outcome, Room};
 use super::settings;
-use crate::assist::check::{self, Check};
-use crate::experiment::{Experiment, Listed, claim, still};
-use crate::language::{lookup, tr};
-use crate::link::{Link, Query, quotable};
-use crate::render::still::WIDTH;
-use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::load_protocols;
@@ -21,6 +15,12 @@ use crate::web::widgets::buttons::card;
 use crate::web::widgets::editor::{Editor, Rejected};
 use crate::web::widgets::loader::reload_if_outdated;
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::assist::check::{self, Check};
+use quorarium_core::experiment::{Experiment, Listed, claim, still};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Link, Query, quotable};
+use quorarium_core::render::still::WIDTH;
+use quorarium_core::render::stylesheet::{Theme, stylesheet};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The `set` lines of an experiment as form fields, so that a reader can change them without editing the text.
 
 use super::page::Command;
-use crate::language::tr;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo_keyed;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The option, the value and the comment of a line such as `set latency A->B 5ms  # slow`.

@@ -1,15 +1,15 @@
 //! The strip above the plots, which shows the run selected in the first plot and can play its write in slow motion.
 
 use super::figure::{Figure, Message};
-use crate::experiment::strip::Strip;
-use crate::experiment::{Experiment, figure};
-use crate::language::{lookup, tr};
-use crate::render::Frame;
-use crate::session::Session;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::svg::image;
 use gloo_render::AnimationFrame;
+use quorarium_core::experiment::strip::Strip;
+use quorarium_core::experiment::{Experiment, figure};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::render::Frame;
+use quorarium_core::session::Session;
 use yew::prelude::*;
 
 /// The slow-motion factor for playing a write.

@@ -1,17 +1,17 @@
 //! The content that the studio offers, in two levels: sections, and the items of each section.
 
-use crate::catalog::{entries, find_protocol};
-use crate::compare::COMPARISONS;
-use crate::exercise::catalog::EXERCISE_LESSONS;
-use crate::experiment::TITLES;
-use crate::find::listed_rules;
-use crate::language::{lookup, msg, tr};
-use crate::lesson::course::COURSE;
-use crate::link::Kind;
-use crate::practice::topics::TOPICS;
-use crate::presets::{self, Preset};
-use crate::session::{Session, fleet};
 use crate::web::embed::spec::Spec;
+use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::experiment::TITLES;
+use quorarium_core::find::listed_rules;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::lesson::course::COURSE;
+use quorarium_core::link::Kind;
+use quorarium_core::practice::topics::TOPICS;
+use quorarium_core::presets::{self, Preset};
+use quorarium_core::session::{Session, fleet};
 
 const ADVERSARY: &str = "find/adversary";
 
@@ -133,8 +133,8 @@ impl Item {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::find::Case;
-    use crate::session::open::open_scenario;
+    use quorarium_core::find::Case;
+    use quorarium_core::session::open::open_scenario;
 
     #[test]
     fn every_item_selects_itself_and_nothing_else() {

@@ -1,12 +1,12 @@
 //! The form of the studio.
 
 use super::content::{Item, items, section_of, sections};
-use crate::language::{LANGUAGES, tr};
-use crate::link::Kind;
 use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
 use crate::web::embed::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
 use crate::web::widgets::number_field::NumberField;
+use quorarium_core::language::{LANGUAGES, tr};
+use quorarium_core::link::Kind;
 use yew::prelude::*;
 
 /// The current choice, and the callback that receives a changed one.

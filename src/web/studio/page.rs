@@ -2,9 +2,6 @@
 
 use super::form::form;
 use super::stills::{Preview, preview};
-use crate::language::{ENGLISH, tr};
-use crate::live::style_sheets;
-use crate::render::stylesheet::with_fixed_theme;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
 use crate::web::embed::host::{self, public_page};
@@ -17,6 +14,9 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
 use gloo_utils::window;
+use quorarium_core::language::{ENGLISH, tr};
+use quorarium_core::live::style_sheets;
+use quorarium_core::render::stylesheet::with_fixed_theme;
 use serde::Deserialize;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlIFrameElement, MessageEvent};

@@ -1,11 +1,6 @@
 //! The stills of the studio's content. They are made by opening the same content again, without a frame.
 
 use super::content::telling_step;
-use crate::catalog::find_protocol;
-use crate::language::in_english;
-use crate::link::Link;
-use crate::link::route::Route;
-use crate::render::stage;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::embed::options::{Options, Subject};
 use crate::web::embed::spec::Spec;
@@ -15,6 +10,11 @@ use crate::web::lab::state::{LabState, SEED, fresh_text, open_session};
 use crate::web::player::page::{Mode, Page};
 pub use crate::web::widgets::still_buttons::Stills;
 use crate::web::{learn, pages};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::in_english;
+use quorarium_core::link::Link;
+use quorarium_core::link::route::Route;
+use quorarium_core::render::stage;
 use std::cell::RefCell;
 use yew::Renderer;
 use yew::platform::pinned::oneshot;

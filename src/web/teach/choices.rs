@@ -1,10 +1,10 @@
 //! What a teacher chooses for a worksheet. The choices are options of `quorarium practice`, and give the same sheets.
 
 use super::WORKSHEETS;
-use crate::language::{in_english, tr};
-use crate::link::{Query, quotable};
-use crate::practice::worksheet::{self, Sheet};
-use crate::practice::{Family, Group, families};
+use quorarium_core::language::{in_english, tr};
+use quorarium_core::link::{Query, quotable};
+use quorarium_core::practice::worksheet::{self, Sheet};
+use quorarium_core::practice::{Family, Group, families};
 
 /// The browser has to lay out all sheets at once, so these limits are lower than those of the command line.
 pub const COUNT_MAX: u32 = 50;

@@ -3,16 +3,16 @@
 use super::WORKSHEETS;
 use super::outline::{minutes, questions};
 use super::thumbnail::thumbnail;
-use crate::language::{lookup, tr};
-use crate::live::style_sheets;
-use crate::practice::topics::TOPICS;
-use crate::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, location};
 use crate::web::pages::Draw;
 use crate::web::player::{Playable, Remote, player};
 use crate::web::site;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::live::style_sheets;
+use quorarium_core::practice::topics::TOPICS;
+use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
 use yew::prelude::*;
 
 lazy!(CODE: Draw, teach_after_scenarios, style_sheets!("teach.css"), |page, section, _| {

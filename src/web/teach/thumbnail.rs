@@ -1,13 +1,13 @@
 //! A small picture of a scenario, drawn from its run.
 
-use crate::presets::Preset;
-use crate::render::Frame;
-use crate::render::layout::Beside;
-use crate::render::stage::{self, Seen, StageParams};
-use crate::session::open::open_scenario;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::widgets::svg::image;
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::presets::Preset;
+use quorarium_core::render::Frame;
+use quorarium_core::render::layout::Beside;
+use quorarium_core::render::stage::{self, Seen, StageParams};
+use quorarium_core::session::open::open_scenario;
 use yew::Html;
 
 /// The style sheet scales the picture down from this size.

@@ -2,12 +2,6 @@
 
 use super::choices::{COUNT_MAX, Choices, STUDENTS_MAX};
 use super::page::manual_link;
-use crate::catalog::find_protocol;
-use crate::language::{ENGLISH, lookup, tr};
-use crate::link::Query;
-use crate::live::style_sheets;
-use crate::practice::Group;
-use crate::practice::worksheet::{self, Document, Sheet, to_articles};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::{lazy, load_protocol};
@@ -19,6 +13,12 @@ use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::number_field::NumberField;
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::link::Query;
+use quorarium_core::live::style_sheets;
+use quorarium_core::practice::Group;
+use quorarium_core::practice::worksheet::{self, Document, Sheet, to_articles};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The names under which Settings lists the options. Scenarios and links use the options' keys instead.
 
-use crate::language::{lookup, msg};
+use quorarium_core::language::{lookup, msg};
 
 const NAMES: &[(&str, &str)] = &[
     ("backoff", msg!("Randomized backoff")),
@@ -66,9 +66,9 @@ pub fn of(key: &'static str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use crate::catalog;
-    use crate::protocol::options::OptionKind;
-    use crate::session::open::open_scenario;
+    use quorarium_core::catalog;
+    use quorarium_core::protocol::options::OptionKind;
+    use quorarium_core::session::open::open_scenario;
 
     #[test]
     fn every_option_in_settings_has_a_name() {

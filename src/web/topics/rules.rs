@@ -1,10 +1,10 @@
 //! The topics of the rules that can be turned off.
 
 use super::Topic;
-use crate::find::listed_rules;
-use crate::language::msg;
-use crate::protocol::rule::Rule;
-use crate::session::rule_titles::LIVENESS_AND_EFFICIENCY;
+use quorarium_core::find::listed_rules;
+use quorarium_core::language::msg;
+use quorarium_core::protocol::rule::Rule;
+use quorarium_core::session::rule_titles::LIVENESS_AND_EFFICIENCY;
 
 /// The rules that begin a topic, with its heading. Only Raft has enough rules to need several topics.
 const TOPICS: [(&str, &str); 7] = [
@@ -53,7 +53,7 @@ pub fn group(rules: &[&'static Rule]) -> Vec<Topic<(&'static Rule, &'static str)
 #[cfg(test)]
 mod tests {
     use super::group;
-    use crate::catalog;
+    use quorarium_core::catalog;
 
     #[test]
     fn every_rule_that_can_be_turned_off_is_listed_once() {

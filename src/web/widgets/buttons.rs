@@ -1,7 +1,7 @@
 //! The buttons and the links that several pages draw in the same way.
 
 use super::icon::{self, icon};
-use crate::language::tr;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// A button that shows only its label.

@@ -1,9 +1,9 @@
 //! Content that has to be downloaded before it can be shown.
 
-use crate::language::msg;
 use crate::web::browser::lazy::Loading;
 use crate::web::browser::{StyleSheet, deployment, location};
 use crate::web::storage::is_losing_texts;
+use quorarium_core::language::msg;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::Key;

@@ -1,12 +1,12 @@
 //! The list of the texts that are saved in the browser, and the warning that a text could not be saved.
 
 use super::icon::{self, icon};
-use crate::language::tr;
-use crate::link::{Link, Source};
-use crate::scenario::parse::first_word;
 use crate::web::browser::{files, location};
 use crate::web::storage::saved::{Entry, Kind};
 use crate::web::storage::{LocalStorage, is_losing_texts, saved_work};
+use quorarium_core::language::tr;
+use quorarium_core::link::{Link, Source};
+use quorarium_core::scenario::parse::first_word;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use super::buttons::close_button;
 use super::icon::{self, icon};
-use crate::language::tr;
-use crate::live::style_sheets;
 use crate::web::action::Sheet;
 use crate::web::browser;
+use quorarium_core::language::tr;
+use quorarium_core::live::style_sheets;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,11 +1,11 @@
 //! The buttons that save or copy a still. Share, the studio and Multi-Raft all show them.
 
-use crate::language::tr;
-use crate::render::stylesheet::with_fixed_theme;
-use crate::render::{mermaid, still};
-use crate::session::Session;
 use crate::web::browser;
 use crate::web::browser::{files, png};
+use quorarium_core::language::tr;
+use quorarium_core::render::stylesheet::with_fixed_theme;
+use quorarium_core::render::{mermaid, still};
+use quorarium_core::session::Session;
 use yew::prelude::*;
 
 /// A static picture of a run, for slides and for pages without scripts.

@@ -1,8 +1,8 @@
 //! The playback controls. Every page, embed and presentation builds its own from these.
 
 use super::icon::{self, icon};
-use crate::language::tr;
 use crate::web::pace::Speed;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The playback speeds that a page offers.

@@ -3,12 +3,12 @@
 use super::commands::{Command, Event};
 use super::desk::{Desk, Guest, GuestKind, Menu};
 use super::draft::Unsaved;
-use crate::language::tr;
 use crate::web::browser::location;
 use crate::web::player::Remote;
 use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::editor::CodeEditor;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The editor's callbacks. They are created once, so that playback does not redraw the editor in every frame.

@@ -2,13 +2,13 @@
 
 use super::commands::Event;
 use super::desk::Desk;
-use crate::language::in_english;
-use crate::lesson::exercise::solution_file;
-use crate::lesson::progress::Progress;
 use crate::web::browser::lazy::lazy;
 use crate::web::embed::{parent, splice};
 use crate::web::lab::state::LabState;
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::language::in_english;
+use quorarium_core::lesson::exercise::solution_file;
+use quorarium_core::lesson::progress::Progress;
 
 lazy!(STILLS: fn(&LabState) -> Stills, stills in tools_after_write, "", |state| {
     in_english(|| Stills::of(state.run.session()))

@@ -3,8 +3,6 @@
 use super::code_pane::Callbacks;
 use super::commands::{Command, Event};
 use super::desk::{Desk, Menu};
-use crate::language::tr;
-use crate::link::Query;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser;
 use crate::web::keys::Key;
@@ -17,6 +15,8 @@ use crate::web::player::{Playable, Remote, Snapshot, built_around};
 use crate::web::widgets::buttons::segment;
 use gloo_events::EventListener;
 use gloo_utils::window;
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;

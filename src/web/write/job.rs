@@ -1,16 +1,16 @@
 //! The tests of a learner's code as a worker's job.
 
-use crate::catalog::custom::include_runtime;
-use crate::catalog::find_protocol;
-use crate::chunks::include_parser;
-use crate::custom::{NodeCode, quickjs};
-use crate::exercise::plan::Plan;
-use crate::exercise::report::Report;
-use crate::exercise::tester::Tester;
-use crate::language::tr;
-use crate::protocols::Missing;
 use crate::web::browser::lazy::{lazy, load_protocol};
 use crate::web::browser::worker::{Job, run_slices};
+use quorarium_core::catalog::custom::include_runtime;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::chunks::include_parser;
+use quorarium_core::custom::{NodeCode, quickjs};
+use quorarium_core::exercise::plan::Plan;
+use quorarium_core::exercise::report::Report;
+use quorarium_core::exercise::tester::Tester;
+use quorarium_core::language::tr;
+use quorarium_core::protocols::Missing;
 use serde::{Deserialize, Serialize};
 use std::pin::Pin;
 

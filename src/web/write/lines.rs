@@ -1,8 +1,8 @@
 //! Finds the lines of the learner's code that explain a step or a message.
 
-use crate::custom::Ran;
-use crate::language::tr;
-use crate::session::Session;
+use quorarium_core::custom::Ran;
+use quorarium_core::language::tr;
+use quorarium_core::session::Session;
 
 /// The first and the last line of the part of a step that is most worth reading.
 ///

@@ -3,11 +3,11 @@
 use super::commands::Command;
 use super::desk::Desk;
 use super::results::Results;
-use crate::exercise::report::{LayerReport, Verdict};
-use crate::language::tr;
-use crate::lesson::Block;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::exercise::report::{LayerReport, Verdict};
+use quorarium_core::language::tr;
+use quorarium_core::lesson::Block;
 use yew::prelude::*;
 
 /// The icon of a layer that has not run.

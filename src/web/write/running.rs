@@ -3,16 +3,16 @@
 use super::address::Shared;
 use super::desk::{Desk, GuestKind};
 use super::lines;
-use crate::custom::{NodeCode, Ran, fault_of};
-use crate::exercise::failed::Failed;
-use crate::exercise::script::{self, Ending};
-use crate::language::tr;
-use crate::protocol::code::Fault;
-use crate::render::target::Target;
-use crate::sim::swarm::LINEARIZABILITY;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
+use quorarium_core::custom::{NodeCode, Ran, fault_of};
+use quorarium_core::exercise::failed::Failed;
+use quorarium_core::exercise::script::{self, Ending};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::code::Fault;
+use quorarium_core::render::target::Target;
+use quorarium_core::sim::swarm::LINEARIZABILITY;
 use std::rc::Rc;
 use yew::AttrValue;
 

@@ -3,12 +3,12 @@
 use super::address::Shared;
 use super::commands::Command;
 use super::desk::Desk;
-use crate::language::{msg, tr};
-use crate::link::Link;
 use crate::web::browser::files;
 use crate::web::lab::state::LabState;
 use crate::web::player::Snapshot;
 use crate::web::player::share::Offer;
+use quorarium_core::language::{msg, tr};
+use quorarium_core::link::Link;
 use yew::prelude::*;
 
 const TOO_LONG: &str =

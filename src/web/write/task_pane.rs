@@ -4,15 +4,15 @@ use super::address::Place;
 use super::commands::Command;
 use super::desk::{Desk, Menu};
 use super::draft::Record;
-use crate::exercise::catalog::EXERCISE_LESSONS;
-use crate::language::tr;
-use crate::lesson::exercise::links::{exercise_address, lesson_address};
-use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
-use crate::lesson::{Block, Part};
 use crate::web::browser::location;
 use crate::web::language::authored;
 use crate::web::storage::LocalStorage;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
+use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use quorarium_core::lesson::{Block, Part};
 use yew::prelude::*;
 
 /// An exercise in the menu.
@@ -188,7 +188,9 @@ impl Desk {
             Inline::Link(text, LinkTarget::Write(name)) => {
                 link(exercise_address(name, &self.lesson, &self.place.source()), text)
             }
-            Inline::Link(text, LinkTarget::Find(name)) => link(crate::find::address(name), text),
+            Inline::Link(text, LinkTarget::Find(name)) => {
+                link(quorarium_core::find::address(name), text)
+            }
             Inline::Link(text, LinkTarget::Web(url)) if url.starts_with("https://") => {
                 link(url.clone(), text)
             }

@@ -2,13 +2,13 @@
 
 use super::address::Shared;
 use super::desk::Desk;
-use crate::custom::NodeCode;
-use crate::link::Query;
-use crate::scenario::section;
-use crate::session::open::open_scenario;
-use crate::session::trust;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::Annotated;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::link::Query;
+use quorarium_core::scenario::section;
+use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::trust;
 
 impl Desk {
     pub fn record(&self, state: &LabState) -> Query {

@@ -1,13 +1,13 @@
 //! The panels below the adversary's chart: the messages in flight, and what happens when they arrive in random order.
 
 use super::{Adversary, Command, Tries};
-use crate::find::counterexample::Figure;
-use crate::find::undecided::Hand;
-use crate::language::tr;
-use crate::protocol::value::grouped;
-use crate::session::scene::{MessageEnd, MessageScene, NodeScene};
-use crate::sim::adversary;
 use crate::web::find::diagram::figure;
+use quorarium_core::find::counterexample::Figure;
+use quorarium_core::find::undecided::Hand;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene};
+use quorarium_core::sim::adversary;
 use yew::prelude::*;
 
 /// The number of bars in the histogram, and the steps that each covers. The last bar also counts all longer runs.

@@ -1,16 +1,16 @@
 //! What the console does with typed lines and keys, and which lines it shows. None of it needs the DOM.
 
 use super::{Aside, Typed};
-use crate::console::{Line, LineKind, Plan, Rejection, Terminal, without_prompt};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
-use crate::session::Session;
-use crate::sim::event::EventKind;
-use crate::sim::world::World;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::lab::state::LabState;
+use quorarium_core::console::{Line, LineKind, Plan, Rejection, Terminal, without_prompt};
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::protocol::value::Value;
+use quorarium_core::session::Session;
+use quorarium_core::sim::event::EventKind;
+use quorarium_core::sim::world::World;
 
 /// How long the console waits for a reply, which is longer than any client's default timeout.
 const REPLY_WAIT: Micros = Micros::from_millis(5_000);

@@ -1,8 +1,8 @@
 //! What the console keeps across a reload besides the run: its prompt, its tab and its history.
 
 use super::{Console, Typed};
-use crate::link::Query;
-use crate::protocol::cluster::NodeId;
+use quorarium_core::link::Query;
+use quorarium_core::protocol::cluster::NodeId;
 
 impl Console {
     pub(in crate::web::lab) fn record(&self) -> Query {

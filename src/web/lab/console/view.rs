@@ -1,11 +1,6 @@
 //! Draws the console, and handles the keys at its prompt.
 
 use super::commands::{self, ConsoleCommand};
-use crate::console::{Line, LineKind, Rejection, Terminal};
-use crate::language::tr;
-use crate::live::style_sheets;
-use crate::services::contract::Service;
-use crate::services::etcd::Etcd;
 use crate::web::action::Commands;
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
@@ -13,6 +8,11 @@ use crate::web::player::Remote;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::{browser, dom_events};
+use quorarium_core::console::{Line, LineKind, Rejection, Terminal};
+use quorarium_core::language::tr;
+use quorarium_core::live::style_sheets;
+use quorarium_core::services::contract::Service;
+use quorarium_core::services::etcd::Etcd;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

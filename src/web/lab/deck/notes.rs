@@ -1,10 +1,10 @@
 //! What the speaker notes say about a lab.
 
-use crate::language::{lookup, tr};
-use crate::presets;
 use crate::web::lab::reader::cues::Place;
 use crate::web::lab::state::LabState;
 use crate::web::present::notes_channel::NotesUpdate;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::presets;
 
 /// The number of recent events that the notes of a lab list.
 const EVENTS: usize = 8;

@@ -1,8 +1,5 @@
 //! The slide of a lab.
 
-use crate::language::{lookup, tr};
-use crate::link::{Link, Query};
-use crate::session::consequences::LostWrite;
 use crate::web::browser::location;
 use crate::web::lab::acts::acts;
 use crate::web::lab::live::LiveLab;
@@ -18,6 +15,9 @@ use crate::web::present::presenting;
 use crate::web::present::slide::{Layout, band, words};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::transport::button;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Link, Query};
+use quorarium_core::session::consequences::LostWrite;
 use yew::prelude::*;
 
 /// What a deck puts on a lab's slide.

@@ -5,11 +5,11 @@ use super::question::Question;
 use super::search::{Row, Search};
 use super::showing::Shown;
 use super::topics::Topics;
-use crate::find::reach::{Answer, Ending};
-use crate::language::tr;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::find::reach::{Answer, Ending};
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 pub fn view(state: &LabState, search: &Search) -> Html {

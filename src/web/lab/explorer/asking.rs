@@ -6,15 +6,15 @@ use super::question::{Predicate, Question, Subject};
 use super::search::{Search, Start};
 use super::showing::Shown;
 use super::topics::{Family, Topics};
-use crate::assist::values::Values;
-use crate::find::reach::bounds::assumptions;
-use crate::find::reach::{Bounds, Ending, Query, Report};
-use crate::language::tr;
-use crate::link;
-use crate::session::bookmark::{Bookmark, BranchPoint};
 use crate::web::action::Commands;
 use crate::web::action::commands::commands;
 use crate::web::lab::state::LabState;
+use quorarium_core::assist::values::Values;
+use quorarium_core::find::reach::bounds::assumptions;
+use quorarium_core::find::reach::{Bounds, Ending, Query, Report};
+use quorarium_core::language::tr;
+use quorarium_core::link;
+use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
 use std::rc::Rc;
 
 commands! {

@@ -3,11 +3,11 @@
 use super::question::Question;
 use super::topics::Topics;
 use super::words::{self, Doubt, Reading};
-use crate::find::reach::Bounds;
-use crate::link::Query;
-use crate::protocol::headline::capitalised;
-use crate::scenario::condition::{Condition, Expr};
-use crate::scenario::diagnostic::Diagnostic;
+use quorarium_core::find::reach::Bounds;
+use quorarium_core::link::Query;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::scenario::condition::{Condition, Expr};
+use quorarium_core::scenario::diagnostic::Diagnostic;
 
 #[derive(Default)]
 pub struct Draft {

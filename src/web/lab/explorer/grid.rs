@@ -13,8 +13,8 @@ mod tests;
 pub(super) mod view;
 mod writing;
 
-use crate::scenario::phrase::NODES_MAX;
-use crate::scenario::statement::Statement;
+use quorarium_core::scenario::phrase::NODES_MAX;
+use quorarium_core::scenario::statement::Statement;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! The search of "Can this happen?" as a worker's job.
 
 use super::asking;
-use crate::find::reach::{Query, Reach, Report};
-use crate::language::tr;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker::{Job, News, Supervised, run_slices};
 use crate::web::lab::live::LiveLab;
+use quorarium_core::find::reach::{Query, Reach, Report};
+use quorarium_core::language::tr;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;

@@ -1,15 +1,15 @@
 //! Sums up what had to happen in a run before its condition became true: elections, crashes, lost entries and adopted values.
 
 use super::topics::{Entry, Family, led_term, log, number};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::capitalised;
-use crate::protocol::invariant::title;
-use crate::protocol::value::Value;
-use crate::scenario::parse::{first_word, parse_statement};
-use crate::session::Session;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::invariant::title;
+use quorarium_core::protocol::value::Value;
+use quorarium_core::scenario::parse::{first_word, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::sim::world::World;
+use quorarium_core::wording::and_list;
 
 /// One thing that happens.
 struct Clause {

@@ -2,7 +2,7 @@
 
 use super::question::{Question, Subject};
 use super::topics::Topics;
-use crate::language::tr;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 pub fn view(question: Option<&Question>, topics: &Topics) -> Html {

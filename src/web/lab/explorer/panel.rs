@@ -2,11 +2,6 @@
 
 use super::asking::Command;
 use super::{answer, menus, saving};
-use crate::find::reach::Query;
-use crate::find::reach::bounds::{Kind, MOST, assumptions, kinds};
-use crate::language::tr;
-use crate::live::style_sheets;
-use crate::protocol::headline::capitalised;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::worker;
 use crate::web::dom_events;
@@ -16,6 +11,11 @@ use crate::web::lab::state::LabState;
 use crate::web::player::Handle;
 use crate::web::widgets::buttons::close_button;
 use crate::web::widgets::editor::ConditionEditor;
+use quorarium_core::find::reach::Query;
+use quorarium_core::find::reach::bounds::{Kind, MOST, assumptions, kinds};
+use quorarium_core::language::tr;
+use quorarium_core::live::style_sheets;
+use quorarium_core::protocol::headline::capitalised;
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.

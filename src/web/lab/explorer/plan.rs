@@ -3,10 +3,10 @@
 
 use super::question::{Predicate, Question, Subject};
 use super::topics::{Entry, Family, Topics, led_term, number};
-use crate::find::reach::Bounds;
-use crate::find::reach::bounds::{MOST, quorum};
-use crate::scenario::condition::Literal;
-use crate::sim::world::World;
+use quorarium_core::find::reach::Bounds;
+use quorarium_core::find::reach::bounds::{MOST, quorum};
+use quorarium_core::scenario::condition::Literal;
+use quorarium_core::sim::world::World;
 
 pub struct Plan {
     /// The condition for each node, entry or value that the question is about.

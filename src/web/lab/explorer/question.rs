@@ -1,9 +1,9 @@
 //! The questions that the panel offers. Each is a sentence with a subject and a predicate, which the reader picks from menus.
 
 use super::topics::{Entry, Family, Topics};
-use crate::language::tr;
-use crate::protocol::invariant::title;
-use crate::wording::and_list;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::invariant::title;
+use quorarium_core::wording::and_list;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Subject {

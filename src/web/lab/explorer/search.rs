@@ -2,15 +2,15 @@
 
 use super::lead_up;
 use super::question::{Predicate, Question, Subject};
-use crate::find::reach::{Answer, Bounds, Ending, Report};
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
-use crate::protocol::value::grouped;
-use crate::scenario::parse::parse_statement;
-use crate::session::Session;
-use crate::session::bookmark::{Bookmark, BranchPoint};
-use crate::session::open::open_scenario;
-use crate::wording::and_list;
+use quorarium_core::find::reach::{Answer, Bounds, Ending, Report};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::value::grouped;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::session::open::open_scenario;
+use quorarium_core::wording::and_list;
 
 pub struct Search {
     /// Counts the searches of a lab.

@@ -3,17 +3,17 @@
 use super::question::{Predicate, Subject};
 use super::search::Search;
 use super::topics::{Family, Topics};
-use crate::find::reach::{Answer, Schedule};
-use crate::language::tr;
-use crate::render::emphasis::Emphasis;
-use crate::render::target::Target;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::parse_statement;
-use crate::session::Session;
-use crate::session::bookmark::{Bookmark, BranchPoint};
-use crate::sim::event::EventKind;
-use crate::sim::world::World;
 use crate::web::lab::state::LabState;
+use quorarium_core::find::reach::{Answer, Schedule};
+use quorarium_core::language::tr;
+use quorarium_core::render::emphasis::Emphasis;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::sim::event::EventKind;
+use quorarium_core::sim::world::World;
 
 /// The maximum number of characters of a condition in the name of a branch.
 const NAME_LETTERS: usize = 24;

@@ -6,13 +6,13 @@ use super::plan::Plan;
 use super::question::Question;
 use super::search::Search;
 use super::topics::Family;
-use crate::find::reach::{Answer, Reach, Report};
-use crate::link::Link;
-use crate::presets::PRESETS;
-use crate::render::target::Target;
-use crate::scenario::diagnostic::Diagnostic;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::find::reach::{Answer, Reach, Report};
+use quorarium_core::link::Link;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::diagnostic::Diagnostic;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.
 const THREE: &str = "cluster raft S1 S2 S3
@@ -319,7 +319,8 @@ fn the_bounds_of_a_question_leave_room_for_its_plain_answer() {
 
 #[test]
 fn a_condition_with_a_constant_result_is_rejected_with_the_reason() {
-    let session = crate::session::open::open_scenario("cluster raft S1 S2 S3").unwrap().session;
+    let session =
+        quorarium_core::session::open::open_scenario("cluster raft S1 S2 S3").unwrap().session;
     for (condition, says) in [
         ("S1.log[0] = 1", "indexes start at 1"),
         ("S1.log[0] != 1", "indexes start at 1"),

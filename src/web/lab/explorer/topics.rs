@@ -1,10 +1,10 @@
 //! What a question can be about in one state: its nodes, its log entries, its values and its invariants.
 
-use crate::find::reach::Bounds;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::value::Value;
-use crate::sim::explore::VALUES;
-use crate::sim::world::World;
+use quorarium_core::find::reach::Bounds;
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::value::Value;
+use quorarium_core::sim::explore::VALUES;
+use quorarium_core::sim::world::World;
 
 /// Questions can name the entries at this many indexes, from the end of each log.
 const INDEXES_MAX: usize = 100;

@@ -10,9 +10,9 @@ mod tokens;
 
 use super::question::{Predicate, Question, Subject};
 use super::topics::{Family, Topics};
-use crate::language::tr;
-use crate::wording::and_list;
 use patterns::Pattern;
+use quorarium_core::language::tr;
+use quorarium_core::wording::and_list;
 use tokens::{Token, has};
 
 /// The maximum number of questions that are offered.

@@ -1,10 +1,10 @@
 //! The changes that a Byzantine node can make to the selected message.
 
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
-use crate::session::Session;
-use crate::sim::world::Offer;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::session::Session;
+use quorarium_core::sim::world::Offer;
 use yew::prelude::*;
 
 /// Draws a button for each change. One that the sender cannot make is disabled, with the reason below it.

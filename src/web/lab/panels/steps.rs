@@ -1,13 +1,13 @@
 //! The Steps panel, which lists each step's description, reason and section of the paper.
 
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::session::sources::sources;
-use crate::sim::network::Endpoint;
-use crate::sim::trace::{Sentence, TraceLine};
 use crate::web::lab::view_model::StepLine;
 use crate::web::lab::view_options::EventFilter;
 use crate::web::widgets::memo::{Memo, memo_keyed};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::session::sources::sources;
+use quorarium_core::sim::network::Endpoint;
+use quorarium_core::sim::trace::{Sentence, TraceLine};
 use std::cmp::Ordering;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,21 +1,21 @@
 //! The panel that shows a target's state and the actions available on it. Most buttons run a scenario statement.
 
 use super::variables::Variables;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::written;
-use crate::render::node;
-use crate::render::target::Target;
-use crate::scenario::number::Rate;
-use crate::services::recipe::Lock;
-use crate::session::scene::{ClientScene, MessageScene, NodeScene, Scene};
-use crate::sim::action::{Action, DiskAction};
-use crate::sim::client::Client;
-use crate::sim::world::World;
 use crate::web::lab::state::LabState;
 use crate::web::lab::timer;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::command::written;
+use quorarium_core::render::node;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::number::Rate;
+use quorarium_core::services::recipe::Lock;
+use quorarium_core::session::scene::{ClientScene, MessageScene, NodeScene, Scene};
+use quorarium_core::sim::action::{Action, DiskAction};
+use quorarium_core::sim::client::Client;
+use quorarium_core::sim::world::World;
 use yew::prelude::*;
 
 /// A button: its icon, its label, its key if it has one, and its action.

@@ -1,10 +1,10 @@
 //! Shows one node's variables, with the names that the paper uses. Those on its disk come first.
 
-use crate::language::{lookup, tr};
-use crate::render::target::Target;
-use crate::session::scene::{NodeScene, TimerScene};
-use crate::sim::world::queries::NodeVariable;
 use crate::web::widgets::memo::Memo;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::render::target::Target;
+use quorarium_core::session::scene::{NodeScene, TimerScene};
+use quorarium_core::sim::world::queries::NodeVariable;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]

@@ -1,17 +1,17 @@
 //! The Why panel, which explains the current step or the selected target and quotes the rules that were applied.
 
-use crate::catalog::is_custom;
-use crate::language::{lookup, tr};
-use crate::protocol::fact::Citation;
-use crate::protocol::rule::Rule;
-use crate::render::target::Target;
-use crate::session::sources::{source_name, sources};
-use crate::session::why::{Reason, Why};
-use crate::sim::trace::SIMULATION;
 use crate::web::lab::rule_source::{Excerpt, Sources};
 use crate::web::lab::state::LabState;
 use crate::web::lab::views::ViewCache;
 use crate::web::widgets::memo::Memo;
+use quorarium_core::catalog::is_custom;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::fact::Citation;
+use quorarium_core::protocol::rule::Rule;
+use quorarium_core::render::target::Target;
+use quorarium_core::session::sources::{source_name, sources};
+use quorarium_core::session::why::{Reason, Why};
+use quorarium_core::sim::trace::SIMULATION;
 use std::rc::Rc;
 use yew::prelude::*;
 

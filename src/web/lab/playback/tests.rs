@@ -1,11 +1,11 @@
 //! What a viewer sees of a run that plays. The frames are simulated, so nothing here depends on the machine's speed.
 
-use crate::presets::PRESETS;
-use crate::session::runner::end_of_scenario;
-use crate::session::scene::MessageEnd;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::session::runner::end_of_scenario;
+use quorarium_core::session::scene::MessageEnd;
 use std::collections::BTreeMap;
 
 const FRAME_MS: f64 = 1_000.0 / 60.0;

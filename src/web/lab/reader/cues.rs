@@ -1,8 +1,8 @@
 //! The cues of a story, and the words that the audience reads. A cue is what one press of Next leads to: a stop, or the
 //! answer to a question.
 
-use crate::language::{lookup, tr};
 use crate::web::lab::state::LabState;
+use quorarium_core::language::{lookup, tr};
 
 pub struct Cue<'s> {
     pub step: u64,

@@ -1,11 +1,11 @@
 //! The reader's commands, and how the reader follows a run that has moved in some other way.
 
 use super::cues::{Cue, Place, Words};
-use crate::language::tr;
-use crate::session::bookmark::Bookmark;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
+use quorarium_core::session::bookmark::Bookmark;
 
 /// How much of the way to the next cue is played at normal speed, in real milliseconds. Anything before it is fast-forwarded.
 const PLAYED_MS: u64 = 20_000;

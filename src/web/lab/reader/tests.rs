@@ -2,11 +2,11 @@
 
 use super::cues::{Place, Words};
 use super::moves::{self, Command};
-use crate::link::Link;
-use crate::presets;
 use crate::web::action::UiAction;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::link::Link;
+use quorarium_core::presets;
 
 const STORY: &str = "title Mine
 cluster raft 3

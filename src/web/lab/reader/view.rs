@@ -2,13 +2,13 @@
 
 use super::cues::{Place, Words};
 use super::moves::{self, Command};
-use crate::language::tr;
-use crate::live::style_sheets;
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
 /// The reader's entry points.

@@ -1,10 +1,10 @@
 //! Builds the link that takes another reader to the current state.
 
-use crate::language::msg;
-use crate::link::route::KUBERNETES;
-use crate::link::{Link, View};
 use crate::web::lab::state::LabState;
 use crate::web::lab::story::StoryTab;
+use quorarium_core::language::msg;
+use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::{Link, View};
 
 /// The error for a run that does not fit in a link.
 pub const TOO_LONG: &str =

@@ -1,12 +1,12 @@
 //! Renames, deletes, restores and compares branches.
 
 use super::BrowserEffect;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::session::reader::READER;
-use crate::session::scene::BranchSummary;
-use crate::sim::history::Comparison;
 use crate::web::lab::run::LabRun;
 use crate::web::lab::state::LabState;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::session::reader::READER;
+use quorarium_core::session::scene::BranchSummary;
+use quorarium_core::sim::history::Comparison;
 
 /// How long the Undo button is shown after a deletion, in milliseconds.
 pub const UNDO_MS: u32 = 8_000;

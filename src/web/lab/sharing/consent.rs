@@ -1,9 +1,9 @@
 //! Holds back a scenario that has code until the reader has seen the code and agreed to run it.
 
 use super::{LabState, ScenarioText};
-use crate::link::Link;
-use crate::session::trust;
 use crate::web::action::Sheet;
+use quorarium_core::link::Link;
+use quorarium_core::session::trust;
 
 /// A scenario whose code has not been compiled, with all that is needed to open it.
 pub(crate) struct Withheld {

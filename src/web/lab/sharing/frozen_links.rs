@@ -2,11 +2,11 @@
 //! in a default run, but they also cover the comparisons and the answers to questions.
 
 use super::ScenarioText;
-use crate::link::{Link, QUESTION_PARAMETERS, Query, Source};
-use crate::presets;
-use crate::session::bookmark::Bookmark;
 use crate::web::lab::state::{LabState, open_session};
 use miniz_oxide::inflate::decompress_to_vec;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
+use quorarium_core::presets;
+use quorarium_core::session::bookmark::Bookmark;
 use serde_json::{Value, json};
 
 const SAMPLE: &str = include_str!("../../../../tests/data/frozen/links-e84b297b.json");

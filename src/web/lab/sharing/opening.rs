@@ -1,18 +1,18 @@
 //! Replaces the current run with a scenario, or explains why the scenario cannot be opened.
 
 use super::LabState;
-use crate::catalog::find_protocol;
-use crate::language::tr;
-use crate::link::{Link, Source, TEXT_MAX, quotable};
-use crate::presets;
-use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
-use crate::scenario::section::{self, SectionKind};
-use crate::scenario::unquoted::with_literal_commands;
-use crate::session::bookmark::Bookmark;
-use crate::session::capacity::LAB_STEPS_MAX;
-use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 use crate::web::lab::reader::{self, Reader};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::tr;
+use quorarium_core::link::{Link, Source, TEXT_MAX, quotable};
+use quorarium_core::presets;
+use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
+use quorarium_core::scenario::section::{self, SectionKind};
+use quorarium_core::scenario::unquoted::with_literal_commands;
+use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::capacity::LAB_STEPS_MAX;
+use quorarium_core::session::{Session, Written, open};
 
 /// A scenario text, tagged with its origin. Unless its link names a step, a story opens at its first stop. For any other
 /// run, the origin determines the step.

@@ -1,10 +1,10 @@
 //! A description of this lab's protocol, and the differences between its sources.
 
-use crate::catalog::find_protocol;
-use crate::language::{lookup, tr};
-use crate::protocol::design_choice::DesignChoice;
-use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::design_choice::DesignChoice;
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 /// Draws the protocol's one-sentence description and our design choices.

@@ -1,15 +1,15 @@
 //! The Branches sheet, where the reader can switch, rename, delete and compare branches.
 
 use super::compare::compare;
-use crate::language::tr;
-use crate::session::branch_name::shown_name;
-use crate::session::scene::BranchSummary;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::player::header;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
+use quorarium_core::language::tr;
+use quorarium_core::session::branch_name::shown_name;
+use quorarium_core::session::scene::BranchSummary;
 use yew::prelude::*;
 
 /// Draws the list of branches, the form for a new branch, and the comparison.

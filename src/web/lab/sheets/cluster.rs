@@ -1,13 +1,5 @@
 //! The menu that a lab's name opens, with the choice of cluster size, seed and quorum sizes.
 
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::MemberRole;
-use crate::protocol::headline::capitalised;
-use crate::protocol::options::OptionSpec;
-use crate::protocol::quorum_sizes::{
-    COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, READ_QUORUM, WRITE_QUORUM,
-};
-use crate::session::branch_name::shown_name;
 use crate::web::lab::recording::READ_ONLY;
 use crate::web::lab::state::LabState;
 use crate::web::lab::toolbar::origin;
@@ -15,6 +7,14 @@ use crate::web::widgets::field::Field;
 use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::sheet::{item, linked_item};
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocol::cluster::MemberRole;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::options::OptionSpec;
+use quorarium_core::protocol::quorum_sizes::{
+    COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, READ_QUORUM, WRITE_QUORUM,
+};
+use quorarium_core::session::branch_name::shown_name;
 use yew::prelude::*;
 
 /// The maximum number of nodes that the picture has room for.

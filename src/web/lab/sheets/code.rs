@@ -1,8 +1,8 @@
 //! The Code sheet, which shows the code that the nodes run, or asks whether a scenario's code may run.
 
-use crate::language::tr;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The title and the content of the sheet.

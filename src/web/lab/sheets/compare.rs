@@ -1,15 +1,15 @@
 //! Compares two branches side by side, showing the step where they diverge and their first difference.
 
-use crate::language::tr;
-use crate::scenario::statement::Statement;
-use crate::scenario::word::Word;
-use crate::session::branch_name::shown_name;
-use crate::session::scene::BranchSummary;
-use crate::sim::history::Comparison;
-use crate::sim::trace::TraceLine;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::sharing::branch_edits::Compared;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
+use quorarium_core::session::branch_name::shown_name;
+use quorarium_core::session::scene::BranchSummary;
+use quorarium_core::sim::history::Comparison;
+use quorarium_core::sim::trace::TraceLine;
 use yew::prelude::*;
 
 /// The maximum number of columns in the strip. More would be too narrow to tell apart.

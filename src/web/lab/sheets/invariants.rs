@@ -1,9 +1,9 @@
 //! The Invariants sheet, which describes each invariant and any state that violated it.
 
-use crate::language::{lookup, tr};
-use crate::session::InvariantStatus;
-use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::session::InvariantStatus;
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 /// The list, in the paper's order.

@@ -1,14 +1,14 @@
 //! A lab's short menus: the views, its items in the header's last menu, and the choices behind Write and Heal.
 
-use crate::language::tr;
-use crate::link::View;
-use crate::protocol::headline::capitalised;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::lab::suggestions::{self, Suggestion};
 use crate::web::lab::toolbar::view_label;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::sheet::item;
+use quorarium_core::language::tr;
+use quorarium_core::link::View;
+use quorarium_core::protocol::headline::capitalised;
 use yew::prelude::*;
 
 pub fn views(state: &LabState) -> Html {

@@ -1,11 +1,11 @@
 //! The Partition menu, with ready-made partitions, a way to choose the nodes of one side, and single links.
 
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
-use crate::session::scene::Scene;
 use crate::web::lab::input::choosable;
 use crate::web::lab::splits;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::session::scene::Scene;
 use yew::prelude::*;
 
 /// Draws the menu.

@@ -1,10 +1,10 @@
 //! The Scenarios sheet, which lists recorded runs that the reader can step through and change.
 
-use crate::language::{lookup, msg, tr};
-use crate::presets::{self, LECTURE_CARDS, Preset};
 use crate::web::lab::state::LabState;
 use crate::web::player::share::save;
 use crate::web::topics::{self, Topic};
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::presets::{self, LECTURE_CARDS, Preset};
 use yew::prelude::*;
 
 /// The longest list that has room for a description of each scenario. A longer list shows it as a tooltip.

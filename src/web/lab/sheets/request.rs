@@ -1,12 +1,12 @@
 //! The sheet for a client's request, or for a value that is proposed.
 
-use crate::catalog::find_protocol;
-use crate::language::tr;
-use crate::render::stage::default_server;
 use crate::web::lab::state::LabState;
 use crate::web::lab::suggestions::next_proposal;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::tr;
+use quorarium_core::render::stage::default_server;
 use yew::prelude::*;
 
 /// Draws the request form, with fields for the command, the node and the client.

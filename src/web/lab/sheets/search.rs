@@ -1,8 +1,8 @@
 //! The events of the current branch that match a search.
 
-use crate::language::tr;
 use crate::web::lab::sharing::search::SEARCHED_MAX;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The maximum number of events that are listed.

@@ -1,15 +1,15 @@
 //! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
-use crate::language::{lookup, msg, tr};
-use crate::protocol::invariant;
-use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
-use crate::protocol::rule::{Rule, Switch};
-use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
 use crate::web::topics::{self, Topic, option_names};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocol::invariant;
+use quorarium_core::protocol::options::{OptionKind, OptionSpec, OptionValue};
+use quorarium_core::protocol::rule::{Rule, Switch};
+use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
 /// Draws all settings. Changing the cluster starts a new run. Any other change is a step, so stepping back undoes it.

@@ -1,10 +1,10 @@
 //! What a lab adds to the Share sheet.
 
-use crate::language::tr;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::player::share::Offer;
 use crate::web::widgets::buttons::button;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// `is_own_link` is false if the link opens the page around the lab, rather than the current step.

@@ -1,9 +1,9 @@
 //! Tests of actions on the state.
 
 use super::*;
-use crate::link::View;
 use crate::web::action::Sheet;
 use crate::web::lab::view_options::Panel;
+use quorarium_core::link::View;
 use std::collections::BTreeMap;
 
 fn lab() -> LabState {
@@ -151,8 +151,8 @@ fn a_run_can_be_restored_after_a_reset_or_a_new_cluster() {
 
 #[test]
 fn simultaneous_steps_are_played_one_by_one() {
-    let figure = crate::presets::named("raft", "figure-8").expect("a preset").text;
-    let Ok(reading) = crate::session::open::open_within(figure, None) else { panic!() };
+    let figure = quorarium_core::presets::named("raft", "figure-8").expect("a preset").text;
+    let Ok(reading) = quorarium_core::session::open::open_within(figure, None) else { panic!() };
     let mut lab = LabState::new(reading.session);
     lab.apply(UiAction::Seek(0));
     lab.apply(UiAction::TogglePlay);

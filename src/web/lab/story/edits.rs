@@ -1,19 +1,19 @@
 //! The commands of the Story panel. Each edit produces a new text, whose run then replaces the current one.
 
 use super::StoryTab;
-use crate::assist::check::is_error;
-use crate::assist::values::Values;
-use crate::language::tr;
-use crate::link::Link;
-use crate::session::bookmark::Bookmark;
-use crate::session::open::{STEPS_MAX, open_within};
-use crate::session::script::Script;
-use crate::session::{Session, Written};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::reader::{self, Reader};
 use crate::web::lab::sharing::{Origin, ScenarioText};
 use crate::web::lab::state::LabState;
+use quorarium_core::assist::check::is_error;
+use quorarium_core::assist::values::Values;
+use quorarium_core::language::tr;
+use quorarium_core::link::Link;
+use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::open::{STEPS_MAX, open_within};
+use quorarium_core::session::script::Script;
+use quorarium_core::session::{Session, Written};
 use std::cell::Cell;
 use std::rc::Rc;
 

@@ -3,13 +3,13 @@
 use super::edits::Command;
 use super::field::Field;
 use super::panel::send;
-use crate::language::{lookup, tr};
-use crate::session::stops::Stop;
 use crate::web::browser;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::session::stops::Stop;
 use yew::prelude::*;
 
 pub(super) fn item(

@@ -2,12 +2,12 @@
 
 use super::StoryTab;
 use super::edits::{Command, update};
-use crate::assist::check;
-use crate::link::Link;
-use crate::presets;
 use crate::web::action::UiAction;
 use crate::web::lab::sharing::{BrowserEffect, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::assist::check;
+use quorarium_core::link::Link;
+use quorarium_core::presets;
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
 
@@ -58,7 +58,7 @@ fn copies(lab: &mut LabState) -> [LabState; 2] {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn a_stop_can_be_added_anywhere_in_every_built_in_scenario() {
-    for protocol in crate::catalog::entries() {
+    for protocol in quorarium_core::catalog::entries() {
         for preset in presets::of(protocol.name) {
             let source = ScenarioText::Preset(preset.name.into(), preset.text.into());
             let mut lab = opened(&source, &Link::default());
@@ -263,7 +263,7 @@ fn edits_keep_the_code_last_and_unchanged() {
         [],
         "code that the reader has not allowed is not compiled"
     );
-    crate::session::trust::grant_scenario(&broken);
+    quorarium_core::session::trust::grant_scenario(&broken);
     assert_eq!(check::scenario(&broken)[0].line as usize, broken.lines().count());
     let mut lab = file(&typed);
     act(&mut lab, &["end", "do crash A"]);

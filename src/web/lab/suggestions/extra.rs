@@ -2,15 +2,15 @@
 //! the next action on a lock.
 
 use super::Suggestion;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::ClientId;
-use crate::protocol::time::Micros;
-use crate::scenario::statement::RECIPE;
-use crate::services::recipe::Lock;
-use crate::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
-use crate::sim::client::Client;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::cluster::ClientId;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::scenario::statement::RECIPE;
+use quorarium_core::services::recipe::Lock;
+use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium_core::sim::client::Client;
 
 /// How long a client may wait for a follower, which might be forwarding the request, before a retry is suggested.
 const PATIENCE: Micros = Micros::from_millis(100);

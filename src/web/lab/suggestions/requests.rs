@@ -1,14 +1,14 @@
 //! The first button of the bottom bar, which sends a client's request or proposes a value.
 
 use super::{Suggestion, all_down, extra, transaction};
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::written;
-use crate::protocol::profile::Workload;
-use crate::session::partition::QuorumKind;
-use crate::session::scene::{NodeScene, Scene};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::{NodeId, NodeSet};
+use quorarium_core::protocol::command::written;
+use quorarium_core::protocol::profile::Workload;
+use quorarium_core::session::partition::QuorumKind;
+use quorarium_core::session::scene::{NodeScene, Scene};
 
 /// The number of clients that the Write and Read buttons use.
 const CLIENTS: u8 = 3;

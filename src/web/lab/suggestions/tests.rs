@@ -1,11 +1,11 @@
 //! Tests of the suggested actions and the Partition menu.
 
 use super::*;
-use crate::render::target::Target;
-use crate::session::open::open_within;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::splits;
+use quorarium_core::render::target::Target;
+use quorarium_core::session::open::open_within;
 
 /// Opens a lab on a scenario whose lines are separated by semicolons.
 fn lab(lines: &str) -> LabState {

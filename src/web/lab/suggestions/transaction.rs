@@ -2,12 +2,12 @@
 
 use super::Suggestion;
 use super::requests::free_client;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::transaction::{ABORT, COMMIT, Status};
-use crate::session::scene::{NodeScene, Scene};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::transaction::{ABORT, COMMIT, Status};
+use quorarium_core::session::scene::{NodeScene, Scene};
 
 /// Commits the transaction. Once that has begun, the button opens the menu of reads.
 pub(super) fn button(state: &LabState) -> Suggestion {

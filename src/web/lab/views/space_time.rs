@@ -1,10 +1,10 @@
 //! The space-time view: the legend, the choice of step spacing, the diagram, and the lanes of the whole run.
 
-use crate::language::{lookup, msg, tr};
 use crate::web::lab::view_options::Spacing;
 use crate::web::widgets::buttons::segment;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
+use quorarium_core::language::{lookup, msg, tr};
 use yew::prelude::*;
 
 /// The legend's symbols. Each has an SVG path in a 26 by 14 box, a CSS class and a label.

@@ -1,14 +1,14 @@
 //! The tables: the whole state in rows and columns, for close reading and for screen readers.
 
-use crate::language::{lookup, tr};
-use crate::protocol::headline::capitalised;
-use crate::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
-use crate::render::ballots;
-use crate::session::InvariantStatus;
-use crate::session::scene::{NodeScene, Scene};
-use crate::session::sources::source_name;
-use crate::sim::world::queries::NodeVariable;
 use crate::web::widgets::memo::Memo;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
+use quorarium_core::render::ballots;
+use quorarium_core::session::InvariantStatus;
+use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::session::sources::source_name;
+use quorarium_core::sim::world::queries::NodeVariable;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,17 +1,17 @@
 //! Carries out an action that the reader chose in Search: on this page if it can, and otherwise on the page that the result opens.
 
 use super::{ERRAND, FIELD};
-use crate::catalog::find_protocol;
-use crate::language::tr;
-use crate::link::Query;
-use crate::link::route::Route;
-use crate::protocol::profile::Workload;
 use crate::web::action::UiAction;
 use crate::web::browser::{self, StyleSheet, location};
 use crate::web::player::component::Player;
 use crate::web::player::{Playable, Remote};
 use crate::web::search::actions::{Action, Needs};
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
+use quorarium_core::link::route::Route;
+use quorarium_core::protocol::profile::Workload;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

@@ -1,9 +1,6 @@
 //! The list of search results, and the example questions that stand in for an empty list.
 
 use super::perform::{is_possible, perform, perform_there};
-use crate::language::{ENGLISH, is_translating, lookup, tr};
-use crate::lesson::course::headword;
-use crate::live::style_sheets;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, location};
 use crate::web::language;
@@ -13,6 +10,9 @@ use crate::web::search::documents::{Document, EXAMPLES, Kind};
 use crate::web::search::ranking::Index;
 use crate::web::site;
 use crate::web::widgets::memo::{Memo, memo};
+use quorarium_core::language::{ENGLISH, is_translating, lookup, tr};
+use quorarium_core::lesson::course::headword;
+use quorarium_core::live::style_sheets;
 use std::cell::{Cell, RefCell};
 use yew::prelude::*;
 

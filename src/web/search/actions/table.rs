@@ -1,8 +1,8 @@
 //! Every action that the search finds. A new control that a reader may look for needs a row here.
 
 use super::{Action, Needs};
-use crate::language::msg;
 use crate::web::site::STORY;
+use quorarium_core::language::msg;
 
 const PRESENTATION: &str = "#/lab/raft?scenario=lecture-elections&present=1";
 

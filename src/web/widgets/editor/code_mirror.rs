@@ -1,8 +1,8 @@
 //! Downloads a CodeMirror bundle and creates an editor from it. The other side of this interface is in `bundles/codemirror`.
 
-use crate::bundle;
-use crate::language::tr;
 use js_sys::{Object, Reflect};
+use quorarium_core::bundle;
+use quorarium_core::language::tr;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;

@@ -3,7 +3,7 @@
 use super::annotations::Problem;
 use super::field::Field;
 use super::scenario::{self, Surroundings};
-use crate::assist::values::Values;
+use quorarium_core::assist::values::Values;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use super::GoTo;
 use super::annotations::{Annotated, Mark, Problem};
 use super::code_mirror::{self, Setup};
 use super::field::Field;
-use crate::language::tr;
 use crate::web::browser::lazy::Loading;
+use quorarium_core::language::tr;
 use yew::prelude::*;
 
 /// The editor completes and explains the members of `node` from these declarations.

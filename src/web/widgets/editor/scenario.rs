@@ -2,15 +2,15 @@
 
 use super::annotations::Problem;
 use super::code_mirror::{self, Setup, to_js};
-use crate::assist::check::is_error;
-use crate::assist::values::Values;
-use crate::assist::{Completion, SCENARIOS};
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::first_word;
-use crate::scenario::section;
 use crate::web::browser::lazy::{Loading, lazy};
+use quorarium_core::assist::check::is_error;
+use quorarium_core::assist::values::Values;
+use quorarium_core::assist::{Completion, SCENARIOS};
+use quorarium_core::language::tr;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::parse::first_word;
+use quorarium_core::scenario::section;
 use serde::Serialize;
 use yew::Callback;
 

@@ -1,8 +1,8 @@
 //! Tests of an operator's procedures on etcd: health checks, replacing a member, and recovery.
 
 use super::{assert_replays, enter, error, lab, output};
-use crate::session::open::open_scenario;
 use crate::web::lab::state::LabState;
+use quorarium_core::session::open::open_scenario;
 
 /// The members that `endpoint health` reports as healthy, and those that it reports as unhealthy.
 fn health(state: &mut LabState) -> [String; 2] {

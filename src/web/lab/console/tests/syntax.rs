@@ -1,9 +1,9 @@
 //! Tests of the syntax: what a line is translated into, its errors, and its completions.
 
 use super::full_run::repetitions;
-use crate::console::Terminal;
-use crate::session::Session;
-use crate::session::open::open_scenario;
+use quorarium_core::console::Terminal;
+use quorarium_core::session::Session;
+use quorarium_core::session::open::open_scenario;
 
 pub(super) const ETCD: &str =
     "cluster etcd 3\ntimeout A\nsettle\nrequest grant 1 ttl=9s\nrequest put /app/a 1\nrun 600ms\n";

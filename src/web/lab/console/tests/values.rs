@@ -2,14 +2,14 @@
 
 use super::full_run::repetitions;
 use super::{assert_replays, enter, lab, output, shown};
-use crate::console::{Terminal, quoted, quoted_for_zkcli};
-use crate::protocol::command::Operation;
-use crate::scenario::command::{CommandText, texts};
-use crate::scenario::parse::parse_statement;
-use crate::scenario::statement::Statement;
-use crate::services::etcd::command::{Op, Request};
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::LabState;
+use quorarium_core::console::{Terminal, quoted, quoted_for_zkcli};
+use quorarium_core::protocol::command::Operation;
+use quorarium_core::scenario::command::{CommandText, texts};
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::services::etcd::command::{Op, Request};
 
 /// Words that mean something to a shell, to zkCli or to the scenario language.
 const AWKWARD: &[&str] = &[

@@ -1,10 +1,10 @@
 //! Opens the grid on the lab's run, and starts a new run from it.
 
 use super::Grid;
-use crate::language::tr;
 use crate::web::lab::sharing::Origin;
 use crate::web::lab::state::LabState;
 use crate::web::lab::story::StoryTab;
+use quorarium_core::language::tr;
 
 impl LabState {
     /// Opens the grid, with what the reader last typed unless the run starts from another state by now. A protocol without a

@@ -1,13 +1,13 @@
 //! Fills the grid from a scenario, or from pasted lines.
 
 use super::{Column, Grid, Layout, Place, Row};
-use crate::scenario::parse::{parse, parse_line};
-use crate::scenario::phrase::{GivenValue, NodeVerb};
-use crate::scenario::statement::{self, Statement};
-use crate::scenario::word::Word;
-use crate::session::Session;
-use crate::session::setup::meant_variables;
 use crate::web::lab::explorer::topics::join_pairs;
+use quorarium_core::scenario::parse::{parse, parse_line};
+use quorarium_core::scenario::phrase::{GivenValue, NodeVerb};
+use quorarium_core::scenario::statement::{self, Statement};
+use quorarium_core::scenario::word::Word;
+use quorarium_core::session::Session;
+use quorarium_core::session::setup::meant_variables;
 
 impl Grid {
     /// The state that a run starts from, or `None` if its protocol has no grid.

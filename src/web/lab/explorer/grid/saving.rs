@@ -1,10 +1,10 @@
 //! Keeps the cells in the browser's storage as they are typed, whether or not they form a state.
 
 use super::{Grid, Row};
-use crate::link::Query;
-use crate::protocol::digest::Digest;
-use crate::scenario::parse::parse_line;
 use crate::web::storage::saved_work;
+use quorarium_core::link::Query;
+use quorarium_core::protocol::digest::Digest;
+use quorarium_core::scenario::parse::parse_line;
 
 impl Grid {
     /// Each starting state has its own form, so that opening another scenario overwrites nothing.

@@ -1,9 +1,9 @@
 //! From typed and pasted cells to the lab's run, and back.
 
 use super::{Column, Grid, Place};
-use crate::presets::PRESETS;
-use crate::session::open::open_scenario;
 use crate::web::lab::state::LabState;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::session::open::open_scenario;
 
 fn grid(text: &str) -> Grid {
     Grid::of(&open_scenario(text).unwrap().session).unwrap()

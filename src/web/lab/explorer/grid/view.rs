@@ -1,7 +1,6 @@
 //! Draws the grid as a modal dialog, and handles its keys and the clipboard.
 
 use super::{Column, Grid, Place, SharedGrid};
-use crate::language::tr;
 use crate::web::browser;
 use crate::web::dom_events;
 use crate::web::lab::live::LiveLab;
@@ -9,6 +8,7 @@ use crate::web::lab::state::LabState;
 use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
 use js_sys::{Function, Reflect};
+use quorarium_core::language::tr;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,8 +1,8 @@
 //! Turns typed words into tokens. Synonyms get the same key, and so do the spellings of a node, an entry or a value.
 
-use crate::protocol::invariant::title;
-use crate::scenario::word::distance;
 use crate::web::lab::explorer::topics::{Family, Topics, join_pairs};
+use quorarium_core::protocol::invariant::title;
+use quorarium_core::scenario::word::distance;
 
 /// Each line has a key, and then the words that stand for it. Words without a key do not change a question.
 const LEXICON: &str = "
