@@ -12,8 +12,6 @@ pub mod crash;
 #[doc(hidden)]
 pub mod embed;
 #[doc(hidden)]
-pub mod hero;
-#[doc(hidden)]
 pub mod icons;
 #[doc(hidden)]
 pub mod keys;
@@ -23,6 +21,8 @@ pub mod lab;
 pub mod pace;
 #[doc(hidden)]
 pub mod present;
+#[doc(hidden)]
+pub mod start_cluster;
 #[doc(hidden)]
 pub mod studio;
 
@@ -39,11 +39,11 @@ pub mod compare;
 #[cfg(target_arch = "wasm32")]
 mod dom_events;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod experiments;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod find;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod fleet;
-#[cfg(target_arch = "wasm32")]
-mod handout;
 #[cfg(target_arch = "wasm32")]
 mod home;
 #[cfg(target_arch = "wasm32")]
@@ -62,10 +62,10 @@ mod problem_report;
 mod search;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod site;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod speed;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod storage;
+#[cfg(target_arch = "wasm32")]
+mod summaries;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod teach;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -100,9 +100,9 @@ pub fn start() {
 async fn work() {
     let work = match &*browser::worker::name() {
         "find" => (find::CODE.load)().await.map(|loaded| loaded.code.work),
-        "explorer" => (lab::explorer::panel::CODE.load)().await.map(|loaded| loaded.code.work),
+        "explorer" => (lab::tools::ask::panel::CODE.load)().await.map(|loaded| loaded.code.work),
         "write" => (write::CODE.load)().await.map(|loaded| loaded.code.work),
-        _ => (speed::CODE.load)().await.map(|loaded| loaded.code.work),
+        _ => (experiments::CODE.load)().await.map(|loaded| loaded.code.work),
     };
     match work {
         Ok(work) => work(),

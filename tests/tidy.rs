@@ -41,9 +41,9 @@ const WEB_LAYERS: Layers = &[
     &["embed", "present"],
     &["player"],
     &["lab"],
-    &["compare", "find", "fleet", "practice", "speed", "hero", "write"],
+    &["compare", "find", "fleet", "practice", "experiments", "start_cluster", "write"],
     &["learn", "pages"],
-    &["handout", "home", "studio", "teach"],
+    &["summaries", "home", "studio", "teach"],
     &["app"],
 ];
 
@@ -146,12 +146,12 @@ fn forbidden_imports_are_found_in_every_spelling() {
     };
     assert_eq!(found("sim/world.rs", "use crate::session::Session;"), ["session.rs"]);
     assert_eq!(
-        found("web/player.rs", "use super::{\n    keys,\n    lab::{self, run},\n};"),
-        ["web/lab.rs", "web/lab/run.rs"]
+        found("web/player.rs", "use super::{\n    keys,\n    lab::{self, live},\n};"),
+        ["web/lab.rs", "web/lab/live.rs"]
     );
     assert_eq!(
-        found("web/find/list.rs", "let code = super::super::speed::CODE;"),
-        ["web/speed.rs"]
+        found("web/find/list.rs", "let code = super::super::experiments::CODE;"),
+        ["web/experiments.rs"]
     );
     assert!(found("web/find.rs", "use crate::web::{keys, player::header};").is_empty());
 }

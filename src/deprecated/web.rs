@@ -6,6 +6,7 @@ mod chunks;
 pub mod compare;
 #[cfg(target_arch = "wasm32")]
 pub mod lab;
+pub mod lab_modules;
 pub mod pace;
 mod sharing;
 pub mod story;
@@ -13,10 +14,16 @@ pub mod story;
 mod tasks;
 
 pub mod root {
-    /// The old name of [`crate::web::lab::view_options`].
-    #[deprecated(note = "use `quorarium::web::lab::view_options`")]
+    /// The old name of [`crate::web::lab::state::view_options`].
+    #[deprecated(note = "use `quorarium::web::lab::state::view_options`")]
     pub mod chosen {
         pub type View = quorarium_core::link::View;
+    }
+
+    /// The old name of [`crate::web::start_cluster`].
+    #[deprecated(note = "use `quorarium::web::start_cluster`")]
+    pub mod hero {
+        pub use crate::web::start_cluster::*;
     }
 
     /// The old table of chunks.
@@ -36,7 +43,7 @@ pub mod root {
     /// The lab's drag gestures.
     #[deprecated(note = "the lab handles its own gestures")]
     pub mod drag {
-        pub use crate::web::lab::drag::*;
+        pub use crate::web::lab::view::drag::*;
     }
 
     /// The old path of [`quorarium_core::link`].
@@ -117,7 +124,7 @@ pub mod snippets {
 
 #[cfg(target_arch = "wasm32")]
 pub mod present {
-    use crate::web::lab::deck;
+    use crate::web::lab::live::deck;
     use crate::web::player::presenter;
     use crate::web::present::notes_window;
 

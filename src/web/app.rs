@@ -2,13 +2,13 @@
 
 use super::browser::lazy::{Lazy, Loaded, lazy};
 use super::browser::{StyleSheet, listen, location};
-use super::hero::HERO;
 use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
 use super::player::resume_address;
+use super::start_cluster::HERO;
 use super::widgets::loader::reload_if_outdated;
 use super::widgets::shell::{failed, loading, lost};
-use super::{embed, handout, home, lab, language, learn, present, studio, teach};
+use super::{embed, home, lab, language, learn, present, studio, summaries, teach};
 use gloo_events::EventListener;
 use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::chunks::fetch_scenarios;
@@ -241,7 +241,7 @@ fn chunk(route: &Route, mode: &Mode) -> Option<Lazy<Draw>> {
         Route::Home => Some(home::CODE),
         Route::Lab { .. } if matches!(mode, Mode::Embedded(_)) => Some(page_of!(EMBEDS)),
         Route::Learn { .. } => Some(learn::CODE),
-        Route::Reference { .. } => Some(handout::CODE),
+        Route::Reference { .. } => Some(summaries::CODE),
         Route::Studio { .. } => Some(studio::CODE),
         Route::Teach { name, .. } if name == teach::WORKSHEETS => Some(teach::worksheet::CODE),
         Route::Teach { .. } => Some(teach::page::CODE),

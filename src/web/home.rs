@@ -13,7 +13,7 @@ use super::player::{Playable, Remote, Snapshot, bare, built_around, player};
 use super::widgets::icon::{self, icon};
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
-use super::{browser, hero, site};
+use super::{browser, site, start_cluster};
 use quorarium_core::language::tr;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::live::style_sheets;
@@ -32,7 +32,7 @@ struct Hero(LiveLab);
 
 impl Hero {
     fn open(remote: &Remote) -> Result<Hero, String> {
-        let mut state = hero::open()?;
+        let mut state = start_cluster::open()?;
         state.view_options.can_present = false;
         state.playback.reduced_motion = browser::prefers_reduced_motion();
         let should_play = !state.playback.reduced_motion;
@@ -56,7 +56,7 @@ impl Playable for Hero {
     /// Lays out the header, the introduction and the cluster.
     fn view(&self) -> Html {
         let (state, parts) = (&self.0.state, self.0.parts());
-        let is_disturbed = hero::is_disturbed(state);
+        let is_disturbed = start_cluster::is_disturbed(state);
         html! {
             <>
                 { header(None, state.view_options.sheet) }
@@ -64,7 +64,7 @@ impl Playable for Hero {
                     <h1>{ tr!("An interactive guide to distributed consensus") }</h1>
                     { introduction() }
                     <p class="ways">{ button(state) }</p>
-                    <p class={classes!("narration", is_disturbed.then_some("live"))}>{ hero::narration(state.on_stage().0, is_disturbed) }</p>
+                    <p class={classes!("narration", is_disturbed.then_some("live"))}>{ start_cluster::narration(state.on_stage().0, is_disturbed) }</p>
                 </div>
                 { parts.picture() }
                 { parts.panel() }
@@ -92,7 +92,7 @@ impl Playable for Hero {
     }
 
     fn refresh(&mut self) {
-        hero::send_request(&mut self.0.state);
+        start_cluster::send_request(&mut self.0.state);
         self.0.refresh();
     }
 }

@@ -33,7 +33,7 @@ use super::widgets::loader::{OUTDATED, Show, loader};
 use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::web::browser::lazy::{Loaded, lazy};
-use crate::web::speed::{self, Speed};
+use crate::web::experiments::{self, Speed};
 use course::List;
 use fleet::FleetLessons;
 use quorarium_core::catalog::find_protocol;
@@ -293,7 +293,9 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
     if !lesson.has_fleet(part) {
         let speed = match lesson.parts[part].shows_latency() {
-            true => Some((speed::CODE.load)().await.map_err(|_| missing(tr!("Performance")))?),
+            true => {
+                Some((experiments::CODE.load)().await.map_err(|_| missing(tr!("Performance")))?)
+            }
             false => None,
         };
         return Ok(Code::Cluster(entry, speed));

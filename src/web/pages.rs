@@ -2,7 +2,7 @@
 
 use super::browser::lazy::{Lazy, Loaded};
 use super::player::page::Page;
-use super::{compare, find, fleet, practice, speed, write};
+use super::{compare, experiments, find, fleet, practice, write};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::ProtocolEntry;
@@ -30,7 +30,7 @@ pub(super) use page_of;
 pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {
     Some(match route {
         Route::Compare { .. } => compare::CODE,
-        Route::Speed { .. } => page_of!(speed::CODE),
+        Route::Speed { .. } => page_of!(experiments::CODE),
         Route::Find { .. } => page_of!(find::CODE),
         Route::Fleet { .. } => fleet::CODE,
         Route::Practice { .. } => practice::CODE,

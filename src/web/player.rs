@@ -6,6 +6,7 @@
 pub mod address;
 mod address_bar;
 mod component;
+pub mod dialogs;
 mod embedded;
 mod handle;
 pub mod header;
@@ -19,7 +20,6 @@ mod recovery;
 pub mod report_sheet;
 pub mod search;
 pub mod share;
-pub mod sheets;
 mod shell;
 mod tasks;
 mod unfinished;

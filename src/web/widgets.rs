@@ -1,6 +1,7 @@
 //! Small parts that know no page: buttons, fields, icons, pictures, dialogs, the text editor and the playback controls.
 
 pub mod buttons;
+pub mod dialog;
 pub mod editor;
 pub mod field;
 pub mod icon;
@@ -10,7 +11,6 @@ pub mod memo;
 pub mod number_field;
 pub mod root;
 pub mod saved;
-pub mod sheet;
 pub mod shell;
 pub mod still_buttons;
 pub mod svg;

@@ -1,7 +1,7 @@
 //! What surrounds the stage of an early picture: the header, the headline and an empty dock.
 
-use quorarium::web::lab::headline;
 use quorarium::web::lab::state::LabState;
+use quorarium::web::lab::view::headline;
 use quorarium_core::render::stage;
 use quorarium_core::text::escaped;
 

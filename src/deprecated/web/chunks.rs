@@ -4,16 +4,16 @@ use crate::web::action::Sheet;
 use crate::web::browser::lazy::{self, Arrival, Lazy, Loaded};
 use crate::web::keys::KEYS;
 use crate::web::lab::state::LabState;
-use crate::web::lab::views::Look;
+use crate::web::lab::view::run_views::Look;
 use crate::web::lab::{self, Lab};
 use crate::web::player::page::Page;
 use crate::web::player::presenter::NewPresenter;
 use crate::web::player::report_sheet::report;
 use crate::web::player::share::{Shared, share};
 use crate::web::player::{keys_sheet, menus, search};
-use crate::web::widgets::sheet::{STYLE, frame};
+use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
-use crate::web::{compare, find, fleet, language, learn, present, speed, studio};
+use crate::web::{compare, experiments, find, fleet, language, learn, present, studio};
 use quorarium_core::language::tr;
 use quorarium_core::protocols::{Missing, ProtocolEntry};
 use std::pin::Pin;
@@ -31,7 +31,7 @@ pub enum Brings {
     Views(Look),
     Place(fn(&Page, &str, &str) -> Html),
     Present(Presents),
-    Speed(speed::Speed),
+    Speed(experiments::Speed),
     Find(find::Find),
     Language(fn(&[u8]) -> bool),
     Fleet(fn(&Page, &str, &str) -> Html),
@@ -70,7 +70,7 @@ fn sheet(state: &LabState) -> Html {
     let teaching =
         menus::Teaching { has_story: true, can_present: options.can_present, studio: None };
     let query = &sharing.search.query;
-    let (title, body) = match (sheet, lab::sheets::sheet(state, sheet, true)) {
+    let (title, body) = match (sheet, lab::view::dialogs::sheet(state, sheet, true)) {
         (Sheet::Search, Some((title, events))) => {
             (title, search::search(query, Some(search::results::draw(query, None)), Some(events)))
         }
@@ -78,7 +78,7 @@ fn sheet(state: &LabState) -> Html {
         (Sheet::Keys, _) => (tr!("Keyboard shortcuts"), keys_sheet::keys(KEYS, options.has_keys)),
         (Sheet::Share, _) => {
             let (offer, stills) =
-                (lab::sheets::share::offer(state, true), Stills::of(state.run.session()));
+                (lab::view::dialogs::share::offer(state, true), Stills::of(state.run.session()));
             let (url, stills) = (sharing.address.text.clone(), Some(stills));
             let shared = Shared { url, offer, stills, has_file: true, ..Shared::default() };
             (tr!("Share"), share(shared, teaching))
@@ -91,7 +91,7 @@ fn sheet(state: &LabState) -> Html {
         _ => menus::menu(
             sheet,
             teaching,
-            lab::sheets::sheet(state, Sheet::More, true).unwrap_or_default().1,
+            lab::view::dialogs::sheet(state, Sheet::More, true).unwrap_or_default().1,
         ),
     };
     frame(sheet, title, body, &sharing.outcome)
@@ -131,11 +131,11 @@ macro_rules! chunks {
 
 chunks! {
     Sheets: SHEETS, Brings::Sheets, Brings::Sheets(code) => code;
-    Views: lab::views::CODE, Brings::Views, Brings::Views(code) => code;
+    Views: lab::view::run_views::CODE, Brings::Views, Brings::Views(code) => code;
     Learn: learn::CODE, Brings::Place, Brings::Place(code) => code;
-    Present: lab::deck::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
+    Present: lab::live::deck::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
     Compare: compare::CODE, Brings::Place, Brings::Place(code) => code;
-    Speed: speed::CODE, Brings::Speed, Brings::Speed(code) => code;
+    Speed: experiments::CODE, Brings::Speed, Brings::Speed(code) => code;
     Find: find::CODE, Brings::Find, Brings::Find(code) => code;
     Fleet: fleet::CODE, Brings::Fleet, Brings::Fleet(code) => code;
     Language: language::CODE, Brings::Language, Brings::Language(code) => code;
@@ -174,7 +174,7 @@ impl Chunks {
 
     #[deprecated(note = "the lab draws its own views")]
     pub fn look(&self) -> Option<Look> {
-        self.code(lab::views::CODE)
+        self.code(lab::view::run_views::CODE)
     }
 }
 

@@ -3,11 +3,11 @@
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::{Arrival, Chunks};
 use crate::web::browser::{listen, location};
-use crate::web::lab::drawing::Drawing;
 use crate::web::lab::page::LabPage;
-use crate::web::lab::rule_source::Sources;
-use crate::web::lab::scrolling::Scrolling;
 use crate::web::lab::state::LabState;
+use crate::web::lab::view::drawing::Drawing;
+use crate::web::lab::view::rule_source::Sources;
+use crate::web::lab::view::scrolling::Scrolling;
 use crate::web::player::page::Page;
 use crate::web::player::{Playable, Remote, bare, built_around, lasting_player};
 use crate::web::widgets::shell::lost;

@@ -1,7 +1,7 @@
 //! The old pacing, in which the whole clock slowed down while a message was in flight.
 
-use crate::web::lab::playback::Playback;
-use crate::web::lab::run::LabRun;
+use crate::web::lab::state::playback::Playback;
+use crate::web::lab::state::run::LabRun;
 use crate::web::pace::{Pace, Speed};
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::watching::{self, shown_ms};

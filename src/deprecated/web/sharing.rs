@@ -1,9 +1,9 @@
 //! The methods with which a lab made its own address and ran tasks that were given as text. The player now does both.
 
 use crate::web::action::{CommonTask, Sheet};
-use crate::web::lab::sharing::BrowserEffect;
-use crate::web::lab::sharing::address::TOO_LONG;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::sharing::BrowserEffect;
+use crate::web::lab::state::sharing::address::TOO_LONG;
 use quorarium_core::language::lookup;
 use quorarium_core::link::{Link, TEXT_MAX};
 

@@ -2,10 +2,10 @@
 
 use crate::web::browser::lazy::missing_protocols;
 use crate::web::browser::{files, location};
-use crate::web::lab::links::{self, Ready};
-use crate::web::lab::sharing::branch_edits::UNDO_MS;
-use crate::web::lab::sharing::{BrowserEffect, ScenarioText};
+use crate::web::lab::live::links::{self, Ready};
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::sharing::branch_edits::UNDO_MS;
+use crate::web::lab::state::sharing::{BrowserEffect, ScenarioText};
 use crate::web::player::SAVE_INSTEAD;
 use crate::web::player::address::{packed, read_file};
 use gloo_timers::future::TimeoutFuture;

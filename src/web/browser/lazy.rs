@@ -56,7 +56,7 @@ macro_rules! lazy {
     ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident in $file:ident, $style:expr, $code:expr) => {
         $(#[$doc])*
         pub(crate) const $constant: $crate::web::browser::lazy::Lazy<$type> = {
-            use $crate::protocols::Missing;
+            use quorarium_core::protocols::Missing;
             use $crate::web::browser::lazy::{Lazy, Loaded};
             #[cfg(feature = "split")]
             #[wasm_split_helpers::wasm_split($file, fallible)]

@@ -1,9 +1,9 @@
 //! A lab in a frame on another site: the headline, the picture and the suggested actions, above the embed's bar.
 
-use super::acts::acts;
 use super::page::LabPage;
-use super::toolbar::{back_link, origin};
-use super::words;
+use super::view::acts::acts;
+use super::view::toolbar::{back_link, origin};
+use super::view::words;
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox;
 use crate::web::embed::options::{Controls, Panel};

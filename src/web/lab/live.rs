@@ -1,24 +1,35 @@
 //! A lab's state, together with what draws it and what turns the pointer and the keys into actions.
 
-use super::drawing::{Appearance, Drawing};
-use super::focus::Focus;
-use super::pointer::{self, Pointed, Pointer};
-use super::reader::view as reader;
-use super::rule_source::{self, Sources};
-use super::scrolling::Scrolling;
+pub(crate) mod deck;
+pub(crate) mod links;
+pub(super) mod parts;
+
 use super::state::LabState;
-use super::turns::Part;
-use super::{LabParts, client_history, console, deck, links, sheets, views};
+use super::state::sharing::BrowserEffect;
+use super::state::sharing::branch_edits::UNDO_MS;
+use super::view::console;
+use super::view::drawing::{Appearance, Drawing};
+use super::view::focus::Focus;
+use super::view::pointer::{self, Pointed, Pointer};
+use super::view::reader;
+use super::view::rule_source::{self, Sources};
+use super::view::scrolling::Scrolling;
+use super::view::turns::Part;
+use super::view::{client_history, dialogs, run_views};
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
 use crate::web::crash;
 use crate::web::player::presenter::NewPresenter;
 use crate::web::player::share::Offer;
-use crate::web::player::{Caption, Handle, Layout, Playable, Playhead, Remote, Shell, Steps};
+use crate::web::player::{
+    Caption, Handle, Layout, Playable, Playhead, Remote, SAVE_INSTEAD, Shell, Steps,
+};
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::Speeds;
 use gloo_events::EventListener;
+use gloo_timers::future::TimeoutFuture;
+use parts::LabParts;
 use quorarium_core::chunks::has_scenarios;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Query, View};
@@ -126,6 +137,24 @@ impl LiveLab {
         true
     }
 
+    /// Does what a dialog's command has left to the browser.
+    fn carry_out(&self, effect: Option<BrowserEffect>) {
+        match effect {
+            Some(BrowserEffect::Copy(text)) => self.handle.copy(&text, SAVE_INSTEAD),
+            Some(BrowserEffect::Forget) => {
+                let deleted = self.state.sharing.branches.deleted.clone().unwrap_or_default();
+                let later = async {
+                    TimeoutFuture::new(UNDO_MS).await;
+                    deleted
+                };
+                self.handle.spawn(later, |lab, deleted| {
+                    lab.state.sharing.branches.forget_deleted(&deleted);
+                });
+            }
+            _ => {}
+        }
+    }
+
     /// The stage gets whatever room its neighbors leave, and that depends on their contents, such as the lines in the panel.
     fn watch_stage(&mut self) {
         let stage = self.drawing.stage.cast::<Element>();
@@ -230,12 +259,12 @@ impl Playable for LiveLab {
     }
 
     fn sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
-        (self.handle.loaded(sheets::CODE)?.sheet)(&self.state, sheet, self.has_story)
+        (self.handle.loaded(dialogs::CODE)?.sheet)(&self.state, sheet, self.has_story)
     }
 
     fn offer(&self, _: bool) -> Option<Offer> {
         let is_own_link = self.has_story || self.state.sharing.is_embedded;
-        Some((self.handle.loaded(sheets::CODE)?.offer)(&self.state, is_own_link))
+        Some((self.handle.loaded(dialogs::CODE)?.offer)(&self.state, is_own_link))
     }
 
     fn unfinished(&self) -> Option<Query> {
@@ -262,8 +291,9 @@ impl Playable for LiveLab {
                 if self.sources.has_failed()
                     && self.state.view_options.source_rule.as_ref() == Some(rule) => {}
             UiAction::Story(_) | UiAction::Explore(_) if !self.has_story => {}
-            UiAction::Command(..) if let Some(code) = self.handle.loaded(sheets::CODE) => {
-                (code.apply)(self, &action)
+            UiAction::Command(..) if let Some(code) = self.handle.loaded(dialogs::CODE) => {
+                let effect = (code.apply)(&mut self.state, &action);
+                self.carry_out(effect);
             }
             UiAction::Console(_) if !has_scenarios() => self.state.waiting.push(action),
             UiAction::Console(words) => {
@@ -310,12 +340,12 @@ impl Playable for LiveLab {
             let fetch = rule_source::fetch(state.run.session().protocol());
             handle.spawn(fetch, |lab, file| lab.sources.receive(file));
         }
-        if let Some(code) = state.view_options.sheet.and_then(|_| handle.load(sheets::CODE)) {
+        if let Some(code) = state.view_options.sheet.and_then(|_| handle.load(dialogs::CODE)) {
             (code.update)(state, handle);
         }
         let options = &state.view_options;
         if options.view != View::Stage || options.panel.is_some() || options.shows_quorums {
-            handle.load(views::CODE);
+            handle.load(run_views::CODE);
         }
         console::follow(state, self.shows_console, handle);
         match std::mem::take(&mut self.has_ticked) && state.playback.is_fast() {
@@ -328,12 +358,12 @@ impl Playable for LiveLab {
         {
             update(&mut self.drawing.history, state, self.appearance.history);
         }
-        self.drawing.draw(state, &self.appearance, &self.pointer, handle.loaded(views::CODE));
+        self.drawing.draw(state, &self.appearance, &self.pointer, handle.loaded(run_views::CODE));
     }
 
     fn after_render(&mut self) {
         self.watch_stage();
-        let (state, has_views) = (&mut self.state, self.handle.loaded(views::CODE).is_some());
+        let (state, has_views) = (&mut self.state, self.handle.loaded(run_views::CODE).is_some());
         if self.drawing.has_other_room(state, has_views, state.view_options.is_presenting) {
             self.handle.update_if(LiveLab::measure);
         }

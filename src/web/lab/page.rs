@@ -1,15 +1,15 @@
 //! The lab on its own page, which adds links, files, the Story panel and "Can this happen?".
 
-use super::explorer::panel as explorer;
-use super::links::{self, Wanted};
 use super::live::LiveLab;
-use super::sharing::ScenarioText;
+use super::live::links::{self, Wanted};
+use super::state::sharing::ScenarioText;
+use super::state::suggestions::manual_step;
 use super::state::{LabState, SEED};
-use super::story::panel as story;
-use super::suggestions::manual_step;
-use super::toolbar::toolbar;
-use super::turns::Part;
-use super::{sheets, views};
+use super::tools::ask::panel as explorer;
+use super::tools::story;
+use super::view::toolbar::toolbar;
+use super::view::turns::Part;
+use super::view::{dialogs, run_views};
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::embed::options::Controls;
@@ -43,9 +43,9 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
 async fn prefetch() {
     TimeoutFuture::new(0).await;
     let _ = (links::CODE.load)().await;
-    let _ = (sheets::CODE.load)().await;
-    let _ = (player::sheets::CODE.load)().await;
-    let _ = (views::CODE.load)().await;
+    let _ = (dialogs::CODE.load)().await;
+    let _ = (player::dialogs::CODE.load)().await;
+    let _ = (run_views::CODE.load)().await;
 }
 
 pub struct LabPage {

@@ -1,17 +1,34 @@
 //! The lab's reducer. An action changes the run, the displayed clock or the view options.
+//!
+//! Each part of the state has one owner: [`run`] owns the session and its view model, [`playback`] the displayed clock,
+//! [`view_options`] the display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to
+//! interpret a click or a key, but changes none.
 
-use super::console::Console;
-use super::explorer::Explorer;
-use super::playback::Playback;
-use super::reader::Reader;
-use super::recording::READ_ONLY;
-use super::run::LabRun;
-use super::sharing::Sharing;
-use super::story::Story;
-use super::view_options::{Panel, Spacing, ViewOptions};
-use super::{first_clicks, input};
+mod captions;
+// Natively, only tests use the console.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(super) mod console;
+pub mod explained;
+mod first_clicks;
+pub mod input;
+pub mod playback;
+pub(crate) mod reader;
+pub(super) mod recording;
+pub mod run;
+pub mod sharing;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(super) mod splits;
+pub mod story;
+pub mod suggestions;
+mod transition;
+pub mod view_model;
+pub mod view_options;
+
+use super::tools::ask::Explorer;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
+use console::Console;
+use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::protocol::erased::AnyProtocol;
@@ -20,11 +37,17 @@ use quorarium_core::render::target::Target;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::capacity::full_notice;
-use quorarium_core::session::reader::{self, READER};
+use quorarium_core::session::reader::{self as parser, READER};
 use quorarium_core::session::scene::Scene;
 use quorarium_core::session::{Session, trust};
 use quorarium_core::sim::event::EventKind;
+use reader::Reader;
+use recording::READ_ONLY;
+use run::LabRun;
+use sharing::Sharing;
 use std::rc::Rc;
+use story::Story;
+use view_options::{Panel, Spacing, ViewOptions};
 
 pub use quorarium_core::session::reader::SEED;
 
@@ -61,7 +84,7 @@ pub struct LabState {
 
 /// The set-up lines of a new lab, followed by a skeleton of a node if the protocol runs the reader's own code.
 pub fn fresh_text(protocol: &str, seed: u32, options: &[(&str, &str)]) -> String {
-    let mut text = reader::fresh_text(protocol, seed, options);
+    let mut text = parser::fresh_text(protocol, seed, options);
     if let Some(runtime) = custom::runtime().filter(|_| is_custom(protocol)) {
         trust::grant(runtime.skeleton);
         text = format!("{text}{}\n{}", SectionKind::Code, runtime.skeleton);
@@ -84,7 +107,7 @@ impl LabState {
         let name = protocol.profile().name;
         let session = match is_custom(name) {
             true => open_session(&fresh_text(name, seed, options)),
-            false => reader::fresh(protocol, seed, options),
+            false => parser::fresh(protocol, seed, options),
         };
         session.map(LabState::new)
     }

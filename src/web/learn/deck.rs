@@ -5,7 +5,7 @@ use super::lesson::LabLesson;
 use super::part::LessonPart;
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::lab::deck::{self, Extras, Stride};
+use crate::web::lab::live::deck::{self, Extras, Stride};
 use crate::web::lab::state::LabState;
 use crate::web::player::presenter::{self, Deck, NewPresenter, present};
 use crate::web::player::{Playable, find};

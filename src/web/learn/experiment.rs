@@ -1,7 +1,7 @@
 //! The plot of an experiment among the prose. Its code is fetched when a lesson first shows one.
 
 use crate::web::browser::StyleSheet;
-use crate::web::speed;
+use crate::web::experiments;
 use crate::web::widgets::loader::{Show, loader};
 use quorarium_core::language::tr;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub fn experiment(text: &str) -> Html {
     let plot = loader(text.to_string(), Html::default(), failed, move || {
         let text = text.clone();
         async move {
-            let loaded = (speed::CODE.load)().await;
+            let loaded = (experiments::CODE.load)().await;
             Box::new(move |styles: &mut Vec<_>| {
                 let loaded = loaded.map_err(|_| tr!("Couldn't load this plot."))?;
                 styles.push(StyleSheet::new(loaded.style));

@@ -1,7 +1,7 @@
 //! The figure that a part shows next to its picture: a diagram, or the latency breakdown of the last write.
 
+use crate::web::experiments::Speed;
 use crate::web::lab::state::LabState;
-use crate::web::speed::Speed;
 use crate::web::widgets::svg::image;
 use quorarium_core::language::tr;
 use quorarium_core::lesson::Part;

@@ -6,11 +6,11 @@ use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
 use super::unfinished::Unfinished;
-use super::{Layout, Playable, Remote, Shell, Snapshot, bare, search, sheets};
+use super::{Layout, Playable, Remote, Shell, Snapshot, bare, dialogs, search};
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
 use crate::web::browser::{self, listen};
 use crate::web::embed::options::Theme;
-use crate::web::widgets::sheet::{follow_sheet, place_menu};
+use crate::web::widgets::dialog::{follow_sheet, place_menu};
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -433,7 +433,7 @@ impl Player {
         } else if self.next_frame.is_none() {
             self.next_frame = Some(self.request_frame());
         }
-        sheet.and_then(|_| self.remote.load(sheets::CODE));
+        sheet.and_then(|_| self.remote.load(dialogs::CODE));
         sheet.filter(|it| *it == Sheet::Search).and_then(|_| self.remote.load(search::CODE));
         match self.shown.is_presenting.then(|| self.page.presenter()).flatten() {
             None => self.presenter = None,

@@ -3,10 +3,10 @@
 use super::component::Player;
 use super::header::header;
 use super::page::Mode;
-use super::{Layout, Playhead, sheets};
+use super::{Layout, Playhead, dialogs};
 use crate::web::action::CommonTask;
+use crate::web::widgets::dialog::notice;
 use crate::web::widgets::root::Root;
-use crate::web::widgets::sheet::notice;
 use crate::web::widgets::transport::transport;
 use quorarium_core::language::tr;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ impl Player {
             ..page.root()
         };
         // Yew matches children from the end, so an `Option` here would make it recreate the whole page.
-        let sheet = chunks.code(sheets::CODE).map(|it| it.draw(self)).unwrap_or_default();
+        let sheet = chunks.code(dialogs::CODE).map(|it| it.draw(self)).unwrap_or_default();
         let content = html! {
             <>
                 { content }

@@ -10,7 +10,7 @@ use crate::web::embed::mailbox::FrameCommand;
 use crate::web::embed::options::content_of;
 use crate::web::language;
 use crate::web::widgets::buttons::button;
-use crate::web::widgets::sheet::notice;
+use crate::web::widgets::dialog::notice;
 use quorarium_core::language::tr;
 use yew::prelude::*;
 

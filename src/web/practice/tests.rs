@@ -7,7 +7,7 @@ use super::attempt::Attempt;
 use super::record::{ENTRY, GOAL, Id, Keeper, Outcome, Record};
 use super::visit::{Planner, Return, missed};
 use crate::web::action::UiAction;
-use crate::web::lab::sharing::ScenarioText;
+use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use crate::web::storage::{Memory, Storage};
 use quorarium_core::link::{Link, Query};

@@ -8,7 +8,7 @@ use crate::web::browser;
 use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
-use crate::web::lab::toolbar::{branch, view_button};
+use crate::web::lab::view::toolbar::{branch, view_button};
 use crate::web::player::header::{Toolbar, header};
 use crate::web::player::share::Offer;
 use crate::web::player::{Playable, Remote, Snapshot, built_around};

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::web::action::Sheet;
-use crate::web::lab::view_options::Panel;
+use crate::web::lab::state::view_options::Panel;
 use quorarium_core::link::View;
 use std::collections::BTreeMap;
 

@@ -1,0 +1,194 @@
+//! The slides of a lab: its story's stops, and the detours that the lecturer takes from them. A lesson's deck builds on these.
+
+mod notes;
+mod slide;
+
+pub use notes::{next_step, notes};
+pub use slide::{Extras, slide, step_words};
+
+use slide::story_words;
+
+use super::LiveLab;
+use crate::web::action::{Commands, UiAction};
+use crate::web::browser::lazy::lazy;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::reader::cues::Place;
+use crate::web::lab::state::reader::moves::{self, let_run};
+use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
+use crate::web::player::{Playable, Remote, find};
+use crate::web::present::command::Command;
+use crate::web::present::presentation::unit;
+use crate::web::present::story::go_to_outcome;
+use crate::web::present::visit_presenting;
+use quorarium_core::link::route::Route;
+use quorarium_core::presets;
+use quorarium_core::render::target::Target;
+
+/// How much the picture is enlarged on a 1920 by 1080 slide, so that the text of a log entry is 32 pixels high, and no
+/// text is smaller than 24.
+const ZOOM: f64 = 2.0;
+
+lazy!(CODE: NewPresenter, present_after_scenarios, "", start);
+
+pub fn start(remote: &Remote) -> Box<dyn Presenter> {
+    presenter::present(remote, Box::new(LabDeck))
+}
+
+struct LabDeck;
+
+impl Deck for LabDeck {
+    fn slide(&mut self, page: &mut dyn Playable, _: Option<&str>, _: bool) -> Option<Slide> {
+        let lab = find::<LiveLab>(page)?;
+        moves::hand_over_to_presenter(&mut lab.state);
+        let (state, place) = (&lab.state, Place::of(&lab.state));
+        let extras = match place.cues.is_empty() {
+            true => Extras {
+                words: step_words(state),
+                is_stepping: !state.playback.is_playing,
+                ..Extras::default()
+            },
+            false => Extras {
+                words: story_words(state, &place),
+                story: Some(&place),
+                ..Extras::default()
+            },
+        };
+        Some(slide(lab, extras, notes::of_story(state, &place)))
+    }
+
+    fn run(&mut self, page: &mut dyn Playable, command: Command, _: bool) -> Result<(), String> {
+        let Some(LiveLab { state, has_story, .. }) = find(page) else { return Ok(()) };
+        if let Some((is_forward, stride)) = run_on_lab(state, &command) {
+            turn(state, is_forward, stride);
+        } else if let Command::Preset(number @ 1..) = command
+            && *has_story
+        {
+            let protocol = state.run.session().protocol();
+            if let Some(preset) = presets::of(protocol).nth(number - 1) {
+                visit_presenting(&format!("#/lab/{protocol}?scenario={}", preset.name));
+            }
+        }
+        Ok(())
+    }
+
+    fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
+        apply(page, action)
+    }
+
+    fn fit(&self, page: &mut dyn Playable) {
+        fit(page);
+    }
+}
+
+/// Goes to the next or the previous cue. If the run has no stops, this goes to a headline or a step.
+fn turn(state: &mut LabState, is_forward: bool, stride: Stride) {
+    let place = Place::of(state);
+    // A presentation remote cannot press the link back to a problem, so the click after the last stop does.
+    if is_forward
+        && (place.next(), state.run.step()) == (None, state.run.shown.last_step)
+        && let Some(from) = &state.sharing.from
+        && matches!(Route::parse(from), Route::Practice { .. })
+    {
+        return visit_presenting(from);
+    }
+    match is_forward {
+        _ if place.cues.is_empty() => state.apply(stride.action(is_forward)),
+        true => moves::run(state, moves::Command::Next),
+        // The title comes before the first stop.
+        false if place.previous().is_none() => state.apply(UiAction::Seek(0)),
+        false => moves::run(state, moves::Command::Back),
+    }
+}
+
+/// The key with which the lecturer moves on. If the run has stops, both the arrows and the page keys go from stop to stop.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Stride {
+    Step,
+    Arrow,
+    Page,
+}
+
+impl Stride {
+    /// What the key does where there are no stops.
+    fn action(self, is_forward: bool) -> UiAction {
+        match self {
+            Stride::Page => UiAction::Headline(is_forward),
+            _ => UiAction::StepBy(if is_forward { 1 } else { -1 }),
+        }
+    }
+}
+
+/// Enlarges the lab's picture for the slide.
+pub fn fit(page: &mut dyn Playable) {
+    find::<LiveLab>(page).into_iter().for_each(|lab| lab.slide_zoom = ZOOM * unit());
+}
+
+/// Performs an action, which may mean something else on a detour.
+pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
+    if let Some(lab) = find::<LiveLab>(page) {
+        if lab.ends_drag(&action) {
+            return Ok(());
+        }
+        let state = &mut lab.state;
+        let (is_detour, options) = (state.run.bookmark.is_some(), &state.view_options);
+        match action {
+            // The inspector would cover the slide, so a click only picks the node for Crash. A right click opens it.
+            UiAction::Press(node @ Target::Node(_))
+                if options.panel.is_none() && options.choosing().is_none() =>
+            {
+                let is_selected = options.selected == Some(node);
+                state.view_options.selected = (!is_selected).then_some(node);
+                return Ok(());
+            }
+            _ if let Some(command) = moves::Command::of(&action) => {
+                moves::run(state, command);
+                return Ok(());
+            }
+            // Only the cluster view is large enough for an audience.
+            UiAction::NextView => return Ok(()),
+            UiAction::StepBy(1) if is_detour => {
+                explore(state, true, Stride::Step);
+                return Ok(());
+            }
+            UiAction::TogglePlay if is_detour && !state.playback.is_playing => let_run(state),
+            _ => {}
+        }
+    }
+    page.apply(action)
+}
+
+/// Carries out a command that concerns a detour. If the command turns the slide instead, this returns its direction and stride.
+pub fn run_on_lab(state: &mut LabState, command: &Command) -> Option<(bool, Stride)> {
+    state.refusal.clear();
+    if let (Command::Return, Some(bookmark)) = (command, &state.run.bookmark) {
+        state.apply(UiAction::go_to(bookmark));
+    }
+    let (is_forward, is_page) = command.turn()?;
+    let stride = if is_page { Stride::Page } else { Stride::Arrow };
+    // The lecturer has moved on, and a panel or a sheet would cover the next stop.
+    let options = &mut state.view_options;
+    (options.panel, options.sheet, options.selected) = (None, None, None);
+    if state.run.bookmark.is_none() {
+        return Some((is_forward, stride));
+    }
+    explore(state, is_forward, stride);
+    None
+}
+
+/// Moves on a detour. The page keys go forward to the outcome or back to the bookmarked stop, and other keys move by one step.
+fn explore(state: &mut LabState, is_forward: bool, stride: Stride) {
+    if is_forward && (stride == Stride::Page || state.run.session().next_due().is_none()) {
+        let_run(state);
+    }
+    if stride == Stride::Page {
+        if let Some(stop) = state.run.bookmark.as_ref().filter(|_| !is_forward) {
+            return state.apply(UiAction::go_to(stop));
+        }
+        state.playback.end_replay(&mut state.run);
+        let from = state.run.step();
+        if go_to_outcome(state.run.session_mut()) {
+            return state.replay_from(from);
+        }
+    }
+    state.apply(stride.action(is_forward));
+}

@@ -1,0 +1,169 @@
+//! The slide of a lab.
+
+use crate::web::browser::location;
+use crate::web::lab::live::LiveLab;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::view::acts::acts;
+use crate::web::lab::view::reader::{caption, progress, way_back};
+use crate::web::lab::view::toolbar::{back_link, origin};
+use crate::web::lab::view::words::rules_off_badge;
+use crate::web::player::presenter::Slide;
+use crate::web::present::command::Command;
+use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::present::presenting;
+use crate::web::present::slide::{Layout, band, words};
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::transport::button;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::{Link, Query};
+use quorarium_core::session::consequences::LostWrite;
+use yew::prelude::*;
+
+/// What a deck puts on a lab's slide.
+#[derive(Default)]
+pub struct Extras<'a> {
+    pub words: Html,
+    /// The position in the story, if the run is one.
+    pub story: Option<&'a Place<'a>>,
+    /// The first of the short facts at the top right.
+    pub status: Html,
+    /// A diagram below the picture.
+    pub figure: Html,
+    /// The buttons below that.
+    pub offers: Html,
+    /// True if the slide also says what else happens during the current step.
+    pub is_stepping: bool,
+}
+
+pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
+    let (state, parts) = (&lab.state, lab.parts());
+    let (step, last) = (state.run.step(), state.run.shown.last_step);
+    let meanwhile = state.run.explanation_at(step).and_then(|told| told.meanwhile.as_ref());
+    let is_asking = extras.story.is_some_and(Place::hides_counts);
+    let layout = Layout {
+        class: match extras.story {
+            Some(_) if is_asking => "has-story no-tally",
+            Some(_) => "has-story",
+            None => "",
+        },
+        words: extras.words,
+        status: html! {
+            <>
+                { extras.status }
+                if extras.story.is_none() { <p>{ tr!("Step {step} of {last}", step, last) }</p> }
+                // A story says in its own words that all is well, and a question may ask whether it is.
+                if !is_asking { { invariants(state, extras.story) } }
+                { rules_off_badge(state) }
+                if let Some((name, address)) = origin(state) { { back_link(name, presenting(&address), None) } }
+            </>
+        },
+        address: address(lab),
+        picture: html! {
+            <>
+                { lab.on_slide.clone() }
+                <section class="stagebox" aria-label={tr!("Cluster")}>{ parts.picture() }{ extras.figure }</section>
+                { extras.offers }
+                if let Some(meanwhile) = meanwhile.filter(|_| extras.is_stepping) { <p class="meanwhile">{ meanwhile }</p> }
+                { parts.notices() }
+                { parts.panel() }
+                <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
+            </>
+        },
+        bar: html! {
+            <>
+                if state.run.bookmark.is_some() {
+                    <p class="exploring">
+                        { way_back(Command::Return.into()) }
+                        <span>{ tr!("Next plays on, and Back returns to the story.") }</span>
+                    </p>
+                } else if let Some(place) = extras.story {
+                    { progress(place) }
+                } else {
+                    { band(step, last) }
+                }
+                { acts(state, false) }
+            </>
+        },
+    };
+    let buttons =
+        button("ib", lookup(state.run.shown.scene.request_label()), icon::CLIENT, "sheet request");
+    Slide { layout, notes, buttons }
+}
+
+/// A step's caption: the headline, followed by the step's description. At step 0, the caption is the scenario's title if it
+/// has one.
+pub fn step_words(state: &LabState) -> Html {
+    let (step, scene) = (state.run.step(), &state.run.shown.scene);
+    if let Some(heading) = state.run.session().heading().filter(|_| step == 0) {
+        return words(lookup(heading), "", "");
+    }
+    if let Some(caption) = state.playback.caption() {
+        return words(&scene.headline, caption, "");
+    }
+    let Some(told) = state.run.explanation_at(step) else {
+        return words(&scene.headline, &state.run.advice(), "");
+    };
+    let lost = scene.consequences.lost.first().filter(|_| scene.consequences.holds_headline);
+    let why = lost.map_or_else(|| told.why.clone(), LostWrite::sentence);
+    words(&scene.headline, &format!("{} {why}", told.says), told.source())
+}
+
+/// The words of a story. Its first slide has the title, with the first caption below it if that is at step 0.
+pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
+    let mut words = Words::at(place, state);
+    let is_first = state.run.step() == 0
+        && place.passed.is_none_or(|it| it == 0)
+        && !state.playback.is_replaying();
+    let has_room = !place.is_asking() && (!words.is_authored || words.detail.is_empty());
+    if let Some(title) = state.run.heading().filter(|_| is_first && has_room) {
+        let detail = if words.is_authored { words.headline } else { String::new() };
+        words = Words { headline: title.to_string(), detail, is_authored: true, ..words };
+    }
+    html! { <div class="said story-claim">{ caption(words, place, true) }</div> }
+}
+
+/// The link to the start of the run rather than to its current step, so that it stays the same while people copy it.
+fn address(LiveLab { state, has_story, .. }: &LiveLab) -> String {
+    let fragment = location::fragment();
+    let (path, mut query) = Query::split(&fragment);
+    query.take(&|parameter| parameter.name() == "present");
+    let query = match state.sharing.origin.as_ref().and_then(|origin| origin.source.clone()) {
+        None if !has_story => query,
+        None => {
+            let source = Link::parse(&query.to_string()).0.source;
+            // A story starts at its first stop by itself.
+            let needs_step = source.is_some() && state.run.session().stops().is_empty();
+            Link { step: needs_step.then_some(0), source, ..Link::default() }.query()
+        }
+        source => Link { source, ..Link::default() }.query(),
+    };
+    location::page() + &query.address(path)
+}
+
+/// Says how many invariants hold, or names the violated ones. A story names only those that were violated since the cue before,
+/// because an older violation would seem to belong to the current caption.
+fn invariants(state: &LabState, story: Option<&Place>) -> Html {
+    let lines = &state.run.shown.invariants;
+    let before = story
+        .filter(|_| state.run.bookmark.is_none())
+        .and_then(|it| Some(it.cues[it.previous()?].step));
+    let is_broken = |step: &u64| *step <= state.run.step() && before < Some(*step);
+    let broken: Vec<&str> = lines
+        .iter()
+        .filter(|line| line.broken.as_ref().is_some_and(|(step, _)| is_broken(step)))
+        .map(|line| line.name)
+        .collect();
+    match broken.is_empty() {
+        true if story.is_some() => Html::default(),
+        true => html! {
+            <p class="hold">{ icon(icon::TICK) }{ match lines.len() {
+                1 => tr!("1 invariant holds").to_string(),
+                count => tr!("{count} invariants hold", count),
+            } }</p>
+        },
+        false => html! {
+            <p class="hold bad">{ icon(icon::CROSS) }{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
+        },
+    }
+}

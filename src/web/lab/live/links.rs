@@ -1,0 +1,227 @@
+//! Opens links, files and texts in a lab, and describes the lab's run to the address bar.
+
+use super::LiveLab;
+use crate::web::browser::lazy::{Loading, lazy, load_protocols};
+use crate::web::browser::{deployment, files, location, set_theme};
+use crate::web::lab::state::sharing::ScenarioText;
+use crate::web::lab::state::story::StoryTab;
+use crate::web::lab::state::{LabState, SEED, fresh_text};
+use crate::web::lab::view::reader;
+use crate::web::player::address::{saved_text, unpack};
+use crate::web::player::{Addressed, Keep, Remote, Snapshot};
+use crate::web::storage::is_losing_texts;
+use crate::web::widgets::loader::reload_if_outdated;
+use quorarium_core::catalog::is_custom;
+use quorarium_core::language::tr;
+use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
+
+/// A new Kubernetes lab. Its control plane has already started, so that the first command gets a reply.
+const KUBERNETES_LAB: &str = "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n";
+
+/// The entry points of this chunk.
+#[derive(Clone, Copy)]
+pub struct Code {
+    pub open: fn(&mut LiveLab, Wanted),
+    pub snapshot: fn(&LabState) -> Snapshot,
+    pub addressed: fn(&mut LabState, Addressed),
+    pub script: fn(&LabState) -> String,
+    /// Every story comes from a link or a text, so its reader is part of this chunk.
+    pub reader: reader::Code,
+}
+
+lazy!(CODE: Code, links in scenarios, reader::STYLE, Code { open, snapshot, addressed, script: LabState::file_text, reader: reader::CODE });
+
+/// Something to open.
+pub enum Wanted {
+    /// The parameters of a link to the lab of this protocol.
+    Link(&'static str, Query),
+    /// A text, or the reason why its file could not be read.
+    Text(Result<ScenarioText, String>),
+}
+
+/// A text whose protocols have been downloaded.
+pub struct Ready {
+    /// The link that named the text, if any.
+    pub link: Option<Link>,
+    /// What is wrong with that link.
+    pub problems: Vec<String>,
+    pub text: Result<ScenarioText, String>,
+}
+
+fn open(lab: &mut LiveLab, wanted: Wanted) {
+    let loading = match wanted {
+        Wanted::Link(protocol, mut query) => {
+            let set_up = match query.take_value(KUBERNETES, |_| (protocol == "etcd").then_some(()))
+            {
+                Some(()) => KUBERNETES_LAB.to_string(),
+                None => fresh_text(protocol, SEED, &[]),
+            };
+            visit(&mut lab.state, protocol, query, &set_up)
+        }
+        Wanted::Text(text) => Some(Box::pin(ready(None, Vec::new(), text)) as Loading<_>),
+    };
+    loading
+        .into_iter()
+        .for_each(|it| lab.handle.spawn(it, |lab, ready| ready.open(&mut lab.state)));
+}
+
+/// Follows a link. `set_up` is the text of a new lab. If the link names a text, this returns its download.
+pub fn visit(
+    state: &mut LabState,
+    protocol: &str,
+    mut query: Query,
+    set_up: &str,
+) -> Option<Loading<Ready>> {
+    let is_alone = !state.sharing.is_embedded;
+    if is_alone && let Some(tab) = query.take_value("story", StoryTab::parse) {
+        state.show_story(tab);
+    }
+    let has_question = query.get("ask").is_some()
+        && state.run.shown.scene.service.is_none()
+        && !is_custom(protocol);
+    let question = query.take(&|it| has_question && QUESTION_PARAMETERS.contains(&it.name()));
+    if has_question && is_alone {
+        let step = query.get("k").map_or("", |it| it.text());
+        state.explorer.queue.push(format!("link {question}&{step}"));
+    }
+    let (link, mut problems) = Link::parse(&query.to_string());
+    if is_alone
+        && link.source.is_none()
+        && let Some(from) = link.from.as_ref().filter(|it| rebuilds_run(it))
+    {
+        location::replace(from);
+        return None;
+    }
+    if link.is_dark.is_some() {
+        set_theme(link.is_dark);
+    }
+    state.sharing.address.revision += 1;
+    state.sharing.followed = Some(link.clone());
+    if let Some(source) = link.source.clone() {
+        state.sharing.is_opening = true;
+        let protocol = protocol.to_string();
+        return Some(Box::pin(async move {
+            ready(Some(link), problems, text_of(&protocol, source).await).await
+        }));
+    }
+    let is_lost = !problems.is_empty();
+    let link = if is_lost { Link { view: link.view, ..Link::default() } } else { link };
+    if is_lost {
+        problems.push(tr!("The run shown is not the one in the link.").to_string());
+    }
+    state.open_text(&ScenarioText::fresh(set_up, &link), &link, problems);
+    None
+}
+
+/// True if the page at this address can rebuild the run that it opened in the lab, which works for runs of any length.
+fn rebuilds_run(address: &str) -> bool {
+    Query::split(address).1.get("open").is_some()
+}
+
+/// Decompresses the scenario in a link, or fetches the file that the link names.
+pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
+    let text = match source {
+        Source::Packed(bytes) => unpack(&bytes).await.map(ScenarioText::Packed),
+        Source::Saved(id) => saved_text(&id).map(ScenarioText::Saved),
+        Source::Named(name) => {
+            let file = deployment::content(&LabState::preset_file(protocol, &name)?);
+            let text = files::fetch_text(&file).await;
+            if text.is_err() {
+                reload_if_outdated().await;
+            }
+            text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
+                tr!("Couldn't load this scenario. Reload the page to try again.").to_string()
+            })
+        }
+        Source::File(file) => {
+            files::fetch_text(&file).await.map(|text| ScenarioText::Hosted(file, text))
+        }
+    };
+    text.map_err(|problem| tr!("{problem} The run shown is not the one in the link.", problem))
+}
+
+/// Downloads the protocols that a text uses.
+pub async fn ready(
+    link: Option<Link>,
+    problems: Vec<String>,
+    mut text: Result<ScenarioText, String>,
+) -> Ready {
+    if let Ok(found) = &text
+        && let Err(problem) = load_protocols(found.words()).await
+    {
+        text = Err(problem);
+    }
+    Ready { link, problems, text }
+}
+
+impl Ready {
+    /// Opens the text, unless the reader has followed another link in the meantime.
+    pub fn open(self, state: &mut LabState) {
+        match self.text {
+            _ if self.link.is_some() && self.link != state.sharing.followed => {}
+            Ok(text) => state.open_text(&text, &self.link.unwrap_or_default(), self.problems),
+            Err(problem) => state.not_opened(problem),
+        }
+    }
+}
+
+/// The address of the current step. If the reader's own wording is too long for a link, the link gets the bare run.
+pub fn snapshot(state: &LabState) -> Snapshot {
+    let ((link, text), sharing) = (state.link(), &state.sharing);
+    let bare = state.run.session().to_whole_scenario();
+    let (own, local) = state.panel_parameters();
+    Snapshot {
+        path: state.path(),
+        abridged: text.as_ref().filter(|text| **text != bare).map(|_| bare.clone()),
+        whole: Some(state.own_text().unwrap_or(bare)),
+        text,
+        link,
+        own: Query::parse(own),
+        local: Query::parse(&local),
+        replaces: Some(sharing.saving.text.clone()),
+        keep: match sharing.from.as_deref() {
+            _ if sharing.saving.is_typed || state.console.has_commands() => Keep::AddressAndStorage,
+            Some(from) if rebuilds_run(from) => Keep::Address,
+            _ => Keep::AddressOrStorage,
+        },
+        is_new_entry: state.needs_new_entry(),
+        too_long: None,
+        // A question of "Can this happen?" is about the current step.
+        is_story: own.is_empty() && !state.run.session().stops().is_empty(),
+    }
+}
+
+fn addressed(state: &mut LabState, Addressed { address, is_abridged, saved, .. }: Addressed) {
+    state.sharing.address.shortcoming = match address {
+        Err(_) => Some(tr!("This story is too long for a link. To share it, save it to a file.")),
+        Ok(_) => is_abridged.then(|| {
+            tr!("A link to this story leaves out your comments and checks. A file keeps them.")
+        }),
+    };
+    if address.is_err()
+        && saved.is_some()
+        && is_losing_texts()
+        && state.view_options.shown_story().is_none()
+    {
+        state.sharing.notice = tr!("This run will be lost when you leave, because it is too long for a link and the browser's storage is full or blocked. Save it to a file.").to_string();
+    }
+    if saved.as_ref().is_some_and(|text| text.len() > TEXT_MAX) && !is_losing_texts() {
+        state.sharing.notice = tr!("This run is too large to reopen from a link or a file. Shorten it, or use the command line to run its file.").to_string();
+    }
+    state.sharing.address.text = Some(address.map(|it| location::page() + &it));
+    record_entry(state, saved);
+}
+
+/// Saves an edit at once, because a link is made only after a delay.
+pub fn save_edit(state: &mut LabState, remote: &Remote) {
+    if std::mem::take(&mut state.sharing.saving.is_due) {
+        record_entry(state, remote.save(snapshot(state)));
+    }
+}
+
+/// Records that the address bar shows the current branch, and which text was saved for it.
+fn record_entry(state: &mut LabState, saved: Option<String>) {
+    state.enter_branch();
+    saved.into_iter().for_each(|text| state.sharing.saving.text = text);
+}

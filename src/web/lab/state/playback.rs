@@ -1,0 +1,432 @@
+//! The clock on the screen: playing, stepping, seeking and replaying a run.
+
+use super::captions::Captions;
+use super::run::LabRun;
+use super::transition::Transition;
+use crate::web::crash;
+use crate::web::pace::{Advance, Pace, Speed};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::layout::Bounds;
+use quorarium_core::render::message::{Board, Flights};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::traffic::{Tempo, Traffic};
+use quorarium_core::session::watching;
+use std::rc::Rc;
+
+/// The maximum number of steps per frame at any speed, which keeps the page responsive.
+const STEPS_A_FRAME_MAX: usize = 64;
+
+/// How much of the end of a replay is played at normal speed, in real milliseconds.
+const REPLAY_MS: u64 = 5_000;
+
+/// Controls how fast a replay skips its earlier steps: each frame skips the remaining steps divided by this number, and at
+/// least a few.
+const FAST_FRAMES: u64 = 8;
+const FAST_STEPS_MIN: u64 = 4;
+
+/// How long a tour stays at a stop, in milliseconds: a fixed time, and a further time for each letter of the note.
+const STOP_MS: (f64, f64) = (1_000.0, 35.0);
+
+/// Playback that replays a scenario from stop to stop, and pauses where the scenario ends.
+#[derive(Clone, Copy)]
+struct Tour {
+    /// The timestamp at which it leaves the current stop, once it has arrived there.
+    leaves_at: Option<f64>,
+}
+
+pub struct Playback {
+    pace: Pace,
+    transition: Option<Transition>,
+    /// The steps of the replay in progress at which it slows down to normal speed, and at which it ends.
+    replay: Option<(u64, u64)>,
+    tour: Option<Tour>,
+    traffic: Traffic,
+    board: Board,
+    captions: Captions,
+    /// The message under the pointer, which slows playback down.
+    pub(crate) hovered: Option<u64>,
+    /// Whether the simulation is playing.
+    pub is_playing: bool,
+    /// Whether playback pauses at an overwritten entry, an expiry or a stale read. It always pauses at a violation.
+    pub pauses_at_consequences: bool,
+    /// The displayed time, which is at or after the current step and before the next one.
+    pub clock: Micros,
+    /// Whether the reader prefers reduced motion, in which case steps are not animated.
+    pub reduced_motion: bool,
+    /// The text for screen readers, usually the description of the step that the reader just took.
+    pub narration: String,
+}
+
+impl Playback {
+    /// Creates a paused clock at the given time.
+    pub fn new(clock: Micros) -> Playback {
+        Playback {
+            pace: Pace::new(),
+            transition: None,
+            replay: None,
+            tour: None,
+            traffic: Traffic::default(),
+            board: Board::default(),
+            captions: Captions::default(),
+            hovered: None,
+            is_playing: false,
+            pauses_at_consequences: true,
+            clock,
+            reduced_motion: false,
+            narration: String::new(),
+        }
+    }
+
+    /// Resets the clock for another run, keeping the speed and the motion preference.
+    pub fn reset(&mut self, clock: Micros) {
+        let (speed, reduced_motion) = (self.speed(), self.reduced_motion);
+        *self = Playback { reduced_motion, ..Playback::new(clock) };
+        self.set_speed(speed);
+    }
+
+    pub fn speed(&self) -> Speed {
+        self.pace.speed
+    }
+
+    pub fn set_speed(&mut self, speed: Speed) {
+        self.pace.speed = speed;
+    }
+
+    /// True if animation frames are needed for playback, a replay or a transition.
+    pub fn is_moving(&self) -> bool {
+        self.is_playing || self.transition.is_some() || self.replay.is_some()
+    }
+
+    /// True while playing at more than normal speed.
+    pub(crate) fn is_fast(&self) -> bool {
+        self.is_playing && self.speed().0 > Pace::new().speed.0
+    }
+
+    pub fn is_replaying(&self) -> bool {
+        self.replay.is_some()
+    }
+
+    /// The scene on the stage and its time. During a transition, this is the scene before the step.
+    pub fn on_stage<'r>(&'r self, run: &'r LabRun) -> (&'r Rc<Scene>, Micros) {
+        match &self.transition {
+            Some(transition) => (&transition.scene, transition.clock),
+            None => (&run.shown.scene, self.clock),
+        }
+    }
+
+    /// The caption that stands in for the step's description while the run plays, or `None` if it is paused.
+    pub fn caption(&self) -> Option<&str> {
+        (self.is_playing || self.is_replaying()).then(|| self.captions.shown())
+    }
+
+    /// The messages on the stage, and the board that keeps their places.
+    pub fn flights(&mut self, run: &LabRun, selected: Option<u64>) -> (&mut Board, Flights<'_>) {
+        if self.transition.is_none() {
+            self.follow(run);
+        }
+        let shows_cards = !self.is_playing || self.reduced_motion || self.tempo().shows_cards();
+        (&mut self.board, Flights { trips: self.traffic.trips(), selected, shows_cards })
+    }
+
+    /// True if this message shares its card with others.
+    pub fn is_stack(&self, message: u64) -> bool {
+        self.board.card_of(message).is_some_and(|(_, messages)| messages > 1)
+    }
+
+    /// The message under the pointer during playback, and the bounds of its card.
+    pub fn hovered_card(&self) -> Option<(u64, Bounds)> {
+        let message = self.hovered.filter(|_| self.is_playing)?;
+        Some((message, self.board.card_of(message)?.0))
+    }
+
+    /// Brings the messages up to date with the run.
+    fn follow(&mut self, run: &LabRun) {
+        if self.traffic.follow(run.session()) && self.reduced_motion {
+            self.board = Board::default();
+        }
+        match self.is_playing || self.is_replaying() {
+            true if self.reduced_motion => self.traffic.stand_still(),
+            true => {}
+            false => self.traffic.pause(self.clock),
+        }
+        let trips = self.traffic.trips();
+        self.hovered.take_if(|it| {
+            !trips.iter().any(|trip| trip.message.number == *it && trip.is_in_flight())
+        });
+    }
+
+    fn tempo(&self) -> Tempo {
+        let tempo = Tempo::new(if self.hovered.is_some() { Speed::ALL[0] } else { self.speed() }.0);
+        Tempo { skips_heartbeats: tempo.skips_heartbeats || self.is_replaying(), ..tempo }
+    }
+
+    /// Jumps to the run's current state without animation.
+    pub fn cut_to(&mut self, run: &mut LabRun) {
+        // After an action at the displayed time, the messages go on from where they are.
+        let is_continued =
+            self.clock == run.session().now() && run.step() <= run.session().position();
+        self.show(run);
+        self.traffic.follow(run.session());
+        // Another branch can have other messages with the same numbers.
+        if !is_continued || !self.traffic.has_messages_of(&run.shown.scene) {
+            self.place_messages(run, self.clock);
+        }
+    }
+
+    /// Shows the run's current step, and leaves the messages as they are.
+    fn show(&mut self, run: &mut LabRun) {
+        self.transition = None;
+        self.clock = run.session().now();
+        run.refresh(self.is_playing);
+        self.narration = run.sentence();
+    }
+
+    /// Puts the messages where a still picture shows them at this time.
+    fn place_messages(&mut self, run: &LabRun, clock: Micros) {
+        (self.traffic, self.board) = (Traffic::default(), Board::default());
+        self.traffic.follow(run.session());
+        self.traffic.pause(clock);
+    }
+
+    /// Pauses and jumps to the run's current state.
+    pub fn stop_at(&mut self, run: &mut LabRun) {
+        self.is_playing = false;
+        self.show(run);
+        self.place_messages(run, self.clock);
+    }
+
+    /// Starts or pauses playback.
+    pub fn toggle(&mut self, run: &mut LabRun) {
+        self.transition = None;
+        self.follow(run);
+        self.is_playing = !self.is_playing;
+        // At the end of its scenario a tour is over, and the run plays on as usual.
+        let has_more = run.session().position() < run.session().last_step();
+        self.tour = self.tour.filter(|_| has_more).map(|_| Tour { leaves_at: None });
+        run.refresh(self.is_playing);
+        self.captions = Captions::after(&run.shown.scene);
+        self.pace.start();
+    }
+
+    /// Takes one step forward. The stage animates the step, while the rest of the page updates immediately. Returns false
+    /// if no event is pending.
+    pub fn step(&mut self, run: &mut LabRun) -> bool {
+        let (scene, clock) = (run.shown.scene.clone(), self.clock);
+        (self.is_playing, self.transition) = (false, None);
+        self.follow(run);
+        if !run.take_step() {
+            return false;
+        }
+        if self.reduced_motion || run.session().world().breaches().len() != scene.broken.len() {
+            self.stop_at(run);
+        } else {
+            self.show(run);
+            self.transition = Some(Transition::forward(scene, clock, self.clock));
+        }
+        true
+    }
+
+    /// Goes to a recorded step. Going back by exactly one step is animated in reverse.
+    pub fn seek(&mut self, run: &mut LabRun, step: u64) {
+        let clock = self.clock;
+        let is_back = step + 1 == run.session().position();
+        run.session_mut().seek(step);
+        self.stop_at(run);
+        if is_back && !self.reduced_motion {
+            self.traffic.glide(clock, true, 1_000);
+            self.transition = Some(Transition::back(run.shown.scene.clone(), clock, self.clock));
+        }
+    }
+
+    /// Goes to the next or previous headline. Going forward replays the steps in between.
+    pub fn go_to_headline(&mut self, run: &mut LabRun, is_forward: bool) {
+        let from = run.session().position();
+        run.go_to_headline(is_forward);
+        self.replay_from(run, from);
+    }
+
+    /// Replays the steps after `from`. A long replay plays only its last few seconds at normal speed.
+    pub fn replay_from(&mut self, run: &mut LabRun, from: u64) {
+        self.replay_last(REPLAY_MS, run, from);
+    }
+
+    /// The same, with the last `real_ms` milliseconds at normal speed.
+    pub(crate) fn replay_last(&mut self, real_ms: u64, run: &mut LabRun, from: u64) {
+        let last = run.session().position();
+        run.forget_after(0);
+        if !self.reduced_motion && from < last {
+            self.replay = Some((watching::start_of_last(real_ms, run.session(), from), last));
+            run.session_mut().seek(from);
+        }
+        self.stop_at(run);
+        self.captions = Captions::after(&run.shown.scene);
+        self.pace.start();
+    }
+
+    /// Skips to the end of the replay. Returns false if no replay was in progress.
+    pub fn end_replay(&mut self, run: &mut LabRun) -> bool {
+        let replay = self.replay.take();
+        if let Some((_, last)) = replay {
+            let is_touring = self.is_touring();
+            self.seek(run, last);
+            self.is_playing = is_touring;
+        }
+        replay.is_some()
+    }
+
+    /// Advances a replay by one frame.
+    fn go_on_replay(&mut self, run: &mut LabRun, (slow, last): (u64, u64), at: f64) {
+        let here = run.session().position();
+        if here < slow {
+            run.session_mut().seek(
+                here + (slow - here).div_ceil(FAST_FRAMES).max(FAST_STEPS_MIN).min(slow - here),
+            );
+            self.stop_at(run);
+            self.captions = Captions::after(&run.shown.scene);
+        } else if here < last {
+            self.play(run, at);
+        }
+        if run.session().position() >= last {
+            (self.replay, self.is_playing) = (None, false);
+            self.show(run);
+        }
+    }
+
+    /// Advances by one animation frame. `at` is the frame's timestamp in milliseconds.
+    pub fn tick(&mut self, run: &mut LabRun, at: f64) {
+        let is_touring = self.is_touring();
+        if let Some(transition) = &mut self.transition {
+            if transition.tick(at, &mut self.traffic) {
+                self.transition = None;
+            }
+        } else if let Some(replay) = self.replay {
+            self.go_on_replay(run, replay, at);
+        } else if is_touring {
+            self.go_on_tour(run, at);
+        } else if self.is_playing {
+            self.play(run, at);
+        }
+        if is_touring {
+            self.is_playing = self.tour.is_some();
+        }
+    }
+
+    /// Starts to play the rest of the scenario from stop to stop.
+    pub(crate) fn start_tour(&mut self, run: &mut LabRun) {
+        self.tour = Some(Tour { leaves_at: None });
+        self.toggle(run);
+    }
+
+    pub(crate) fn is_touring(&self) -> bool {
+        self.is_playing && self.tour.is_some()
+    }
+
+    fn go_on_tour(&mut self, run: &mut LabRun, at: f64) {
+        let (here, last) = (run.session().position(), run.session().last_step());
+        let Some(tour) = self.tour.as_mut().filter(|_| here < last) else {
+            self.tour = None;
+            return self.stop_at(run);
+        };
+        let reading = STOP_MS.0 + STOP_MS.1 * run.note().map_or(0, str::len) as f64;
+        let slowness = f64::from(Pace::new().speed.0) / f64::from(self.pace.speed.0.max(1));
+        if at >= *tour.leaves_at.get_or_insert(at + reading * slowness) {
+            tour.leaves_at = None;
+            let next = run.session().stops().iter().map(|it| it.step).find(|step| *step > here);
+            run.session_mut().seek(next.unwrap_or(last));
+            self.replay_from(run, here);
+        }
+    }
+
+    fn play(&mut self, run: &mut LabRun, at: f64) {
+        let before = run.session().position();
+        self.follow(run);
+        self.traffic.begin_frame();
+        // At a high speed, waiting for a caption to be read would defeat the purpose.
+        let is_held = self.captions.holds_playback() && !self.is_fast();
+        match self.pace.tick(at, self.reduced_motion) {
+            Advance::Time(passed) => self.pass(run, (passed * 1_000.0) as u64, is_held),
+            Advance::Step if !is_held => self.show_next_wave(run),
+            Advance::Step | Advance::Nothing => {}
+        }
+        if run.session().position() != before {
+            run.refresh(self.is_playing || self.is_replaying());
+        }
+        if self.captions.follow(run, at) {
+            self.narration = self.captions.shown().to_string();
+        }
+        if !self.is_playing && !self.is_replaying() && self.must_pause(run) {
+            self.narration = run.sentence();
+        }
+    }
+
+    /// Takes a step during playback. Returns false if playback stops there.
+    fn play_step(&mut self, run: &mut LabRun) -> bool {
+        crash::note_step(run.session().position() + 1);
+        let has_stepped = run.take_step();
+        self.clock = run.session().now();
+        self.traffic.follow(run.session());
+        if let Some((_, last)) = self.replay {
+            return has_stepped && run.session().position() < last;
+        }
+        self.is_playing = has_stepped && !self.must_pause(run);
+        self.is_playing
+    }
+
+    /// True if the current step violates an invariant, or has a consequence that playback pauses at.
+    fn must_pause(&self, run: &LabRun) -> bool {
+        let is_violation =
+            run.session().record(run.session().position()).is_some_and(|it| it.broke);
+        is_violation || (self.pauses_at_consequences && run.has_new_consequence())
+    }
+
+    /// Advances by `passed` real microseconds, and takes the steps that fall due unless playback `is_held`.
+    fn pass(&mut self, run: &mut LabRun, mut passed: u64, is_held: bool) {
+        let tempo = self.tempo();
+        for _ in 0..STEPS_A_FRAME_MAX {
+            let Some(due) = run.session().next_due() else {
+                // The last messages finish their way before playback stops.
+                self.traffic.pass(passed, tempo);
+                self.is_playing = self.traffic.trips().iter().any(|trip| !trip.is_in_flight());
+                return;
+            };
+            let left = self.traffic.time_left(tempo);
+            self.traffic.pass(passed.min(left.max(if is_held { passed } else { 0 })), tempo);
+            if left > passed || is_held {
+                // The clock stops just short of the event, because an action at the displayed time must come before it.
+                let ahead = due.saturating_sub(self.clock).0.saturating_sub(1);
+                self.clock +=
+                    Micros((ahead as f64 * (passed as f64 / left as f64).min(1.0)).round() as u64);
+                return;
+            }
+            passed -= left;
+            if !self.play_step(run) {
+                return;
+            }
+        }
+    }
+
+    /// For reduced motion: delivers the messages that are shown, and goes on to the next step that is worth a look.
+    fn show_next_wave(&mut self, run: &mut LabRun) {
+        let telling = |traffic: &Traffic| {
+            traffic
+                .trips()
+                .iter()
+                .filter(|trip| trip.is_telling())
+                .map(|trip| trip.message.number)
+                .min()
+        };
+        let (start, last) =
+            (run.session().position(), self.traffic.trips().last().map(|it| it.message.number));
+        for _ in 0..STEPS_A_FRAME_MAX {
+            let goes_on = self.play_step(run);
+            let is_notable = run.session().world().last_notable_step() > start;
+            if !goes_on || telling(&self.traffic).map_or(is_notable, |oldest| Some(oldest) > last) {
+                break;
+            }
+        }
+        self.board = Board::default();
+    }
+}
+
+#[cfg(test)]
+mod tests;

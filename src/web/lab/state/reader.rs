@@ -1,0 +1,72 @@
+//! The story reader, which goes through a run from stop to stop. A link, an embed and presenter mode all use it.
+//!
+//! This file holds the reader's state, which the lab needs from the start. The rest is downloaded with the code for links.
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod cues;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod moves;
+#[cfg(test)]
+mod tests;
+
+use quorarium_core::scenario::statement::AnnotationKind;
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::Bookmark;
+
+#[derive(Default)]
+// Natively, only tests use the reader.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) struct Reader {
+    /// True if the run was opened as a story.
+    is_on: bool,
+    /// The branch on which the story begins. It may go on to other endings on later branches.
+    first_branch: String,
+    /// Where the reader left the story to take over.
+    left: Option<Bookmark>,
+    /// The index of the cue that is shown, or else of the next one on this branch. Several cues may share a step, so the step
+    /// alone does not say.
+    at: usize,
+}
+
+impl Reader {
+    /// A reader of the story that begins on this branch.
+    pub fn reading(first_branch: String) -> Reader {
+        Reader { is_on: true, first_branch, ..Reader::default() }
+    }
+
+    /// True if the story's captions and its bar take the place of the lab's own.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn is_reading(&self) -> bool {
+        self.is_on && self.left.is_none()
+    }
+
+    /// True if the run was opened as a story, even if the reader has taken over since.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn is_on(&self) -> bool {
+        self.is_on
+    }
+
+    /// Makes the story follow a branch to its new name.
+    pub fn follow_rename(&mut self, old: &str, new: &str) {
+        let names = self.left.iter_mut().map(|it| &mut it.branch).chain([&mut self.first_branch]);
+        names.filter(|name| *name == old).for_each(|name| *name = new.to_string());
+    }
+
+    pub fn has_taken_over(&self) -> bool {
+        self.left.is_some()
+    }
+}
+
+/// True if a run opens in the reader. The notes in a run of someone's code describe a test, and finding the bug takes the
+/// lab's own controls.
+pub(crate) fn is_story(session: &Session) -> bool {
+    !session.stops().is_empty() && !session.world().has_code()
+}
+
+/// The step at which a story starts, or `None` if the run has no stops. On a slide, a title comes before the first stop.
+pub(crate) fn start(session: &Session, is_presented: bool) -> Option<u64> {
+    let first = session.stops().first()?.step;
+    let mut annotations = session.annotations().into_iter();
+    let has_title = annotations.any(|(at, kind, _)| at.step == 0 && kind == AnnotationKind::Title);
+    Some(if is_presented && has_title { 0 } else { first })
+}

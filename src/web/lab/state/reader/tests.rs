@@ -1,0 +1,254 @@
+//! Reading a story: from its link to its last stop, with questions, other endings and detours.
+
+use super::cues::{Place, Words};
+use super::moves::{self, Command};
+use crate::web::action::UiAction;
+use crate::web::lab::state::sharing::ScenarioText;
+use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::link::Link;
+use quorarium_core::presets;
+
+const STORY: &str = "title Mine
+cluster raft 3
+timers manual
+network manual
+timeout A
+note A asks.
+settle
+note A leads.
+explain
+isolate A
+request x=1 to A
+settle
+question Is x committed?
+aside Wait.
+reveal No.
+question Who is next?
+timeout B
+settle
+reveal B is.
+note The end.
+";
+
+fn opened(text: ScenarioText, link: Link) -> LabState {
+    let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
+    lab.open_text(&text, &link, Vec::new());
+    moves::follow(&mut lab);
+    lab
+}
+
+fn story() -> LabState {
+    opened(ScenarioText::Packed(STORY.to_string()), Link::default())
+}
+
+fn send(lab: &mut LabState, action: impl Into<UiAction>) {
+    moves::apply(lab, action.into()).into_iter().for_each(|action| lab.apply(action));
+    moves::follow(lab);
+}
+
+/// Presses Next and plays until the reader halts. Returns the words of every frame before that.
+fn play_on(lab: &mut LabState) -> Vec<Words> {
+    send(lab, Command::Next);
+    let mut frames = Vec::new();
+    while lab.playback.is_moving() {
+        frames.push(words(lab));
+        assert!(frames.len() < 2_000, "the reader did not halt");
+        lab.tick(frames.len() as f64 * 50.0);
+        moves::follow(lab);
+    }
+    frames
+}
+
+fn words(lab: &LabState) -> Words {
+    Words::at(&Place::of(lab), lab)
+}
+
+fn shown(lab: &LabState) -> String {
+    let (number, count) = Place::of(lab).count();
+    format!("{number}/{count} {}", words(lab).headline)
+}
+
+const CUES: [&str; 7] = [
+    "1/5 A asks.",
+    "2/5 A leads.",
+    "3/5 Is x committed?",
+    "3/5 No.",
+    "4/5 Who is next?",
+    "4/5 B is.",
+    "5/5 The end.",
+];
+
+#[test]
+fn next_and_back_show_every_cue_once() {
+    for reduced_motion in [false, true] {
+        let mut lab = story();
+        lab.playback.reduced_motion = reduced_motion;
+        for cue in CUES {
+            assert_eq!(shown(&lab), cue);
+            play_on(&mut lab);
+        }
+        for cue in CUES.iter().rev() {
+            assert_eq!(shown(&lab), *cue);
+            send(&mut lab, Command::Back);
+        }
+        assert_eq!(shown(&lab), CUES[0]);
+    }
+}
+
+#[test]
+fn a_caption_ends_as_soon_as_its_stop_is_left() {
+    let mut lab = story();
+    let frames = play_on(&mut lab);
+    assert!(frames.len() > 5 && frames.iter().all(|it| !it.is_authored), "{frames:?}");
+    send(&mut lab, UiAction::StepBy(-1));
+    assert!(!words(&lab).is_authored);
+}
+
+#[test]
+fn a_second_press_jumps_to_the_stop_and_no_further() {
+    let mut lab = story();
+    send(&mut lab, Command::Next);
+    assert!(lab.playback.is_replaying());
+    send(&mut lab, Command::Next);
+    assert_eq!((shown(&lab), lab.playback.is_moving()), (CUES[1].to_string(), false));
+    send(&mut lab, Command::Next);
+    send(&mut lab, Command::Back);
+    assert_eq!(shown(&lab), CUES[1]);
+}
+
+#[test]
+fn generated_text_is_off_unless_the_author_turns_it_on() {
+    let mut lab = story();
+    assert_eq!(words(&lab).detail, "");
+    send(&mut lab, Command::Stop(2));
+    assert!(words(&lab).detail.starts_with(&lab.run.shown.explanation.as_ref().unwrap().says));
+    send(&mut lab, Command::Stop(3));
+    assert!(Place::of(&lab).is_asking() && words(&lab).detail.is_empty());
+    assert_eq!(Place::of(&lab).cue().unwrap().asides, ["Wait."]);
+    assert_eq!(lab.spoken().trim_end(), "Stop 3 of 5. Is x committed?");
+    send(&mut lab, Command::Next);
+    assert_eq!((Place::of(&lab).is_asking(), &*words(&lab).lead_in), (false, "Is x committed?"));
+}
+
+#[test]
+fn counts_are_hidden_from_the_way_to_a_question_until_its_answer() {
+    let mut lab = story();
+    send(&mut lab, Command::Stop(2));
+    assert!(!Place::of(&lab).hides_counts());
+    for (is_replaying, is_hidden) in [(true, true), (false, true), (false, false)] {
+        send(&mut lab, Command::Next);
+        assert_eq!(
+            (lab.playback.is_replaying(), Place::of(&lab).hides_counts()),
+            (is_replaying, is_hidden)
+        );
+    }
+}
+
+#[test]
+fn taking_over_at_any_cue_leaves_the_story_unchanged() {
+    for (presses, cue) in CUES.iter().enumerate() {
+        for is_announced in [false, true] {
+            let mut lab = story();
+            (0..presses).for_each(|_| drop(play_on(&mut lab)));
+            let (fingerprint, last) = (lab.run.shown.fingerprint, lab.run.shown.last_step);
+            if is_announced {
+                send(&mut lab, Command::TakeOver);
+            }
+            send(&mut lab, UiAction::Statement("crash C".to_string()));
+            assert!(lab.reader.is_on() && !lab.reader.is_reading(), "{cue}");
+            send(&mut lab, Command::Return);
+            assert!(lab.reader.is_reading());
+            assert_eq!((shown(&lab), lab.run.shown.fingerprint), (cue.to_string(), fingerprint));
+            assert!(!is_announced || lab.run.shown.last_step == last, "{cue}");
+        }
+    }
+}
+
+#[test]
+fn after_taking_over_a_scripted_cluster_runs_by_itself() {
+    let mut lab = story();
+    send(&mut lab, Command::Stop(2));
+    send(&mut lab, UiAction::Statement("crash A".to_string()));
+    send(&mut lab, UiAction::TogglePlay);
+    (0..600).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
+    assert!(lab.run.shown.scene.leader().is_some_and(|leader| leader != 0));
+}
+
+#[test]
+fn an_embed_plays_the_first_fault_of_a_visitor_but_not_that_of_its_parent_page() {
+    for has_taken_over in [false, true] {
+        let mut lab = story();
+        lab.sharing.is_embedded = true;
+        send(&mut lab, Command::Stop(2));
+        if has_taken_over {
+            send(&mut lab, Command::TakeOver);
+        }
+        send(&mut lab, UiAction::Statement("crash A".to_string()));
+        assert_eq!(lab.playback.is_playing, has_taken_over);
+    }
+}
+
+#[test]
+fn a_story_opens_at_its_first_stop_unless_the_link_names_a_step() {
+    let text = STORY.to_string();
+    let rewound = format!("{text}switch main at 9\n");
+    for text in [
+        ScenarioText::File("a".into(), rewound.clone()),
+        ScenarioText::Hosted("a".into(), rewound),
+        ScenarioText::Saved(text),
+    ] {
+        assert_eq!(shown(&opened(text, Link::default())), CUES[0]);
+    }
+    let lab =
+        opened(ScenarioText::Packed(STORY.to_string()), Link { step: Some(3), ..Link::default() });
+    assert!(lab.reader.is_reading() && lab.run.step() == 3 && !words(&lab).is_authored);
+    let lab = opened(
+        ScenarioText::Packed(STORY.to_string()),
+        Link { is_presented: true, ..Link::default() },
+    );
+    assert_eq!(lab.run.step(), 0, "the title has a slide of its own");
+}
+
+#[test]
+fn a_story_goes_on_to_its_other_ending_and_comes_back() {
+    let text = "cluster raft 3\nnote One\nstep 4\nnote Two\nstep 9\nnote Three\nbranch other at 4\ncrash A\nstep 3\nnote Four\nswitch main\n";
+    let mut lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
+    send(&mut lab, Command::Stop(3));
+    send(&mut lab, Command::Next);
+    assert_eq!((lab.run.step(), Place::of(&lab).count()), (4, (3, 4)), "it plays from the fork");
+    assert_eq!(words(&lab).lead_in, "Rewinding to another ending");
+    send(&mut lab, Command::Next);
+    assert_eq!((&*shown(&lab), lab.run.shown.branch()), ("4/4 Four", "other"));
+    send(&mut lab, Command::Back);
+    assert_eq!((&*shown(&lab), lab.run.shown.branch()), ("3/4 Three", "main"));
+    // A link that was copied at the other ending has the whole story too.
+    let link = Link { branch: Some("other".to_string()), ..Link::default() };
+    let mut lab = opened(ScenarioText::Packed(text.to_string()), link);
+    for cue in ["1/4 One", "2/4 Two", "3/4 Three", "4/4 Four"] {
+        assert_eq!(shown(&lab), cue);
+        play_on(&mut lab);
+    }
+}
+
+#[test]
+fn a_run_without_stops_opens_as_a_plain_run() {
+    let text = "title Only a title\naside And an aside\ncluster raft 3\nstep 9\n";
+    let lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
+    assert_eq!((lab.reader.is_on(), lab.run.step()), (false, 9));
+}
+
+#[test]
+fn every_built_in_scenario_is_read_from_its_first_stop_to_its_last() {
+    for preset in presets::PRESETS {
+        let mut lab =
+            opened(ScenarioText::Preset(preset.name.into(), preset.text.into()), Link::default());
+        lab.playback.reduced_motion = true;
+        let is_caption = |(word, _): &(&str, &str)| ["note", "question", "reveal"].contains(word);
+        for (_, caption) in
+            preset.text.lines().filter_map(|it| it.split_once(' ')).filter(is_caption)
+        {
+            assert_eq!(words(&lab).headline, caption, "{}", preset.name);
+            play_on(&mut lab);
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! Handles links, files and presets, and renames, deletes, compares and searches branches.
+//!
+//! Work that only the browser can do, such as copying, is returned as a [`BrowserEffect`].
+
+pub mod address;
+pub mod branch_edits;
+mod consent;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod frozen_links;
+mod opening;
+pub mod search;
+
+use super::LabState;
+use super::suggestions::repairs;
+use crate::web::action::UiAction;
+use crate::web::action::commands::commands;
+use quorarium_core::lesson::player::Player;
+use quorarium_core::link::Link;
+
+use address::Address;
+use branch_edits::BranchEdits;
+pub(crate) use consent::Withheld;
+pub use opening::{Origin, ScenarioText};
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
+use search::Search;
+
+commands! {
+    /// The commands of the lab's own sheets. Branches are given by their index.
+    pub(crate) enum LabTask: "lab" {
+        CopyScenario = "copy line",
+        CopyAllBranches = "copy whole",
+        CopyBlock = "copy block",
+        CopySolution = "copy solution",
+        /// Shows the field for a branch's new name, or hides it if no branch is given.
+        StartRenaming(branch: String) = "renaming",
+        Rename(branch: usize, name: String) = "rename",
+        Delete(branch: usize) = "delete",
+        UndoDelete = "undo",
+        Branch(name: String) = "branch",
+        Compare(branches: String) = "compare",
+        /// Opens the scenario whose code is waiting for the reader's consent.
+        RunCode = "run-code",
+        /// Drops that scenario.
+        Decline = "decline",
+        /// Heals the network, and restarts or resumes every node that is not running.
+        HealEverything = "heal",
+    }
+}
+
+/// The state of links, files, branches and search.
+#[derive(Default)]
+pub struct Sharing {
+    /// Whether the page is an embed, in which case its URL is never updated.
+    pub is_embedded: bool,
+    /// Whether the page is an embed whose controls cannot go from stop to stop.
+    pub(crate) lacks_story_buttons: bool,
+    /// The lesson that handed over this run, if any.
+    pub from_lesson: Option<FromLesson>,
+    /// The address of the page that the run was opened from.
+    pub from: Option<String>,
+    /// The URL that the deprecated `run_task` copies instead of a link to the run.
+    pub host_address: Option<String>,
+    /// The preset or file that the run was loaded from.
+    pub origin: Option<Origin>,
+    /// Whether a scenario is still loading.
+    pub is_opening: bool,
+    /// The scenario that opens once the reader agrees to run its code.
+    pub(crate) withheld: Option<Withheld>,
+    /// The most recently followed link. Downloads that finish for earlier links are ignored.
+    pub followed: Option<Link>,
+    /// The notice about what was opened.
+    pub notice: String,
+    /// The whole run as scenario text, once the deprecated `run_task` has asked for it.
+    pub text: Option<String>,
+    /// The outcome of the last action in a sheet.
+    pub outcome: String,
+    /// The link to the current step.
+    pub address: Address,
+    pub(crate) saving: Saving,
+    pub branches: BranchEdits,
+    pub search: Search,
+}
+
+/// How the run relates to the texts that are saved in the browser.
+#[derive(Default)]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) struct Saving {
+    /// The text that was last saved, or that the run was opened from. The next save replaces its entry.
+    pub text: String,
+    /// True once the reader has typed into this run. It is then saved even if the address holds all of it.
+    pub is_typed: bool,
+    /// True from an edit until the run has been saved.
+    pub is_due: bool,
+    /// True if the editor must show the origin's text as its author left it, without adding a `seed` line.
+    pub is_verbatim: bool,
+}
+
+/// A lesson that handed its run to the lab, and that the reader can return to.
+#[derive(Clone)]
+pub struct FromLesson {
+    /// The URL fragment of the lesson's part, including the `#`.
+    pub address: String,
+    pub title: String,
+    /// The part's player, in the state that the reader left it in.
+    pub player: Player,
+}
+
+/// Work that only the browser can do.
+#[derive(Clone, Debug, PartialEq)]
+pub enum BrowserEffect {
+    Nothing,
+    /// Copies a text to the clipboard.
+    Copy(String),
+    /// Saves a file with this name and text.
+    Save(String, String),
+    /// Reads the file that was chosen.
+    Read,
+    /// Removes the button that undoes a deletion, after a delay.
+    Forget,
+    /// Continues the search after yielding to the browser.
+    GoOn,
+}
+
+impl Sharing {
+    /// Creates the sharing state for a new run in the same lab. The new run gets its own entry in the browser's history, so
+    /// that the Back button returns to the previous run.
+    pub(crate) fn of_another_history(&mut self) -> Sharing {
+        Sharing {
+            is_embedded: self.is_embedded,
+            lacks_story_buttons: self.lacks_story_buttons,
+            from_lesson: self.from_lesson.take(),
+            from: self.from.take(),
+            host_address: self.host_address.take(),
+            address: self.address.of_another_history(),
+            ..Sharing::default()
+        }
+    }
+
+    /// Clears the state left by the previous sheet.
+    pub(crate) fn begin_sheet(&mut self) {
+        self.outcome.clear();
+        self.branches.renaming = None;
+        self.search.query.clear();
+    }
+}
+
+impl LabState {
+    /// Carries out a command of a sheet, and returns the part of it that only the browser can do.
+    pub(crate) fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
+        self.refusal.clear();
+        self.sharing.outcome.clear();
+        let session = self.run.session();
+        match task {
+            LabTask::CopyScenario => {
+                return BrowserEffect::Copy(session.with_seed(session.to_scenario()));
+            }
+            LabTask::CopyAllBranches => return BrowserEffect::Copy(self.file_text()),
+            LabTask::CopyBlock => return BrowserEffect::Copy(session.to_block()),
+            LabTask::CopySolution => return BrowserEffect::Copy(session.to_solution()),
+            LabTask::StartRenaming(branch) => self.sharing.branches.renaming = branch.parse().ok(),
+            LabTask::Rename(branch, name) => self.rename(branch, &name),
+            LabTask::Delete(branch) => return self.delete(branch),
+            LabTask::RunCode => self.run_withheld(),
+            LabTask::Decline => self.sharing.withheld = None,
+            LabTask::HealEverything => {
+                for (_, statement) in repairs(&self.run.shown.scene) {
+                    self.apply(UiAction::Statement(statement));
+                }
+            }
+            LabTask::UndoDelete => self.undo_delete(),
+            LabTask::Branch(name) => {
+                let (name, at) = (Word::new(name.trim()), self.run.step());
+                self.perform(&Statement::Branch { name, at });
+            }
+            LabTask::Compare(branches) => self.sharing.branches.compare(&self.run, &branches),
+        }
+        BrowserEffect::Nothing
+    }
+
+    /// The file name to save the run under.
+    pub fn file_name(&self) -> String {
+        let usual = || format!("{}.scenario", self.run.session().protocol());
+        self.sharing.origin.as_ref().map_or_else(usual, |origin| origin.name.clone())
+    }
+
+    /// The whole run as scenario text, with its seed. The author's original text is kept where possible.
+    pub(crate) fn file_text(&self) -> String {
+        let session = self.run.session();
+        let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));
+        session.with_seed(kept.unwrap_or_else(|| session.to_whole_scenario()))
+    }
+}

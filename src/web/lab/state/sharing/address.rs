@@ -1,0 +1,146 @@
+//! Builds the link that takes another reader to the current state.
+
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::story::StoryTab;
+use quorarium_core::language::msg;
+use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::{Link, View};
+
+/// The error for a run that does not fit in a link.
+pub const TOO_LONG: &str =
+    msg!("This run is too long to fit in a link. Save it to a file instead.");
+
+/// The link to the current step, which is rebuilt when the reader acts or pauses.
+#[derive(Default)]
+pub struct Address {
+    /// The URL or an error message, or `None` while the URL is being built.
+    pub text: Option<Result<String, &'static str>>,
+    /// Counts the changes that affect the URL, so that the deprecated tasks can discard work for an older revision.
+    pub revision: u64,
+    /// True if the deprecated `run_task` was asked to copy the URL before it was ready.
+    pub(crate) is_awaited: bool,
+    /// What the last URL lacked, as a sentence for the author of a story. It stays while the next URL is being built.
+    pub shortcoming: Option<&'static str>,
+    /// The branch that the last URL pointed to.
+    branch: Option<String>,
+    /// The position at the last change.
+    moment: Option<Moment>,
+}
+
+/// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint, view, Story tab and question.
+type Moment = (String, u64, u64, u64, (View, Option<bool>), Option<StoryTab>, String);
+
+impl Address {
+    /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
+    pub(super) fn of_another_history(&self) -> Address {
+        Address { revision: self.revision + 1, branch: Some(String::new()), ..Address::default() }
+    }
+
+    /// Makes the next URL replace the current entry of the browser's history, even if it points to another branch.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn stay_in_entry(&mut self) {
+        self.branch = None;
+    }
+
+    /// Forgets the last position, so that the next update counts as a change.
+    pub(crate) fn forget_moment(&mut self) {
+        self.moment = None;
+    }
+}
+
+impl LabState {
+    /// Marks the URL as stale and returns true if the position has changed. Called after every action.
+    pub fn update_moment(&mut self) -> bool {
+        // The steps that playback takes by itself are too many to get an address each.
+        let is_only_playing = self.playback.is_playing && self.sharing.address.moment.is_some();
+        if is_only_playing || self.sharing.is_opening {
+            return false;
+        }
+        let moment = Some(self.moment());
+        let address = &mut self.sharing.address;
+        if address.moment == moment {
+            return false;
+        }
+        address.moment = moment;
+        address.revision += 1;
+        address.text = None;
+        self.sharing.outcome.clear();
+        true
+    }
+
+    fn moment(&self) -> Moment {
+        let shown = &self.run.shown;
+        let (branch, view) =
+            (shown.branch().to_string(), (self.view_options.view, self.view_options.shows_history));
+        let (story, question) = (self.view_options.story, self.explorer.address.clone());
+        (branch, self.run.step(), shown.last_step, shown.fingerprint, view, story, question)
+    }
+
+    /// Records that the URL already matches the current position, because the run was opened from that URL.
+    pub(super) fn moment_is_addressed(&mut self) {
+        self.enter_branch();
+        self.sharing.address.moment = Some(self.moment());
+    }
+
+    /// Returns the link to the current step, and the scenario text to compress into it unless the link names a preset or a
+    /// file.
+    pub fn link(&self) -> (Link, Option<String>) {
+        let shown = &self.run.shown;
+        let link = Link {
+            step: Some(self.run.step()),
+            branch: (shown.branches.len() > 1).then(|| shown.branch().to_string()),
+            view: Some(self.view_options.view).filter(|view| *view != View::Stage),
+            shows_history: self.view_options.shows_history,
+            fingerprint: Some(shown.fingerprint),
+            is_presented: self.view_options.is_presenting,
+            from: self.sharing.from.clone(),
+            left: self.run.left_this_branch_at(),
+            ..Link::default()
+        };
+        let session = self.run.session();
+        let origin = self.sharing.origin.as_ref().filter(|it| session.is_all_in(&it.written));
+        match origin.and_then(|it| it.source.clone()) {
+            None => (link, Some(self.link_text())),
+            source => (Link { source, ..link }, None),
+        }
+    }
+
+    /// The text to compress into a link. It keeps the wording and the comments of a story that the reader wrote, unless the
+    /// run has moved on and might fail the story's checks.
+    fn link_text(&self) -> String {
+        let (session, origin) = (self.run.session(), self.sharing.origin.as_ref());
+        let is_checked_further =
+            session.has_watchers() && !origin.is_some_and(|it| session.is_all_in(&it.written));
+        let own = self.own_text().filter(|_| !is_checked_further);
+        own.unwrap_or_else(|| session.to_whole_scenario())
+    }
+
+    /// The whole run in the reader's own words, if it began with a text that the reader typed or opened.
+    pub(crate) fn own_text(&self) -> Option<String> {
+        let own = self.sharing.origin.as_ref().filter(|it| it.source.is_none());
+        own.map(|it| self.run.session().to_script(Some(&it.written)))
+    }
+
+    /// The parameters that the open panels add to the address, each after a `&`: those of a link, and those of the address bar alone.
+    pub(crate) fn panel_parameters(&self) -> (&str, String) {
+        // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
+        let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
+        (&self.explorer.address, story.unwrap_or_default())
+    }
+
+    /// The part of the lab's address before the `?`.
+    pub(crate) fn path(&self) -> String {
+        let has_kubernetes = self.run.shown.scene.kubectl().is_some();
+        format!("#/lab/{}", if has_kubernetes { KUBERNETES } else { self.run.session().protocol() })
+    }
+
+    /// True if the address bar shows another branch or another run, which the browser's Back button should return to.
+    pub(crate) fn needs_new_entry(&self) -> bool {
+        self.sharing.address.branch.as_ref().is_some_and(|shown| shown != self.run.shown.branch())
+    }
+
+    /// Records that the address bar shows the current branch.
+    pub(crate) fn enter_branch(&mut self) {
+        self.sharing.address.branch = Some(self.run.shown.branch().to_string());
+    }
+}

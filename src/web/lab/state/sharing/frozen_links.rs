@@ -1,0 +1,64 @@
+//! Opens every link to a lab that e84b297b recorded. The browser tests open only a sample of them
+//! in a default run, but they also cover the comparisons and the answers to questions.
+
+use super::ScenarioText;
+use crate::web::lab::state::{LabState, open_session};
+use miniz_oxide::inflate::decompress_to_vec;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
+use quorarium_core::presets;
+use quorarium_core::session::bookmark::Bookmark;
+use serde_json::{Value, json};
+
+const SAMPLE: &str = include_str!("../../../../../tests/data/frozen/links-e84b297b.json");
+
+/// Opens the part of an address that follows `#/lab/`, and returns the lab with the link's text.
+fn open(address: &str) -> (LabState, ScenarioText) {
+    let (protocol, mut query) = Query::split(address);
+    query.take(&|it| QUESTION_PARAMETERS.contains(&it.name()));
+    let (link, problems) = Link::parse(&query.to_string());
+
+    let text = match &link.source {
+        Some(Source::Packed(bytes)) => {
+            ScenarioText::Packed(String::from_utf8(decompress_to_vec(bytes).unwrap()).unwrap())
+        }
+        Some(Source::Named(name)) => {
+            let preset = presets::named(protocol, name).expect(address);
+            ScenarioText::Preset(name.clone(), preset.text.to_string())
+        }
+        _ => panic!("{address} has no scenario: {problems:?}"),
+    };
+
+    let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
+    lab.open_text(&text, &link, problems);
+    (lab, text)
+}
+
+#[test]
+fn every_lab_link_of_e84b297b_opens_at_its_state() {
+    let sample: Value = serde_json::from_str(SAMPLE).unwrap();
+    let mut opened = 0;
+
+    for link in sample["links"].as_array().unwrap() {
+        let fragment = link["fragment"].as_str().unwrap();
+        let Some(address) = fragment.strip_prefix("#/lab/") else { continue };
+        let (lab, text) = open(address);
+        let session = lab.run.session();
+
+        // A state that differs from the link's fingerprint would appear in the notice.
+        let seen = json!({
+            "notice": lab.sharing.notice,
+            "step": session.position(),
+            // The sample has the end of the slider, which is 1 for an empty run.
+            "last": session.last_step().max(1),
+            "branch": Bookmark::of(session).branch,
+            "view": lab.view_options.view.name(),
+            "scenario": matches!(text, ScenarioText::Packed(_)).then(|| text.words()),
+        });
+        for (field, value) in seen.as_object().unwrap() {
+            assert_eq!(value, &link["showed"][field], "{}: {field}", link["name"]);
+        }
+        opened += 1;
+    }
+
+    assert_eq!(opened, 29);
+}

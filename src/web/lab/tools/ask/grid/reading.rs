@@ -1,0 +1,177 @@
+//! Fills the grid from a scenario, or from pasted lines.
+
+use super::{Column, Grid, Layout, Place, Row};
+use crate::web::lab::tools::ask::topics::join_pairs;
+use quorarium_core::scenario::parse::{parse, parse_line};
+use quorarium_core::scenario::phrase::{GivenValue, NodeVerb};
+use quorarium_core::scenario::statement::{self, Statement};
+use quorarium_core::scenario::word::Word;
+use quorarium_core::session::Session;
+use quorarium_core::session::setup::meant_variables;
+
+impl Grid {
+    /// The state that a run starts from, or `None` if its protocol has no grid.
+    pub(super) fn of(session: &Session) -> Option<Grid> {
+        Grid::of_text(session, &session.to_script(None))
+    }
+
+    /// Reads the set-up of a session's text, and the crashes that directly follow it.
+    fn of_text(session: &Session, text: &str) -> Option<Grid> {
+        let (protocol, cluster) = (session.protocol(), session.world().cluster());
+        let votes = |node: &_| cluster.role(*node).is_none_or(|role| role.sized);
+        let names = cluster.founders().iter().filter(votes).map(|node| cluster.name(node));
+        let mut grid = Grid {
+            protocol,
+            layout: Layout::of(protocol)?,
+            rows: names.clone().map(Row::named).collect(),
+            originals: names.map(String::from).collect(),
+            members: cluster.members(),
+            ..Grid::default()
+        };
+        for statement in text.lines().flat_map(|line| parse_line(line).unwrap_or_default()) {
+            let row = node_of(&statement).and_then(|node| grid.row_named(node));
+            match (row, &statement, statement.place()) {
+                (Some(row), ..) => grid.take(row, &statement),
+                (_, Statement::Cluster(_), _) | (.., statement::Place::Check) => {}
+                (_, Statement::Node(NodeVerb::Crash, _), _)
+                | (.., statement::Place::SetUp | statement::Place::Anywhere) => {
+                    grid.kept.push(statement)
+                }
+                (.., statement::Place::Move) => break,
+            }
+        }
+        grid.source = grid.scenario().0;
+        Some(grid)
+    }
+
+    fn row_named(&self, name: &str) -> Option<usize> {
+        self.rows.iter().position(|row| row.node() == name)
+    }
+
+    /// Puts a `given` or `crash` statement into a row.
+    fn take(&mut self, row: usize, statement: &Statement) {
+        let (Layout { list, values: columns, .. }, row) = (self.layout, &mut self.rows[row]);
+        let Statement::Given { values, .. } = statement else { return row.is_down = true };
+        for (name, value) in values {
+            let means = |variable: &str| meant_variables(&name.text).any(|it| it == variable);
+            match (columns.iter().position(|it| means(it)), value) {
+                (Some(at), GivenValue::Word(word)) => row.values[at].clone_from(&word.text),
+                // A blank log is unknown, so an empty one needs a sign.
+                (_, GivenValue::List(entries)) if list.is_some_and(means) => {
+                    row.entries = entries.iter().map(|it| it.text.clone()).collect();
+                    row.entries.extend(entries.is_empty().then(|| "-".to_string()));
+                }
+                _ => {
+                    row.other = with_value(&row.other, name, value);
+                    self.has_other = true;
+                }
+            }
+        }
+    }
+
+    /// Takes text that is pasted into a cell, and returns the cell to go on in. Returns `None` for text that belongs in that
+    /// one row, and is simply typed.
+    pub(super) fn paste(&mut self, (first, column): Place, text: &str) -> Option<Place> {
+        let lines: Vec<&str> = text.lines().map(str::trim).filter(|it| !it.is_empty()).collect();
+        let is_typed = |line: &str| {
+            column == Column::Other || !line.contains([' ', '\t']) || read(line).is_none()
+        };
+        if matches!(lines[..], [line] if is_typed(line)) || lines.is_empty() {
+            return None;
+        }
+        self.unread.clear();
+        if self.is_blank() && self.adopt(text) {
+            return Some(self.first_cell(0));
+        }
+        let (was_blank, mut named) = (self.is_blank(), Vec::new());
+        let sign = if self.protocol == "zab" { '.' } else { ':' };
+        let all: Vec<_> = lines.iter().map(|line| read(&join_pairs(line, sign))).collect();
+        let names: Vec<&str> = all.iter().flatten().flatten().filter_map(node_of).collect();
+        let mut next = first;
+        for (line, statements) in lines.iter().zip(&all) {
+            let is_read = match statements {
+                Some(statements) => statements.iter().all(|statement| {
+                    let row = node_of(statement).and_then(|node| self.row_for(node, &names));
+                    row.inspect(|row| self.take(*row, statement))
+                        .inspect(|row| named.push(*row))
+                        .is_some()
+                }),
+                // Entries without a name go to one row after another.
+                None if line.starts_with(|sign: char| sign.is_ascii_digit() || sign == '[')
+                    && (next < self.rows.len() || self.add_row().is_some()) =>
+                {
+                    let start = self.layout.list.map_or(Column::Value(0), |_| Column::Entry(0));
+                    self.type_in((next, if column == Column::Name { start } else { column }), line);
+                    next += 1;
+                    true
+                }
+                None => line.starts_with('#'),
+            };
+            self.unread.extend((!is_read).then(|| line.to_string()));
+        }
+        // Several named lines in a blank grid are the whole cluster, unless a line could not be read.
+        if was_blank && self.unread.is_empty() && named.iter().any(|row| *row != named[0]) {
+            self.remove_spare_rows();
+        }
+        Some(self.first_cell(first.min(self.rows.len() - 1)))
+    }
+
+    /// The row of a pasted node: its own, or else a blank one that no other pasted line names, or else a new one.
+    fn row_for(&mut self, node: &str, pasted: &[&str]) -> Option<usize> {
+        if let Some(row) = self.row_named(node) {
+            return Some(row);
+        }
+        let is_free = |row: &Row| row.is_blank() && !pasted.contains(&&*row.node());
+        let row = self.rows.iter().position(is_free).or_else(|| self.add_row())?;
+        self.rows[row].name = node.to_string();
+        Some(row)
+    }
+
+    /// Takes the nodes and the state of a whole scenario of the same protocol. Returns false if the text is not one.
+    pub(super) fn adopt(&mut self, text: &str) -> bool {
+        let session = parse(text).ok().and_then(|scenario| Session::open(&scenario).ok());
+        let new = session.and_then(|session| Grid::of_text(&session, text));
+        let Some(mut new) = new.filter(|new| new.protocol == self.protocol) else { return false };
+        self.kept.retain_mut(|statement| super::writing::nodes(statement).is_empty());
+        self.kept.append(&mut new.kept);
+        let Grid { is_open, kept, source, .. } = std::mem::take(self);
+        *self = Grid { is_open, kept, source, ..new };
+        true
+    }
+}
+
+/// A list of `NAME=VALUE` pairs with one more, which replaces an earlier one of the same name.
+fn with_value(pairs: &str, name: &Word, value: &GivenValue) -> String {
+    let earlier = match parse_line(&format!("given A {pairs}")).as_deref() {
+        Ok([Statement::Given { values, .. }]) => {
+            let others = values.iter().filter(|it| it.0 != *name);
+            others.map(|(name, value)| format!("{name}={value} ")).collect()
+        }
+        _ => format!("{pairs} "),
+    };
+    format!("{}{name}={value}", earlier.trim_start())
+}
+
+/// The node of a statement that belongs in a row.
+fn node_of(statement: &Statement) -> Option<&str> {
+    match statement {
+        Statement::Given { node: Word { text, .. }, .. }
+        | Statement::Node(NodeVerb::Crash, Word { text, .. }) => Some(text),
+        _ => None,
+    }
+}
+
+/// The statements of a pasted line that names its nodes, such as `S1: 5 6 7`, `Server 1: 5 6 7` or `(a) 1 1 4`.
+fn read(line: &str) -> Option<Vec<Statement>> {
+    let (label, rest) = line.split_once([' ', '\t']).unwrap_or((line, ""));
+    // Without a colon, a number at the start is a term.
+    let has_name = line.starts_with(char::is_alphabetic) || label.ends_with([':', ')']);
+    let line = match label.to_ascii_lowercase().trim_end_matches(':') {
+        "server" | "node" => rest.to_string(),
+        // The word is reserved, so it cannot be a name.
+        "leader" => format!("L: {rest}"),
+        _ if label.ends_with(')') => format!("{}: {rest}", label.trim_matches(['(', ')'])),
+        _ => line.to_string(),
+    };
+    parse_line(&line).or_else(|_| parse_line(&format!("given {line}"))).ok().filter(|_| has_name)
+}

@@ -1,0 +1,349 @@
+//! Questions and answers, from the panel's commands to the lab's branches and its address.
+
+use super::asking::{Command, update};
+use super::draft::sentence;
+use super::plan::Plan;
+use super::question::Question;
+use super::search::Search;
+use super::topics::Family;
+use crate::web::lab::state::sharing::ScenarioText;
+use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::find::reach::{Answer, Reach, Report};
+use quorarium_core::link::Link;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+
+/// Three servers of which S2 can still be elected, and S3 cannot.
+const THREE: &str = "cluster raft S1 S2 S3
+given S1 log=[1:a 2:b 3:c]
+given S2 log=[1:a 2:b] currentTerm=2
+given S3 log=[1:a] currentTerm=3 votedFor=S1
+";
+
+fn lab(text: &str) -> LabState {
+    let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
+    lab.open_text(&ScenarioText::Given(text.into()), &Link::default(), Vec::new());
+    assert_eq!(lab.sharing.notice, "");
+    send(&mut lab, Command::Open);
+    lab
+}
+
+fn send(lab: &mut LabState, command: Command) {
+    lab.apply(command.into());
+    update(lab);
+}
+
+/// Runs the search that is waiting for a worker, and returns its last report without telling the lab.
+fn work(lab: &mut LabState) -> Report {
+    let query = lab.explorer.asking.query.take();
+    let mut reach =
+        Reach::new(&query.unwrap_or_else(|| panic!("{:?}", lab.explorer.asking.draft.error)))
+            .unwrap();
+    while reach.step().ending.is_none() {}
+    reach.report
+}
+
+/// Finishes the search, and returns its headline.
+fn finish(lab: &mut LabState) -> String {
+    while lab.explorer.asking.is_running() {
+        let report = work(lab);
+        lab.hear_report(report);
+        update(lab);
+    }
+    search(lab).headline()
+}
+
+fn ask(lab: &mut LabState, condition: &str) {
+    send(lab, Command::Type(condition.into()));
+    send(lab, Command::Search);
+}
+
+fn pick(lab: &mut LabState, id: &str) {
+    send(lab, Command::Ask(id.into()));
+}
+
+fn search(lab: &LabState) -> &Search {
+    lab.explorer.asking.search.as_ref().unwrap()
+}
+
+fn lead_up(lab: &LabState) -> &str {
+    search(lab).lead_ups[0].as_ref().unwrap()
+}
+
+fn holds(lab: &LabState, condition: &str) -> bool {
+    let session = lab.run.session();
+    session.read_goal(condition).unwrap().holds(session.facts()).unwrap()
+}
+
+#[test]
+fn a_yes_opens_a_branch_and_the_next_question_is_about_the_same_state() {
+    let mut lab = lab(THREE);
+    ask(&mut lab, "leader = S2");
+    assert_eq!(finish(&mut lab), "Yes, in 4 steps");
+    assert!(holds(&lab, "leader = S2") && lab.run.shown.branch() == "leader = S2");
+    assert_eq!(lab.explorer.asking.shown.as_ref().unwrap().steps.len(), 4);
+    send(&mut lab, Command::Replay(0));
+    assert!(lab.run.step() == 0 && lab.playback.is_playing);
+
+    pick(&mut lab, "next-leader:S3");
+    assert_eq!(finish(&mut lab), "No, within these bounds");
+    assert_eq!((lab.run.shown.branch(), lab.run.step()), ("main", 0));
+    // S3 can win once another leader has brought its log up to date.
+    let ever = search(&lab).follow_up().unwrap();
+    pick(&mut lab, &ever.id(Family::Raft));
+    assert_eq!(finish(&mut lab), "Yes, in 9 steps");
+
+    // The same schedule does not get a second branch.
+    ask(&mut lab, "S2.role = leader");
+    assert_eq!(finish(&mut lab), "Yes, in 4 steps");
+    assert_eq!(lab.run.shown.branches.len(), 3);
+    send(&mut lab, Command::StartHere);
+    ask(&mut lab, "leader = S2");
+    assert_eq!(finish(&mut lab), "Yes, it is already true");
+}
+
+#[test]
+fn a_stopped_search_ignores_a_late_no() {
+    for stop in [Command::Stop, Command::Close] {
+        let mut lab = lab(THREE);
+        pick(&mut lab, "next-leader:S3");
+        let report = work(&mut lab);
+        assert_eq!(report.answer(0), Answer::No);
+        send(&mut lab, stop);
+        lab.hear_report(report);
+        assert_eq!(search(&lab).headline(), "Not finished");
+    }
+}
+
+#[test]
+fn a_mistake_keeps_the_text_and_starts_no_search() {
+    let mut lab = lab(THREE);
+    ask(&mut lab, " leader = S22 ");
+    let asking = &lab.explorer.asking;
+    assert!(asking.draft.error.as_ref().unwrap().contains("did you mean \"S2\"?"));
+    assert!(asking.draft.condition == " leader = S22 " && asking.query.is_none());
+}
+
+#[test]
+fn an_error_is_capitalized_unless_it_starts_with_a_word_of_the_condition() {
+    for (message, expected) in [
+        ("unknown node \"Z\"", "Unknown node \"Z\"."),
+        ("unexpected \"=\"", "Unexpected \"=\"."),
+        ("role can never hold that", "role can never hold that."),
+        ("count() cannot be nested", "count() cannot be nested."),
+    ] {
+        assert_eq!(sentence(Diagnostic::invalid(message), "count(role = Z) = = 1"), expected);
+    }
+}
+
+#[test]
+fn the_address_asks_the_same_question_again() {
+    // The rule is turned off after the last step, and the link must not lose that.
+    let mut first = lab(&format!("{THREE}timeout S3\nrule off raft.refuse-log\n"));
+    send(&mut first, Command::Type("leader =".into()));
+    send(&mut first, Command::SetBound(1, 0));
+    ask(&mut first, "leader = S3");
+    assert_eq!(finish(&mut first), "Yes, in 2 steps");
+    assert_eq!(first.explorer.address, "&ask=leader%20%3D%20S3&bounds=10.0.1.1.0.0&start=1");
+    let mut second = lab(&first.link().1.unwrap());
+    send(&mut second, Command::Link(first.explorer.address.clone()));
+    assert_eq!(finish(&mut second), "Yes, in 2 steps");
+    assert_eq!(second.run.shown.fingerprint, first.run.shown.fingerprint);
+    assert_eq!(second.run.shown.branches.len(), 2);
+}
+
+#[test]
+fn every_question_about_every_example_is_valid_and_not_yet_true() {
+    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
+        let mut lab = lab(&format!("cluster {protocol} 5\n"));
+        send(&mut lab, Command::Given);
+        lab.explorer.grid.borrow_mut().fill_in_example();
+        lab.start_from_grid(false);
+        update(&mut lab);
+        assert!(lab.run.session().set_up().contains("given S1 "), "{protocol}");
+        let (topics, world) = (&lab.explorer.asking.topics, lab.run.session().world());
+        let all = Question::all(topics);
+        assert!(all.len() >= 4, "{protocol}");
+        for (_, condition) in all.iter().flat_map(|it| Plan::of(it, topics, world).goals) {
+            assert!(!holds(&lab, &condition), "{condition}");
+        }
+    }
+}
+
+/// Question 2 of the Raft quiz in appendix A.1 of Ongaro's dissertation.
+#[test]
+fn only_the_first_two_entries_of_the_quiz_are_safe_to_apply() {
+    let quiz = PRESETS.iter().find(|it| it.name == "quiz-safe-to-apply").unwrap();
+    let mut lab = lab(open_session(quiz.text).unwrap().set_up());
+    pick(&mut lab, "safe-to-apply");
+    assert_eq!(finish(&mut lab), "Up to entry 2, within these bounds");
+    let conditions = search(&lab).goals.clone();
+    assert_eq!(conditions.len(), 7);
+    for (index, (_, condition)) in conditions.iter().enumerate().skip(2) {
+        send(&mut lab, Command::Show(index));
+        assert!(holds(&lab, condition), "{condition}");
+        assert_eq!(lab.view_options.selected, Some(Target::Cell(0, index as u64 + 1)));
+    }
+}
+
+#[test]
+fn a_partition_or_a_pause_does_not_make_an_entry_safe() {
+    let logs = "given A log=[1 1] role=leader\ngiven B log=[1]\ngiven C log=[1]";
+    for fault in ["isolate B", "pause B"] {
+        let mut lab = lab(&format!("cluster raft 3\ntimers manual\n{logs}\nisolate A\n{fault}\n"));
+        pick(&mut lab, "safe-to-apply");
+        assert_eq!(finish(&mut lab), "Up to entry 1, within these bounds", "{fault}");
+        send(&mut lab, Command::Show(1));
+        assert!(holds(&lab, "count(role = leader and log.terms[2] != 1) > 0"), "{fault}");
+    }
+}
+
+/// The logs from lecture 6 of MIT's course, in which S1 cannot be the next leader.
+const LECTURE: &str =
+    "cluster raft S1 S2 S3\ngiven S1 log=[5 6 7]\ngiven S2 log=[5 8]\ngiven S3 log=[5 8]\n";
+
+const ACCEPTED: &str =
+    "cluster paxos 3\ngiven A1 accepted=1.P1:X\ngiven A2 accepted=2.P2:Y\ngiven A3 promised=2.P2\n";
+
+#[test]
+fn words_fill_the_menus_and_the_condition() {
+    let mut lab = lab(LECTURE);
+    send(&mut lab, Command::Words("can server 2 be elected next".into()));
+    assert_eq!(lab.explorer.asking.draft.condition, "nextLeader = S2");
+    send(&mut lab, Command::Search);
+    assert_eq!(finish(&mut lab), "Yes, in 3 steps");
+    assert_eq!(search(&lab).title, "Can S2 win the next election?");
+
+    // Either field takes both words and conditions.
+    ask(&mut lab, "S1 is leader");
+    let asking = &lab.explorer.asking;
+    assert!(asking.query.is_none() && asking.draft.doubt.as_ref().unwrap().offers.len() == 2);
+    send(&mut lab, Command::Words("S1.term > S2.term".into()));
+    send(&mut lab, Command::Search);
+    assert!(lab.explorer.asking.draft.error.as_ref().unwrap().contains("\"currentTerm\""));
+}
+
+#[test]
+fn an_answer_and_a_late_report_disappear_when_the_question_changes() {
+    let choose = Command::Choose("ever-leader:S1".into());
+    for change in [Command::Words("t".into()), Command::Type("x".into()), choose] {
+        let mut lab = lab(LECTURE);
+        pick(&mut lab, "next-leader:S1");
+        let report = work(&mut lab);
+        lab.hear_report(report.clone());
+        send(&mut lab, change);
+        lab.hear_report(report);
+        assert!(lab.explorer.asking.search.is_none());
+        assert_eq!(lab.explorer.address, "&ask=");
+    }
+}
+
+#[test]
+fn a_yes_says_what_had_to_happen_first() {
+    let forgetful = "cluster raft 3\nrule off raft.persist-vote\n";
+    for (text, id, says) in [
+        (
+            LECTURE,
+            "ever-leader:S1",
+            "is elected in term 9 and overwrites S1's entries 2 and 3. Then S1 is elected in term 10.",
+        ),
+        (THREE, "ever-leader:S3", "and replicates its log to S3. Then S3 is elected"),
+        (ACCEPTED, "be-chosen:X", "adopts X from a Promise. Then a quorum accepts X."),
+        ("cluster zab 3\ngiven A history=[1.1:x=1]\n", "next-leader:A", "A is elected."),
+        (forgetful, "leaders-in-one-term", "goes down and restarts"),
+    ] {
+        let mut lab = lab(text);
+        pick(&mut lab, id);
+        finish(&mut lab);
+        assert!(lead_up(&lab).contains(says), "{id}: {}", lead_up(&lab));
+    }
+}
+
+#[test]
+fn the_address_of_a_question_reopens_its_sentence() {
+    let mut first = lab(LECTURE);
+    pick(&mut first, "next-leader:S3~S2");
+    assert_eq!(finish(&mut first), "Yes, in 5 steps");
+    let mut second = lab(&first.link().1.unwrap());
+    send(&mut second, Command::Link(first.explorer.address.clone()));
+    assert_eq!(finish(&mut second), "Yes, in 5 steps");
+    assert_eq!(search(&second).title, "Can S3 win the next election if S2 stays down?");
+    assert_eq!(second.run.shown.fingerprint, first.run.shown.fingerprint);
+}
+
+#[test]
+fn deeper_bounds_belong_to_one_question() {
+    let mut lab = lab(LECTURE);
+    pick(&mut lab, "vote-for:S1:S2");
+    assert_eq!(finish(&mut lab), "No, within these bounds");
+    let usual = search(&lab).bounds;
+    send(&mut lab, Command::Deeper);
+    assert_eq!(search(&lab).bounds.steps, usual.steps + 2);
+    pick(&mut lab, "vote-for:S2:S1");
+    assert_eq!(search(&lab).bounds, usual);
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn the_bounds_of_a_question_leave_room_for_its_plain_answer() {
+    let zab = "cluster zab 3\nrun 2s\nrequest x=1\nrun 1s\nexpect leader = C\n";
+    let all = "cluster paxos 3\nset election-quorum 3\nset commit-quorum 3\n";
+    let led = "cluster raft 3\ngiven A log=[1 2] currentTerm=3 role=leader\ngiven B log=[1]\ngiven C log=[1]\n";
+    let slots = "cluster multi-paxos 3\nA: 1.A:x=1 1.A:y=1\nB: 1.A:x=1\nC: promised=1.A\n";
+    for (text, id, answer) in [
+        (zab, "next-leader:B", "Yes"),
+        (all, "be-chosen:tea", "Yes"),
+        (ACCEPTED, "be-chosen", "X and Y"),
+        (LECTURE, "next-leader", "S2 and S3"),
+        (LECTURE, "next-leader~S2~S3", "None"),
+        (LECTURE, "be-lost", "S1's entries 2 and 3"),
+        (LECTURE, "be-overwritten:3:7", "Yes"),
+        (LECTURE, "be-committed:2:8", "Yes"),
+        (LECTURE, "leaders-at-once", "Yes"),
+        (LECTURE, "split-vote", "Yes"),
+        (led, "be-committed:2:2", "Yes"),
+        (led, "be-committed-new", "Yes"),
+        (led, "step-down:A", "Yes"),
+        (slots, "be-overwritten:2:y=1", "Yes"),
+        (slots, "be-committed:2:y=1", "Yes"),
+        ("cluster raft 3\nrule off raft.refuse-log\n", "be-lost-committed", "Yes"),
+        ("cluster paxos 3\nrule off paxos.adopt-reported\n", "be-chosen-two", "Yes"),
+    ] {
+        let mut lab = lab(text);
+        pick(&mut lab, id);
+        let found = finish(&mut lab);
+        assert!(found.starts_with(answer), "{text}{id}: {found}");
+    }
+}
+
+#[test]
+fn a_condition_with_a_constant_result_is_rejected_with_the_reason() {
+    let session =
+        quorarium_core::session::open::open_scenario("cluster raft S1 S2 S3").unwrap().session;
+    for (condition, says) in [
+        ("S1.log[0] = 1", "indexes start at 1"),
+        ("S1.log[0] != 1", "indexes start at 1"),
+        ("committed contains y=2", "no client sends y=2"),
+    ] {
+        assert!(session.read_goal(condition).unwrap_err().message.contains(says), "{condition}");
+    }
+    assert!(session.read_goal("committed contains x=2 or S1.state[x] = 1").is_ok());
+}
+
+#[test]
+fn a_saved_question_comes_back_with_its_words_and_its_bounds() {
+    let mut first = lab(THREE);
+    send(&mut first, Command::Words("can S2 win the next election".into()));
+    send(&mut first, Command::SetBound(0, 7));
+    let asking = &first.explorer.asking;
+    assert!(asking.is_unsaved);
+
+    let mut second = lab(THREE);
+    send(&mut second, Command::Resume(asking.draft.record(&asking.topics).to_string()));
+
+    let resumed = &second.explorer.asking;
+    assert_eq!(resumed.draft.words, "can S2 win the next election");
+    assert_eq!(resumed.draft.id(&resumed.topics), "next-leader:S2");
+    assert_eq!(resumed.bounds().steps, 7);
+}

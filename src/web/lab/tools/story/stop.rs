@@ -1,0 +1,69 @@
+//! Draws one stop in the Story panel: its caption, its speaker notes, its switches, and the answer if it is a question.
+
+use super::field::Field;
+use super::send;
+use crate::web::browser;
+use crate::web::lab::live::LiveLab;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::story::edits::Command;
+use crate::web::player::Handle;
+use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::session::stops::Stop;
+use yew::prelude::*;
+
+pub(super) fn item(
+    state: &LabState,
+    index: usize,
+    stop: &Stop<&str>,
+    lab: &Handle<LiveLab>,
+) -> Html {
+    let (number, step) = (index + 1, stop.step);
+    let (is_now, is_explained) = (step == state.run.step(), stop.explanation.is_some());
+    html! {
+        <li class={is_now.then_some("now")} tabindex="-1">
+            <button type="button" class="visit" aria-current={is_now.then_some("step")} title={tr!("Go to this stop")} data-do={format!("seek {step}")}>
+                <b>{ number }</b>{ " " }<span>{ tr!("Step {step}", step) }</span>
+            </button>
+            <Field class="stop-note" label={tr!("Caption of stop {number}", number)} placeholder={tr!("Caption")}
+                value={lookup(stop.note).to_string()} takes_focus={state.story.edits.focus.get() == Some(index)}
+                on_save={send(lab, move |text| Command::Note(index, text))} />
+            <Field class="aside" label={tr!("Speaker notes for stop {number}", number)} placeholder={tr!("Speaker notes")}
+                value={asides(stop)} is_multiline=true on_save={send(lab, move |text| Command::Asides(index, text))} />
+            <div class="stop-switches">
+                { switch(tr!("Question"), tr!("The answer appears at the next press."), stop.is_question, Command::Question(index, !stop.is_question)) }
+                { switch(tr!("Describe the step"), tr!("Shows the generated description below the caption."), is_explained, Command::Explain(index, !is_explained)) }
+            </div>
+            if stop.is_question {
+                <Field class="stop-answer" label={tr!("Answer at stop {number}", number)} placeholder={tr!("Answer (otherwise the next stop)")}
+                    value={stop.answer.as_ref().map_or("", |it| lookup(it.note)).to_string()}
+                    on_save={send(lab, move |text| Command::Answer(index, text))} />
+            }
+            if let Some(answer) = &stop.answer {
+                <Field class="aside" label={tr!("Speaker notes for the answer at stop {number}", number)} placeholder={tr!("Speaker notes")}
+                    value={asides(answer)} is_multiline=true on_save={send(lab, move |text| Command::AnswerAsides(index, text))} />
+            }
+            <button type="button" class="btn icon quiet remove" aria-label={tr!("Remove stop {number}", number)}
+                title={tr!("Remove stop {number}", number)} data-do={Command::Remove(index)} onclick={|_| keep_focus_in_panel()}>
+                { icon(icon::WIPE) }
+            </button>
+        </li>
+    }
+}
+
+fn asides(stop: &Stop<&str>) -> String {
+    Vec::from_iter(stop.asides.iter().map(|aside| lookup(aside))).join("\n")
+}
+
+fn switch(label: &str, title: &'static str, is_on: bool, toggle: Command) -> Html {
+    html! {
+        <button type="button" {title} aria-pressed={is_on.to_string()} data-do={toggle}>{ icon(icon::TICK) }{ label }</button>
+    }
+}
+
+/// The Remove button may disappear with its stop, and the keyboard focus would be lost with it.
+fn keep_focus_in_panel() {
+    if browser::find(".story .remove:focus").is_some() {
+        browser::focus(".story .add");
+    }
+}

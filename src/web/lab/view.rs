@@ -1,0 +1,41 @@
+//! Draws a lab's state, and reads gestures on the picture. Nothing here knows the page around the lab.
+
+pub(crate) mod drag;
+pub mod headline;
+
+#[cfg(target_arch = "wasm32")]
+pub(super) mod acts;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod client_history;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod console;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod dialogs;
+#[cfg(target_arch = "wasm32")]
+pub mod drawing;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod focus;
+#[cfg(target_arch = "wasm32")]
+mod inspector;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod pointer;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod reader;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod rule_source;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod run_views;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod scrolling;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod status;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod timeline;
+#[cfg(target_arch = "wasm32")]
+mod timer;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod toolbar;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod turns;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod words;

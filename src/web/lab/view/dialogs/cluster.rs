@@ -1,0 +1,116 @@
+//! The menu that a lab's name opens, with the choice of cluster size, seed and quorum sizes.
+
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::recording::READ_ONLY;
+use crate::web::lab::view::toolbar::origin;
+use crate::web::widgets::dialog::{item, linked_item};
+use crate::web::widgets::field::Field;
+use crate::web::widgets::icon;
+use crate::web::widgets::memo::memo;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::protocol::cluster::MemberRole;
+use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::protocol::options::OptionSpec;
+use quorarium_core::protocol::quorum_sizes::{
+    COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, READ_QUORUM, WRITE_QUORUM,
+};
+use quorarium_core::session::branch_name::shown_name;
+use yew::prelude::*;
+
+/// The maximum number of nodes that the picture has room for.
+const NODES_MAX: usize = 9;
+
+pub fn menu(state: &LabState) -> Html {
+    let mut views = state.run.shown.scene.nodes.iter().filter_map(|node| node.view.as_ref());
+    let can_grow = views.any(|view| view.members.is_some());
+    let (is_live, has_code) = (!state.is_recording(), state.run.session().world().has_code());
+    let leave = if state.sharing.from_lesson.is_some() { "to-lesson" } else { "close" };
+    html! {
+        <>
+            <div class="items">
+                if let Some((name, address)) = origin(state) { { linked_item(icon::RETURN, name, address, leave) } }
+                if is_live {
+                    if has_code {
+                        { item(icon::PEN, tr!("Code"), "", "sheet code") }
+                    } else {
+                        { item(icon::BOLT, tr!("Scenarios"), "", "sheet presets") }
+                    }
+                    { item(icon::SLIDERS, tr!("Settings"), "", "sheet settings") }
+                    { item(icon::FORK, tr!("Branches"), &shown_name(state.run.shown.branch()), "sheet branches") }
+                    { item(icon::RESET, tr!("Reset and start a new run"), "", "reset") }
+                }
+                if !has_code { { item(icon::BOOK, tr!("About this protocol and our design choices"), "", "sheet about") } }
+            </div>
+            if is_live {
+                <div class="size">
+                    { size_and_seed(state) }
+                    <p class="dim">
+                        { tr!("Changing these settings starts a new run.") }
+                        if can_grow { { " " }{ tr!("To add a node to the running cluster, click the leader and then More.") } }
+                    </p>
+                </div>
+            } else {
+                <p class="dim">{ lookup(READ_ONLY) }</p>
+            }
+        </>
+    }
+}
+
+pub fn size_and_seed(state: &LabState) -> Html {
+    let scene = &state.run.shown.scene;
+    // If nodes have different roles, the size counts the nodes of one role.
+    let counts =
+        |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
+    let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
+    let others = scene.members().count() - count;
+    let refusals = state.run.session().world().protocol().refusals();
+    // A bare number would split servers into separate proposers, acceptors and learners.
+    let members = |size: usize| match part.filter(|part| part.is_combined) {
+        Some(servers) => servers.names(size as u8).join(" "),
+        None => size.to_string(),
+    };
+    html! {
+        <div class="pairs">
+            <label>
+                <span>{ capitalised(part.map_or(tr!("nodes"), |part| lookup(part.plural))) }</span>
+                <select class="field" data-do="set-up cluster {}">
+                    { for (1..=NODES_MAX.saturating_sub(others)).filter(|size| refusals.allow_size(*size)).map(|size| html! {
+                        <option value={members(size)} selected={size == count}>{ size }</option>
+                    }) }
+                </select>
+            </label>
+            <label>
+                <span>{ tr!("Seed") }</span>
+                { memo(Field {
+                    action: Some("set-up seed {}".to_string()),
+                    value: state.run.session().seed().to_string(),
+                    is_code: true,
+                    is_number: true,
+                    ..Field::default()
+                }) }
+            </label>
+            { quorum(state, &ELECTION_QUORUM, msg!("Election quorum"), count) }
+            { quorum(state, &COMMIT_QUORUM, msg!("Commit quorum"), count) }
+            { quorum(state, &READ_QUORUM, msg!("Read quorum (R)"), count) }
+            { quorum(state, &WRITE_QUORUM, msg!("Write quorum (W)"), count) }
+        </div>
+    }
+}
+
+/// The choice of a quorum size, if the protocol has flexible quorums.
+fn quorum(state: &LabState, option: &OptionSpec, label: &str, nodes: usize) -> Option<Html> {
+    let (_, value) = state.run.session().options().into_iter().find(|(it, _)| *it == option)?;
+    let choice = |size: String, says: String| {
+        let selected = size == value.to_string();
+        html! { <option value={size} {selected}>{ says }</option> }
+    };
+    Some(html! {
+        <label key={format!("{} {nodes}", option.name)}>
+            <span>{ lookup(label) }</span>
+            <select class="field" data-do={format!("set-up set {} {{}}", option.name)}>
+                { choice(MAJORITY.to_string(), tr!("majority").to_string()) }
+                { for (1..=nodes).map(|have| choice(have.to_string(), tr!("{have} of {all}", have, all = nodes))) }
+            </select>
+        </label>
+    })
+}

@@ -1,0 +1,85 @@
+//! The Partition menu, with ready-made partitions, a way to choose the nodes of one side, and single links.
+
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::input::choosable;
+use crate::web::lab::state::splits;
+use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::session::scene::Scene;
+use yew::prelude::*;
+
+/// Draws the menu.
+pub fn partition(state: &LabState) -> Html {
+    let (scene, chosen) = (&*state.run.shown.scene, state.view_options.chosen_side);
+    let offer = |(label, nodes): (String, NodeSet)| {
+        let groups = splits::groups(scene, nodes);
+        html! {
+            <button type="button" class="btn offer" disabled={groups.is_none()} data-do={action(groups.as_ref())}>
+                <span>{ label }</span>{ " " }
+                <span class="dim">{ groups.unwrap_or_else(|| tr!("already cut").to_string()) }</span>
+            </button>
+        }
+    };
+    let offers = if chosen.is_some() { Vec::new() } else { splits::offered(scene) };
+    html! {
+        <>
+            <div class="offers">{ for offers.into_iter().map(offer) }</div>
+            <button type="button" class="btn offer" aria-expanded={chosen.is_some().to_string()} data-do="choose">
+                { tr!("Choose nodes…") }
+            </button>
+            { chosen.map_or_else(|| links(state), |chosen| chooser(scene, chosen)) }
+        </>
+    }
+}
+
+/// Draws the choice of a single link to cut.
+fn links(state: &LabState) -> Html {
+    let scene = &*state.run.shown.scene;
+    let whole =
+        state.run.stage().links(scene).into_iter().filter(|link| !scene.cuts.contains(link));
+    let choice = |(from, to): (usize, usize)| {
+        let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
+        html! { <option value={format!("{a}-{b}")}>{ format!("{a} – {b}") }</option> }
+    };
+    html! {
+        <>
+            <select class="field" aria-label={tr!("Cut one link")} data-do="do cut {}">
+                <option selected=true disabled=true>{ tr!("Cut one link") }</option>
+                { for whole.map(choice) }
+            </select>
+            <p class="dim">{ tr!("You can also click a link in the picture.") }</p>
+        </>
+    }
+}
+
+fn action(groups: Option<&String>) -> Option<String> {
+    groups.map(|groups| format!("do partition {groups}"))
+}
+
+/// Draws a toggle for each node, and the button that creates the partition.
+fn chooser(scene: &Scene, chosen: NodeSet) -> Html {
+    let groups = splits::groups(scene, chosen);
+    html! {
+        <>
+            <p class="mid">{ tr!("Select the nodes for one side, here or in the picture.") }</p>
+            <div class="ways" role="group" aria-label={tr!("Nodes on one side")}>
+                { for choosable(scene).iter().map(|node| html! {
+                    <button
+                        type="button"
+                        class={if chosen.contains(node) { "btn pri" } else { "btn" }}
+                        aria-pressed={chosen.contains(node).to_string()}
+                        data-do={format!("choose {}", node.index())}
+                    >
+                        { &scene.nodes[node.index()].name }
+                    </button>
+                }) }
+            </div>
+            <div class="finish">
+                <p class="mid" role="status">{ groups.clone() }</p>
+                <button type="button" class="btn pri" disabled={groups.is_none()} data-do={action(groups.as_ref())}>
+                    { tr!("Done") }
+                </button>
+            </div>
+        </>
+    }
+}

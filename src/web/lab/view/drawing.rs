@@ -1,0 +1,231 @@
+//! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
+
+use super::client_history::{Band, Reveals};
+use super::pointer::Pointer;
+use super::run_views::{Look, ViewCache};
+use super::turns::{Part, Turns};
+use crate::web::lab::state::LabState;
+use quorarium_core::link::View;
+use quorarium_core::render::emphasis::Emphasis;
+use quorarium_core::render::layout::Beside;
+use quorarium_core::render::selection::{self, Mark};
+use quorarium_core::render::stage::{self, Seen, StageParams};
+use quorarium_core::render::target::Target;
+use quorarium_core::render::{Frame, Point, Shape, partition};
+use quorarium_core::session::scene::Scene;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::NodeRef;
+
+/// How the page around a lab wants its picture to look.
+#[derive(Default)]
+pub struct Appearance {
+    /// What is drawn next to the nodes, except on a slide.
+    pub beside: Beside,
+    /// The count and the extras of the picture.
+    pub emphasis: Emphasis,
+    pub highlights: Highlights,
+    /// An author's words, which take the place of the generated headline and of the description of the step.
+    pub headline: Option<String>,
+    /// How much of the clients' history is drawn, if it is shown.
+    pub history: Reveals,
+}
+
+/// The targets that a lesson's text refers to.
+#[derive(Clone, Default, PartialEq)]
+pub struct Highlights {
+    pub lit: Vec<Target>,
+    /// The targets that the open question or goal is about.
+    pub focus: Vec<Target>,
+}
+
+impl Highlights {
+    fn apply(&self, shapes: &mut [Shape]) {
+        selection::mark(shapes, &self.lit, Mark::Selected);
+        selection::mark(shapes, &self.focus, Mark::Focus);
+    }
+}
+
+pub struct Drawing {
+    pub stage: NodeRef,
+    /// The size of the stage in pixels, before zooming.
+    pub frame: Frame,
+    /// The nodes and the messages.
+    pub shapes: Rc<Vec<Shape>>,
+    /// The shapes next to the nodes, such as their logs and the quorum count.
+    pub beside: Rc<Vec<Shape>>,
+    beside_of: Option<BesideInputs>,
+    /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
+    emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
+    /// The timeline and the views other than the stage.
+    pub views: ViewCache,
+    pub(crate) history: Band,
+    pub(crate) turns: Turns,
+    room: Option<Room>,
+}
+
+/// What the shapes next to the nodes are drawn from. The target is the selected one.
+type BesideInputs = (Rc<Scene>, Frame, Option<Target>, Beside, Highlights);
+
+/// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
+/// height, and whether there is a caption, a panel, a console, a presenter, a history and a violation, which gets its own
+/// row on a phone.
+type Room = (View, bool, u32, [bool; 6]);
+
+fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
+    let mut scene = scene.clone();
+    if *emphasis != Emphasis::default() {
+        emphasis.apply(Rc::make_mut(&mut scene));
+    }
+    scene
+}
+
+impl Default for Drawing {
+    fn default() -> Drawing {
+        Drawing {
+            stage: NodeRef::default(),
+            frame: Frame { width: 1_056, height: 440 },
+            shapes: Rc::default(),
+            beside: Rc::default(),
+            beside_of: None,
+            emphasized: None,
+            views: ViewCache::new(),
+            history: Band::default(),
+            turns: Turns::default(),
+            room: None,
+        }
+    }
+}
+
+impl Drawing {
+    /// Measures the stage, which is magnified by `zoom`. Returns true if the stage or the timeline changed size.
+    pub fn measure(&mut self, zoom: f64) -> bool {
+        let size = |node: &NodeRef| {
+            // An element on a hidden tab keeps its last size.
+            let element = node.cast::<Element>().filter(|element| element.client_width() > 0)?;
+            let bounds = element.get_bounding_client_rect();
+            let pixels = |length: f64| (length / zoom).clamp(1.0, 8_000.0) as u32;
+            Some(Frame { width: pixels(bounds.width()), height: pixels(bounds.height()) })
+        };
+        let before = (self.frame, self.history.frame);
+        self.frame = size(&self.stage).unwrap_or(self.frame);
+        self.history.frame = size(&self.history.room).or(self.history.frame);
+        self.views.measure() || before != (self.frame, self.history.frame)
+    }
+
+    /// True if the stage may have changed size since the last call.
+    pub fn has_other_room(
+        &mut self,
+        state: &LabState,
+        has_views: bool,
+        is_presented: bool,
+    ) -> bool {
+        let is_captioned = state.run.caption().is_some() || state.run.departure.is_some();
+        let (view, has_panel) = (state.view_options.view, state.view_options.panel.is_some());
+        let height = self.views.height();
+        let is_violated = state.run.shown.invariants.iter().any(|it| it.broken.is_some());
+        let flags = [
+            is_captioned,
+            has_panel,
+            state.console.is_open,
+            is_presented,
+            state.shows_history(),
+            is_violated,
+        ];
+        let room = (view, has_views, height, flags);
+        self.room.replace(room) != Some(room)
+    }
+
+    /// Redraws the nodes and messages on every frame, and the shapes next to them only when they may have changed.
+    pub fn draw(
+        &mut self,
+        state: &mut LabState,
+        Appearance { beside, emphasis, highlights, .. }: &Appearance,
+        pointer: &Pointer,
+        look: Option<Look>,
+    ) {
+        let kind = match if state.view_options.is_presenting { Beside::All } else { *beside } {
+            Beside::All if emphasis.hides_count() => Beside::Logs,
+            kind => kind,
+        };
+        let emphasis = &mut emphasis.clone();
+        emphasis.favors_logs |= state.view_options.is_presenting;
+        emphasis.is_on_slide = state.view_options.is_presenting;
+        emphasis.has_outlines = state.view_options.shows_quorums;
+        let (stage, (scene, clock)) = (state.stage(), state.on_stage());
+        let scene = &self.emphasize(scene, emphasis);
+        if let Some(look) = look {
+            let layout = (stage.layout)(scene, self.frame, kind);
+            (look.prepare)(&mut self.views, state, self.frame, &layout);
+        }
+        if self.turns.is_due(Part::Timeline) {
+            self.views.draw(state);
+        }
+        self.draw_beside(state, scene, kind, (emphasis, highlights));
+        let options = &state.view_options;
+        let selected = options.selected_node();
+        let params = StageParams { frame: self.frame, clock, selected, beside: kind };
+        let message = options.selected.and_then(Target::message);
+        let (board, flights) = state.playback.flights(&state.run, message);
+        let mut shapes = stage.frame(scene, params, board, flights, &self.beside);
+        let other =
+            options.selected.filter(|it| matches!(it, Target::Link(..) | Target::Client(_)));
+        selection::mark(&mut shapes, other.as_slice(), Mark::Selected);
+        pointer.show(&mut shapes);
+        partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
+        stage::set_tab_stop(&mut shapes, options.selected);
+        shapes.splice(0..0, self.views.quorums.iter().cloned());
+        highlights.apply(&mut shapes);
+        if !self.turns.is_due(Part::Header) {
+            self.keep_captions(&mut shapes);
+        }
+        self.shapes = Rc::new(shapes);
+    }
+
+    fn draw_beside(
+        &mut self,
+        state: &LabState,
+        scene: &Rc<Scene>,
+        kind: Beside,
+        (emphasis, highlights): (&Emphasis, &Highlights),
+    ) {
+        let key =
+            (scene.clone(), self.frame, state.view_options.selected, kind, highlights.clone());
+        if self.beside_of.as_ref() == Some(&key) {
+            return;
+        }
+        // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
+        let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
+        let before = state.run.shown.before.as_ref().or(drawn);
+        let before = before.filter(|before| before.step + 1 == scene.step);
+        let before = before.map(|before| emphasized(before, emphasis));
+        let (stage, seen) = (state.stage(), Seen { selected: key.2, before: before.as_deref() });
+        let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
+        highlights.apply(&mut beside);
+        self.beside = Rc::new(beside);
+        self.beside_of = Some(key);
+    }
+
+    /// Applies the emphasis once for each scene, instead of once for each frame.
+    fn emphasize(&mut self, scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
+        let cached = self.emphasized.take();
+        let cached = cached.filter(|(of, with, _)| Rc::ptr_eq(of, scene) && with == emphasis);
+        let fresh = || (scene.clone(), emphasis.clone(), emphasized(scene, emphasis));
+        self.emphasized.insert(cached.unwrap_or_else(fresh)).2.clone()
+    }
+
+    /// Puts back the nodes' captions as they are on the screen, because their countdowns are slow to lay out and paint.
+    fn keep_captions(&self, shapes: &mut [Shape]) {
+        for shape in shapes.iter_mut().filter(|shape| shape.is_caption()) {
+            if let Some(drawn) = self.shapes.iter().find(|drawn| drawn.key == shape.key) {
+                shape.clone_from(drawn);
+            }
+        }
+    }
+
+    /// The position of a target on the stage.
+    pub fn place(&self, target: Target) -> Option<Point> {
+        let key = target.to_string();
+        Some(self.shapes.iter().find(|shape| shape.key == key)?.at)
+    }
+}

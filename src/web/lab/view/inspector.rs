@@ -1,0 +1,87 @@
+//! The side panel, which shows the selected target, an explanation or the list of steps.
+
+mod lies;
+pub mod past;
+pub mod steps;
+pub mod target;
+pub mod variables;
+pub mod why;
+
+use super::rule_source::Sources;
+use super::run_views::ViewCache;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::view_options::Panel;
+use crate::web::widgets::buttons::{close_button, segment};
+use crate::web::widgets::memo::memo;
+use quorarium_core::language::tr;
+use quorarium_core::link::View;
+use quorarium_core::protocol::command::written;
+use quorarium_core::session::scene::Scene;
+use steps::Steps;
+use target::target_panel;
+use why::WhyPanel;
+use yew::prelude::*;
+
+/// Draws the open panel. The lab uses `list` to scroll the list of steps to the current step.
+pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &NodeRef) -> Html {
+    let Some(open) = state.view_options.panel else {
+        // With no panel open, the space-time view uses the space for the current event's causal past.
+        let past = views.known.clone().filter(|_| state.view_options.view == View::SpaceTime);
+        return past.map_or_else(Html::default, |past| {
+            html! { <aside class="panel">{ memo(past) }</aside> }
+        });
+    };
+    if open == Panel::Target {
+        return html! {
+            <aside class="panel inspector" aria-label={tr!("Details")}>{ close_button("close") }{ target_panel(state) }</aside>
+        };
+    }
+    html! {
+        <aside class="panel" aria-label={tr!("Details")}>
+            <div class="tabs">
+                <div class="seg" role="group" aria-label={tr!("Details")}>
+                    { for Panel::ALL.iter().map(|panel| tab(*panel, *panel == open)) }
+                </div>
+                <span class="grow" />
+                { close_button("close") }
+            </div>
+            { if open == Panel::Why { memo(WhyPanel::of(state, views, sources)) } else { memo(steps(state, list)) } }
+        </aside>
+    }
+}
+
+fn tab(panel: Panel, is_on: bool) -> Html {
+    let name = match panel {
+        Panel::Target => tr!("Selected"),
+        Panel::Why => tr!("Why"),
+        Panel::Steps => tr!("Steps"),
+    };
+    // Clicking the open tab does nothing, because the panel has a separate close button.
+    segment(name, is_on, (!is_on).then(|| format!("panel {}", panel.name())))
+}
+
+fn steps(state: &LabState, list: &NodeRef) -> Steps {
+    let scene = &state.run.shown.scene;
+    Steps {
+        lines: state.run.shown.lines.clone(),
+        hides_quiet: state.view_options.hides_heartbeats,
+        only: state.view_options.event_filter.clone(),
+        earlier: state.run.earlier,
+        names: scene.names(),
+        commands: commands(scene),
+        step: state.run.step(),
+        last_step: state.run.shown.last_step,
+        list: list.clone(),
+    }
+}
+
+/// Lists each client's last command, without duplicates.
+fn commands(scene: &Scene) -> Vec<String> {
+    let mut commands: Vec<String> = Vec::new();
+    for command in scene.clients.iter().map(|client| written(&client.command)) {
+        if !commands.contains(&command) {
+            commands.push(command);
+        }
+    }
+    commands
+}

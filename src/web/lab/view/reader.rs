@@ -1,0 +1,144 @@
+//! Draws the reader's words and its bar, and gives it its keys.
+
+use crate::web::action::UiAction;
+use crate::web::embed::mailbox::FrameCommand;
+use crate::web::keys::Key;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::moves::{self, Command};
+use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use quorarium_core::live::style_sheets;
+use yew::prelude::*;
+
+/// The reader's entry points.
+#[derive(Clone, Copy)]
+pub struct Code {
+    pub apply: fn(&mut LabState, UiAction) -> Option<UiAction>,
+    pub follow: fn(&mut LabState),
+    pub key_action: fn(&LabState, &Key) -> Option<UiAction>,
+    pub class: fn(&LabState) -> &'static str,
+    pub words: fn(&LabState) -> Html,
+    pub controls: fn(&LabState) -> Html,
+}
+
+pub const CODE: Code =
+    Code { apply: moves::apply, follow: moves::follow, key_action, class, words, controls };
+
+pub const STYLE: &str = style_sheets!("reader.css");
+
+const LEFT: &str = "M14.500 6l-6 6 6 6";
+const RIGHT: &str = "M9.500 6l6 6-6 6";
+const POINTER: &str = "M6 4l13 7-6 2-2 6z";
+
+/// The lengths of a caption, in characters, for which `static/reader.css` computes a type size.
+const LENGTHS: [usize; 13] = [24, 32, 40, 48, 56, 64, 72, 80, 104, 136, 176, 232, 320];
+
+fn key_action(state: &LabState, key: &Key) -> Option<UiAction> {
+    let options = &state.view_options;
+    // The row of stops is a slider, but its keys would skip the answers to questions.
+    let is_taken = key.shift || key.on.is_some() || (key.on_slider && options.panel.is_some());
+    let is_forward = match key.name {
+        _ if options.sheet.is_some() || !state.reader.is_reading() => return None,
+        "PageDown" => true,
+        "PageUp" => false,
+        _ if is_taken => return None,
+        "ArrowRight" => true,
+        "ArrowLeft" => false,
+        " " if !key.on_button && !state.playback.is_playing => true,
+        _ => return None,
+    };
+    let place = Place::of(state);
+    let is_at_end = if is_forward { place.next() } else { place.previous() }.is_none();
+    Some(match is_forward {
+        // A slide deck around an embed goes on to its own next slide.
+        _ if is_at_end && state.sharing.is_embedded && key.name != " " => {
+            FrameCommand::HandBack(key.name.to_string()).into()
+        }
+        true => Command::Next.into(),
+        false => Command::Back.into(),
+    })
+}
+
+/// The classes of the page.
+pub fn class(state: &LabState) -> &'static str {
+    let hides_counts = state.reader.is_reading() && Place::of(state).hides_counts();
+    if hides_counts { " has-story no-tally" } else { " has-story" }
+}
+
+fn words(state: &LabState) -> Html {
+    let place = Place::of(state);
+    html! { <div class="claim story-claim">{ caption(Words::at(&place, state), &place, false) }</div> }
+}
+
+/// The words, in the largest size at which they fit the band around them. On a slide, they are the page's heading.
+pub fn caption(
+    Words { lead_in, headline, detail, is_authored }: Words,
+    place: &Place,
+    is_slide: bool,
+) -> Html {
+    let (tag, class) = if is_slide { ("h1", "big headline") } else { ("p", "headline") };
+    let letters = headline.chars().count();
+    let length = LENGTHS.into_iter().find(|it| *it >= letters);
+    // Only a caption that is longer than all known lengths may have to be scrolled.
+    let tabindex = length.is_none().then_some("0");
+    let length = length.unwrap_or(LENGTHS[LENGTHS.len() - 1]).to_string();
+    html! {
+        <div class={if is_authored { "story-words authored" } else { "story-words" }}>
+            <p class="lead-in">if place.is_asking() { <b>{ tr!("Question") }</b> }{ lead_in }</p>
+            <div class="story-headline" {tabindex}><@{tag} {class} data-length={length}>{ headline }</@></div>
+            if !is_authored || !detail.is_empty() { <p class="story-detail">{ detail }</p> }
+        </div>
+    }
+}
+
+/// The buttons of the bar, or the way back once the reader has taken over.
+fn controls(state: &LabState) -> Html {
+    if state.reader.has_taken_over() {
+        return way_back(Command::Return.into());
+    }
+    let place = Place::of(state);
+    let (label, data, next) = match place.next() {
+        None => (tr!("Start again"), icon::RESET, Command::Stop(1)),
+        Some(_) => (tr!("Next"), RIGHT, Command::Next),
+    };
+    // The buttons stay clickable at either end, so that they keep the focus.
+    html! {
+        <div class="story-controls" role="group" aria-label={tr!("Story")}>
+            <button type="button" class="btn go-back" aria-disabled={place.previous().is_none().then_some("true")} data-do={Command::Back}>
+                { icon(LEFT) }{ tr!("Back") }
+            </button>
+            <button type="button" class="btn pri go-on" data-do={next}>{ label }{ icon(data) }</button>
+            { progress(&place) }
+            if state.view_options.can_present {
+                <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
+            }
+            <button type="button" class="btn take-over" data-do={Command::TakeOver}>{ icon(POINTER) }{ tr!("Take over") }</button>
+        </div>
+    }
+}
+
+pub fn way_back(action: String) -> Html {
+    html! { <button type="button" class="btn to-story" data-do={action}>{ icon(icon::RETURN) }<span>{ tr!("Back to the story") }</span></button> }
+}
+
+/// The count of the stops, and a dot for each. A slider lies over the dots, so that any number of them is one control.
+pub fn progress(place: &Place) -> Html {
+    let (number, count) = place.count();
+    let dot = |dot: usize| {
+        let is_here = dot == number && place.is_at_cue;
+        html! { <i class={if is_here { "here" } else if dot <= number { "seen" } else { "" }} /> }
+    };
+    html! {
+        <>
+            <b class="stop-count">{ tr!("{have} of {all}", have = number, all = count) }</b>
+            <div class="stop-row">
+                <div class="stop-dots">
+                    { for (1..=count).map(dot) }
+                    <input type="range" min="1" max={count.to_string()} ~value={number.to_string()} aria-label={tr!("Stops")}
+                        aria-valuetext={tr!("Stop {number} of {count}", number, count)} data-do="read stop {}" />
+                </div>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,256 @@
+//! The timeline and the views other than the stage. They are redrawn when the step or the available space changes.
+
+pub mod space_time;
+pub mod tables;
+
+use super::inspector;
+use super::inspector::past::PastPanel;
+use super::rule_source::Sources;
+use crate::web::browser::lazy::lazy;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::view_options::Spacing;
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
+use quorarium_core::language::tr;
+use quorarium_core::link::View;
+use quorarium_core::live::style_sheets;
+use quorarium_core::render::layout::Layout;
+use quorarium_core::render::timeline::{self, Timeline, stops};
+use quorarium_core::render::{Frame, Shape, quorum, space_time as diagram};
+use quorarium_core::session::causal_past::{CausalPast, causal_past, is_noticed};
+use quorarium_core::session::scene::Scene;
+use quorarium_core::session::space_time::SpaceTime;
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// How many steps of a causal past are listed.
+const LISTED: usize = 7;
+
+/// The entry points of this lazily loaded chunk.
+#[derive(Clone, Copy)]
+pub struct Look {
+    /// Brings the pictures and the explanation up to date.
+    pub prepare: fn(&mut ViewCache, &mut LabState, Frame, &Layout),
+    /// Draws the space-time view or the tables. The `NodeRef` is used to measure the space for the diagram.
+    pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
+    /// Draws the panel if it is open. The `NodeRef` is used to scroll the list of steps.
+    pub panel: fn(&LabState, &ViewCache, &Sources, &NodeRef) -> Html,
+}
+
+pub const STYLE: &str = style_sheets!("views.css");
+
+lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: inspector::panel });
+
+fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, layout: &Layout) {
+    state.explain();
+    let (spacing, scene) = (state.spacing(), &state.run.shown.scene);
+    let is_same = |(of, at, by): &(Rc<Scene>, Frame, Spacing)| {
+        Rc::ptr_eq(of, scene) && (*at, *by) == (frame, spacing)
+    };
+    if state.view_options.view == View::SpaceTime && !views.diagram_of.as_ref().is_some_and(is_same)
+    {
+        views.draw_diagram(state, frame);
+        views.diagram_of = Some((scene.clone(), frame, spacing));
+    }
+    let quorums =
+        if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
+    views.quorums = quorum::shapes(&state.run.shown.scene, quorums, layout);
+}
+
+fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {
+    let shown = &state.run.shown;
+    match state.view_options.view {
+        View::SpaceTime => space_time::space_time(
+            views.diagram(frame),
+            views.lanes.clone(),
+            state.spacing(),
+            room,
+            words,
+        ),
+        View::Stage | View::Tables => memo(tables::Tables {
+            scene: shown.scene.clone(),
+            before: state.run.shown.before.clone(),
+            invariants: shown.invariants.clone(),
+        }),
+    }
+}
+
+/// The cached pictures other than the stage, and the inputs that they were drawn from.
+#[derive(Default)]
+pub struct ViewCache {
+    /// The timeline's container element.
+    pub track: NodeRef,
+    /// The slider on top of the timeline.
+    pub scrub: NodeRef,
+    timeline: Timeline,
+    shapes: Rc<Vec<Shape>>,
+    /// The flags of the story's stops.
+    flags: Rc<Vec<Shape>>,
+    timeline_of: Option<(Rc<Scene>, u32)>,
+    diagram: Rc<Vec<Shape>>,
+    title: String,
+    /// The timeline with all of its lanes, which is shown below the diagram.
+    lanes: Option<Picture>,
+    /// The causal past of the current event.
+    pub known: Option<PastPanel>,
+    /// The quorum outlines, which are drawn behind the stage's shapes.
+    pub quorums: Vec<Shape>,
+    /// The Why panel's element, which is scrolled to the top for each new explanation.
+    pub reasons: NodeRef,
+    diagram_of: Option<(Rc<Scene>, Frame, Spacing)>,
+    width: u32,
+    hovered: Option<(u64, String)>,
+}
+
+impl ViewCache {
+    pub fn new() -> ViewCache {
+        ViewCache { width: 600, ..ViewCache::default() }
+    }
+
+    /// Measures the dock; true if its width has changed.
+    pub fn measure(&mut self) -> bool {
+        let Some(track) = self.track.cast::<HtmlElement>() else { return false };
+        let width = u32::try_from(track.offset_width()).unwrap_or_default();
+        std::mem::replace(&mut self.width, width) != width
+    }
+
+    /// Draws what has changed.
+    pub fn draw(&mut self, state: &LabState) {
+        let scene = &state.run.shown.scene;
+        // Drawing the timeline reads the whole run, so fast playback waits until the playhead has moved by about a pixel.
+        let pixel = state.run.shown.last_step / u64::from(self.width.max(1));
+        let is_near = |of: &Scene| state.playback.is_fast() && of.step.abs_diff(scene.step) < pixel;
+        let is_same = |(of, width): &(Rc<Scene>, u32)| {
+            (Rc::ptr_eq(of, scene) || is_near(of)) && *width == self.width
+        };
+        if !self.timeline_of.as_ref().is_some_and(is_same) {
+            self.draw_timeline(state);
+            self.timeline_of = Some((scene.clone(), self.width));
+            self.hovered = None;
+        }
+    }
+
+    fn draw_timeline(&mut self, state: &LabState) {
+        let (session, shown) = (state.run.session(), &state.run.shown);
+        self.timeline = timeline::of_bar(session, &shown.scene, &shown.branches, self.width);
+        self.shapes = Rc::new(std::mem::take(&mut self.timeline.shapes));
+        let (scale, step) = (&self.timeline.scale, session.position());
+        self.flags = Rc::new(stops::shapes(&session.stops(), scale, step, self.width));
+    }
+
+    fn draw_diagram(&mut self, state: &LabState, frame: Frame) {
+        let (step, last_step) = (state.run.step(), state.run.shown.last_step);
+        let (from, to) = diagram::window(frame.width, step, last_step);
+        let space_time = state.run.session().space_time(from, to);
+        let past = causal_past(&state.run.session().records(), step);
+        let is_even = state.spacing() == Spacing::Steps;
+        let look = diagram::DiagramParams { frame, step, past: &past, is_even };
+        self.diagram = Rc::new(diagram::shapes(&space_time, look));
+        self.title = diagram::title(&space_time);
+        let (shown, width) = (&state.run.shown, frame.width.max(timeline::NARROW));
+        let Timeline { shapes, height, .. } =
+            timeline::of(state.run.session(), &shown.scene, &shown.branches, false, width);
+        let (frame, label) = (Frame { width, height }, tr!("Lanes of the run").to_string());
+        self.lanes = Some(Picture { shapes: Rc::new(shapes), frame, label, role: "group" });
+        self.known = known(state, &space_time, &past);
+    }
+
+    /// Records the pointer's x position over the timeline, in pixels. Returns true if the hovered step has changed.
+    pub fn hover(&mut self, state: &LabState, x: Option<i32>) -> bool {
+        let step = x.map(|x| self.timeline.scale.step(x * 10)).filter(|step| *step > 0);
+        if step == self.hovered.as_ref().map(|(step, _)| *step) {
+            return false;
+        }
+        self.hovered = step.map(|step| (step, says(state, step)));
+        true
+    }
+
+    /// Positions the slider over the recorded steps. Its thumb is 16 pixels wide, so it extends 8 pixels past each end.
+    pub fn place(&self) {
+        let Some(scrub) = self.scrub.cast::<HtmlElement>() else { return };
+        let scale = &self.timeline.scale;
+        let (from, to) = (scale.x(0).0, scale.x(scale.last_step().max(1)).0);
+        let lengths = [("left", from / 10 - 8), ("width", (to - from + 5) / 10 + 16)];
+        for (name, length) in lengths {
+            let _ = scrub.style().set_property(name, &format!("{length}px"));
+        }
+    }
+
+    /// The height of the timeline, in whole pixels.
+    pub fn height(&self) -> u32 {
+        self.timeline.height
+    }
+
+    /// The timeline as a picture.
+    pub fn timeline(&self) -> Picture {
+        let frame = Frame { width: self.width, height: self.timeline.height };
+        let label = tr!("Overview of the run").to_string();
+        Picture { shapes: self.shapes.clone(), frame, label, role: "group" }
+    }
+
+    pub(crate) fn has_flags(&self) -> bool {
+        !self.flags.is_empty()
+    }
+
+    /// The story's flags as a picture.
+    pub(crate) fn flags(&self) -> Picture {
+        let frame = Frame { width: self.width, height: stops::HEIGHT };
+        Picture {
+            shapes: self.flags.clone(),
+            frame,
+            label: tr!("Story").to_string(),
+            role: "group",
+        }
+    }
+
+    /// The hovered step, or else the current one, and its description.
+    pub fn told<'s>(&'s self, state: &'s LabState) -> (u64, &'s str) {
+        match &self.hovered {
+            Some((step, says)) => (*step, says),
+            None => (state.run.step(), state.run.shown.line().map_or("", |line| &line.says)),
+        }
+    }
+
+    /// The space-time diagram as a picture.
+    pub fn diagram(&self, frame: Frame) -> Picture {
+        let (shapes, label) = (self.diagram.clone(), self.title.clone());
+        Picture { shapes, frame, label, role: "group" }
+    }
+}
+
+/// The description of a step.
+fn says(state: &LabState, step: u64) -> String {
+    let shown = state.run.shown.lines.iter().find(|line| line.trace.event.step == step);
+    match shown {
+        Some(line) => line.trace.says.clone(),
+        None => {
+            state.run.session().tell(step, step).pop().map_or_else(String::new, |line| line.says)
+        }
+    }
+}
+
+fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<PastPanel> {
+    let step = state.run.step();
+    let event =
+        space_time.steps.iter().find(|event| event.step == step && is_noticed(event.kind))?;
+    let vocabulary = state.run.session().vocabulary();
+    let epoch_of = |step: u64| {
+        let record = state.run.session().record(step);
+        record.map(|it| vocabulary.epoch_of(it.epoch, it.node)).unwrap_or_default()
+    };
+    let line = |step: &u64| (*step, state.run.shown.scene.hue(epoch_of(*step)), says(state, *step));
+    let is_unknown = |other: &&quorarium_core::session::space_time::LaneEvent| {
+        let is_elsewhere = other.step < step && other.node != event.node;
+        is_elsewhere && is_noticed(other.kind) && !past.has(other.step)
+    };
+    let unknown = space_time.steps.iter().rfind(is_unknown);
+    Some(PastPanel {
+        node: space_time.names.get(event.node).cloned().unwrap_or_default(),
+        step,
+        hue: state.run.shown.scene.hue(event.appearance.epoch),
+        known: past.steps.iter().take(LISTED).map(line).collect(),
+        earlier: past.steps.len().saturating_sub(LISTED),
+        unknown: unknown.map(|other| (other.step, other.says.clone())),
+    })
+}

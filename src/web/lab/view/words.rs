@@ -1,0 +1,61 @@
+//! The words around a lab's picture: the sentence below the headline, the scenario's caption, and the rules that are off.
+
+use crate::web::lab::state::LabState;
+use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use yew::prelude::*;
+
+/// The caption of the last key event during playback. Otherwise the description of the step, and a button that opens the
+/// Why panel.
+pub fn brief(state: &LabState) -> Html {
+    if let Some(caption) = state.playback.caption() {
+        return html! { <p class="brief"><b>{ caption }</b>{ off(state.run.rules_off()) }</p> };
+    }
+    // During a step's animation, the text still describes the scene on the stage.
+    let scene = state.on_stage().0;
+    let Some(told) = state.run.explanation_at(scene.step) else {
+        return html! { <p class="brief">{ state.run.advice() }{ off(state.run.rules_off()) }</p> };
+    };
+    html! {
+        <p class="brief">
+            <b>{ &told.says }</b>
+            if !told.why.is_empty() { { " " }{ &told.why } }
+            { " " }<button type="button" class="cite" data-do="panel why">{ tr!("Why?") }</button>
+            { off(told.rules_off.clone()) }
+            if let Some(lost) = scene.consequences.lost_write() {
+                <span class="addendum lost">{ " " }{ lost.sentence() }</span>
+            }
+            if let Some(meanwhile) = &told.meanwhile {
+                <span class="addendum">{ " " }{ meanwhile }</span>
+            }
+        </p>
+    }
+}
+
+fn off(label: Option<String>) -> Option<Html> {
+    Some(html! { <>{ " " }<span class="off">{ label? }</span></> })
+}
+
+/// The scenario's caption, or a way back to the scenario once the reader has left it.
+pub fn caption(state: &LabState, class: &'static str) -> Option<Html> {
+    // The Story panel shows the captions itself, and an action there continues the story.
+    if state.view_options.shown_story().is_some() {
+        return None;
+    }
+    let Some(left) = &state.run.departure else {
+        return Some(html! { <p {class}>{ state.run.caption()? }</p> });
+    };
+    Some(html! {
+        <p class={classes!(class, "departure")}>
+            { tr!("You left the scenario at step {step}.", step = left.step) }
+            <button type="button" class="btn" data-do={format!("do {}", left.statement())}>
+                { icon(icon::RETURN) }{ tr!("Return to the scenario") }
+            </button>
+        </p>
+    })
+}
+
+/// The warning on a slide or in an embed that a rule is off.
+pub fn rules_off_badge(state: &LabState) -> Option<Html> {
+    Some(html! { <p class="rule-off">{ state.run.rules_off()? }</p> })
+}

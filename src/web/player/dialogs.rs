@@ -1,0 +1,138 @@
+//! The sheets of a player. They are loaded when the first one is opened.
+
+use super::Playable;
+use super::component::Player;
+use super::keys_sheet::keys;
+use super::menus::{Teaching, menu};
+use super::report_sheet::report;
+use super::search::{self, search};
+use super::share::{Offer, Shared, share, studio_address};
+use crate::web::action::Sheet;
+use crate::web::browser::lazy::lazy;
+use crate::web::browser::location;
+use crate::web::keys::KEYS;
+use crate::web::widgets::dialog::{STYLE, frame};
+use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::language::{msg, tr};
+use yew::prelude::*;
+
+/// Draws the open sheet.
+#[derive(Clone, Copy)]
+pub struct Code(fn(&Player) -> Html);
+
+impl Code {
+    pub(super) fn draw(self, player: &Player) -> Html {
+        self.0(player)
+    }
+}
+
+lazy!(CODE: Code, player_sheets, STYLE, Code(sheet));
+
+const PLAYBACK_KEYS: &[(&str, &str)] = &[
+    ("Space", msg!("play or pause")),
+    ("→ ← . ,", msg!("step forward or back")),
+    ("Shift+→ Shift+←", msg!("go forward or back 10 steps")),
+    ("PageDown PageUp", msg!("go to the next or previous stop (works with a presentation remote)")),
+    ("Home End", msg!("go to the first or last step")),
+    ("+ -", msg!("speed up or slow down")),
+    ("V", msg!("switch to the next view")),
+];
+
+const PRESENTER_KEYS: &[(&str, &str)] = &[
+    ("P", msg!("start presenter mode (Esc to exit)")),
+    ("Q", msg!("while presenting: show the link as a QR code")),
+    (
+        "W Z B F",
+        msg!(
+            "while presenting: open the speaker notes, freeze the picture, black out the screen, go full screen"
+        ),
+    ),
+];
+
+const SHARE_KEYS: &[(&str, &str)] = &[("S", msg!("share this page"))];
+
+const COMMON_KEYS: &[(&str, &str)] = &[
+    ("/", msg!("search")),
+    ("?", msg!("show these shortcuts")),
+    ("Esc", msg!("close the dialog")),
+];
+
+fn sheet(player: &Player) -> Html {
+    let (Some(sheet), page) = (player.shown.sheet, &player.page) else { return Html::default() };
+    let (title, body) = match (sheet, page.sheet(sheet)) {
+        (Sheet::Share, _) => (tr!("Share"), shared(player)),
+        (Sheet::Report, _) => (tr!("Report a problem"), report(&linked(player))),
+        (Sheet::Search, own) => {
+            let (query, remote) = (&player.shown.search, &player.remote);
+            let results = remote.loaded(search::CODE).map(|it| it(query, Some((&**page, remote))));
+            (tr!("Search"), search(query, results, own.map(|it| it.1)))
+        }
+        (Sheet::Labs | Sheet::Practice | Sheet::Teach | Sheet::Language | Sheet::Menu, _) => {
+            let own = page.sheet(Sheet::More).map(|(_, items)| items);
+            menu(sheet, teaching(player), own.unwrap_or_default())
+        }
+        (Sheet::Keys, own) => {
+            let (title, own) = own.unwrap_or((tr!("Keyboard shortcuts"), Html::default()));
+            (title, html! { <>{ keys(&shortcuts(&**page), player.shown.has_keys) }{ own }</> })
+        }
+        (_, Some(own)) => own,
+        (_, None) => return Html::default(),
+    };
+    frame(sheet, title, body, &player.shown.outcome)
+}
+
+fn teaching(player: &Player) -> Teaching {
+    Teaching {
+        has_story: player.page.has_story(),
+        can_present: player.page.presenter().is_some() && player.page.caption().is_some(),
+        studio: player.address.link().and_then(studio_address),
+    }
+}
+
+/// The keys that work on a page, each with its effect.
+fn shortcuts(page: &dyn Playable) -> Vec<(&'static str, &'static str)> {
+    if page.steps().is_some() {
+        return KEYS.to_vec();
+    }
+    let groups = [
+        (page.playhead().is_some(), PLAYBACK_KEYS),
+        (page.caption().is_some(), PRESENTER_KEYS),
+        (page.toolbar().is_some(), SHARE_KEYS),
+        (true, COMMON_KEYS),
+    ];
+    groups.iter().filter(|(applies, _)| *applies).flat_map(|it| it.1).copied().collect()
+}
+
+/// The link to the current position, and the means to copy it or to save the run instead.
+fn linked(player: &Player) -> Shared {
+    let remote = player.remote.clone();
+    Shared {
+        url: player.address.current.clone().map(|address| address.map(|it| location::page() + &it)),
+        has_file: player.opens_texts(),
+        report: Callback::from(move |outcome| remote.report(outcome)),
+        ..Shared::default()
+    }
+}
+
+fn shared(player: &Player) -> Html {
+    let (page, address) = (&player.page, &player.address.current);
+    let offer = page.offer(!matches!(address, Some(Err(_))));
+    let offer = offer.unwrap_or_else(|| Offer { stem: Some(player.stem()), ..Offer::default() });
+    let stills = match page.steps() {
+        Some(steps) => offer.stem.is_some().then(|| Stills::of(steps.session)),
+        // A picture of a page that is moving would have to be drawn again in every frame.
+        None => (!page.is_moving()).then(|| page.stills()).flatten(),
+    };
+    let caption = page.caption().unwrap_or_default();
+    let words = || format!("{}\n{}\n{}", caption.title, caption.headline, caption.why);
+    let text = page.steps().is_none().then(|| page.script().unwrap_or_else(words));
+    let shared = Shared {
+        story_url: player.address.story().map(|it| location::page() + it),
+        title: caption.title,
+        offer,
+        stills,
+        text,
+        ..linked(player)
+    };
+    share(shared, teaching(player))
+}
