@@ -31,6 +31,8 @@ pub mod membership;
 pub mod options;
 pub mod outbox;
 pub mod profile;
+#[doc(hidden)]
+pub mod questions;
 pub mod quorum_sizes;
 pub mod recovery;
 pub mod refusals;
@@ -80,6 +82,9 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     const PROFILE: Profile;
     /// Titles, keywords and search setups, which pages read without downloading the protocol.
     const ABOUT: about::About = about::About::NOTHING;
+    /// What "Can this happen?" can ask about it.
+    #[doc(hidden)]
+    const QUESTIONS: questions::Questions = questions::Questions::INVARIANTS_ONLY;
     /// The options and actions that make no sense for it.
     const REFUSALS: refusals::Refusals = refusals::Refusals::NONE;
     /// The ways in which its nodes can lie, or `None` if they cannot be made Byzantine.

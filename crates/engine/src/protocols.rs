@@ -21,6 +21,7 @@ pub use crate::deprecated::protocols::*;
 use crate::protocol::Protocol;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::profile::Workload;
+use crate::protocol::questions::Questions;
 use crate::protocol::theory::Theory;
 use std::pin::Pin;
 use std::sync::OnceLock;
@@ -160,6 +161,15 @@ macro_rules! registry {
                 fetch: || Box::pin($module()),
             }
         }),*];
+
+        /// What can be asked about the protocol with this name.
+        #[doc(hidden)]
+        pub fn questions(name: &str) -> Option<&'static Questions> {
+            $(if name == $module::$protocol::PROFILE.name {
+                return Some(&$module::$protocol::QUESTIONS);
+            })*
+            None
+        }
 
         /// What a search needs of the protocol with this name.
         pub fn theory(name: &str) -> Option<Theory> {

@@ -55,6 +55,7 @@ pub mod message;
 pub mod node;
 pub mod options;
 mod profile;
+mod questions;
 mod quorums;
 pub mod replication;
 pub mod rules;

@@ -52,6 +52,7 @@ pub mod options;
 mod phase;
 mod profile;
 pub mod proposer;
+mod questions;
 mod quorums;
 pub mod rules;
 

@@ -49,6 +49,7 @@ pub mod node;
 pub mod options;
 pub mod pre_vote;
 mod profile;
+mod questions;
 pub mod reads;
 mod recovery;
 pub mod replication;

@@ -13,6 +13,7 @@ mod headlines;
 mod node;
 mod parts;
 mod profile;
+mod questions;
 mod replica;
 mod rules;
 

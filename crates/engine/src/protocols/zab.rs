@@ -54,6 +54,7 @@ pub mod message;
 pub mod node;
 pub mod options;
 mod profile;
+mod questions;
 pub mod rules;
 pub mod state;
 pub mod sync_plan;

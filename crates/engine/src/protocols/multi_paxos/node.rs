@@ -16,6 +16,7 @@ use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
+use crate::protocol::questions::Questions;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
@@ -122,6 +123,7 @@ impl Timer for PaxosTimer {
 impl Protocol for MultiPaxos {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
+    const QUESTIONS: Questions = super::questions::QUESTIONS;
 
     type Message = PaxosMessage;
     type Timer = PaxosTimer;

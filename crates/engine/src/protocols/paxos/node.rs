@@ -19,6 +19,7 @@ use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::Profile;
+use crate::protocol::questions::Questions;
 use crate::protocol::value::Value;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
@@ -168,6 +169,7 @@ impl Timer for PaxosTimer {
 impl Protocol for Paxos {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
+    const QUESTIONS: Questions = super::questions::QUESTIONS;
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;

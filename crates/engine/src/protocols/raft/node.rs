@@ -23,6 +23,7 @@ use crate::protocol::lies::{Field, Lies};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
+use crate::protocol::questions::Questions;
 use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::snapshot::SavedState;
@@ -239,6 +240,7 @@ pub(crate) fn provide_given() {
 impl Protocol for Raft {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
+    const QUESTIONS: Questions = super::questions::QUESTIONS;
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;

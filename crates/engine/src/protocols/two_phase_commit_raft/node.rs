@@ -10,6 +10,7 @@ use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::Profile;
+use crate::protocol::questions::Questions;
 use crate::protocol::refusals::Refusals;
 use crate::protocol::theory::Explorable;
 use crate::protocol::{NodeStatus, Protocol};
@@ -43,6 +44,7 @@ static INVARIANTS: [(Invariant, Check<TwoPhaseCommitRaft>); 3] = invariants();
 impl Protocol for TwoPhaseCommitRaft {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
+    const QUESTIONS: Questions = super::questions::QUESTIONS;
     const REFUSALS: Refusals = super::profile::REFUSALS;
 
     type Message = EitherMessage;

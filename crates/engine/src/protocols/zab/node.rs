@@ -18,6 +18,7 @@ use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
+use crate::protocol::questions::Questions;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
 
@@ -79,6 +80,7 @@ impl Timer for ZabTimer {
 impl Protocol for Zab {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
+    const QUESTIONS: Questions = super::questions::QUESTIONS;
 
     type Message = ZabMessage;
     type Timer = ZabTimer;

@@ -1,0 +1,183 @@
+//! What "Can this happen?" needs to know about a protocol.
+//!
+//! A protocol declares facts, such as that it elects a leader or replicates a log. Each fact adds
+//! questions, and names the variables and the invariants that their conditions read. Any protocol
+//! can be asked whether an invariant can be violated.
+
+use super::domain::Numbering;
+
+/// The facts that decide what can be asked about a protocol, and how its state is typed.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Questions {
+    /// The words, in lower case, with which a question may name the protocol.
+    pub names: &'static [&'static str],
+    /// The variable that holds a node's log, if it has one.
+    pub log_variable: &'static str,
+    /// The variable with the last index that a snapshot covers, if logs are compacted.
+    pub snapshot_index: Option<&'static str>,
+    /// How it elects a leader, if it does.
+    pub election: Option<Election>,
+    /// How its leader replicates a log, if it does.
+    pub replication: Option<Replication>,
+    /// How proposers compete for a single value, if they do.
+    pub proposals: Option<Proposals>,
+    /// The invariant that at most one value is chosen, in all or for each slot.
+    pub one_value: Option<&'static str>,
+    /// The grid for a starting state. Without one, the reader types `given` lines.
+    pub grid: Option<Grid>,
+}
+
+impl Questions {
+    /// The facts of a protocol that can be asked only about its invariants.
+    pub const INVARIANTS_ONLY: Questions = Questions {
+        names: &[],
+        log_variable: "log",
+        snapshot_index: None,
+        election: None,
+        replication: None,
+        proposals: None,
+        one_value: None,
+        grid: None,
+    };
+
+    /// The facts of a system that is built on this protocol. It has the same log, but only its
+    /// invariants can be asked about.
+    pub const fn for_layer_above(self) -> Questions {
+        let Questions { log_variable, snapshot_index, .. } = self;
+        Questions { log_variable, snapshot_index, ..Questions::INVARIANTS_ONLY }
+    }
+
+    /// The variable with a node's vote, if each node casts one vote per term.
+    pub fn vote(&self) -> Option<&'static str> {
+        self.election?.vote
+    }
+
+    /// The phases that follow an election, if the winner does not lead at once.
+    pub fn synchronization(&self) -> Option<Synchronization> {
+        self.election?.synchronization
+    }
+
+    /// The kind of number that an entry of the log carries.
+    pub fn numbering(&self) -> Option<Numbering> {
+        Some(self.replication?.numbering)
+    }
+
+    /// True if each slot of the log is chosen separately. A new leader then proposes the same
+    /// command again under its own ballot, and fills the slots in order.
+    pub fn has_slots(&self) -> bool {
+        matches!(self.replication, Some(Replication { commit: Commit::EachSlot(_), .. }))
+    }
+
+    /// The variable with a node's commit index, if it keeps one.
+    pub fn commit_index(&self) -> Option<&'static str> {
+        match self.replication?.commit {
+            Commit::UpToIndex(variable) => Some(variable),
+            Commit::UpToNumber(_) | Commit::EachSlot(_) => None,
+        }
+    }
+}
+
+impl Default for Questions {
+    fn default() -> Questions {
+        Questions::INVARIANTS_ONLY
+    }
+}
+
+/// The facts about an election.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Election {
+    /// The variable with the term, epoch or ballot in which a leader leads.
+    pub term: &'static str,
+    /// The variable with a node's vote, if each node casts one vote per term, and grants it only to
+    /// a candidate whose log is up to date.
+    pub vote: Option<&'static str>,
+    /// The invariant that a term has at most one leader, if two nodes can compete for one term.
+    pub one_leader: Option<&'static str>,
+    /// True if the same nodes always elect the same leader, so another one wins only after a crash.
+    pub has_favorite: bool,
+    /// The phases that follow the election, if the winner does not lead at once.
+    pub synchronization: Option<Synchronization>,
+}
+
+/// The phases in which an elected leader agrees on a term and a log with its followers. Until they
+/// end, a follower may have another term than its leader.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Synchronization {
+    /// The condition that a leader has its new term.
+    pub has_term: &'static str,
+    /// The condition that a leader's log is final.
+    pub is_done: &'static str,
+    /// The number of round trips to a quorum that a search allows for these phases.
+    pub rounds: u8,
+}
+
+/// The facts about a replicated log.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Replication {
+    /// The kind of number that an entry carries.
+    pub numbering: Numbering,
+    /// How a node records what is committed.
+    pub commit: Commit,
+    /// True if a commit has its own message, so followers learn of it without a heartbeat.
+    pub announces_commits: bool,
+    /// True if a leader commits an earlier term's entry only together with one of its own term.
+    pub commits_only_own_term: bool,
+    /// The extra steps that a leader may need before it can overwrite a follower's entry.
+    pub repair_steps: u8,
+    /// The invariant that no committed entry is lost.
+    pub keeps_committed: &'static str,
+    /// The invariant that all nodes apply the same entry at an index.
+    pub applies_same: &'static str,
+}
+
+/// How a node records what is committed. Each variant has the name of the variable.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Commit {
+    /// The variable has the index of the last committed entry.
+    UpToIndex(&'static str),
+    /// The variable has the number of the last committed entry, such as its zxid.
+    UpToNumber(&'static str),
+    /// The variable has the chosen command of each slot.
+    EachSlot(&'static str),
+}
+
+/// The variables of a protocol in which proposers compete for a single value.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Proposals {
+    /// The value that a proposer started with.
+    pub own: &'static str,
+    /// The value that it proposes, which it may have adopted.
+    pub proposed: &'static str,
+    /// The proposal that an acceptor has accepted, as `NUMBER:VALUE`.
+    pub accepted: &'static str,
+    /// The global with the value that is chosen.
+    pub chosen: &'static str,
+}
+
+/// The columns and the hints of the grid for a starting state.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Grid {
+    /// The variable that has a cell for each entry, if there is one.
+    pub list: Option<&'static str>,
+    /// The variables that have one cell. There can be three.
+    pub values: &'static [&'static str],
+    /// How many of them come before the list.
+    pub leading: usize,
+    /// The variable among them that holds a number and a value, which may be typed as `10 X`.
+    pub proposal: Option<&'static str>,
+    /// The sign that joins the two parts of a pasted pair, such as `(1, 2)`.
+    pub pair_sign: char,
+    /// A sentence that says what to type, marked with `msg!`.
+    pub advice: &'static str,
+    /// A line that could be pasted.
+    pub sample_line: &'static str,
+    /// A small state of the nodes 1, 2 and 3, which shows the notation.
+    pub example: &'static str,
+}

@@ -1,0 +1,28 @@
+//! What "Can this happen?" can ask about Basic Paxos, and the grid for its starting state.
+
+use crate::protocol::questions::{Grid, Proposals, Questions};
+use crate::translation::msg;
+
+pub(super) const QUESTIONS: Questions = Questions {
+    names: &["paxos", "multi", "basic"],
+    proposals: Some(Proposals {
+        own: "own",
+        proposed: "value",
+        accepted: "accepted",
+        chosen: "chosen",
+    }),
+    one_value: Some("Stability"),
+    grid: Some(Grid {
+        list: None,
+        values: &["promised", "accepted"],
+        leading: 2,
+        proposal: Some("accepted"),
+        pair_sign: ':',
+        advice: msg!(
+            "Type each acceptor's promise, such as 12, and the proposal that it has accepted, such as 10:X."
+        ),
+        sample_line: "S1: promised=12",
+        example: "1: promised=12 accepted=10:X\n2: promised=12 accepted=11:Y\n3: promised=11",
+    }),
+    ..Questions::INVARIANTS_ONLY
+};
