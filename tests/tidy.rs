@@ -47,6 +47,13 @@ const WEB_LAYERS: Layers = &[
     &["app"],
 ];
 
+/// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
+/// but gathers the titles that the protocols and Multi-Raft declare.
+const UPWARD: &[(&str, &str)] = &[
+    ("protocol/invariant/titles.rs", "protocols.rs"),
+    ("protocol/invariant/titles.rs", "fleet.rs"),
+];
+
 /// Code that exists once, each with the only file that may contain it.
 const SINGLE_COPIES: &[(&str, &str)] = &[
     ("<header class=\"top\"", "web/player/header.rs"),
@@ -107,7 +114,7 @@ fn may_import(from: &str, to: &str) -> bool {
             let (from, to) = (layer(WEB_LAYERS, from), layer(WEB_LAYERS, to));
             to.0 < from.0 || to == from
         }
-        _ => layer(LAYERS, to).0 <= layer(LAYERS, from).0,
+        _ => layer(LAYERS, to).0 <= layer(LAYERS, from).0 || UPWARD.contains(&(from, to)),
     }
 }
 

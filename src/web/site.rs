@@ -18,26 +18,13 @@ pub struct Entry {
 /// The address of the story editor.
 pub const STORY: &str = "#/lab/raft?story=1";
 
-/// Systems that people search for, with the protocol that each runs, or one close to it.
-const SYSTEMS: [(&str, &str); 9] = [
-    ("raft", "etcd, Consul, CockroachDB, TiKV, Kafka"),
-    ("zab", "ZooKeeper"),
-    ("zookeeper", "Locks, fencing, service discovery"),
-    ("multi-paxos", "Chubby, Spanner"),
-    ("paxos", "Paxos made simple"),
-    ("quorum-register", "ABD, read repair, leaderless replication"),
-    ("two-phase-commit", "2PC, XA, atomic commit, distributed transactions"),
-    ("two-phase-commit-raft", "2PC over consensus, distributed transactions"),
-    ("pbft", "Byzantine fault tolerance, BFT, Tendermint, HotStuff"),
-];
-
 /// The lab of a protocol or a service.
 fn lab(entry: &ProtocolEntry) -> Entry {
     Entry {
         address: format!("#/lab/{}", entry.name),
         title: lookup(entry.title),
         description: lookup(entry.description),
-        keywords: SYSTEMS.iter().find(|(name, _)| *name == entry.name).map_or("", |it| it.1),
+        keywords: catalog::about::keywords().of(entry.name).unwrap_or_default(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Groups the long lists of a lab by topic: its scenarios, its options and its rules.
 
-pub mod option_names;
+pub mod options;
 pub mod rules;
 
 use quorarium_core::language::msg;
@@ -50,26 +50,6 @@ const SCENARIOS: [(&str, &str, &str); 13] = [
     ("zookeeper", msg!("Coordination"), "kafka-controller service-discovery configuration"),
 ];
 
-pub const NETWORK: &str = msg!("Network");
-pub const TIMERS: &str = msg!("Timers");
-
-/// The topics of the options, each with the names of its options.
-const OPTIONS: [(&str, &str); 6] = [
-    (NETWORK, "latency loss duplicate order"),
-    (
-        TIMERS,
-        "election-timeout heartbeat retry backoff finalize-wait init-limit sync-limit clock-drift tick resend \
-         vote-timeout decision-timeout idle-timeout",
-    ),
-    (msg!("Disk and snapshots"), "disk parallel-disk disk-log snapshot-after snapshot-records"),
-    (
-        msg!("Clients and load"),
-        "client-network client-retry clients rate entry-cost reads request-timeout session-timeout work fencing",
-    ),
-    (msg!("Leader election"), "pre-vote check-quorum early-step-down election stable-leader"),
-    (msg!("Log replication"), "heartbeat-entries no-op batch pipeline window committed-log"),
-];
-
 /// Sorts items into topics by name, keeping their order. Items that no topic lists go under `rest`, and topics without
 /// items are left out.
 fn group<T>(
@@ -94,16 +74,10 @@ pub fn scenarios(protocol: &str) -> Vec<Topic<&'static Preset>> {
     group(&topics, "", presets::of(protocol).map(|preset| (preset.name, preset)))
 }
 
-/// Groups options, each of which is given with its name.
-pub fn options<T>(options: impl Iterator<Item = (&'static str, T)>) -> Vec<Topic<T>> {
-    group(&OPTIONS, msg!("Protocol options"), options)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use quorarium_core::catalog;
-    use quorarium_core::session::open::open_scenario;
 
     #[test]
     fn a_long_list_of_scenarios_has_a_heading_above_each_scenario() {
@@ -116,22 +90,6 @@ mod tests {
         }
         for (protocol, _, names) in SCENARIOS {
             assert!(names.split(' ').all(|it| presets::named(protocol, it).is_some()), "{names}");
-        }
-    }
-
-    #[test]
-    fn no_group_of_options_is_long_and_every_listed_option_exists() {
-        let mut all = Vec::new();
-        for entry in catalog::entries() {
-            let session = open_scenario(&format!("cluster {} 3", entry.name)).unwrap().session;
-            let names: Vec<&str> = session.options().iter().map(|(it, _)| it.name).collect();
-            for (heading, names) in options(names.iter().map(|name| (*name, *name))) {
-                assert!(names.len() <= 10, "{}, {heading}: {names:?}", entry.name);
-            }
-            all.extend(names);
-        }
-        for name in OPTIONS.iter().flat_map(|(_, names)| names.split(' ')) {
-            assert!(all.contains(&name), "{name}");
         }
     }
 }

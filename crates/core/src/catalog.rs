@@ -1,10 +1,13 @@
 //! Everything that has a lab, by name: the protocols, and the services on top of them.
 
 #[doc(hidden)]
+pub mod about;
+#[doc(hidden)]
 pub mod custom;
 
 pub use custom::is_custom;
 
+use crate::protocol::about::About;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
@@ -46,8 +49,19 @@ macro_rules! service {
     }};
 }
 
-/// Every service that `set machine` can name.
-pub static SERVICES: [ProtocolEntry; 2] = [service!(etcd, Etcd), service!(zookeeper, ZooKeeper)];
+macro_rules! services {
+    ($($file:ident $service:ty;)*) => {
+        /// Every service that `set machine` can name.
+        pub static SERVICES: [ProtocolEntry; SERVICE_ABOUTS.len()] = [$(service!($file, $service)),*];
+
+        const SERVICE_ABOUTS: &[(&str, About)] = &[$((<$service>::PROFILE.name, <$service>::ABOUT)),*];
+    };
+}
+
+services! {
+    etcd Etcd;
+    zookeeper ZooKeeper;
+}
 
 /// The protocols, and then the services.
 pub fn entries() -> impl Iterator<Item = &'static ProtocolEntry> {

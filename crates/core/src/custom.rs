@@ -4,6 +4,7 @@
 //! Every input becomes a question in JSON, which [`NodeCode`] answers with the node's next state and its effects. The state is
 //! kept here as text, so checkpoints, branches and the shrinker copy a learner's node as they copy one of ours.
 
+pub(crate) mod about;
 mod answer;
 mod checks;
 mod code;

@@ -8,22 +8,19 @@
 pub mod counterexample;
 #[doc(hidden)]
 pub mod reach;
-mod rules;
 pub mod search;
 pub mod still;
 mod stored;
 pub mod undecided;
-mod violations;
 
 pub use crate::deprecated::find::*;
 
-use crate::catalog::{find_protocol, own_rules};
+use crate::catalog::{self, about, find_protocol, own_rules};
+use crate::protocol::about::{RuleRow, safety_rule};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::invariant;
 use crate::protocol::rule::{Rule, Switch};
 use crate::sim::swarm::{ByHand, Failure};
-use rules::{RULES, Row};
-pub use violations::describe_violation;
 
 /// The name of the adversary's page, which takes the position of a protocol's name in the URL.
 pub const ADVERSARY: &str = "adversary";
@@ -45,12 +42,17 @@ pub fn is_known(name: &str) -> bool {
 
 /// Every safety rule with the name of a protocol that has it. Unlike [`Case::all`], it needs no protocol's code.
 #[doc(hidden)]
-pub fn listed_rules() -> impl Iterator<Item = (&'static str, &'static Row)> {
-    RULES.iter().map(|row| match row.rule.split('.').next().unwrap_or_default() {
-        "kubernetes" => ("etcd", row),
-        "recipe" => ("zookeeper", row),
-        protocol => (protocol, row),
-    })
+pub fn listed_rules() -> impl Iterator<Item = (&'static str, &'static RuleRow)> {
+    let tables = about::rules().iter();
+    let all = tables.flat_map(|(protocol, rows)| rows.iter().map(move |row| (protocol, row)));
+    all.filter(|(_, row)| row.is_searched)
+}
+
+/// Describes a violation of a protocol's invariant in plain words.
+pub fn describe_violation(protocol: &str, invariant: &str) -> Option<&'static str> {
+    let own = about::own_violations().of(protocol).unwrap_or_default();
+    let mut rows = own.iter().chain(about::violations().rows_for(protocol));
+    rows.find(|(name, _)| *name == invariant).map(|(_, description)| *description)
 }
 
 /// A safety rule that is off.
@@ -80,7 +82,7 @@ impl Case {
     /// The cases of a protocol, the most instructive first.
     pub fn all(protocol: &'static dyn AnyProtocol) -> Vec<Case> {
         let rules = own_rules(protocol);
-        let case = |row: &Row| {
+        let case = |row: RuleRow| {
             let rule = *rules.iter().find(|rule| rule.id == row.rule)?;
             let Switch::Safety { breaks, .. } = rule.switch else { return None };
             let failure = if row.loses_a_write {
@@ -90,9 +92,16 @@ impl Case {
             };
             let set =
                 row.options.iter().map(|&(name, value)| (name.into(), value.into())).collect();
-            Some(Case { protocol, rule, title: row.title, failure, set, cluster: row.cluster })
+            let cluster = ByHand { size: row.nodes, has_operator: row.has_operator };
+            Some(Case { protocol, rule, title: row.title, failure, set, cluster })
         };
-        RULES.iter().filter_map(case).collect()
+
+        // A search opens scenarios by the protocol's name, so only the catalog's protocols get a
+        // default setup for a rule without a row.
+        let is_in_catalog = catalog::entries().any(|entry| entry.name == protocol.profile().name);
+        let unlisted = rules.iter().filter(|it| is_in_catalog && about::rule(it.id).is_none());
+        let defaults = unlisted.map(|rule| safety_rule(rule.id, rule.id, 0));
+        listed_rules().map(|(_, row)| *row).chain(defaults).filter_map(case).collect()
     }
 
     /// The case of a rule, which may be given by any of its names.
@@ -126,8 +135,7 @@ impl Case {
         if all.is_empty() {
             all.push("Nothing: the rule is only an optimization");
         }
-        let position =
-            RULES.iter().find(|row| row.rule == self.rule.id).map_or(0, |row| row.position);
+        let position = about::rule(self.rule.id).map_or(0, |row| row.position);
         all.insert(position % (all.len() + 1), self.description());
         all
     }

@@ -5,20 +5,34 @@
 
 pub mod ballot;
 mod given_proposals;
-pub mod multi_paxos;
-pub mod paxos;
-pub mod pbft;
 pub mod quorum;
-pub mod quorum_register;
+
+// Each line below registers a protocol: `build.rs` passes every module that has an `about.rs` to
+// `registry!`. Menus list the protocols in this order, and the blank lines keep rustfmt from
+// sorting them.
+
 pub mod raft;
-pub mod register;
-pub mod two_phase_commit;
-pub mod two_phase_commit_raft;
+
+pub mod paxos;
+
+pub mod multi_paxos;
+
 pub mod zab;
+
+pub mod register;
+
+pub mod quorum_register;
+
+pub mod two_phase_commit;
+
+pub mod two_phase_commit_raft;
+
+pub mod pbft;
 
 pub use crate::deprecated::protocols::*;
 
 use crate::protocol::Protocol;
+use crate::protocol::about::About;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::profile::Workload;
 use crate::protocol::questions::Questions;
@@ -171,6 +185,12 @@ macro_rules! registry {
             None
         }
 
+        /// Each protocol's name and description. Read them with `about_column!`, because code that
+        /// refers to this list downloads all of it.
+        #[doc(hidden)]
+        pub const ABOUTS: &[(&str, About)] =
+            &[$(($module::$protocol::PROFILE.name, $module::$protocol::ABOUT)),*];
+
         /// What a search needs of the protocol with this name.
         pub fn theory(name: &str) -> Option<Theory> {
             $(if name == $module::$protocol::PROFILE.name {
@@ -181,17 +201,7 @@ macro_rules! registry {
     };
 }
 
-registry! {
-    raft Raft;
-    paxos Paxos;
-    multi_paxos MultiPaxos;
-    zab Zab;
-    register Register;
-    quorum_register QuorumRegister;
-    two_phase_commit TwoPhaseCommit;
-    two_phase_commit_raft TwoPhaseCommitRaft;
-    pbft Pbft;
-}
+include!(concat!(env!("OUT_DIR"), "/registry.rs"));
 
 /// Provides the code that the protocols defer until a scenario is read.
 #[doc(hidden)]

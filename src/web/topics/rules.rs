@@ -1,51 +1,41 @@
 //! The topics of the rules that can be turned off.
 
 use super::Topic;
-use quorarium_core::find::listed_rules;
+use quorarium_core::catalog::about;
 use quorarium_core::language::msg;
-use quorarium_core::protocol::rule::Rule;
-use quorarium_core::session::rule_titles::LIVENESS_AND_EFFICIENCY;
-
-/// The rules that begin a topic, with its heading. Only Raft has enough rules to need several topics.
-const TOPICS: [(&str, &str); 7] = [
-    ("raft.refuse-log", msg!("Leader election")),
-    ("raft.persist-term", msg!("Persistent state")),
-    ("raft.refuse-old-term", msg!("Log replication")),
-    ("raft.commit-current-term", msg!("Committing and applying")),
-    ("raft.one-change-at-a-time", msg!("Membership changes")),
-    ("raft.snapshot-has-sessions", msg!("Snapshots")),
-    ("raft.read-after-own-entry", msg!("Reads and leases")),
-];
-
-/// The headings of the safety rules that a lab lists next to those of another protocol, by the start of their ids.
-const LAYERS: [(&str, &str); 5] = [
-    ("two-phase-commit", msg!("Two-phase commit")),
-    ("etcd.", "etcd"),
-    ("kubernetes.", "Kubernetes"),
-    ("zookeeper.", "ZooKeeper"),
-    ("recipe.", msg!("Recipes")),
-];
+use quorarium_core::protocol::rule::{Rule, Switch};
 
 /// The English heading of the topic that begins with this rule.
 pub fn topic_at(rule: &str) -> Option<&'static str> {
-    TOPICS.iter().find(|(first, _)| *first == rule).map(|(_, heading)| *heading)
+    about::rule(rule)?.topic
 }
 
-/// Groups the rules that can be turned off, in the order of "Find a bug". Each comes with its short English name.
+/// The English heading that sets a safety rule apart from those of another protocol.
+fn heading_by_id(rule: &Rule) -> Option<&'static str> {
+    let (prefix, _) = rule.id.split_once('.')?;
+    about::rule_headings().rows().find(|(known, _)| *known == prefix).map(|(_, heading)| *heading)
+}
+
+/// Groups the rules that can be turned off, in the order of "Find a bug". Each comes with its short
+/// English name, or with its id if no `about.rs` lists it.
 pub fn group(rules: &[&'static Rule]) -> Vec<Topic<(&'static Rule, &'static str)>> {
     let find = |id: &str| rules.iter().copied().find(|rule| rule.id == id);
+    let listed = about::rules().rows().filter_map(|row| Some((find(row.rule)?, row.title)));
+    let unlisted = rules.iter().filter(|rule| rule.can_be_off() && about::rule(rule.id).is_none());
+    let (safety, others): (Vec<_>, Vec<_>) = listed
+        .chain(unlisted.map(|rule| (*rule, rule.id)))
+        .partition(|(rule, _)| matches!(rule.switch, Switch::Safety { .. }));
+
     let mut topics: Vec<Topic<_>> = Vec::new();
-    for (rule, name) in listed_rules().filter_map(|(_, row)| Some((find(row.rule)?, row.title))) {
-        let layer = LAYERS.iter().find(|(start, _)| rule.id.starts_with(start));
+    for (rule, name) in safety {
         let current = topics.last().map(|(heading, _)| *heading);
-        let heading = topic_at(rule.id).or(layer.map(|it| it.1)).or(current);
+        let heading = topic_at(rule.id).or(heading_by_id(rule)).or(current);
         match topics.last_mut() {
             Some((_, rules)) if heading == current => rules.push((rule, name)),
             _ => topics.push((heading.unwrap_or(msg!("Safety rules")), vec![(rule, name)])),
         }
     }
-    let others: Vec<_> =
-        LIVENESS_AND_EFFICIENCY.iter().filter_map(|(id, name)| Some((find(id)?, *name))).collect();
+
     topics.extend((!others.is_empty()).then_some((msg!("Liveness and efficiency"), others)));
     topics
 }
@@ -67,5 +57,12 @@ mod tests {
             expected.sort_unstable();
             assert_eq!(listed, expected);
         }
+    }
+
+    #[test]
+    fn a_rule_without_a_row_is_listed_by_its_id() {
+        use quorarium_core::protocol::rule::{rules, safety};
+        rules! { "other"; UNLISTED = "unlisted", "", safety(&[], "Agreement"), "Agree.", []; }
+        assert_eq!(group(RULES), [("Safety rules", vec![(&UNLISTED, "other.unlisted")])]);
     }
 }

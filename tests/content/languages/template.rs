@@ -97,6 +97,11 @@ fn marked(source: &str) -> Vec<String> {
 }
 
 fn section_of(path: &str) -> String {
+    // Settings shows what an `about.rs` marks, and may show it in another protocol's lab.
+    if path.ends_with("/about.rs") {
+        return "interface".to_string();
+    }
+
     let protocol =
         path.strip_prefix("crates/engine/src/protocols/").and_then(|it| it.split_once('/'));
     let section = match protocol {

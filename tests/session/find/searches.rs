@@ -41,11 +41,11 @@ fn every_safety_rule_has_a_title_and_a_description() {
     for protocol in catalog::loaded() {
         for rule in catalog::own_rules(protocol) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
-            let case = Case::named(protocol, rule.id)
-                .unwrap_or_else(|| panic!("{} is not in crates/core/src/find/rules.rs", rule.id));
+            let case =
+                Case::named(protocol, rule.id).unwrap_or_else(|| panic!("{} has no case", rule.id));
             assert!(
                 describe_violation(protocol.profile().name, breaks).is_some(),
-                "{breaks} is not in crates/core/src/find/violations.rs"
+                "no about.rs describes a violation of {breaks}"
             );
             assert_eq!(
                 case.guesses().iter().filter(|it| **it == case.description()).count(),

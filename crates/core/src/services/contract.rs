@@ -6,6 +6,7 @@
 //! process is a program, which only sends messages.
 
 use super::layer::{Node, Parts};
+use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Origin, Reply};
 use crate::protocol::consequence::Consequence;
@@ -34,6 +35,8 @@ use std::rc::Rc;
 pub trait Service: Clone + 'static {
     /// The service's names, options, programs and design choices. The rest comes from the protocol.
     const PROFILE: Profile;
+    /// Titles, keywords and search setups, which pages read without downloading the service.
+    const ABOUT: About = About::NOTHING;
     /// The name of the protocol that it runs on.
     const ON: &'static str;
     /// Its tables of rules.

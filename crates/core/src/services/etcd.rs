@@ -19,6 +19,7 @@
 //!
 //! `design_choices` lists what is left out, and the page shows that list.
 
+mod about;
 mod calls;
 mod client;
 pub mod command;
@@ -45,6 +46,7 @@ use super::contract::{self, Call, Headline, Nodes, Service};
 use super::recipe::resource::{self, FENCING, Resource};
 use super::recipe::{self, Kind, WORK, observer};
 use crate::language::tr;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
 use crate::protocol::consequence::Consequence;
@@ -231,6 +233,7 @@ impl Service for Etcd {
         later_defaults: &[("config-on", "apply"), ("strict-reconfig-check", "on")],
         ..Profile::PLAIN
     };
+    const ABOUT: About = about::ABOUT;
     const ON: &'static str = "raft";
     const RULES: &'static [&'static [&'static Rule]] =
         &[rules::RULES, kubernetes::RULES, recipe::rules::RULES];

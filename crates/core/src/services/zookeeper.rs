@@ -17,6 +17,7 @@
 //!
 //! `design_choices` lists what is left out, and the page shows that list.
 
+mod about;
 mod client;
 pub(crate) mod command;
 mod connection;
@@ -43,6 +44,7 @@ use super::recipe::resource::{self, FENCING, Resource};
 use super::recipe::{self as recipes, WORK, observer};
 use super::words::Parsed;
 use crate::language::tr;
+use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
 use crate::protocol::consequence::Consequence;
@@ -173,6 +175,7 @@ impl Service for ZooKeeper {
         logs_results: true,
         ..Profile::PLAIN
     };
+    const ABOUT: About = about::ABOUT;
     const ON: &'static str = "zab";
     const RULES: &'static [&'static [&'static Rule]] =
         &[rules::RULES, recipes::rules::RULES, recipe::rules::RULES];

@@ -1,26 +1,8 @@
 //! Sources by the names that a student knows. Rules, JSON and the list of rules keep the short, exact form, such as "PMS §2.2".
 
+use crate::catalog::about;
 use crate::language::lookup;
 use crate::sim::trace::{SIMULATION, TraceLine};
-
-/// Each abbreviation or repository, with its full name.
-const WORKS: &[(&str, &str)] = &[
-    ("PMS", "Paxos Made Simple"),
-    ("PMMC", "Paxos Made Moderately Complex"),
-    ("DSLabs", "University of Washington's Paxos lab"),
-    ("Paxos.tla", "TLA+ specification of Paxos"),
-    ("Voting.tla", "TLA+ specification of Paxos"),
-    ("raft.tla", "TLA+ specification of Raft"),
-    ("PBFT", "Practical Byzantine Fault Tolerance"),
-    ("pbft.tla", "TLA+ specification of PBFT"),
-    ("Zab.tla", "TLA+ specification of ZAB"),
-    ("etcd-io/raft", "etcd's Raft library"),
-    ("client-go", "Kubernetes client library"),
-    ("apiserver", "Kubernetes API server"),
-    ("PD", "TiKV's Placement Driver"),
-    ("Ongaro 2015", "Ongaro's 2015 correction to the Raft thesis"),
-    ("Thomas 1979", "Thomas's 1979 paper on replicated databases"),
-];
 
 /// The name of a rule's or an invariant's source, or its translation if it has one.
 pub fn source_name(section: &str) -> String {
@@ -46,7 +28,7 @@ pub fn sources(line: &TraceLine) -> String {
 fn work_name(source: &str) -> String {
     let (head, detail) = source.split_once(", ").unwrap_or((source, ""));
     let work = head.split(" §").next().unwrap_or(head);
-    let name = WORKS.iter().find(|(short, _)| *short == work).map(|(_, name)| *name);
+    let name = about::sources().rows().find(|(short, _)| *short == work).map(|(_, name)| *name);
     let is_in_word =
         |pair: &[u8]| pair[0].is_ascii_lowercase() && matches!(pair[1], b'.' | b'A'..=b'Z');
     let is_code = detail.as_bytes().windows(2).any(is_in_word) && !detail.contains("step ");

@@ -1,11 +1,160 @@
 //! What pages and searches need to know about a protocol before its code has been downloaded.
+//!
+//! These texts are not fields of the rules, options and invariants that they describe, because a
+//! page that read them there would download the protocol's code as well.
 
-/// A protocol's titles, keywords and search setups.
+/// A protocol's titles, keywords and search setups. `..About::NOTHING` fills in the rest.
+///
+/// A protocol need not repeat the rows of another one whose rules, options or invariants it shares.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct About {}
+pub struct About {
+    /// Further English phrases by which Search finds its lab, separated by commas.
+    pub keywords: &'static str,
+    /// The rules that can be turned off, the most instructive first. A rule without a row is shown
+    /// by its id, and searched on three nodes with the default options.
+    pub rules: &'static [RuleRow],
+    /// The part of a rule's id before the dot, and the heading that sets such safety rules apart
+    /// from those of another protocol in Settings.
+    pub rule_headings: &'static [(&'static str, &'static str)],
+    /// The name and the title of each invariant that no paper names. A name has the same title in
+    /// every protocol.
+    pub invariant_titles: &'static [(&'static str, &'static str)],
+    /// The name of each invariant that a safety rule protects, and its violation in plain words.
+    pub violations: &'static [(&'static str, &'static str)],
+    /// Like `violations`, for an invariant whose name means something else in other protocols.
+    pub own_violations: &'static [(&'static str, &'static str)],
+    /// Each option's name in scenarios, its name in Settings, and its topic there.
+    pub options: &'static [(&'static str, &'static str, OptionTopic)],
+    /// Each abbreviation or repository that its rules cite, with the name that a student knows.
+    pub sources: &'static [(&'static str, &'static str)],
+}
 
 impl About {
     /// The description of a protocol that declares nothing.
-    pub const NOTHING: About = About {};
+    pub const NOTHING: About = About {
+        keywords: "",
+        rules: &[],
+        rule_headings: &[],
+        invariant_titles: &[],
+        violations: &[],
+        own_violations: &[],
+        options: &[],
+        sources: &[],
+    };
 }
+
+/// The group in which Settings lists an option.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OptionTopic {
+    /// The delivery of messages.
+    Network,
+    /// Timeouts and intervals.
+    Timers,
+    /// Disks and snapshots.
+    Disk,
+    /// Clients and their load.
+    Clients,
+    /// Leader election.
+    Election,
+    /// Log replication.
+    Replication,
+    /// Anything else.
+    Other,
+}
+
+/// The title of a rule that can be turned off, and the setup in which a search finds a violation.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct RuleRow {
+    /// The rule's id.
+    pub rule: &'static str,
+    /// The rule in a few English words.
+    pub title: &'static str,
+    /// The heading of the topic that begins with this rule.
+    pub topic: Option<&'static str>,
+    /// True if Find a bug offers the rule. The fields below matter only then.
+    pub is_searched: bool,
+    /// The position of the right guess, from 0. Links name a guess by its position, so this must
+    /// not change.
+    pub position: usize,
+    /// The options that every run has.
+    pub options: &'static [(&'static str, &'static str)],
+    /// The size of the cluster.
+    pub nodes: u8,
+    /// True if an operator changes the membership, transfers leadership and takes snapshots.
+    pub has_operator: bool,
+    /// True if the search looks for the worst case, in which an acknowledged write is lost.
+    pub loses_a_write: bool,
+}
+
+/// The row of a rule that Find a bug offers, with the position of the right guess.
+pub const fn safety_rule(rule: &'static str, title: &'static str, position: usize) -> RuleRow {
+    RuleRow { is_searched: true, position, ..other_rule(rule, title) }
+}
+
+/// The row of any other rule that can be turned off.
+pub const fn other_rule(rule: &'static str, title: &'static str) -> RuleRow {
+    RuleRow {
+        rule,
+        title,
+        topic: None,
+        is_searched: false,
+        position: 0,
+        options: &[],
+        nodes: 3,
+        has_operator: false,
+        loses_a_write: false,
+    }
+}
+
+impl RuleRow {
+    /// Begins a topic, which lasts until the next one begins.
+    pub const fn begins(self, heading: &'static str) -> RuleRow {
+        RuleRow { topic: Some(heading), ..self }
+    }
+
+    /// Sets options in every run of the search.
+    pub const fn set(self, options: &'static [(&'static str, &'static str)]) -> RuleRow {
+        RuleRow { options, ..self }
+    }
+
+    /// Searches a cluster of this size.
+    pub const fn nodes(self, nodes: u8) -> RuleRow {
+        RuleRow { nodes, ..self }
+    }
+
+    /// Adds an operator to the search.
+    pub const fn operator(self) -> RuleRow {
+        RuleRow { has_operator: true, ..self }
+    }
+
+    /// Searches for the loss of an acknowledged write.
+    pub const fn loses_a_write(self) -> RuleRow {
+        RuleRow { loses_a_write: true, ..self }
+    }
+}
+
+/// Takes one field from each `(name, About)` of a constant list, and returns a `&[(name, field)]`.
+///
+/// The compiler does the copying, so a page that reads one field does not download the others.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! about_column {
+    ($abouts:expr, $field:ident) => {
+        const {
+            &{
+                let nothing = ("", $crate::protocol::about::About::NOTHING.$field);
+                let mut column = [nothing; $abouts.len()];
+                let mut index = 0;
+                while index < column.len() {
+                    column[index] = ($abouts[index].0, $abouts[index].1.$field);
+                    index += 1;
+                }
+                column
+            }
+        }
+    };
+}
+#[doc(hidden)]
+pub use about_column;

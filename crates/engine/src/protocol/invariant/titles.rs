@@ -1,31 +1,13 @@
-//! The names under which people read about invariants. Scenarios, conditions and JSON use `Invariant::name`, which never changes.
+//! The names under which people read about invariants. Scenarios, conditions and JSON use
+//! `Invariant::name`, which never changes.
 
-/// The name and the title of each invariant that no paper names.
-const TITLES: &[(&str, &str)] = &[
-    ("Commit Within Log", "Commit Index Validity"),
-    ("Commit Never Falls", "Commit Monotonicity"),
-    ("Terms Never Fall", "Term Monotonicity"),
-    ("One Vote a Term", "One Vote per Term"),
-    ("Match Is Durable", "Acknowledgment Durability"),
-    ("Committed Is Durable", "Commit Durability"),
-    ("Next Above Match", "Next Index Validity"),
-    ("Quorums Overlap", "Quorum Intersection"),
-    ("Learned Is Chosen", "Learner Safety"),
-    ("Decided Is Chosen", "Learner Safety"),
-    ("Promise Monotonic", "Promise Monotonicity"),
-    ("One Value a Ballot", "One Value per Proposal"),
-    ("One Value a Ballot and Slot", "One Value per Ballot"),
-    ("Votes Safe", "Acceptor Safety"),
-    ("Honest Promise", "Promise Accuracy"),
-    ("Highest Reported Value", "Proposal Safety"),
-    ("Executed Prefix", "State Machine Safety"),
-    ("No Gap Executed", "In-Order Execution"),
-    ("Newest Write Kept", "Last Write Wins"),
-    ("One Leader an Epoch", "One Leader per Epoch"),
-    ("Initial History Complete", "History Completeness"),
-    ("One Transaction a Zxid", "Zxid Uniqueness"),
-    ("Epochs Never Fall", "Epoch Monotonicity"),
-    ("Acknowledged Is Durable", "Acknowledgment Durability"),
+use crate::protocol::about::about_column;
+use crate::{fleet, protocols};
+
+/// The titles of the invariants that the core checks. They cannot be declared there, because the
+/// engine's own sentences name them, and the engine cannot see the core.
+const OF_THE_CORE: &[(&str, &str)] = &[
+    // etcd
     ("Same Machine", "Replica Consistency"),
     ("Key Fields", "Key Versioning"),
     ("Leases and Keys Agree", "Lease Consistency"),
@@ -36,6 +18,7 @@ const TITLES: &[(&str, &str)] = &[
     ("Acknowledged Is Committed", "Write Durability"),
     ("Bound Once", "One Node per Pod"),
     ("Caches Are a Past", "Cache Consistency"),
+    // ZooKeeper
     ("Same Tree", "Replica Consistency"),
     ("Tree", "Tree Integrity"),
     ("Versions", "Znode Versioning"),
@@ -45,17 +28,10 @@ const TITLES: &[(&str, &str)] = &[
     ("Event Before Data", "Watch Ordering"),
     ("Session Kept", "Minimum Session Lifetime"),
     ("No Forgotten Waiter", "No Lost Wakeup"),
+    // The lock recipes
     ("One Holder", "Mutual Exclusion"),
     ("Tokens Rise", "Token Monotonicity"),
-    ("Ranges Tile the Keys", "Key Space Coverage"),
-    ("No Overlap on a Store", "Replica Disjointness"),
-    ("Epochs Grow", "Range Epoch Monotonicity"),
-    ("Keys Within Bounds", "Range Containment"),
-    ("Same Birth", "Split Consistency"),
-    ("Quiet Means Equal", "Quiescence Safety"),
-    ("Enough Replicas", "Replica Preservation"),
-    ("SafetyInv", "Execution Safety"),
-    ("CommittedInv", "Commit Safety"),
+    // A learner's own code
     ("Runs Without Error", "Error-Free Execution"),
     ("Same Commands", "Total Order"),
     ("Only Client Commands", "Validity"),
@@ -63,5 +39,7 @@ const TITLES: &[(&str, &str)] = &[
 
 /// The name to show for an invariant.
 pub fn title(name: &str) -> &str {
-    TITLES.iter().find(|(known, _)| *known == name).map_or(name, |(_, title)| *title)
+    let of_protocols = about_column!(protocols::ABOUTS, invariant_titles).iter().map(|it| it.1);
+    let tables = of_protocols.chain([const { fleet::about::ABOUT.invariant_titles }, OF_THE_CORE]);
+    tables.flatten().find(|(known, _)| *known == name).map_or(name, |(_, title)| *title)
 }

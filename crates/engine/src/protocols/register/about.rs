@@ -1,5 +1,14 @@
 //! What the other pages and the searches say about the register.
 
-use crate::protocol::about::About;
+use crate::protocol::about::{About, RuleRow, safety_rule};
 
-pub(super) const ABOUT: About = About::NOTHING;
+pub(super) const ABOUT: About = About {
+    rules: RULES,
+    invariant_titles: &[("Newest Write Kept", "Last Write Wins")],
+    violations: &[("Newest Write Kept", "An older write overwrites a newer one")],
+    sources: &[("Thomas 1979", "Thomas's 1979 paper on replicated databases")],
+    ..About::NOTHING
+};
+
+const RULES: &[RuleRow] =
+    &[safety_rule("register.newest-wins", "Keep the write with the later timestamp", 1)];

@@ -1,5 +1,24 @@
 //! What the other pages and the searches say about two-phase commit over Raft.
 
-use crate::protocol::about::About;
+use crate::protocol::about::{About, RuleRow, safety_rule};
+use crate::translation::msg;
 
-pub(super) const ABOUT: About = About::NOTHING;
+pub(super) const ABOUT: About = About {
+    keywords: "2PC over consensus, distributed transactions",
+    rules: RULES,
+    rule_headings: &[("two-phase-commit-raft", msg!("Two-phase commit"))],
+    ..About::NOTHING
+};
+
+const RULES: &[RuleRow] = &[
+    safety_rule(
+        "two-phase-commit-raft.commit-before-announcing",
+        "Replicate the decision before sending it",
+        1,
+    ),
+    safety_rule(
+        "two-phase-commit-raft.recover-from-log",
+        "Recover from the log before aborting",
+        0,
+    ),
+];

@@ -1,7 +1,8 @@
 //! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
 use crate::web::lab::state::LabState;
-use crate::web::topics::{self, Topic, option_names};
+use crate::web::topics::options::{NETWORK, TIMERS};
+use crate::web::topics::{self, Topic};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
@@ -53,33 +54,33 @@ fn changed(count: usize) -> Html {
 }
 
 fn options(state: &LabState) -> Html {
-    let (session, scene) = (state.run.session(), &state.run.shown.scene);
+    let session = state.run.session();
+    let scene = &state.run.shown.scene;
+    let title = |option: &OptionSpec| topics::options::name(session.protocol(), option.name);
     let topic = |(heading, options): Topic<(&'static OptionSpec, OptionValue)>| {
         let switch = match heading {
-            topics::NETWORK => {
-                Some(("network", tr!("Deliver messages manually"), scene.network_manual))
-            }
-            topics::TIMERS => Some(("timers", tr!("Trigger timers manually"), scene.timers_manual)),
+            NETWORK => Some(("network", tr!("Deliver messages manually"), scene.network_manual)),
+            TIMERS => Some(("timers", tr!("Trigger timers manually"), scene.timers_manual)),
             _ => None,
         };
         let differing =
             options.iter().filter(|(it, value)| value.to_string() != session.default_of(it));
         let count = differing.count() + usize::from(switch.is_some_and(|(.., is_on)| is_on));
-        let names: Vec<&str> = options.iter().map(|(it, _)| option_names::of(it.name)).collect();
+        let names: Vec<&str> = options.iter().map(|(it, _)| title(it)).collect();
         let body = html! {
             <>
                 { switch.map(|(what, says, is_on)| manual(what, says, is_on)) }
-                { for options.iter().map(|(it, value)| option(it, value, session.default_of(it))) }
+                { for options.iter().map(|(it, value)| option(it, title(it), value, session.default_of(it))) }
             </>
         };
         group(heading, changed(count), names.join(", "), body)
     };
     // The quorum sizes are set with the cluster, because they cannot change during a run.
     let live = session.options().into_iter().filter(|(it, _)| it.kind != OptionKind::Quorum);
-    let mut all = topics::options(live.map(|it| (it.0.name, it)));
+    let mut all = topics::options::group(session.protocol(), live.map(|it| (it.0.name, it)));
     // Timers can be triggered manually even if the protocol has no option for them.
-    if all.iter().all(|(heading, _)| *heading != topics::TIMERS) {
-        all.insert(1, (topics::TIMERS, Vec::new()));
+    if all.iter().all(|(heading, _)| *heading != TIMERS) {
+        all.insert(1, (TIMERS, Vec::new()));
     }
     all.into_iter().map(topic).collect()
 }
@@ -133,7 +134,12 @@ fn manual(what: &'static str, says: &'static str, is_manual: bool) -> Html {
     }
 }
 
-fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> Html {
+fn option(
+    choice: &'static OptionSpec,
+    title: &'static str,
+    setting: &OptionValue,
+    default: &str,
+) -> Html {
     let name = choice.name;
     let value = setting.to_string();
     let is_default = value == default;
@@ -159,7 +165,7 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
     };
     html! {
         <div class="option">
-            <label for={name} title={format!("set {name}")}><b>{ option_names::of(name) }</b></label>
+            <label for={name} title={format!("set {name}")}><b>{ title }</b></label>
             { control }
             <p class="mid">{ lookup(choice.description) }</p>
             if !is_default {
