@@ -22,12 +22,20 @@ pub struct Controllers {
     nodes: Vec<Health>,
 }
 
-/// A node and the version of its Lease as they were seen last, and since when they have been so, on this clock.
+/// A node and the version of its Lease, and when this controller last saw either of them change, on
+/// its own clock.
 #[derive(Clone)]
 struct Health {
     node: Rc<Object>,
     lease: u64,
     since: Micros,
+}
+
+impl Health {
+    /// True if the node is marked as ready, and has shown a sign of life within the grace period.
+    fn is_alive(&self, now: Micros) -> bool {
+        self.node.is_ready && now < self.since + GRACE_PERIOD
+    }
 }
 
 impl Controllers {
@@ -50,83 +58,132 @@ impl Controllers {
         }
     }
 
-    /// The timer: a silent node is given up and tainted, and after a further wait its pods are evicted.
+    /// Checks every node, at regular intervals. A node that has failed sends nothing, so no watch
+    /// event would ever report it.
     pub fn monitor_nodes(&self, informer: &mut Informer, out: &mut Outbox) {
+        // A node is alive if it is ready and this controller has recently seen it or its Lease
+        // change. Only the controller's own clock is used, because a kubelet's clock may differ.
         let now = out.now();
-        let is_heard = |health: &Health| health.node.is_ready && now < health.since + GRACE_PERIOD;
-        let heard = self.nodes.iter().filter(|health| is_heard(health)).count();
-        out.cite(&MONITOR_NODES, facts![heard, all = self.nodes.len()]);
-        for health @ Health { node: object, since, .. } in &self.nodes {
-            let node = Text(&object.id.name);
-            // If all are silent, the fault is more likely the control plane's own.
-            let needs_taint = !object.is_ready && heard > 0;
-            if !informer.is_settled(&object.id) {
-                continue;
-            }
-            if object.is_ready && !is_heard(health) {
-                out.cite(&GIVE_UP_NODE, facts![node, grace = GRACE_PERIOD]);
-                informer.update(object, Change::Ready(false), out);
-            } else if object.is_tainted != needs_taint {
-                let rule = if needs_taint { &TAINT } else { &UNTAINT };
-                out.cite(rule, facts![node]);
-                informer.update(object, Change::Taint(needs_taint), out);
-            } else if object.is_tainted && now >= *since + TOLERATION {
-                for pod in informer.settled(Kind::Pod).pods(&|pod| pod.node == object.id.name) {
-                    out.cite(&EVICT, facts![pod = Text(&pod.id), node, toleration = TOLERATION]);
-                    informer.update(&pod, Change::Delete, out);
-                }
+        let alive = self.nodes.iter().filter(|health| health.is_alive(now)).count();
+        out.cite(&MONITOR_NODES, facts![heard = alive, all = self.nodes.len()]);
+
+        for health in &self.nodes {
+            // Until the cache shows the last write for a node, a check would only repeat it.
+            if informer.is_settled(&health.node.id) {
+                check_node(health, alive > 0, informer, out);
             }
         }
     }
 }
 
-/// The kubelet of a lost node cannot report on its pods, so the node controller does.
+/// Takes the next step for one node. An unresponsive node is first marked as Unknown, then tainted,
+/// and finally loses its pods. `health.since` is when the node or its Lease last changed.
+fn check_node(health: &Health, is_any_alive: bool, informer: &mut Informer, out: &mut Outbox) {
+    let node = &health.node;
+    let name = Text(&node.id.name);
+
+    // The node has stopped renewing its Lease. The controller cannot tell a crash from a partition,
+    // so the status is Unknown. The grace period allows for a few lost renewals.
+    if node.is_ready && !health.is_alive(out.now()) {
+        out.cite(&GIVE_UP_NODE, facts![node = name, grace = GRACE_PERIOD]);
+        informer.update(node, Change::Ready(false), out);
+        return;
+    }
+
+    // A taint leads to eviction, so it is removed once the node is ready again. If no node is
+    // alive, the fault is more likely in the control plane, and the pods would have nowhere to go.
+    let needs_taint = !node.is_ready && is_any_alive;
+    if node.is_tainted != needs_taint {
+        if needs_taint {
+            out.cite(&TAINT, facts![node = name]);
+        } else {
+            out.cite(&UNTAINT, facts![node = name]);
+        }
+        informer.update(node, Change::Taint(needs_taint), out);
+        return;
+    }
+
+    // Pods tolerate the taint for a while, so that a short outage does not move them. Deleting them
+    // makes their ReplicaSet create replacements, although the old containers may still run.
+    if node.is_tainted && out.now() >= health.since + TOLERATION {
+        for pod in informer.settled(Kind::Pod).pods(&|pod| pod.node == node.id.name) {
+            out.cite(&EVICT, facts![pod = Text(&pod.id), node = name, toleration = TOLERATION]);
+            informer.update(&pod, Change::Delete, out);
+        }
+    }
+}
+
+/// Marks the pods on unresponsive nodes as not ready.
 fn mark_pods_not_ready(informer: &mut Informer, out: &mut Outbox) {
+    // `settled` leaves out the pods whose last write the cache does not show yet.
     for pod in informer.settled(Kind::Pod).pods(&|pod| pod.is_ready) {
-        if informer.cache.get(&Kind::Node.named(&pod.node)).is_some_and(|node| !node.is_ready) {
+        // A pod's status normally comes from its kubelet. If that kubelet is unreachable, the pod
+        // would look ready until it is evicted, so the node controller corrects the status.
+        let node = informer.cache.get(&Kind::Node.named(&pod.node));
+        if node.is_some_and(|node| !node.is_ready) {
             out.cite(&MARK_NOT_READY, facts![pod = Text(&pod.id), node = Text(&pod.node)]);
             informer.update(&pod, Change::Ready(false), out);
         }
     }
 }
 
-/// Each deployment has one replica set, of the same name and size.
+/// Gives each Deployment one ReplicaSet with the same name and the same number of replicas.
 fn sync_deployments(informer: &mut Informer, out: &mut Outbox) {
+    // `settled` leaves out the Deployments whose last write the cache does not show yet, because
+    // reconciling them again would repeat that write.
     for deployment in informer.settled(Kind::Deployment).items {
-        let (name, replicas) = (&deployment.id.name, deployment.replicas);
+        let name = &deployment.id.name;
+        let replicas = deployment.replicas;
         let id = Kind::ReplicaSet.named(name);
+
         let verb = match informer.cache.get(&id) {
             None => Verb::Create(Object { replicas, ..Object::owned_by(id, &deployment) }),
-            // The garbage collector first deletes the replica set of an earlier deployment with this name.
+
+            // This ReplicaSet belongs to an earlier Deployment with the same name. The garbage
+            // collector has to delete it first.
             Some(set) if !set.owner.is_empty() && !set.is_owned_by(&deployment) => continue,
+
+            // The update specifies the cached version, so it fails if the cache is stale.
             Some(set) if set.replicas != replicas => {
                 Verb::Update(id, Change::Scale(replicas), Some(set.version))
             }
+
+            // The actual state already matches the desired state.
             Some(_) => continue,
         };
+
         out.cite(&SYNC_DEPLOYMENT, facts![name = Text(name), replicas]);
         informer.write(&deployment.id, verb, out);
     }
 }
 
-/// Each replica set has as many pods as it wants.
+/// Creates or deletes pods until each ReplicaSet has the desired number.
 fn sync_replica_sets(informer: &mut Informer, out: &mut Outbox) {
+    // `settled` leaves out the ReplicaSets whose last writes the cache does not show yet. Counting
+    // their pods now would create or delete too many.
     for set in informer.settled(Kind::ReplicaSet).items {
-        let (name, wanted) = (&set.id.name, set.replicas as usize);
+        let name = Text(&set.id.name);
+        let wanted = set.replicas as usize;
+
+        // `pods` leaves out the pods that are being deleted, so a pod that is stuck on an
+        // unreachable node does not hold up its replacement.
         let pods = informer.cache.pods(&|pod| pod.is_owned_by(&set));
         let seen = pods.len();
+
+        // A new pod has no node, which the scheduler picks. The API server completes its name.
         if seen < wanted {
-            out.cite(
-                &CREATE_PODS,
-                facts![pods = More(wanted - seen, "pod"), name = Text(name), wanted, seen],
-            );
+            let missing = More(wanted - seen, "pod");
+            out.cite(&CREATE_PODS, facts![pods = missing, name, wanted, seen]);
+            for _ in seen..wanted {
+                let pod = Object::owned_by(Kind::Pod.named(&format!("{}-", set.id.name)), &set);
+                informer.write(&set.id, Verb::Create(pod), out);
+            }
         }
-        for _ in seen..wanted {
-            let pod = Object::owned_by(Kind::Pod.named(&format!("{name}-")), &set);
-            informer.write(&set.id, Verb::Create(pod), out);
-        }
+
+        // `surplus` picks the pods whose loss disrupts the least: first those without a node, then
+        // those that are pending, and then those that are not ready.
         for pod in surplus(&pods, wanted) {
-            out.cite(&DELETE_POD, facts![pod = Text(&pod.id), name = Text(name), wanted, seen]);
+            out.cite(&DELETE_POD, facts![pod = Text(&pod.id), name, wanted, seen]);
             informer.write(&set.id, Verb::Update(pod.id.clone(), Change::Delete, None), out);
         }
     }
@@ -147,13 +204,19 @@ fn surplus(pods: &[Rc<Object>], wanted: usize) -> Vec<Rc<Object>> {
     pods.iter().filter(is_surplus).cloned().collect()
 }
 
-/// An object goes when its owner has gone.
+/// Deletes the objects whose owner is gone. Deleting a Deployment removes only that object, so its
+/// ReplicaSet and then its pods would otherwise stay forever.
 fn collect_garbage(informer: &mut Informer, out: &mut Outbox) {
     for kind in [Kind::ReplicaSet, Kind::Pod] {
+        // `settled` leaves out the objects whose last write the cache does not show yet.
         for object in informer.settled(kind).items {
-            if !object.is_deleting
-                && let Some(owner) = informer.cache.missing_owner(&object)
-            {
+            // This pod has already been deleted, and only waits for its kubelet to stop it.
+            if object.is_deleting {
+                continue;
+            }
+
+            // Owners are matched by UID, so a new object with the owner's name does not count.
+            if let Some(owner) = informer.cache.missing_owner(&object) {
                 out.cite(&COLLECT_GARBAGE, facts![object = Text(&object.id), owner = Text(&owner)]);
                 informer.update(&object, Change::Delete, out);
             }

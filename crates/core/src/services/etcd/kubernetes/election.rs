@@ -37,18 +37,24 @@ impl Election {
         }
     }
 
-    /// The timer: the holder renews, all others look.
+    /// Handles the periodic timer: the leader renews the Lease, and a candidate reads it.
     pub fn attempt(&mut self, calls: &mut Calls, out: &mut Outbox) {
         if !self.leads {
-            return self.look(calls, out);
+            self.read_lease(calls, out);
+            return;
         }
+
+        // Retries do not restart the deadline, or a leader that keeps failing would never stop.
         if out.enforces(&STOP_UNLESS_RENEWED) {
             out.keep_timer(Timer::RenewDeadline, RENEW_DEADLINE);
         }
         self.claim(calls, out);
     }
 
-    fn look(&mut self, calls: &mut Calls, out: &mut Outbox) {
+    /// Reads the Lease. A candidate does this periodically, to notice when the holder stops
+    /// renewing it. So does a component whose write has lost to another, to learn who holds the
+    /// Lease now.
+    fn read_lease(&mut self, calls: &mut Calls, out: &mut Outbox) {
         out.cite(&LOOK_AT_LEASE, facts![lease = Text(&self.lease)]);
         self.ask(Verb::Get(self.lease.clone()), calls, out);
     }
@@ -57,7 +63,7 @@ impl Election {
         self.ask(renewal(&self.lease, Some(self.version), out), calls, out);
     }
 
-    /// One call must not use up all the time that there is.
+    /// Sends a request. Its timeout is half of the renew deadline, which leaves time for a retry.
     fn ask(&mut self, verb: Verb, calls: &mut Calls, out: &mut Outbox) {
         let writes = !matches!(verb, Verb::Get(_));
         self.call = Some((calls.ask_api(verb, Micros(RENEW_DEADLINE.0 / 2), out), writes));
@@ -77,7 +83,7 @@ impl Election {
                 self.version = 0;
                 self.claim(calls, out);
             }
-            Err(Status::Conflict | Status::AlreadyExists) => self.look(calls, out),
+            Err(Status::Conflict | Status::AlreadyExists) => self.read_lease(calls, out),
             Err(status) => out.cite(&BACK_OFF, facts![error = status.reason()]),
         }
         if self.call.is_none() {
@@ -85,41 +91,71 @@ impl Election {
         }
     }
 
+    /// Handles the Lease that the API server has returned. `wrote` is true if the request was this
+    /// component's own write, and false if it was a read.
     fn on_lease(&mut self, lease: &Object, wrote: bool, calls: &mut Calls, out: &mut Outbox) {
+        // Every renewal changes the version, so this records when the holder was last seen alive.
         if lease.version != self.version {
-            (self.version, self.since) = (lease.version, out.now());
+            self.version = lease.version;
+            self.since = out.now();
         }
+
+        // The write was a compare-and-swap, so no other candidate has won from the same version.
         if wrote {
             out.cite(&HOLD_LEASE, facts![lease = Text(&self.lease)]);
             self.leads = true;
-            return out.cancel_timer(Timer::RenewDeadline);
+            out.cancel_timer(Timer::RenewDeadline);
+            return;
         }
+
+        // The Lease has this component's name, as after a restart or a lost reply. It may be about
+        // to expire, so only a successful renewal counts.
         if *lease.owner == *out.name() {
-            return self.claim(calls, out);
+            self.claim(calls, out);
+            return;
         }
+
+        // Another component holds the Lease.
         self.leads = false;
         out.cancel_timer(Timer::RenewDeadline);
-        let since = if out.enforces(&JUDGE_BY_OWN_CLOCK) { self.since } else { lease.renewed };
+
+        // The timestamp in the Lease comes from the holder's clock. If that clock is behind, a
+        // Lease that was just renewed looks expired, so the candidate uses only its own clock.
+        let renewed = if out.enforces(&JUDGE_BY_OWN_CLOCK) { self.since } else { lease.renewed };
+
+        // The holder may still be acting as the leader until a whole lease duration has passed.
         let holder = Text(&lease.owner);
-        if out.now() < since + LEASE_DURATION {
-            return out.cite(&STAND_BY, facts![holder]);
+        if out.now() < renewed + LEASE_DURATION {
+            out.cite(&STAND_BY, facts![holder]);
+        } else {
+            out.cite(&JUDGE_BY_OWN_CLOCK, facts![holder, duration = LEASE_DURATION]);
+            self.claim(calls, out);
         }
-        out.cite(&JUDGE_BY_OWN_CLOCK, facts![holder, duration = LEASE_DURATION]);
-        self.claim(calls, out);
     }
 
+    /// Stops leading, because no renewal has succeeded within the renew deadline.
+    ///
+    /// A leader that cannot reach the API server does not see a candidate take over its Lease, so
+    /// it has to stop by itself. The deadline is shorter than the lease duration, so it normally
+    /// stops first. A leader that is paused can still overlap with its successor.
     pub fn on_deadline(&mut self, out: &mut Outbox) {
         out.cite(&STOP_UNLESS_RENEWED, facts![deadline = RENEW_DEADLINE]);
         self.leads = false;
     }
 }
 
-/// The request that makes this node the holder of a Lease as of now. Version 0 is that of a Lease that is not there.
+/// The request that writes this component's name and the current time to a Lease. Other components
+/// take each such change as a sign that the holder is alive.
 pub fn renewal(lease: &Id, version: Option<u64>, out: &mut Outbox) -> Verb {
     out.cite(&RENEW_LEASE, facts![lease = Text(lease)]);
     let change = Change::Renew(out.name().into(), out.now());
+
     match version {
+        // Version 0 means that the Lease does not exist yet. Only one create can succeed.
         Some(0) => Verb::Create(change.of(&Object::new(lease.clone()))),
+
+        // A candidate specifies the version that it has seen, so two candidates cannot both win. A
+        // kubelet specifies none, because no other component writes its Lease.
         _ => Verb::Update(lease.clone(), change, version),
     }
 }

@@ -1,4 +1,5 @@
-//! A component's copy of the objects, kept by a list and a watch, and its writes that the copy does not show yet.
+//! A component's informer: its cache of the objects, which a list and a watch keep up to date, and
+//! its writes that the cache does not show yet.
 
 use super::api::{Change, Response, Selector, Status, Verb};
 use super::object::{Id, Kind, Object, Objects};
@@ -13,14 +14,14 @@ use crate::services::etcd::{Outbox, REQUEST_TIMEOUT, Timer};
 pub struct Informer {
     pub calls: Calls,
     pub selector: Selector,
-    /// The copy; its revision is 0 before the first list.
+    /// The cache; its revision is 0 before the first list.
     pub cache: Objects,
     feed: Feed,
     /// Objects about which it has written. It does nothing more about one until it knows what came of that.
     writes: Vec<(Id, Write)>,
 }
 
-/// What keeps the copy up to date, with the number of the call.
+/// What keeps the cache up to date, with the number of the call.
 #[derive(Clone, Copy, PartialEq)]
 enum Feed {
     MustList,
@@ -31,16 +32,16 @@ enum Feed {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Write {
-    /// This call has no answer yet.
-    Asked(u64),
-    /// It made this revision.
-    Made(u64),
+    /// This call has no reply yet.
+    InFlight(u64),
+    /// It was stored at this revision.
+    Stored(u64),
     /// It waits for the next retry.
     Failed,
 }
 
 /// How long a client of an API server waits: longer than that server waits for etcd.
-pub fn patience(out: &Outbox) -> Micros {
+pub fn api_timeout(out: &Outbox) -> Micros {
     Micros(out.length(&REQUEST_TIMEOUT).0 * 3 / 2)
 }
 
@@ -59,84 +60,133 @@ impl Informer {
         matches!(self.feed, Feed::Watching(_))
     }
 
-    /// The timer: lists or watches if it has to, and may write again what has failed.
+    /// Handles the timer that fires when the component starts, and some time after a failure.
     pub fn retry(&mut self, out: &mut Outbox) {
+        // The objects whose writes have failed can be reconciled again.
         self.forget(&|write| write == Write::Failed);
+
         match self.feed {
+            // A watch reports only changes, so the cache must first be filled by a list.
             Feed::MustList => {
                 out.cite(&LIST, facts![server = self.calls.server]);
                 self.feed = Feed::Listing(self.ask(Verb::List(self.selector.clone()), out));
             }
+
+            // The cache only lacks the changes since its watch broke. With the rule off, the new
+            // watch starts from now, and the cache never learns of those changes.
             Feed::MustWatch => {
-                self.watch(out.enforces(&RESUME_FROM_LAST).then_some(self.cache.revision), out)
+                let after = out.enforces(&RESUME_FROM_LAST).then_some(self.cache.revision);
+                self.watch(after, out);
             }
-            _ => {}
+
+            Feed::Listing(_) | Feed::Watching(_) => {}
         }
     }
 
+    /// Watches for the changes after a revision, which is that of the cache's last list or event.
+    ///
+    /// `after` is `None` only if the rule is off. The watch then starts from now, so the cache
+    /// misses every change that happened while it had no watch, and nothing tells it so.
     fn watch(&mut self, after: Option<u64>, out: &mut Outbox) {
         out.cite(&RESUME_FROM_LAST, facts![server = self.calls.server, after]);
         self.feed = Feed::Watching(self.ask(Verb::Watch(self.selector.clone(), after), out));
     }
 
     pub fn ask(&mut self, verb: Verb, out: &mut Outbox) -> u64 {
-        self.calls.ask_api(verb, patience(out), out)
+        self.calls.ask_api(verb, api_timeout(out), out)
     }
 
+    /// Handles the API server's response to a list, a watch or a write.
     pub fn on_reply(&mut self, number: u64, response: &Response, out: &mut Outbox) {
-        let (is_list, is_watch) =
-            (self.feed == Feed::Listing(number), self.feed == Feed::Watching(number));
+        let is_list = self.feed == Feed::Listing(number);
+        let is_watch = self.feed == Feed::Watching(number);
+        let write = self.writes.iter().position(|(_, write)| *write == Write::InFlight(number));
         self.calls.on_reply(number, is_watch && response.is_ok(), out);
-        let write = self.writes.iter_mut().find(|(_, write)| *write == Write::Asked(number));
+
         match (response, write) {
             (Ok(objects), _) if is_list => {
                 self.cache = objects.clone();
                 self.watch(Some(objects.revision), out);
             }
             (Ok(_), _) if is_watch => out.cite(&WATCHING, facts![revision = self.cache.revision]),
-            (Ok(made), Some((about, write))) => {
-                let is_awaited =
-                    about.kind != Kind::ReplicaSet || out.enforces(&EXPECT_OWN_CREATES);
-                out.cite(&EXPECT_OWN_CREATES, facts![revision = made.revision]);
-                *write = Write::Made(if is_awaited { made.revision } else { 0 });
-            }
-            (Err(status), write) if is_list || is_watch || write.is_some() => {
-                let rule = if *status == Status::Gone { &RELIST } else { &BACK_OFF };
-                out.cite(rule, facts![error = status.reason()]);
-                match write {
-                    Some((_, write)) => *write = Write::Failed,
-                    None if is_list || *status == Status::Gone => self.feed = Feed::MustList,
-                    None => self.feed = Feed::MustWatch,
-                }
-                self.calls.back_off(Timer::Retry, out);
+            (Ok(stored), Some(index)) => self.on_stored(index, stored.revision, out),
+            (Err(status), _) if is_list || is_watch || write.is_some() => {
+                self.on_error(*status, write, out)
             }
             _ => {}
         }
-        // A load balancer would take an API server out that has lost etcd.
+
+        // A load balancer would stop using an API server that has lost etcd.
         if matches!(response, Err(Status::NotReady)) {
             self.calls.move_on(out);
         }
         self.forget_seen();
     }
 
-    pub fn on_event(&mut self, number: u64, event: &Objects, out: &mut Outbox) {
-        if self.feed == Feed::Watching(number) {
-            out.cite(&INFORM, facts![revision = event.revision, object = Text(&event.items[0].id)]);
-            self.cache.update(event);
-            self.forget_seen();
+    /// Records that one of this component's writes was stored at `revision`. The object that the
+    /// write was made for is not reconciled again until the cache has reached the recorded
+    /// revision.
+    fn on_stored(&mut self, index: usize, revision: u64, out: &mut Outbox) {
+        let (object, write) = &mut self.writes[index];
+        out.cite(&EXPECT_OWN_CREATES, facts![revision]);
+
+        // The reply can arrive before the watch event. A ReplicaSet controller that counted its
+        // pods in between would miss the new ones, and create them again. Switching the rule off
+        // affects only that controller, which then waits for revision 0, that is, not at all.
+        let must_wait = object.kind != Kind::ReplicaSet || out.enforces(&EXPECT_OWN_CREATES);
+        *write = Write::Stored(if must_wait { revision } else { 0 });
+    }
+
+    /// Handles the failure of a write, if `write` has its index, or else of the list or the watch.
+    fn on_error(&mut self, status: Status, write: Option<usize>, out: &mut Outbox) {
+        let is_gone = status == Status::Gone;
+        if is_gone {
+            out.cite(&RELIST, facts![error = status.reason()]);
+        } else {
+            out.cite(&BACK_OFF, facts![error = status.reason()]);
         }
+
+        if let Some(index) = write {
+            // The write is not simply repeated. Its object is reconciled again after the delay.
+            self.writes[index].1 = Write::Failed;
+        } else if is_gone || matches!(self.feed, Feed::Listing(_)) {
+            // 410 Gone means that the API server does not have the events that the cache lacks, so
+            // only a new list can bring the cache up to date. A failed list is also repeated.
+            self.feed = Feed::MustList;
+        } else {
+            // After any other error, the watch can resume from the cache's revision.
+            self.feed = Feed::MustWatch;
+        }
+
+        // The delay keeps the components from flooding an API server that is in trouble.
+        self.calls.back_off(Timer::Retry, out);
+    }
+
+    /// Applies a watch event to the cache. Afterward, the component reconciles from the whole cache
+    /// and not from the event, so it does not matter which events led to that state.
+    pub fn on_event(&mut self, number: u64, event: &Objects, out: &mut Outbox) {
+        // An event from an earlier watch could take the cache back to an older revision.
+        if self.feed != Feed::Watching(number) {
+            return;
+        }
+
+        out.cite(&INFORM, facts![revision = event.revision, object = Text(&event.items[0].id)]);
+        self.cache.update(event);
+
+        // The cache may now show this component's own writes, so it can stop waiting for them.
+        self.forget_seen();
     }
 
     fn forget_seen(&mut self) {
         let seen = self.cache.revision;
-        self.forget(&|write| matches!(write, Write::Made(revision) if revision <= seen));
+        self.forget(&|write| matches!(write, Write::Stored(revision) if revision <= seen));
     }
 
     fn forget(&mut self, is_over: &dyn Fn(Write) -> bool) {
         self.writes.retain(|(_, write)| !is_over(*write));
     }
 
-    /// True if the copy shows all that it has written about an object.
+    /// True if the cache shows all that it has written about an object.
     pub fn is_settled(&self, about: &Id) -> bool {
         self.writes.iter().all(|(id, _)| id != about)
     }
@@ -149,10 +199,10 @@ impl Informer {
     /// Writes, for the sake of this object.
     pub fn write(&mut self, about: &Id, verb: Verb, out: &mut Outbox) {
         let number = self.ask(verb, out);
-        self.writes.push((about.clone(), Write::Asked(number)));
+        self.writes.push((about.clone(), Write::InFlight(number)));
     }
 
-    /// Changes an object, if it is still as the copy has it.
+    /// Changes an object, if it is still as the cache has it.
     pub fn update(&mut self, object: &Object, change: Change, out: &mut Outbox) {
         self.write(&object.id, Verb::Update(object.id.clone(), change, Some(object.version)), out);
     }

@@ -1,7 +1,7 @@
 //! kubectl, which sends a request to an API server and prints the response.
 
 use super::api::{Change, Response, Selector, Status, Verb};
-use super::informer::patience;
+use super::informer::api_timeout;
 use super::object::{Id, Kind, Object, REPLICAS_MAX, is_name};
 use super::rules::*;
 use crate::language::msg;
@@ -136,65 +136,83 @@ impl Kubectl {
         if let Operation::Service(command) = &instruction.operation
             && let Some(command) = command.open::<Command>().cloned()
         {
-            (self.last, self.printed) = (Some((instruction.clone(), out.now())), None);
+            self.last = Some((instruction.clone(), out.now()));
+            self.printed = None;
             self.transcript.command(&instruction);
             self.ask(instruction, command, out);
         }
     }
 
+    /// Sends one request to an API server. kubectl never contacts etcd or a node directly.
     fn ask(&mut self, instruction: Instruction, command: Command, out: &mut Outbox) {
-        out.cite(&ASK, facts![server = instruction.to, request = Text(&command.0)]);
+        let Command(request, _) = &command;
+        out.cite(&ASK, facts![server = instruction.to, request = Text(request)]);
         self.calls.server = instruction.to;
-        self.open.push((
-            self.calls.ask_api(command.0.clone(), patience(out), out),
-            (instruction, command),
-        ));
+        let number = self.calls.ask_api(request.clone(), api_timeout(out), out);
+
+        // The command says what follows the reply. For `apply`, the first request is a get, whose
+        // result decides whether to create the object or to update it.
+        self.open.push((number, (instruction, command)));
     }
 
+    /// Handles the API server's response, and either sends the next request or prints the result.
     fn on_reply(&mut self, number: u64, response: Response, out: &mut Outbox) {
-        let Some((instruction, Command(verb, then))) = take(&mut self.open, number) else { return };
-        let text = match (verb.clone(), then, &response) {
-            (Verb::Get(id), Then::Apply(replicas), Err(Status::NotFound)) => {
-                return self.ask(instruction, create(id, replicas), out);
+        let Some((instruction, command)) = take(&mut self.open, number) else { return };
+
+        // `apply` has read the object. It creates one that is missing, and updates one that
+        // differs.
+        if let Command(Verb::Get(id), Then::Apply(replicas)) = &command {
+            match &response {
+                Err(Status::NotFound) => {
+                    return self.ask(instruction, create(id.clone(), *replicas), out);
+                }
+                Ok(found) if found.items[0].replicas != *replicas => {
+                    let update = Verb::Update(id.clone(), Change::Scale(*replicas), None);
+                    return self.ask(instruction, Command(update, Then::Print("configured")), out);
+                }
+                _ => {}
             }
-            (Verb::Get(id), Then::Apply(replicas), Ok(found))
-                if found.items[0].replicas != replicas =>
-            {
-                return self.ask(
-                    instruction,
-                    Command(
-                        Verb::Update(id, Change::Scale(replicas), None),
-                        Then::Print("configured"),
-                    ),
-                    out,
-                );
-            }
-            (_, _, Err(status)) => status.to_string(),
-            (_, Then::Apply(_), _) => "unchanged".to_string(),
-            (_, Then::Print(word), _) => word.to_string(),
-            (_, Then::List, Ok(found)) if found.items.is_empty() => {
-                "No resources found".to_string()
-            }
-            (_, Then::List, Ok(found)) => {
+        }
+
+        self.print(&instruction, command, response, out);
+    }
+
+    /// Prints the response to a command's last request.
+    fn print(
+        &mut self,
+        instruction: &Instruction,
+        command: Command,
+        response: Response,
+        out: &mut Outbox,
+    ) {
+        let Command(_, then) = command;
+        let text = match (then, &response) {
+            (_, Err(status)) => status.to_string(),
+
+            // `apply` gets here only if the object already matched, so it wrote nothing.
+            (Then::Apply(_), _) => "unchanged".to_string(),
+
+            // A word such as "created" means only that etcd has stored the desired state. The
+            // controllers, the scheduler and the kubelets act on it later.
+            (Then::Print(word), _) => word.to_string(),
+
+            (Then::List, Ok(found)) if found.items.is_empty() => "No resources found".to_string(),
+            (Then::List, Ok(found)) => {
                 found.items.iter().map(|it| row(it)).collect::<Vec<_>>().join(", ")
             }
         };
         out.cite(&PRINT, facts![text]);
-        out.report(&instruction, &text);
-        self.transcript.output(Output {
-            command: Command(verb, then),
-            response: response.clone(),
-            text: text.clone(),
-        });
-        if let Some((_, since)) =
-            self.last.as_ref().filter(|(last, _)| last.sequence == instruction.sequence)
+        out.report(instruction, &text);
+
+        // A late response to an earlier command must not pass for the latest command's output.
+        if let Some((latest, started)) = &self.last
+            && latest.sequence == instruction.sequence
         {
-            self.printed = Some(CommandOutput {
-                text,
-                is_error: response.is_err(),
-                after: out.now().saturating_sub(*since),
-            });
+            let is_error = response.is_err();
+            let after = out.now().saturating_sub(*started);
+            self.printed = Some(CommandOutput { text: text.clone(), is_error, after });
         }
+        self.transcript.output(Output { command, response, text });
     }
 
     pub(crate) fn inspect(&self, see: &mut dyn Inspect) {

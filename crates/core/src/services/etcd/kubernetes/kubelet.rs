@@ -29,23 +29,41 @@ pub struct Kubelet {
 impl Kubelet {
     pub fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
         report_ready(informer, out);
-        while let Some(place) = self
-            .running
-            .iter()
-            .position(|pod| informer.cache.get(&pod.id).is_none_or(|it| it.is_deleting))
-        {
-            out.cite(&STOP_CONTAINER, facts![pod = Text(&self.running.remove(place).id)]);
+        self.stop_containers(informer, out);
+        self.report_pods(informer, out);
+    }
+
+    /// Stops the containers whose pods are marked for deletion, or are gone from the cache.
+    ///
+    /// Only the cache decides. If the API server is unreachable, the cache stays as it is, so an
+    /// outage of the control plane stops no container.
+    fn stop_containers(&mut self, informer: &Informer, out: &mut Outbox) {
+        let is_deleted =
+            |pod: &Rc<Object>| informer.cache.get(&pod.id).is_none_or(|it| it.is_deleting);
+
+        while let Some(index) = self.running.iter().position(is_deleted) {
+            let pod = self.running.remove(index);
+            out.cite(&STOP_CONTAINER, facts![pod = Text(&pod.id)]);
         }
-        // The node controller would mark a pod as not ready again, until the node itself is ready.
-        let is_ready =
-            informer.cache.get(&Kind::Node.named(out.name())).is_some_and(|it| it.is_ready);
+    }
+
+    /// Reports each pod whose stored status differs from its actual state. Only the kubelet knows
+    /// what is really running on its node. It reports the node's own status in the same way.
+    fn report_pods(&self, informer: &mut Informer, out: &mut Outbox) {
+        let node = informer.cache.get(&Kind::Node.named(out.name()));
+        let is_node_ready = node.is_some_and(|node| node.is_ready);
+
+        // `settled` leaves out the pods whose last report the cache does not show yet.
         for pod in informer.settled(Kind::Pod).items {
             if pod.is_deleting {
+                // The container has been stopped, so the Pod object can finally be removed.
                 out.cite(&REPORT, facts![object = Text(&pod.id), state = tr!("stopped")]);
                 informer.update(&pod, Change::Remove, out);
             } else if !self.runs(&pod) {
+                // There is nothing to report until this timer has started the container.
                 out.keep_timer(Timer::Work, START);
-            } else if !pod.is_ready && is_ready {
+            } else if !pod.is_ready && is_node_ready {
+                // The node must be ready first, or the node controller would undo this report.
                 out.cite(&REPORT, facts![object = Text(&pod.id), state = "Running"]);
                 informer.update(&pod, Change::Ready(true), out);
             }
@@ -56,7 +74,11 @@ impl Kubelet {
         self.running.iter().any(|known| known.id == pod.id)
     }
 
+    /// Starts a container for each pod that should run here but does not. No component tells the
+    /// kubelet to do so: it learns of a binding from its watch.
     pub fn start_containers(&mut self, informer: &Informer, out: &mut Outbox) {
+        // A kubelet's cache has only the pods that are bound to its node, and `pods` leaves out
+        // those that are being deleted.
         for pod in informer.cache.pods(&|pod| !self.runs(pod)) {
             out.cite(&START_CONTAINER, facts![pod = Text(&pod.id)]);
             self.running.push(pod);

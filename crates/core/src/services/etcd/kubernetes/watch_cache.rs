@@ -1,4 +1,5 @@
-//! The watch cache of an API server: all objects as of one revision, the last events, and those who wait for the next.
+//! The watch cache of an API server: all objects as of one revision, the recent events, and the
+//! clients that wait for more.
 
 use super::api::{Response, Selector, Status};
 use super::object::{Object, Objects};
@@ -44,59 +45,87 @@ impl WatchCache {
         }
     }
 
+    /// Handles a watch event from etcd, which has the objects that one revision has changed.
     pub fn on_event(&mut self, changed: Objects, out: &mut Outbox) {
+        let event = self.event_for(changed);
+        self.objects.update(&event);
+
+        // One watch on etcd serves all clients, so etcd's load does not grow with their number.
+        // Each client gets only the objects that its selector matches.
+        let mut notified = NodeSet::EMPTY;
+        for watch in &self.watches {
+            if watch.notify(&event, out) {
+                notified.insert(watch.call.client);
+            }
+        }
+        out.cite(&PASS_EVENT, facts![revision = event.revision, told = notified]);
+
+        // Recent events are kept, so that a client can resume its watch without a new list.
+        self.events.push(Rc::new(event));
+        if self.events.len() > WINDOW {
+            self.oldest = self.events.remove(0).revision;
+        }
+
+        // The cache may have reached the revision that a list request was waiting for.
+        for Reader { call, selector, revision } in std::mem::take(&mut self.lists) {
+            self.list(call, selector, revision, out);
+        }
+    }
+
+    /// The event that clients get for the objects that one revision has changed.
+    fn event_for(&self, changed: Objects) -> Objects {
         let mut event = Objects { revision: changed.revision, items: Vec::new() };
         for new in changed.items {
-            // Who has selected an object by what it was has to hear that it is gone.
-            let has_left =
-                |old: &&Rc<Object>| new.is_gone || (!old.node.is_empty() && old.node != new.node);
-            if let Some(old) = self.objects.get(&new.id).filter(has_left) {
+            // A watch that selected the object by its old fields must learn that it is gone.
+            if let Some(old) = self.objects.get(&new.id)
+                && (new.is_gone || (!old.node.is_empty() && old.node != new.node))
+            {
                 event.items.push(Rc::new(Object { is_gone: true, ..Object::clone(old) }));
             }
             if !new.is_gone {
                 event.items.push(new);
             }
         }
-        self.objects.update(&event);
-        let told: NodeSet = self
-            .watches
-            .iter()
-            .filter(|it| it.tell(&event, out))
-            .map(|it| it.call.client)
-            .collect();
-        out.cite(&PASS_EVENT, facts![revision = event.revision, told]);
-        self.events.push(Rc::new(event));
-        if self.events.len() > WINDOW {
-            self.oldest = self.events.remove(0).revision;
-        }
-        for Reader { call, selector, revision } in std::mem::take(&mut self.lists) {
-            self.list(call, selector, revision, out);
-        }
+        event
     }
 
-    /// Answers with objects that are not older than a revision.
+    /// Serves a list request with objects that are at least as recent as `revision`. That is the
+    /// current revision that etcd has reported, or 0 if the client accepts stale data (`rv=0`).
     pub fn list(&mut self, call: Call, selector: Selector, revision: u64, out: &mut Outbox) {
-        if self.objects.revision < revision {
-            out.cite(
-                &AWAIT_REVISION,
-                facts![client = call.client, revision, cache = self.objects.revision],
-            );
-            return self.lists.push(Reader { call, selector, revision });
+        let client = call.client;
+        let cached = self.objects.revision;
+
+        // The cache trails etcd, so a reply now could miss a write that was acknowledged before the
+        // request. The request is tried again after each event.
+        if cached < revision {
+            out.cite(&AWAIT_REVISION, facts![client, revision, cache = cached]);
+            self.lists.push(Reader { call, selector, revision });
+            return;
         }
-        out.cite(&LIST_FROM_CACHE, facts![client = call.client, revision = self.objects.revision]);
+
+        // The cache is recent enough, which spares etcd from sending all the objects.
+        out.cite(&LIST_FROM_CACHE, facts![client, revision = cached]);
         respond(call, Ok(selector.among(&self.objects)), out);
     }
 
+    /// Starts a client's watch for the changes after a revision, or from now on if it names none.
     pub fn watch(&mut self, call: Call, selector: Selector, after: Option<u64>, out: &mut Outbox) {
         let revision = after.unwrap_or(self.objects.revision);
+
+        // The cache has only the events after `oldest`. A watch from an earlier revision would have
+        // a gap, so the client gets 410 Gone, and must list its objects again.
         if revision < self.oldest {
-            return respond(call, Err(Status::Gone), out);
+            respond(call, Err(Status::Gone), out);
+            return;
         }
+
         out.cite(&SERVE_WATCH, facts![client = call.client, revision]);
         respond(call, Ok(Objects { revision, items: Vec::new() }), out);
+
+        // The client first gets the events that it has missed, and then each new one.
         let watch = Reader { call, selector, revision };
         for event in &self.events {
-            watch.tell(event, out);
+            watch.notify(event, out);
         }
         self.watches.push(watch);
     }
@@ -107,7 +136,7 @@ impl WatchCache {
         }
     }
 
-    /// The cache is given up, and all who hang on it are told.
+    /// Discards the cache, and fails every watch and list request that depends on it.
     pub fn end(self, out: &mut Outbox) {
         for reader in self.watches.iter().chain(&self.lists) {
             respond(reader.call, Err(Status::NotReady), out);
@@ -116,8 +145,8 @@ impl WatchCache {
 }
 
 impl Reader {
-    /// True if an event has something for this watch.
-    fn tell(&self, event: &Objects, out: &mut Outbox) -> bool {
+    /// Sends the part of an event that this watch selects, and returns true if there was any.
+    fn notify(&self, event: &Objects, out: &mut Outbox) -> bool {
         let own = self.selector.among(event);
         let is_news = event.revision > self.revision && !own.items.is_empty();
         if is_news {
@@ -127,10 +156,13 @@ impl Reader {
     }
 }
 
-/// Sends a client of the API server its answer.
+/// Sends the API server's response to a client.
 pub fn respond(call: Call, response: Response, out: &mut Outbox) {
+    // The status tells the client what to do next: read the object again after 409, list again
+    // after 410, or retry later after 429. After 500, a write may still be committed.
     if let Err(status) = response {
         out.cite(&REFUSE, facts![client = call.client, status = status.reason()]);
     }
+
     out.send(call.client, Message::ApiReply(call.number, response));
 }
