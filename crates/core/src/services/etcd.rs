@@ -365,7 +365,7 @@ impl Service for Etcd {
         out: &mut Outbox,
     ) -> Option<AdminRequest> {
         let Etcd::Server(server) = self else { return None };
-        server.membership.vet(request, member.process_as(), connected, out)
+        server.membership.validate(request, member.process_as(), connected, out)
     }
 
     fn prepare(&mut self, command: Operation, out: &mut Outbox) -> Operation {

@@ -55,23 +55,23 @@ impl Calls {
     }
 
     /// Sends a request to an etcd member, and returns the number of the call.
-    pub fn ask_etcd(&mut self, command: Payload, patience: Micros, out: &mut Outbox) -> u64 {
+    pub fn ask_etcd(&mut self, command: Payload, timeout: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::Request(self.last + 1, command));
-        self.open(patience, out)
+        self.open(timeout, out)
     }
 
     /// Sends a request to an API server, and returns the number of the call.
-    pub fn ask_api(&mut self, verb: Verb, patience: Micros, out: &mut Outbox) -> u64 {
+    pub fn ask_api(&mut self, verb: Verb, timeout: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::ApiRequest(self.last + 1, Rc::new(verb)));
-        self.open(patience, out)
+        self.open(timeout, out)
     }
 
-    fn open(&mut self, patience: Micros, out: &mut Outbox) -> u64 {
+    fn open(&mut self, timeout: Micros, out: &mut Outbox) -> u64 {
         self.last += 1;
         self.open.push(Open {
             number: self.last,
             server: self.server,
-            deadline: Some(out.now() + patience),
+            deadline: Some(out.now() + timeout),
         });
         self.set_timer(out);
         self.last
@@ -81,7 +81,8 @@ impl Calls {
     pub fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
         let Some(index) = self.open.iter().position(|call| call.number == number) else { return };
         if goes_on {
-            (self.open[index].deadline, self.retries) = (None, 0);
+            self.open[index].deadline = None;
+            self.retries = 0;
         } else {
             self.open.remove(index);
         }
@@ -96,25 +97,34 @@ impl Calls {
         }
     }
 
-    /// Handles a timeout by abandoning the unresponsive server. Returns a reply for each call that was pending there.
+    /// Handles the deadline of a call. Returns an error for each call that fails as a result.
     pub fn on_deadline(&mut self, out: &mut Outbox) -> Vec<Message> {
+        // The call with the earliest deadline is the one that has timed out.
         let Some(Open { server, .. }) = self.most_urgent() else { return Vec::new() };
+
+        // A server that is paused or partitioned does not break the connection, so silence is the
+        // only sign. The client fails every call to that server, and switches to the next one.
         out.cite(&GIVE_UP, facts![server]);
         out.close(server);
         self.fail(server, Error::DeadlineExceeded, out)
     }
 
-    /// Handles a change in a connection. If it broke, this returns a reply for each call that was pending on it.
+    /// Handles a connection that has come up or broken. Returns an error for each call that fails
+    /// as a result.
     pub fn on_link(&mut self, server: NodeId, state: LinkState, out: &mut Outbox) -> Vec<Message> {
+        // The server is reachable again, so later calls may use it.
         if state == LinkState::Up {
             self.lost.remove(server);
             return Vec::new();
         }
-        let replies = self.fail(server, Error::ConnectionLost, out);
-        if !replies.is_empty() {
+
+        // No reply can arrive on a broken connection, so its calls fail at once, and the client
+        // switches to the next server. A write that fails in this way may still be applied.
+        let errors = self.fail(server, Error::ConnectionLost, out);
+        if !errors.is_empty() {
             out.cite(&RECONNECT, facts![server]);
         }
-        replies
+        errors
     }
 
     fn fail(&mut self, server: NodeId, error: Error, out: &Outbox) -> Vec<Message> {

@@ -100,46 +100,60 @@ impl Client {
         self.transcript.command(&instruction);
         if let Some(command) = recipe::Command::of(&instruction.operation) {
             out.report(&instruction, recipe::RECEIVED);
-            return self.mutex.obey(command, instruction.to, &mut self.calls, out);
+            return self.mutex.on_command(command, instruction.to, &mut self.calls, out);
         }
         let Some(command) = parse::from_operation(&instruction.operation) else { return };
-        let patience = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
+        let timeout = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
         if let Request::Unwatch = Request::of(&command) {
             // Cancel its watches at every member that has one.
             for member in self.watches.end(&mut self.calls, out) {
                 if member != instruction.to {
                     self.calls.server = member;
-                    self.calls.ask_etcd(command.clone(), patience, out);
+                    self.calls.ask_etcd(command.clone(), timeout, out);
                 }
             }
             self.mutex.watch_again(out);
         }
         self.calls.server = instruction.to;
-        let number = self.calls.ask_etcd(command.clone(), patience, out);
+        let number = self.calls.ask_etcd(command.clone(), timeout, out);
         match Request::of(&command) {
             Request::Watch(watch) => self.watches.add(number, watch.clone(), instruction.clone()),
             _ => self.open.push((number, instruction.clone())),
         }
-        (self.last, self.heard) = (Some(instruction), None);
+        self.last = Some(instruction);
+        self.heard = None;
     }
 
+    /// Handles the result of the call with this number.
     fn on_reply(&mut self, number: u64, answer: Answer, out: &mut Outbox) {
-        let goes_on = answer.outcome == Outcome::Watching;
-        self.calls.on_reply(number, goes_on, out);
+        // A reply ends its call, unless it confirms a watch, whose events are still to come.
+        let stays_open = answer.outcome == Outcome::Watching;
+        self.calls.on_reply(number, stays_open, out);
+
+        // The lock recipe makes its own calls, and decides for itself what follows a reply.
         if self.mutex.owns(number) {
             out.cite(&HEAR, facts![answer = Text(&answer.outcome)]);
             self.seen = self.seen.max(answer.revision);
-            return self.mutex.on_reply(number, answer, &mut self.calls, out);
+            self.mutex.on_reply(number, answer, &mut self.calls, out);
+            return;
         }
-        let of_watch =
+
+        // Find the command that this reply belongs to. There is none if the client library hides
+        // the reply from the application, as it does while it resumes a watch.
+        let watch =
             self.watches.on_reply(number, &answer, &mut self.calls, &mut self.transcript, out);
-        let Some(instruction) = of_watch.or_else(|| take(&mut self.open, number)) else { return };
-        let said = answer.outcome.to_string();
-        out.cite(&HEAR, facts![answer = said]);
-        out.report(&instruction, &said);
+        let Some(instruction) = watch.or_else(|| take(&mut self.open, number)) else { return };
+
+        // Even an error goes to the application, without a retry. A write that timed out may still
+        // be committed, and etcd does not detect duplicates, so a retry could apply it twice.
+        let result = answer.outcome.to_string();
+        out.cite(&HEAR, facts![answer = result]);
+        out.report(&instruction, &result);
+
         self.transcript.output(Output::Reply(instruction.operation.clone(), answer.clone()));
         self.seen = self.seen.max(answer.revision);
-        (self.last, self.heard) = (Some(instruction), Some(answer));
+        self.last = Some(instruction);
+        self.heard = Some(answer);
     }
 
     pub(super) fn inspect(&self, see: &mut dyn Inspect) {
@@ -172,10 +186,10 @@ impl Process for Client {
                 if self.mutex.owns(number) || self.watches.on_event(number, events[0].modified) =>
             {
                 for event in &events {
-                    let said = event.event();
-                    out.cite(&HEAR, facts![answer = Text(&said)]);
+                    let text = event.event();
+                    out.cite(&HEAR, facts![answer = Text(&text)]);
                     self.seen = self.seen.max(event.modified);
-                    self.events.push(said.into());
+                    self.events.push(text.into());
                     self.transcript.output(Output::Event(event.clone()));
                 }
                 if self.mutex.owns(number) {

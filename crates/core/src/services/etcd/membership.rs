@@ -68,47 +68,65 @@ impl Membership {
         self.id(to) == cluster.member_id(to) || self.members.is_some_and(|it| !it.contains(to))
     }
 
-    /// False for a message from a removed member, which is told that it was removed.
+    /// Checks the sender of a message from another member, and returns false if it was removed.
     pub fn admits(&self, sender: NodeId, out: &mut Outbox) -> bool {
+        // A removed machine can rejoin under a new member ID, so the ID decides, and not the name.
+        // An ID has been removed if it is among the name's IDs but is not the latest one.
         let id = out.cluster().member_id(sender);
         let is_removed = id != self.id(sender) && self.ids(sender).contains(&id);
+
+        // The leader no longer replicates to a removed member, which may therefore never learn of
+        // its removal from the log. Without this reply, it would keep trying to get elected.
         if is_removed {
             out.cite(&REJECT_REMOVED, facts![sender]);
             out.send(sender, Message::Removed);
         }
+
         !is_removed
     }
 
-    /// What Raft is to do for an operator's request, or nothing if etcd rejects it.
-    pub fn vet(
+    /// On the leader, checks an operator's request. Returns the change for Raft to make, or `None`
+    /// if etcd rejects the request. `connected` says how long each peer has been connected.
+    pub fn validate(
         &self,
         request: AdminRequest,
         raft: &Raft,
         connected: &[(NodeId, Micros)],
         out: &mut Outbox,
     ) -> Option<AdminRequest> {
-        let is_strict = out.is_on(&STRICT_RECONFIG_CHECK);
+        // A server that still runs under a removed ID does not count as a connected member.
         let mut connected = connected.to_vec();
         connected.retain(|(peer, _)| self.reaches(*peer, out.cluster()));
+
+        let is_strict = out.is_on(&STRICT_RECONFIG_CHECK);
         let leader = Leader { me: out.me, raft, connected: &connected, is_strict };
-        let vetted = leader.vet(request);
-        match vetted {
-            Err((rule, error)) => out.cite(rule, facts![error, healthy = leader.healthy_voters()]),
-            Ok(AdminRequest::Add(server, _))
-                if self.id(server) != 0 && !raft.config().members().contains(server) =>
-            {
-                out.cite(&NEVER_REUSE_ID, facts![server])
+        let change = match leader.validate(request) {
+            Ok(change) => change,
+            Err((rule, error)) => {
+                out.cite(rule, facts![error, healthy = leader.healthy_voters()]);
+                return None;
             }
-            Ok(_) => {}
+        };
+
+        // The first ID for a name is 0, so any other ID means that this server was once removed. It
+        // rejoins under a new ID, because the members reject the old one forever. That keeps a
+        // process with the removed member's disk from being mistaken for the new member.
+        if let AdminRequest::Add(server, _) = change
+            && self.id(server) != 0
+            && !raft.config().members().contains(server)
+        {
+            out.cite(&NEVER_REUSE_ID, facts![server]);
         }
-        vetted.ok()
+
+        Some(change)
     }
 }
 
 /// True if a member that has just handled this message has applied all that a leader has committed, including an entry of
 /// that leader's term. etcd finds this out by committing an entry of its own.
 pub fn has_caught_up(raft: &Raft, message: Option<&AnyMessage>) -> bool {
-    let (commit, disk) = (raft.commit_index(), raft.stable());
+    let commit = raft.commit_index();
+    let disk = raft.stable();
     let is_level = match message.map(AnyMessage::read::<RaftMessage>) {
         Some(RaftMessage::AppendEntries { term, leader_commit, .. }) => {
             *term == disk.current_term && *leader_commit <= commit
@@ -118,7 +136,9 @@ pub fn has_caught_up(raft: &Raft, message: Option<&AnyMessage>) -> bool {
     is_level && disk.log.term(commit) == Some(disk.current_term)
 }
 
-/// A removed member stops.
+/// Ends the process of a member that has learned of its removal, from its own log or from a peer.
+///
+/// A removed member gets no more entries. If it kept running, it would serve ever staler data.
 pub fn stop(out: &mut Outbox) {
     let member = out.me;
     out.cite(&STOP_WHEN_REMOVED, facts![member]);
@@ -134,28 +154,44 @@ struct Leader<'a> {
 }
 
 impl Leader<'_> {
-    fn vet(&self, request: AdminRequest) -> Result<AdminRequest, Rejection> {
-        let Configuration { voters, learners, .. } = *self.raft.config();
+    /// Checks an operator's request, and returns the change for Raft to make.
+    fn validate(&self, request: AdminRequest) -> Result<AdminRequest, Rejection> {
         match request {
-            AdminRequest::Add(server, JoinAs::Learner) => self.add(server, JoinAs::Learner),
             // `etcdctl member add` adds a voter, and nothing promotes a learner by itself.
+            AdminRequest::Add(server, JoinAs::Learner) => self.add(server, JoinAs::Learner),
             AdminRequest::Add(server, _) => self.add(server, JoinAs::Voter),
+
+            // Like `add`, these reject a server that the change cannot apply to. Only a new server
+            // can be added, only a learner can be promoted, and only a member can be removed.
             AdminRequest::Promote(server) => self.promote(server),
             AdminRequest::Remove(server) => self.remove(server),
-            AdminRequest::Transfer(server) if !voters.contains(server) => {
+
+            // The new leader has to win an election, and only a voter can be a candidate.
+            AdminRequest::Transfer(server) if !self.raft.config().voters.contains(server) => {
                 Err((&VALIDATE_CHANGE, "bad leader transferee"))
             }
             AdminRequest::Transfer(_) => Ok(request),
-            AdminRequest::Reconfigure(wanted) => {
-                let changed: Vec<NodeId> = ((wanted - voters) | (voters - wanted)).iter().collect();
-                match changed[..] {
-                    [] => Ok(request),
-                    [server] if voters.contains(server) => self.remove(server),
-                    [server] if learners.contains(server) => self.promote(server),
-                    [server] => self.add(server, JoinAs::Voter),
-                    _ => Err((&ONE_MEMBER_AT_A_TIME, "")),
-                }
-            }
+
+            AdminRequest::Reconfigure(new_voters) => self.reconfigure(new_voters),
+        }
+    }
+
+    /// Turns a request for a new set of voters into the one change that leads to that set.
+    fn reconfigure(&self, new_voters: NodeSet) -> Result<AdminRequest, Rejection> {
+        let Configuration { voters, learners, .. } = *self.raft.config();
+        let changed: Vec<NodeId> = ((new_voters - voters) | (voters - new_voters)).iter().collect();
+
+        match changed[..] {
+            [] => Ok(AdminRequest::Reconfigure(new_voters)),
+
+            // If one voter changes, every old majority overlaps every new majority.
+            [server] if voters.contains(server) => self.remove(server),
+            [server] if learners.contains(server) => self.promote(server),
+            [server] => self.add(server, JoinAs::Voter),
+
+            // If more voters change, two disjoint majorities could each elect a leader. Joint
+            // consensus would prevent that, but etcd's API does not use it.
+            _ => Err((&ONE_MEMBER_AT_A_TIME, "")),
         }
     }
 
@@ -166,53 +202,76 @@ impl Leader<'_> {
             & self.raft.config().voters
     }
 
+    /// Checks a request to add a server as a voter or as a learner.
     fn add(&self, server: NodeId, joins: JoinAs) -> Result<AdminRequest, Rejection> {
         let config = self.raft.config();
-        // The new member counts as a voter that is down. A single member is exempt, or it could never grow.
+
+        // The new member may never start, so the healthy voters must be a majority even with one
+        // more voter. Otherwise, the cluster could commit nothing, not even that member's removal.
+        // A cluster with one voter is exempt, or it could never grow.
         let voters = config.voters.len();
         if self.is_strict && voters > 1 && 2 * self.healthy_voters().len() <= voters + 1 {
             return Err((&PROTECT_QUORUM, UNHEALTHY));
         }
+
+        // Two members cannot share an address.
         if config.members().contains(server) {
             return Err((&VALIDATE_CHANGE, "Peer URLs already exists"));
         }
+
+        // The leader has to send each learner all of its data, so the limit bounds its extra load.
         if joins == JoinAs::Learner && config.learners.len() >= MAX_LEARNERS {
             return Err((&LIMIT_LEARNERS, "too many learner members in cluster"));
         }
+
         Ok(AdminRequest::Add(server, joins))
     }
 
+    /// Checks an operator's request to turn a learner into a voter.
     fn promote(&self, server: NodeId) -> Result<AdminRequest, Rejection> {
         let config = self.raft.config();
         if !config.members().contains(server) {
             return Err((&VALIDATE_CHANGE, NOT_FOUND));
         }
-        let [theirs, own] = [server, self.me].map(|it| self.raft.match_index(it).unwrap_or(0));
-        if 100 * theirs < READY_PERCENT * own {
+
+        // A voter counts toward the size of the quorum, but cannot acknowledge new entries until it
+        // has all earlier ones. Promoting a learner that is far behind could stall commits.
+        let learner_index = self.raft.match_index(server).unwrap_or(0);
+        let leader_index = self.raft.match_index(self.me).unwrap_or(0);
+        if 100 * learner_index < READY_PERCENT * leader_index {
             let error = "can only promote a learner member which is in sync with leader";
             return Err((&PROMOTE_IN_SYNC, error));
         }
+
+        // A member that is not a learner is already a voter.
         if !config.learners.contains(server) {
             return Err((&VALIDATE_CHANGE, "can only promote a learner member"));
         }
+
         Ok(AdminRequest::Add(server, JoinAs::Voter))
     }
 
+    /// Checks a request to remove a member.
     fn remove(&self, server: NodeId) -> Result<AdminRequest, Rejection> {
         let config = self.raft.config();
         if !config.members().contains(server) {
             return Err((&VALIDATE_CHANGE, NOT_FOUND));
         }
+
+        // Without its last voter, the cluster could never elect a leader again.
         if self.is_strict && config.voters == server.into() {
             let error = "re-configuration failed due to not enough started members";
             return Err((&PROTECT_QUORUM, error));
         }
-        // A learner, or a member that is down, is no part of the working quorum.
+
+        // The other healthy voters must be a majority of the remaining ones. Removing a learner, or
+        // a member that is down, takes nothing from the working quorum.
         let is_up = server == self.me || self.connected.iter().any(|(peer, _)| *peer == server);
         let would_lose_quorum = 2 * self.healthy_voters().len() <= config.voters.len() + 1;
         if self.is_strict && config.voters.contains(server) && is_up && would_lose_quorum {
             return Err((&PROTECT_QUORUM, UNHEALTHY));
         }
+
         Ok(AdminRequest::Remove(server))
     }
 }

@@ -70,7 +70,7 @@ pub struct Mutex {
     /// Its clock in its last step.
     pub clock: Micros,
     /// The call of its step, and that of a renewal.
-    asked: Option<u64>,
+    call: Option<u64>,
     renewal: Option<u64>,
 }
 
@@ -82,15 +82,22 @@ impl Mutex {
 
     /// True if a call is one that it waits for.
     pub fn owns(&self, number: u64) -> bool {
-        [self.asked, self.renewal].contains(&Some(number))
+        [self.call, self.renewal].contains(&Some(number))
     }
 
-    pub fn obey(&mut self, command: &Command, server: NodeId, calls: &mut Calls, out: &mut Outbox) {
+    pub fn on_command(
+        &mut self,
+        command: &Command,
+        server: NodeId,
+        calls: &mut Calls,
+        out: &mut Outbox,
+    ) {
         self.clock = out.now();
         match (command, self.belief.lock) {
             (Command::Use, _) => self.belief.begin_work(Timer::Work, out),
             (Command::Start(recipe), Lock::None) => {
-                (self.belief.recipe, self.server) = (Some(recipe.clone()), server);
+                self.belief.recipe = Some(recipe.clone());
+                self.server = server;
                 self.go_to(Step::Grant, calls, out);
             }
             (Command::Start(_), _) => refuse(IS_BUSY, out),
@@ -100,69 +107,67 @@ impl Mutex {
                 self.belief.release(out);
                 self.belief.own = None;
                 self.stop(calls, out);
-                self.ask(&["delete", &self.key(&self.lease.to_string())], calls, out);
+                self.send(&["delete", &self.key(&self.lease.to_string())], calls, out);
             }
         }
     }
 
-    fn ask(&self, words: &[&str], calls: &mut Calls, out: &mut Outbox) -> Option<u64> {
+    fn send(&self, words: &[&str], calls: &mut Calls, out: &mut Outbox) -> Option<u64> {
         let brief = (words[0] == "txn").then(|| format!("put {}", words[2]));
         calls.server = self.server;
-        let patience = self.ttl.map_or(out.length(&REQUEST_TIMEOUT), |ttl| Micros(ttl.0 / 3));
+        let timeout = self.ttl.map_or(out.length(&REQUEST_TIMEOUT), |ttl| Micros(ttl.0 / 3));
         let Ok(command) = parse::command(words, brief) else {
             unreachable!("the lock knows the commands")
         };
-        Some(calls.ask_etcd(command, patience, out))
+        Some(calls.ask_etcd(command, timeout, out))
     }
 
     fn key(&self, name: &str) -> String {
         format!("{}/{name}", self.belief.recipe.as_ref().map_or("", |it| &it.path))
     }
 
+    /// Starts a step of the recipe, or retries it.
     fn go_to(&mut self, step: Step, calls: &mut Calls, out: &mut Outbox) {
         self.end_watch(calls, out);
         out.cancel_timer(Timer::Retry);
+
         self.step = step;
-        self.asked = match step {
-            Step::Grant => {
-                (self.belief.lock, self.belief.own, self.lease) =
-                    (Lock::Waiting, None, FIRST_LEASE + out.unique_number());
-                out.cite(&GRANT_FOR_LOCK, facts![lease = self.lease, server = self.server]);
-                self.ask(&["grant", &self.lease.to_string(), &format!("ttl={TTL}")], calls, out)
-            }
-            Step::Put => {
-                let (key, lease) =
-                    (&self.key(&self.lease.to_string()), &format!("lease={}", self.lease));
-                self.ask(
-                    &[
-                        "txn",
-                        "if",
-                        key,
-                        "create",
-                        "=",
-                        "0",
-                        "then",
-                        "put",
-                        key,
-                        out.name(),
-                        lease,
-                        "else",
-                        "get",
-                        key,
-                    ],
-                    calls,
-                    out,
-                )
-            }
+        self.call = match step {
+            Step::Grant => self.request_lease(calls, out),
+            Step::Put => self.put_key(calls, out),
+            // A watch that has failed may have missed the deletion, so it starts with a new list.
             Step::List | Step::Watch => {
                 self.step = Step::List;
-                self.ask(&["get", &self.key("*")], calls, out)
+                self.send(&["get", &self.key("*")], calls, out)
             }
             Step::Hold => {
                 self.belief.hold(out);
                 None
             }
         };
+    }
+
+    /// Starts an attempt to get the lock, by requesting a new lease.
+    fn request_lease(&mut self, calls: &mut Calls, out: &mut Outbox) -> Option<u64> {
+        self.belief.lock = Lock::Waiting;
+        self.belief.own = None;
+
+        // The client's key will be attached to this lease. Without a lease, the key of a crashed
+        // client would stay in the queue forever, and block every client behind it.
+        self.lease = FIRST_LEASE + out.unique_number();
+        out.cite(&GRANT_FOR_LOCK, facts![lease = self.lease, server = self.server]);
+        self.send(&["grant", &self.lease.to_string(), &format!("ttl={TTL}")], calls, out)
+    }
+
+    /// Joins the queue. If an earlier attempt has already put the key, the transaction reads it.
+    fn put_key(&self, calls: &mut Calls, out: &mut Outbox) -> Option<u64> {
+        let key = &self.key(&self.lease.to_string());
+        let lease = &format!("lease={}", self.lease);
+
+        let if_absent: &[&str] = &["txn", "if", key, "create", "=", "0"];
+        let then_put: &[&str] = &["then", "put", key, out.name(), lease];
+        let else_get: &[&str] = &["else", "get", key];
+        self.send(&[if_absent, then_put, else_get].concat(), calls, out)
     }
 
     /// Schedules a new watch, because the old one may be gone or at a member that no longer responds.
@@ -173,7 +178,7 @@ impl Mutex {
     }
 
     fn end_watch(&mut self, calls: &mut Calls, out: &mut Outbox) {
-        if let Some(number) = self.asked.take().filter(|_| self.step == Step::Watch) {
+        if let Some(number) = self.call.take().filter(|_| self.step == Step::Watch) {
             calls.cancel(number, out);
         }
     }
@@ -181,7 +186,9 @@ impl Mutex {
     /// Resets the recipe, so that it has no lease and no pending calls.
     fn stop(&mut self, calls: &mut Calls, out: &mut Outbox) {
         self.end_watch(calls, out);
-        (self.step, self.ttl, self.renewal) = (Step::Grant, None, None);
+        self.step = Step::Grant;
+        self.ttl = None;
+        self.renewal = None;
         for timer in [Timer::Renew, Timer::RenewDeadline, Timer::Retry] {
             out.cancel_timer(timer);
         }
@@ -195,8 +202,9 @@ impl Mutex {
 
     pub fn on_reply(&mut self, number: u64, answer: Answer, calls: &mut Calls, out: &mut Outbox) {
         self.clock = out.now();
-        let renewal = self.renewal.take_if(|it| *it == number);
         self.has_failed = matches!(answer.outcome, Outcome::Error(_));
+        let is_renewal = self.renewal.take_if(|it| *it == number).is_some();
+
         match answer.outcome {
             Outcome::Error(Error::LeaseNotFound) => self.lose(calls, out),
             Outcome::Error(error) => {
@@ -206,32 +214,43 @@ impl Mutex {
                 }
                 self.server = calls.server;
                 self.watch_again(out);
-                out.set_timer(
-                    if renewal.is_some() { Timer::Renew } else { Timer::Retry },
-                    BACK_OFF,
-                );
+                out.set_timer(if is_renewal { Timer::Renew } else { Timer::Retry }, BACK_OFF);
             }
             Outcome::Ttl(ttl) => {
-                (self.ttl, self.renewed) = (Some(ttl), out.now());
+                self.ttl = Some(ttl);
+                self.renewed = out.now();
                 out.set_timer(Timer::Renew, Micros(ttl.0 / 3));
                 out.wake_at(Timer::RenewDeadline, self.deadline());
-                if renewal.is_none() {
+                if !is_renewal {
                     self.go_to(Step::Put, calls, out);
                 }
             }
-            Outcome::Txn(_, outcomes) => {
-                let create = match &outcomes[..] {
-                    [Outcome::Found(keys)] if let [own] = &keys[..] => own.create,
-                    _ => answer.revision,
-                };
-                let node: Rc<str> = self.key(&self.lease.to_string()).into();
-                out.cite(&LIST, facts![node]);
-                self.belief.own = Some((node, Token::Number(create)));
-                self.go_to(Step::List, calls, out);
-            }
-            Outcome::Found(all) => self.look(&all, answer.revision, calls, out),
+            Outcome::Txn(_, outcomes) => self.on_joined(&outcomes, answer.revision, calls, out),
+            Outcome::Found(queue) => self.check_queue(&queue, answer.revision, calls, out),
             _ => {}
         }
+    }
+
+    /// Handles the result of the transaction that put this client's key into the lock's queue.
+    fn on_joined(
+        &mut self,
+        results: &[Outcome],
+        revision: u64,
+        calls: &mut Calls,
+        out: &mut Outbox,
+    ) {
+        // The key's create revision is its position in the queue, and the fencing token. After a
+        // retry, the key may already have existed, and the transaction has read it instead.
+        let create = match results {
+            [Outcome::Found(keys)] if let [own] = &keys[..] => own.create,
+            _ => revision,
+        };
+
+        // Having a key does not mean having the lock, because older keys may be ahead of it.
+        let node: Rc<str> = self.key(&self.lease.to_string()).into();
+        out.cite(&LIST, facts![node]);
+        self.belief.own = Some((node, Token::Number(create)));
+        self.go_to(Step::List, calls, out);
     }
 
     /// When the client library will report that the session is done, on the client's clock.
@@ -239,11 +258,20 @@ impl Mutex {
         self.ttl.map(|ttl| Micros(((self.renewed + ttl).0 + 1).next_multiple_of(DEADLINE_CHECK.0)))
     }
 
+    /// Handles a full TTL without a successful renewal. The leader may have expired the lease by
+    /// now, and deleted this client's key.
     fn on_session_done(&mut self, calls: &mut Calls, out: &mut Outbox) {
         out.cite(&SESSION_DONE, facts![lease = self.lease]);
+
+        // A waiting client can no longer rely on its position, so it starts over with a new lease.
         if self.belief.lock != Lock::Held {
             self.lose(calls, out);
-        } else if out.enforces(&STOP_WHEN_DISCONNECTED) {
+            return;
+        }
+
+        // The next client in the queue may already hold the lock. With the rule off, the library
+        // stops renewing, but the application still believes that it is the holder.
+        if out.enforces(&STOP_WHEN_DISCONNECTED) {
             out.cite(&STOP_WHEN_DISCONNECTED, &[]);
             self.lose(calls, out);
         } else {
@@ -251,42 +279,67 @@ impl Mutex {
         }
     }
 
-    fn look(&mut self, all: &[Rc<KeyValue>], revision: u64, calls: &mut Calls, out: &mut Outbox) {
-        let Some(own) = all.iter().find(|it| it.lease == self.lease) else {
-            return self.lose(calls, out);
+    /// Decides from the lock's keys, as of `revision`, whether to take the lock or to wait.
+    fn check_queue(
+        &mut self,
+        queue: &[Rc<KeyValue>],
+        revision: u64,
+        calls: &mut Calls,
+        out: &mut Outbox,
+    ) {
+        // If its own key is gone, as after its lease expired, the client is not in the queue.
+        let Some(own) = queue.iter().find(|it| it.lease == self.lease) else {
+            self.lose(calls, out);
+            return;
         };
-        let Some(ahead) = all.iter().filter(|it| it.create < own.create).max_by_key(|it| it.create)
-        else {
-            return self.go_to(Step::Hold, calls, out);
+
+        // The oldest key holds the lock, and no key that is created later can get ahead of it.
+        let older = queue.iter().filter(|it| it.create < own.create);
+        let Some(predecessor) = older.max_by_key(|it| it.create) else {
+            self.go_to(Step::Hold, calls, out);
+            return;
         };
-        let mut keys = self.key("*");
-        if out.enforces(&WATCH_NEXT_LOWER) {
-            out.cite(&WATCH_NEXT_LOWER, facts![node = ahead.key]);
-            keys = ahead.key.to_string();
-        }
+
+        // If every client watched the whole queue, each release would wake all of them, although
+        // only one can get the lock. That is the herd effect.
+        let keys = if out.enforces(&WATCH_NEXT_LOWER) {
+            out.cite(&WATCH_NEXT_LOWER, facts![node = predecessor.key]);
+            predecessor.key.to_string()
+        } else {
+            self.key("*")
+        };
+
+        // The watch starts right after the list, so it cannot miss a deletion between the two.
+        let from = format!("from={}", revision + 1);
         self.step = Step::Watch;
-        self.asked = self.ask(
-            &["watch", &keys, &format!("from={}", revision + 1), "require-leader"],
-            calls,
-            out,
-        );
+        self.call = self.send(&["watch", &keys, &from, "require-leader"], calls, out);
     }
 
+    /// Handles a change to the key that this client is waiting behind.
     pub fn on_event(&mut self, changed: &KeyValue, calls: &mut Calls, out: &mut Outbox) {
-        if !out.enforces(&LOOK_BEFORE_TAKING) {
-            return self.go_to(Step::Hold, calls, out);
+        // That key may have belonged to another waiter, which gave up or lost its lease. The holder
+        // is then still further ahead, so taking the lock now would make two holders.
+        if out.enforces(&LOOK_BEFORE_TAKING) {
+            out.cite(&LOOK_BEFORE_TAKING, facts![node = changed.key]);
+            self.go_to(Step::List, calls, out);
+        } else {
+            self.go_to(Step::Hold, calls, out);
         }
-        out.cite(&LOOK_BEFORE_TAKING, facts![node = changed.key]);
-        self.go_to(Step::List, calls, out);
+    }
+
+    /// Asks etcd to renew the lease, which would otherwise expire and delete this client's key.
+    ///
+    /// A renewal is due a third of the TTL after the last one. That leaves time to retry at another
+    /// member if this request fails.
+    fn keep_alive(&mut self, calls: &mut Calls, out: &mut Outbox) {
+        out.cite(&KEEP_ALIVE, facts![lease = self.lease, server = self.server]);
+        self.renewal = self.send(&["keepalive", &self.lease.to_string()], calls, out);
     }
 
     pub fn on_timer(&mut self, timer: Timer, calls: &mut Calls, out: &mut Outbox) {
         self.clock = out.now();
         match timer {
-            Timer::Renew => {
-                out.cite(&KEEP_ALIVE, facts![lease = self.lease, server = self.server]);
-                self.renewal = self.ask(&["keepalive", &self.lease.to_string()], calls, out);
-            }
+            Timer::Renew => self.keep_alive(calls, out),
             Timer::RenewDeadline => self.on_session_done(calls, out),
             Timer::Retry => self.go_to(self.step, calls, out),
             _ => {

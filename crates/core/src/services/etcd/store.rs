@@ -186,19 +186,7 @@ impl<K: KeyIndex> Mvcc<K> {
                 self.check(op)?;
                 Ok(self.run(op, next, off))
             }
-            Request::Txn(ref txn) => {
-                let held = txn.decided.unwrap_or_else(|| self.holds(txn));
-                let ops = if held { &txn.then } else { &txn.otherwise };
-                ops.iter().try_for_each(|op| self.check(op))?;
-                let run = |op| {
-                    self.run(
-                        op,
-                        if off.contains(&&ONE_REVISION) { self.revision() + 1 } else { next },
-                        off,
-                    )
-                };
-                Ok(Outcome::Txn(held, ops.iter().map(run).collect()))
-            }
+            Request::Txn(ref txn) => self.run_txn(txn, next, off),
             Request::Grant(id, _) if self.lease(id).is_some() => Err(Error::LeaseExists),
             Request::Grant(id, ttl) => {
                 Rc::make_mut(&mut self.leases).push(Lease { id, ttl, keys: Vec::new() });
@@ -235,6 +223,23 @@ impl<K: KeyIndex> Mvcc<K> {
         }
     }
 
+    /// Applies a transaction, whose changes all get the revision `next`.
+    fn run_txn(&mut self, txn: &Txn, next: u64, off: &[&Rule]) -> Result<Outcome, Error> {
+        let succeeded = txn.decided.unwrap_or_else(|| self.holds(txn));
+        let ops = if succeeded { &txn.then } else { &txn.otherwise };
+
+        // A transaction is atomic, so no operation may run if a later one would fail.
+        ops.iter().try_for_each(|op| self.check(op))?;
+
+        // With a revision for each operation, a watcher could see half of the transaction.
+        let mut outcomes = Vec::with_capacity(ops.len());
+        for op in ops {
+            let revision = if off.contains(&&ONE_REVISION) { self.revision() + 1 } else { next };
+            outcomes.push(self.run(op, revision, off));
+        }
+        Ok(Outcome::Txn(succeeded, outcomes))
+    }
+
     /// True if all comparisons hold. An absent key has 0 in every field, and no comparison of its value holds.
     pub fn holds(&self, txn: &Txn) -> bool {
         txn.compares.iter().all(|Compare { key, field, order }| {
@@ -269,20 +274,7 @@ impl<K: KeyIndex> Mvcc<K> {
     fn run(&mut self, op: &Op, modified: u64, off: &[&Rule]) -> Outcome {
         match op {
             Op::Put { key, value, lease } => {
-                let (create, puts) =
-                    self.get(key).map_or((modified, 0), |old| (old.create, old.version));
-                let create = if off.contains(&&KEEP_CREATE) { modified } else { create };
-                if *lease > 0 || !off.contains(&&LEAVE_LEASE) {
-                    self.attach(key, *lease);
-                }
-                self.write(KeyValue {
-                    key: key.clone(),
-                    value: value.clone(),
-                    create,
-                    modified,
-                    version: puts + 1,
-                    lease: *lease,
-                });
+                self.put(key, value, *lease, modified, off);
                 Outcome::Ok
             }
             Op::Get { keys, revision, is_keys_only, .. } => {
@@ -301,6 +293,30 @@ impl<K: KeyIndex> Mvcc<K> {
                 Outcome::Deleted(found.len())
             }
         }
+    }
+
+    /// Writes a new version of a key, at the revision `modified`. A `lease` of 0 means no lease,
+    /// and `off` lists the rules that are switched off.
+    fn put(&mut self, key: &Rc<str>, value: &Rc<str>, lease: u64, modified: u64, off: &[&Rule]) {
+        let old = self.get(key);
+        let version = old.map_or(0, |old| old.version) + 1;
+
+        // An existing key keeps its create revision. Locks order their waiters by it, so a key that
+        // got a new one on every put would lose its position in the queue.
+        let create = match old {
+            Some(old) if !off.contains(&&KEEP_CREATE) => old.create,
+            _ => modified,
+        };
+
+        // Attaching a key detaches it from its previous lease, even if the new lease is 0.
+        // Otherwise, the previous lease would delete the new value when it expires.
+        if lease > 0 || !off.contains(&&LEAVE_LEASE) {
+            self.attach(key, lease);
+        }
+
+        let key = key.clone();
+        let value = value.clone();
+        self.write(KeyValue { key, value, create, modified, version, lease });
     }
 
     fn delete(&mut self, keys: &[Rc<KeyValue>], modified: u64) {

@@ -18,32 +18,49 @@ use crate::services::contract::{Call, list};
 pub struct Watchers(pub Vec<(Call, Watch)>);
 
 impl Watchers {
+    /// Starts a watch, which this member serves from its own store.
     pub fn add(&mut self, call: Call, mut watch: Watch, store: &Replica, out: &mut Outbox) {
+        // A member without a leader learns of no changes. This client has asked for an error in
+        // that case, so that it can try another member.
         if watch.requires_leader && out.leader.is_none() {
-            return cancel_without_leader(call, out);
+            cancel_without_leader(call, out);
+            return;
         }
+
+        // A start revision of 0 means that the client wants only future changes.
         let revision = store.revision();
         if watch.from == 0 {
             watch.from = revision + 1;
         }
+
+        // The reply carries the current revision, so the client can resume the watch elsewhere even
+        // if it loses the connection before the first event.
         out.cite(&WATCH, facts![client = call.client, from = watch.from]);
-        out.send(
-            call.client,
-            Message::Reply(call.number, Answer { revision, outcome: Outcome::Watching }),
-        );
+        let answer = Answer { revision, outcome: Outcome::Watching };
+        out.send(call.client, Message::Reply(call.number, answer));
+
+        // A watch that starts in the past has events to receive right away.
         self.0.push((call, watch));
         self.notify(store, out);
     }
 
-    /// Sends each watch the events that it has not received, in one message per revision.
+    /// Sends each watch the events that it has not received. A watch's `from` is the next revision
+    /// that it needs, and the watch is kept if the closure returns true.
     pub fn notify(&mut self, store: &Replica, out: &mut Outbox) {
         self.0.retain_mut(|(call, watch)| {
-            let (client, compacted) = (call.client, store.compacted);
+            let client = call.client;
+            let compacted = store.compacted;
+
+            // Compaction has discarded changes that this watch may need. If the watch skipped them
+            // silently, its client would keep a wrong view of the keys and never find out.
             if watch.from < compacted && out.enforces(&REFUSE_COMPACTED) {
                 out.cite(&REFUSE_COMPACTED, facts![client, from = watch.from, compacted]);
                 reply(*call, Error::Compacted(compacted).into(), out);
                 return false;
             }
+
+            // Each message holds one whole revision, so the client never sees half of a
+            // transaction. Advancing `from` ensures that no revision is sent twice.
             while let events = store.next_events(&watch.keys, watch.from.max(compacted))
                 && let Some(first) = events.first()
             {
@@ -51,11 +68,16 @@ impl Watchers {
                 watch.from = first.modified + 1;
                 out.send(client, Message::Event(call.number, events));
             }
+
+            // The remaining revisions changed only other keys. The watch moves past them, or their
+            // compaction would cancel it although it has missed nothing.
             watch.from = watch.from.max(store.revision() + 1);
             true
         });
     }
 
+    /// Removes a watch at its client's request. Unlike a ZooKeeper watch, it does not end with its
+    /// first event, so the member would otherwise keep sending events that the client ignores.
     pub fn cancel(&mut self, call: Call, out: &mut Outbox) {
         out.cite(&CANCEL, facts![client = call.client]);
         self.0.retain(|(known, _)| *known != call);
@@ -65,11 +87,12 @@ impl Watchers {
         self.0.retain(|(call, _)| call.client != client);
     }
 
-    /// The member has three election timeouts to find a leader.
+    /// Gives the member three election timeouts to find a leader, if a watch requires one.
     pub fn on_leader(&self, out: &mut Outbox) {
-        match out.leader.is_none() && self.0.iter().any(|(_, watch)| watch.requires_leader) {
-            true => out.set_timer(Timer::NoLeader, Micros(3 * out.election_timeout().0)),
-            false => out.cancel_timer(Timer::NoLeader),
+        if out.leader.is_none() && self.0.iter().any(|(_, watch)| watch.requires_leader) {
+            out.set_timer(Timer::NoLeader, Micros(3 * out.election_timeout().0));
+        } else {
+            out.cancel_timer(Timer::NoLeader);
         }
     }
 
@@ -80,6 +103,11 @@ impl Watchers {
     }
 }
 
+/// Ends a watch that requires a leader. This happens at once to a new watch on a member without a
+/// leader, and to an existing watch after three election timeouts without one.
+///
+/// A partitioned member sends no events, which looks the same as keys that do not change. The error
+/// tells the client to watch at another member.
 fn cancel_without_leader(call: Call, out: &mut Outbox) {
     out.cite(&REQUIRE_LEADER, facts![client = call.client]);
     reply(call, Error::NoLeader.into(), out);

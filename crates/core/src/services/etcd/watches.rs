@@ -101,17 +101,21 @@ impl Watches {
         None
     }
 
-    /// Resumes each disconnected watch at the next member, when the timer fires.
+    /// Resumes each watch that has lost its connection, at the member that the client uses now.
     pub fn resume(&mut self, calls: &mut Calls, out: &mut Outbox) {
         let server = calls.server;
         for stream in self.streams.iter_mut().filter(|it| it.call.is_none()) {
+            // `from` is the first revision that the client has not received. Revisions are the same
+            // on all members, so no event is missed or repeated. It is 0, which means "from now",
+            // only if the watch named no revision and no member has confirmed it yet.
             let Watch { keys, from, requires_leader } = &stream.watch;
             out.cite(&RESUME_WATCH, facts![server, from = (*from > 0).then_some(*from)]);
+
             let option = if *requires_leader { " require-leader" } else { "" };
             let text = format!("watch {} from={from}{option}", joined(&words_of(keys)));
             let command = Payload::new(Request::Watch(stream.watch.clone()), text, None);
-            let patience = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
-            stream.call = Some((calls.ask_etcd(command, patience, out), server));
+            let timeout = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
+            stream.call = Some((calls.ask_etcd(command, timeout, out), server));
             stream.is_resumed = true;
         }
     }
