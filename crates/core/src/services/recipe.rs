@@ -213,39 +213,58 @@ pub struct Belief {
 }
 
 impl Belief {
-    /// Records that this client holds the lock.
+    /// Records that this client holds the lock, because it has found no client to wait for.
+    ///
+    /// This is only a belief: the service can end the client's session or lease at any time.
     pub fn hold<S: Service>(&mut self, out: &mut Outbox<S>) {
         self.lock = Lock::Held;
+
+        // The token comes from the write that created the client's own znode or key. Clients get an
+        // exclusive lock in the order of those writes, so each holder has a higher token.
         if let Some((_, token)) = self.own {
             out.cite(&HOLD, facts![token = Text(&token)]);
         }
     }
 
-    /// Handles losing or regaining contact with the service.
-    pub fn on_contact<S: Service>(&mut self, is_heard: bool, out: &mut Outbox<S>) {
+    /// Handles losing or regaining the connection to the service, within one session.
+    pub fn on_contact<S: Service>(&mut self, is_connected: bool, out: &mut Outbox<S>) {
         let Some(Recipe { path, .. }) = &self.recipe else { return };
+
         match self.lock {
-            Lock::Held if !is_heard && out.enforces(&STOP_WHEN_DISCONNECTED) => {
+            // A disconnected client would not be told that its session has expired. If it kept
+            // using the lock, it could do so at the same time as the next holder.
+            Lock::Held if !is_connected && out.enforces(&STOP_WHEN_DISCONNECTED) => {
                 self.lock = Lock::Suspended;
                 out.cite(&STOP_WHEN_DISCONNECTED, facts![path]);
             }
-            Lock::Suspended if is_heard => {
+
+            // The service has accepted the same session again, so it has not expired. The client's
+            // ephemeral znode therefore still exists, and the lock has not changed hands.
+            Lock::Suspended if is_connected => {
                 self.lock = Lock::Held;
                 out.cite(&GO_ON, facts![path]);
             }
+
             _ => {}
         }
     }
 
-    /// Records that the client has lost its lock.
+    /// Records that the client has lost its lock, or its position in the queue. Its znode or key
+    /// does not outlive its session or lease, so it has to join the queue again at the back.
     pub fn lose<S: Service>(&mut self, out: &mut Outbox<S>) {
-        if let Some(Recipe { path, .. }) = self.recipe.as_ref().filter(|it| it.kind.is_lock()) {
+        // Other recipes, such as service discovery, have no lock to lose.
+        if let Some(Recipe { kind, path, .. }) = &self.recipe
+            && kind.is_lock()
+        {
             self.lock = Lock::Lost;
             out.cite(&LOSE, facts![path]);
         }
     }
 
-    /// Records that the client has released its lock.
+    /// Stops treating the lock as held. The caller deletes the client's znode or key afterward.
+    ///
+    /// The order matters, because the next client can get the lock as soon as the delete is
+    /// applied. A client that waited for the reply could still be using the lock at that time.
     pub fn release<S: Service>(&mut self, out: &mut Outbox<S>) {
         self.lock = Lock::None;
         if let Some(Recipe { path, .. }) = &self.recipe {
@@ -253,18 +272,26 @@ impl Belief {
         }
     }
 
-    /// Checks the lock, and works until the timer fires.
+    /// Checks the lock, and works until the timer fires. The work ends with a write.
     pub fn begin_work<S: Service>(&mut self, timer: S::Timer, out: &mut Outbox<S>) {
+        // Only the holder may write, and all that the client can check is its own belief.
         let (Lock::Held, Some(recipe), Some((_, token))) = (self.lock, &self.recipe, &self.own)
         else {
             return refuse(msg!("does not believe that it holds a lock"), out);
         };
+
+        // Several clients can hold a read lock at once, so their writes would conflict.
         if recipe.kind == Kind::ReadLock {
             return refuse(msg!("holds a read lock, which does not allow writes"), out);
         }
+
+        // New work would replace the write that the current work has yet to send.
         if self.work.is_some() {
             return refuse(msg!("has not finished its previous work"), out);
         }
+
+        // The client can lose the lock while it works. The write keeps the token from the time of
+        // the check, so that a resource with fencing can tell that the write is stale.
         let length = out.length(&WORK);
         out.cite(&BEGIN_WORK, facts![length]);
         out.set_timer(timer, length);
@@ -275,9 +302,12 @@ impl Belief {
         self.work.is_some()
     }
 
-    /// Finishes the work. Checking the lock again would not help, because the client could be paused just after the check.
+    /// Finishes the work, and returns the write to send, with the token from when the work began.
     pub fn end_work<S: Service>(&mut self, out: &mut Outbox<S>) -> Option<Write> {
         let write = self.work.take()?;
+
+        // Checking the lock again would not make the write safe, because the client could be paused
+        // just after that check. Only the resource can reject a stale write, by its token.
         out.cite(&WRITE, facts![token = Text(&write.token)]);
         Some(write)
     }
@@ -305,7 +335,8 @@ pub const IS_BUSY: &str =
     msg!("can run only one recipe at a time, so release the current one first");
 pub const IS_IDLE: &str = msg!("is not running a recipe");
 
-/// Reports that a recipe has rejected a command.
+/// Reports that a recipe ignores a command that is not possible in its current state, such as
+/// starting a second recipe, or using a lock that the client does not hold.
 pub fn refuse<S: Service>(reason: &'static str, out: &mut Outbox<S>) {
     out.cite(&REFUSE, facts![reason = lookup(reason)]);
 }

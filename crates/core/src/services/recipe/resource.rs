@@ -65,23 +65,33 @@ pub struct Arrival {
 pub struct Resource(pub SharedVec<Arrival>);
 
 impl Resource {
-    /// A write arrives.
+    /// Accepts or rejects a client's write. The resource cannot ask who holds the lock, so the
+    /// write's fencing token is all that it can check.
     pub fn on_write<S: Service>(&mut self, client: NodeId, write: Write, out: &mut Outbox<S>) {
-        let (is_checked, token) = (out.is_on(&FENCING), Text(&write.token));
+        let is_checked = out.is_on(&FENCING);
+        let token = Text(&write.token);
+
+        // The tokens of all clients count. With the rule off, a client is compared only with
+        // itself, so the resource never notices that another client has taken over the lock.
         let counts = |it: &&Arrival| it.client == client || out.enforces(&FENCE);
         let highest = self.taken(&write.lock).filter(counts).map(|it| it.write.token).max();
-        let fence = highest.filter(|highest| is_checked && *highest > write.token);
-        let reason = if is_checked {
-            tr!("The write passes the fencing check")
+
+        // Each new holder gets a higher token. A lower one therefore comes from a former holder,
+        // perhaps one that was paused, and its write could overwrite its successor's work.
+        let higher = highest.filter(|highest| is_checked && *highest > write.token);
+        if let Some(highest) = higher {
+            out.cite(&FENCE, facts![client, token, highest = Text(&highest)]);
         } else {
-            tr!("Fencing is off")
-        };
-        match fence {
-            Some(highest) => out.cite(&FENCE, facts![client, token, highest = Text(&highest)]),
-            None => out.cite(&TAKE_WRITE, facts![client, token, reason]),
+            let reason = if is_checked {
+                tr!("The write passes the fencing check")
+            } else {
+                tr!("Fencing is off")
+            };
+            out.cite(&TAKE_WRITE, facts![client, token, reason]);
         }
+
         let name = out.cluster().name(client).into();
-        self.0.push(Arrival { client, name, write, is_checked, is_taken: fence.is_none() });
+        self.0.push(Arrival { client, name, write, is_checked, is_taken: higher.is_none() });
     }
 
     /// The writes that it has accepted under a lock.
