@@ -119,9 +119,9 @@ impl Client {
             handle.server = to;
         } else if handle.server != to {
             out.close(handle.server);
-            notices = handle.leave(Some(to), out);
+            notices = handle.disconnect(Some(to), out);
         }
-        self.take(notices, out);
+        self.dispatch(notices, out);
         let Some(handle) = &mut self.handle else { return };
         if let Some(command) = Command::of(&instruction.operation) {
             out.report(&instruction, crate::services::recipe::RECEIVED);
@@ -129,7 +129,7 @@ impl Client {
             if !self.program.belief.is_working() {
                 self.work_session = Some(handle.session);
             }
-            Run::new(&mut self.program, handle, out).obey(command);
+            Run::new(&mut self.program, handle, out).on_command(command);
         } else if let Some(command) = parse::from_operation(&instruction.operation) {
             if command.request == Request::CloseSession {
                 Run::new(&mut self.program, handle, out).stop();
@@ -148,14 +148,19 @@ impl Client {
     pub(super) fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox) {
         let Some(handle) = self.handle_at(from) else { return };
         let notices = handle.on_message(message, out);
-        self.take(notices, out);
+        self.dispatch(notices, out);
     }
 
+    /// Handles a broken connection to a server.
     pub(super) fn on_link_down(&mut self, server: NodeId, out: &mut Outbox) {
+        // Only the connection to the client's current server matters, and only during a session.
         let Some(handle) = self.handle_at(server) else { return };
+
+        // This does not end the session, which only the leader can expire. The client tries the
+        // next server to find out, and tells the application that it is disconnected meanwhile.
         out.cite(&LOSE_CONNECTION, facts![server]);
-        let notices = handle.leave(None, out);
-        self.take(notices, out);
+        let notices = handle.disconnect(None, out);
+        self.dispatch(notices, out);
     }
 
     fn handle_at(&mut self, server: NodeId) -> Option<&mut Handle> {
@@ -166,33 +171,39 @@ impl Client {
         let Some(handle) = &mut self.handle else { return };
         match timer {
             Timer::Recipe => Run::new(&mut self.program, handle, out).begin(),
-            Timer::Work => {
-                let Some(write) = self.program.belief.end_work(out) else { return };
-                // Only a controller has a plain number, and its resource is ZooKeeper itself.
-                match write.token {
-                    Token::Number(_)
-                        if !handle.has_session() || Some(handle.session) != self.work_session =>
-                    {
-                        out.cite(&STAY_IN_SESSION, facts![error = "SessionExpired"]);
-                        self.heard = Some(Outcome::Error(Error::SessionExpired));
-                    }
-                    Token::Number(epoch) => {
-                        handle.ask(Caller::Work, recipe::decision(&write.lock, epoch, out), out)
-                    }
-                    Token::Zxid(_) => {
-                        out.send(resource::node(out.cluster()), Message::Write(write))
-                    }
-                }
-            }
+            Timer::Work => self.finish_work(out),
             _ => {
                 let notices = handle.on_timer(timer, out);
-                self.take(notices, out);
+                self.dispatch(notices, out);
             }
         }
     }
 
+    /// Sends the write with which the work under a lock ends.
+    fn finish_work(&mut self, out: &mut Outbox) {
+        let Some(handle) = &mut self.handle else { return };
+        let Some(write) = self.program.belief.end_work(out) else { return };
+
+        // The holder of an ordinary lock writes to the outside resource. Only a Kafka controller
+        // has an epoch as its token, and it writes to ZooKeeper itself.
+        let Token::Number(epoch) = write.token else {
+            out.send(resource::node(out.cluster()), Message::Write(write));
+            return;
+        };
+
+        // The client was the controller only in the session in which this work began. If that
+        // session has ended, another broker may have taken over, so the write is out of date.
+        if !handle.has_session() || Some(handle.session) != self.work_session {
+            out.cite(&STAY_IN_SESSION, facts![error = "SessionExpired"]);
+            self.heard = Some(Outcome::Error(Error::SessionExpired));
+            return;
+        }
+
+        handle.ask(Caller::Work, recipe::decision(&write.lock, epoch, out), out);
+    }
+
     /// Passes each notice to the caller that is waiting for it.
-    fn take(&mut self, notices: Vec<Notice>, out: &mut Outbox) {
+    fn dispatch(&mut self, notices: Vec<Notice>, out: &mut Outbox) {
         self.clock = out.now();
         let Some(handle) = &mut self.handle else { return };
         for notice in notices {
@@ -208,20 +219,20 @@ impl Client {
                     self.transcript.output(Output::Event(event.clone()));
                     run.on(Input::Event(event.1));
                 }
-                Notice::Answer(Caller::Recipe(number), request, outcome) => {
-                    run.on_answer(number, request, outcome)
+                Notice::Reply(Caller::Recipe(number), request, outcome) => {
+                    run.on_reply(number, request, outcome)
                 }
                 // Kafka's client retries after a lost connection, but never in a new session.
-                Notice::Answer(Caller::Work, request, Outcome::Error(Error::ConnectionLoss)) => {
+                Notice::Reply(Caller::Work, request, Outcome::Error(Error::ConnectionLoss)) => {
                     handle.ask(Caller::Work, request.needing(recipe::DECISION), out)
                 }
-                Notice::Answer(Caller::Work, _, outcome) => {
+                Notice::Reply(Caller::Work, _, outcome) => {
                     if outcome == Outcome::Error(Error::SessionExpired) {
                         out.cite(&STAY_IN_SESSION, facts![error = "SessionExpired"]);
                     }
                     self.heard = Some(outcome)
                 }
-                Notice::Answer(Caller::User(instruction, mut walk), _, reply) => {
+                Notice::Reply(Caller::User(instruction, mut walk), _, reply) => {
                     let outcome = match walk.as_mut().map(|it| it.advance(reply.clone())) {
                         Some(ControlFlow::Continue(request)) => {
                             handle.ask(Caller::User(instruction, walk), request.into(), out);
@@ -235,7 +246,7 @@ impl Client {
                     out.report(&instruction, &outcome.to_string());
                     self.heard = Some(outcome);
                 }
-                Notice::Answer(Caller::Handle, ..) => {}
+                Notice::Reply(Caller::Handle, ..) => {}
             }
         }
     }

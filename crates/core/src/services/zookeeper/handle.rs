@@ -1,7 +1,7 @@
 //! The client library, which ZooKeeper calls the handle. It has one session, uses one server at a time, and keeps requests
 //! in order.
 
-use super::command::{Error, Op, Outcome, Read, Request};
+use super::command::{Error, Op, Outcome, Path, Read, Request};
 use super::message::{Connect, Message, PING_XID};
 use super::parse::Command;
 use super::rules::*;
@@ -43,7 +43,7 @@ pub enum Caller {
 
 /// What the handle tells the client.
 pub enum Notice {
-    Answer(Caller, Request, Outcome),
+    Reply(Caller, Request, Outcome),
     Event(Event),
     State(State),
 }
@@ -98,24 +98,34 @@ impl Handle {
     pub fn ask(&mut self, caller: Caller, command: Command, out: &mut Outbox) {
         self.outgoing.push((caller, command));
         if self.is_over() {
-            (self.state, self.timeout, self.seen) =
-                (State::Connecting, out.length(&SESSION_TIMEOUT), Zxid::default());
+            self.state = State::Connecting;
+            self.timeout = out.length(&SESSION_TIMEOUT);
+            self.seen = Zxid::default();
             self.connect(out);
         }
         self.flush(out);
     }
 
-    /// Sends the queued requests. No request overtakes one that is waiting for a znode to be created.
+    /// Sends the queued requests in order. It need not wait for replies, because ZooKeeper executes
+    /// the requests of one session in the order in which they were sent.
     fn flush(&mut self, out: &mut Outbox) {
-        while self.state == State::Connected
-            && !self.outgoing.is_empty()
-            && !matches!(self.pending.last(), Some((Caller::Handle, _)))
-        {
-            let (caller, Command { request, .. }) = match self.outgoing[0].1.needs.take() {
+        while self.state == State::Connected && !self.outgoing.is_empty() {
+            // The library is checking or creating a znode that the next request needs, such as a
+            // parent. If that request were sent now, it could fail with NoNode.
+            if let Some((Caller::Handle, _)) = self.pending.last() {
+                break;
+            }
+
+            // A request that needs a znode stays in the queue, and a check for that znode goes
+            // first.
+            let (_, next) = &mut self.outgoing[0];
+            let (caller, Command { request, .. }) = match next.needs.take() {
                 Some(path) => (Caller::Handle, Read::Exists.of(&path).into()),
                 None => self.outgoing.remove(0),
             };
             out.cite(&SEND, facts![request = Text(&request), server = self.server]);
+
+            // The xid numbers the client's requests, so that each reply can be matched to one.
             self.xid += 1;
             let packet = Packet { session: self.session, xid: self.xid, request };
             self.pending.push((caller, packet.clone()));
@@ -128,21 +138,28 @@ impl Handle {
         out.set_timer(Timer::Ping, self.thirds(1));
     }
 
+    /// This many thirds of the session timeout.
     fn thirds(&self, count: u64) -> Micros {
         Micros((self.timeout.0 * count / 3).max(1))
     }
 
-    /// Connects to a server, which has a third of the timeout to reply, as in the Java client with three servers. For a new
-    /// session it has the full timeout.
+    /// Asks a server to open a new session, or to resume the current one.
     fn connect(&mut self, out: &mut Outbox) {
+        let server = self.server;
+        let is_new = self.state == State::Connecting;
         self.xid += 1;
-        let (server, is_new) = (self.server, self.state == State::Connecting);
+
+        // A session outlives its connection. Resuming it keeps the client's ephemeral znodes, and
+        // with them its locks, which a new session would not own.
         if is_new {
             self.session.number = self.xid;
             out.cite(&OPEN_SESSION, facts![server]);
         } else {
             out.cite(&RECONNECT, facts![server]);
         }
+
+        // Only a new session requests a timeout. `seen` lets a server that is behind reject the
+        // client. The watches are sent because only the previous server knew them.
         let connect = Connect {
             session: self.session,
             xid: self.xid,
@@ -152,44 +169,82 @@ impl Handle {
         };
         out.send(server, Message::Connect(connect));
         out.cancel_timer(Timer::Connect);
-        let patience = if is_new { negotiated(self.timeout, out) } else { self.thirds(1) };
-        out.set_timer(Timer::Silence, patience);
+
+        // An existing session may expire while the client waits, so a server gets only a third of
+        // the timeout to reply, as in the Java client with three servers.
+        let timeout = if is_new { negotiated(self.timeout, out) } else { self.thirds(1) };
+        out.set_timer(Timer::Silence, timeout);
     }
 
+    /// Handles a message from the client's server, and returns what the application should learn.
     pub fn on_message(&mut self, message: Message, out: &mut Outbox) -> Vec<Notice> {
         let notices = match message {
-            Message::ConnectReply(None, _) => {
-                out.cite(&LEARN_EXPIRED, facts![server = self.server]);
-                self.end(State::Expired, out)
-            }
-            Message::ConnectReply(Some(timeout), zxid) => {
-                out.cite(&CONNECTED, facts![server = self.server]);
-                if self.state == State::Connecting {
-                    self.seen = zxid;
-                }
-                (self.state, self.timeout) = (State::Connected, timeout);
-                out.set_timer(Timer::Ping, self.thirds(1));
-                vec![Notice::State(self.state)]
-            }
+            Message::ConnectReply(timeout, zxid) => self.on_connect_reply(timeout, zxid, out),
             Message::Reply(PING_XID, ..) => {
+                // The reply to a ping has no result. It only restarts the timer below.
                 out.cite(&HEAR_PING, facts![server = self.server]);
                 Vec::new()
             }
             Message::Reply(xid, zxid, outcome) => self.on_reply(xid, zxid, outcome, out),
-            Message::Event(event) if self.watches.fire(&event) => {
-                out.cite(&HEAR_EVENT, facts![event = Text(&event)]);
-                vec![Notice::Event(event)]
-            }
+            Message::Event(event) => self.on_event(event, out),
             _ => Vec::new(),
         };
+
+        // Any message shows that the server is alive. After two thirds of the session timeout
+        // without one, the client gives up, which leaves a third to find another server.
         if self.state == State::Connected {
             self.heard_at = out.now();
             out.set_timer(Timer::Silence, self.thirds(2));
         }
+
+        // Queued requests may have been waiting for this connection or this reply.
         self.flush(out);
         notices
     }
 
+    /// Handles a server's reply to Connect, which has a timeout only if the session is open.
+    fn on_connect_reply(
+        &mut self,
+        timeout: Option<Micros>,
+        zxid: Zxid,
+        out: &mut Outbox,
+    ) -> Vec<Notice> {
+        // The leader expired the session while the client was away, and had no way to tell it. The
+        // session's ephemeral znodes are gone, and its watches and requests end with it.
+        let Some(timeout) = timeout else {
+            out.cite(&LEARN_EXPIRED, facts![server = self.server]);
+            return self.end(State::Expired, out);
+        };
+        out.cite(&CONNECTED, facts![server = self.server]);
+
+        // A new session starts at the server's zxid, so it never moves to a server that is too far
+        // behind to know the session.
+        if self.state == State::Connecting {
+            self.seen = zxid;
+        }
+
+        // The server decides the timeout, and pings keep the session alive while the client is
+        // idle.
+        self.state = State::Connected;
+        self.timeout = timeout;
+        out.set_timer(Timer::Ping, self.thirds(1));
+        vec![Notice::State(self.state)]
+    }
+
+    /// Passes a watch event to the application. The event names only the znode and the kind of
+    /// change, so the application has to read the znode to learn its data.
+    fn on_event(&mut self, event: Event, out: &mut Outbox) -> Vec<Notice> {
+        // The client keeps its own list of watches, to send when it reconnects. Firing a watch
+        // removes it from that list, and an event that matches no watch is ignored.
+        if !self.watches.fire(&event) {
+            return Vec::new();
+        }
+
+        out.cite(&HEAR_EVENT, facts![event = Text(&event)]);
+        vec![Notice::Event(event)]
+    }
+
+    /// Handles the reply to the request with this xid. `zxid` is the server's last zxid.
     fn on_reply(
         &mut self,
         xid: u64,
@@ -197,92 +252,123 @@ impl Handle {
         outcome: Outcome,
         out: &mut Outbox,
     ) -> Vec<Notice> {
+        // A request that is no longer pending has already been reported as failed.
         let Some(index) = self.pending.iter().position(|(_, it)| it.xid == xid) else {
             return Vec::new();
         };
         let (caller, Packet { request, .. }) = self.pending.remove(index);
         out.cite(&HEAR, facts![server = self.server, answer = Text(&outcome)]);
+
+        // The client sends this zxid and its watches when it reconnects. A server that is behind
+        // the zxid rejects the client, so its reads never go back in time.
         self.seen = self.seen.max(zxid);
         self.watches.set(&request, &outcome);
+
+        // The library was checking for a znode that the next request needs, and it is missing.
         if let (Caller::Handle, Request::Read { path, .. }, Outcome::Error(_)) =
             (&caller, &request, &outcome)
         {
-            let create = Op::Create {
-                path: path.clone(),
-                data: "".into(),
-                is_ephemeral: false,
-                is_sequential: false,
-            };
-            self.outgoing
-                .insert(0, (Caller::Handle, Request::Write(create).needing(parent_of(path))));
+            self.create_first(path);
         }
+
         let end = match outcome {
             Outcome::Error(Error::SessionExpired) => Some(State::Expired),
             _ => (request == Request::CloseSession).then_some(State::Closed),
         };
-        let mut notices = end.map_or_else(Vec::new, |state| self.end(state, out));
+        let reply = Notice::Reply(caller, request, outcome);
+        let Some(state) = end else { return vec![reply] };
+
         // The end of the session is reported first, and the failures of later requests last.
-        notices.insert(usize::from(end.is_some()), Notice::Answer(caller, request, outcome));
+        let mut notices = self.end(state, out);
+        notices.insert(1, reply);
         notices
+    }
+
+    /// Puts the creation of an empty persistent znode at the front of the queue.
+    fn create_first(&mut self, path: &Path) {
+        let create = Op::Create {
+            path: path.clone(),
+            data: "".into(),
+            is_ephemeral: false,
+            is_sequential: false,
+        };
+        self.outgoing.insert(0, (Caller::Handle, Request::Write(create).needing(parent_of(path))));
     }
 
     /// Ends the session, along with all its watches and requests.
     fn end(&mut self, state: State, out: &mut Outbox) -> Vec<Notice> {
-        (self.state, self.watches) = (state, Watches::default());
+        self.state = state;
+        self.watches = Watches::default();
         out.cancel_timer(Timer::Ping);
         out.cancel_timer(Timer::Silence);
         let sent = self.pending.drain(..).map(|(caller, it)| (caller, it.request));
         let all = sent.chain(self.outgoing.drain(..).map(|(caller, it)| (caller, it.request)));
         let failed = all.map(|(caller, request)| {
-            Notice::Answer(caller, request, Outcome::Error(Error::SessionExpired))
+            Notice::Reply(caller, request, Outcome::Error(Error::SessionExpired))
         });
         [Notice::State(state)].into_iter().chain(failed).collect()
     }
 
+    /// Handles one of the client library's timers.
     pub fn on_timer(&mut self, timer: Timer, out: &mut Outbox) -> Vec<Notice> {
         let server = self.server;
+
         match timer {
+            // The client has sent nothing for a third of its session timeout. Without pings, the
+            // leader could not tell an idle client from a crashed one, and would expire it.
             Timer::Ping => {
                 out.cite(&PING, facts![server]);
-                self.send(
-                    Packet { session: self.session, xid: PING_XID, request: Request::Ping },
-                    out,
-                );
+                let ping = Packet { session: self.session, xid: PING_XID, request: Request::Ping };
+                self.send(ping, out);
+                Vec::new()
             }
-            Timer::Connect => self.connect(out),
+
+            // The backoff after a failed attempt to connect is over.
+            Timer::Connect => {
+                self.connect(out);
+                Vec::new()
+            }
+
+            // The server has been silent for too long, and may be paused or partitioned. The client
+            // must try another one before the leader expires its session.
             _ => {
                 out.cite(&GIVE_UP, facts![server]);
                 out.close(server);
-                return self.leave(None, out);
+                self.disconnect(None, out)
             }
         }
-        Vec::new()
     }
 
-    /// Drops the connection, and switches to `to` or to the next server. Requests that were already sent may or may not be
-    /// applied.
-    pub fn leave(&mut self, to: Option<NodeId>, out: &mut Outbox) -> Vec<Notice> {
+    /// Drops the connection, and switches to `to` or else to the next server.
+    pub fn disconnect(&mut self, to: Option<NodeId>, out: &mut Outbox) -> Vec<Notice> {
         self.server = to.unwrap_or(out.cluster().servers(out.me).after(self.server));
         out.cancel_timer(Timer::Ping);
         out.cancel_timer(Timer::Silence);
+
+        // An attempt to connect has failed. The client backs off, because all servers may be
+        // rejecting clients, as they do during an election.
         if self.state != State::Connected {
             out.set_timer(Timer::Connect, BACK_OFF);
             return Vec::new();
         }
+
+        // The session may still be open, so the client tries to resume it at once.
         self.state = State::Disconnected;
         self.connect(out);
+
         let mut notices = vec![Notice::State(self.state)];
         for (caller, Packet { request, .. }) in self.pending.drain(..) {
+            // The library's own requests only make sure that a znode exists, so they can be
+            // retried.
             if let Caller::Handle = caller {
                 self.outgoing.insert(0, (caller, request.into()));
-            } else {
-                out.cite(&CONNECTION_LOSS, facts![request = Text(&request)]);
-                notices.push(Notice::Answer(
-                    caller,
-                    request,
-                    Outcome::Error(Error::ConnectionLoss),
-                ));
+                continue;
             }
+
+            // Either the request or only its reply may have been lost. A retry could apply a write
+            // twice, so the application gets an error and must decide for itself.
+            out.cite(&CONNECTION_LOSS, facts![request = Text(&request)]);
+            notices.push(Notice::Reply(caller, request, Outcome::Error(Error::ConnectionLoss)));
         }
         notices
     }

@@ -143,7 +143,7 @@ impl Ghost {
 
     fn commit(&mut self, zxid: Zxid, transaction: &Transaction, nodes: &Nodes) {
         let Transaction { packet, changes, outcome } = transaction;
-        let right = self.tree.work_out(packet, zxid);
+        let right = self.tree.transaction_for(packet, zxid);
         self.tree.zxid = zxid;
         self.has_read_the_past = None;
         if let Some(expiry) = expiry(changes).filter(|_| packet.xid == EXPIRY_XID) {

@@ -53,7 +53,7 @@ pub enum Step {
 /// An input that advances a recipe.
 pub enum Input {
     Begin,
-    Answer(Outcome),
+    Reply(Outcome),
     /// The connection broke before this request got its reply.
     Lost(Request),
     Event(Path),
@@ -138,7 +138,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         Run { program, handle, out }
     }
 
-    pub fn obey(&mut self, command: &Command) {
+    pub fn on_command(&mut self, command: &Command) {
         let program = &mut *self.program;
         match (command, program.step) {
             (Command::Use, _) => program.belief.begin_work(Timer::Work, self.out),
@@ -166,41 +166,55 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         if belief.recipe.as_ref().is_some_and(|it| it.kind.is_lock()) {
             belief.lock = Lock::Waiting;
         }
-        (belief.own, *step, *is_leaving) = (None, Step::Create, false);
+        belief.own = None;
+        *step = Step::Create;
+        *is_leaving = false;
         self.on(Input::Begin);
     }
 
     /// The client is about to close its session.
     pub fn stop(&mut self) {
         if self.program.step != Step::Done {
-            self.obey(&Command::Release);
+            self.on_command(&Command::Release);
         }
     }
 
     fn finish(&mut self) {
-        self.rest(Step::Done);
+        self.enter(Step::Done);
         self.program.belief.own = None;
         self.out.cancel_timer(Timer::Recipe);
         if let Some(next) = self.program.next.take() {
-            self.obey(&Command::Start(next));
+            self.on_command(&Command::Start(next));
         }
     }
 
+    /// Handles a change in the state of the client's session.
     pub fn on_state(&mut self, state: State) {
         let Some(Recipe { kind, path, .. }) = self.program.recipe().cloned() else { return };
-        match state {
-            State::Expired | State::Closed if self.program.is_leaving => self.finish(),
-            State::Expired | State::Closed => {
-                if kind == Kind::Register {
-                    if !self.out.enforces(&REGISTER_AGAIN) {
-                        return;
-                    }
-                    self.out.cite(&REGISTER_AGAIN, facts![path]);
-                }
-                self.lose();
-            }
-            _ => self.program.belief.on_contact(state == State::Connected, self.out),
+
+        // Ephemeral znodes survive a broken connection, so the recipe does not start over.
+        if !matches!(state, State::Expired | State::Closed) {
+            self.program.belief.on_contact(state == State::Connected, self.out);
+            return;
         }
+
+        // The session's end deletes its ephemeral znodes, so there is nothing left to release.
+        if self.program.is_leaving {
+            self.finish();
+            return;
+        }
+
+        // A new session does not bring back the instance's znode. With the rule off, the instance
+        // keeps running, but no other client can discover it.
+        if kind == Kind::Register {
+            if !self.out.enforces(&REGISTER_AGAIN) {
+                return;
+            }
+            self.out.cite(&REGISTER_AGAIN, facts![path]);
+        }
+
+        // The recipe starts over after a delay, in a new session.
+        self.lose();
     }
 
     /// Ends the recipe, because retrying would not help.
@@ -213,15 +227,15 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
     /// Records the loss of the session. The recipe starts again after a delay.
     fn lose(&mut self) {
         self.program.belief.lose(self.out);
-        self.rest(Step::Lost);
+        self.enter(Step::Lost);
         self.out.set_timer(Timer::Recipe, BEGIN_ANEW);
     }
 
-    pub fn on_answer(&mut self, number: u64, request: Request, outcome: Outcome) {
+    pub fn on_reply(&mut self, number: u64, request: Request, outcome: Outcome) {
         match outcome {
             _ if number != self.program.asked => {}
             Outcome::Error(Error::ConnectionLoss) => self.on(Input::Lost(request)),
-            _ => self.on(Input::Answer(outcome)),
+            _ => self.on(Input::Reply(outcome)),
         }
     }
 
@@ -241,25 +255,25 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
     }
 
     /// The default handling of an input, for recipes that do not handle it themselves.
-    fn as_usual(&mut self, input: Input) {
+    fn handle_by_default(&mut self, input: Input) {
         match input {
             Input::Lost(request) => self.ask(self.program.step, request),
             Input::Release => self.finish(),
-            Input::Answer(Outcome::Error(Error::NoChildrenForEphemerals)) => self.give_up(msg!(
+            Input::Reply(Outcome::Error(Error::NoChildrenForEphemerals)) => self.give_up(msg!(
                 "cannot create a child under an ephemeral znode: use a different path"
             )),
-            Input::Answer(Outcome::Error(_)) => self.lose(),
+            Input::Reply(Outcome::Error(_)) => self.lose(),
             _ => {}
         }
     }
 
     fn ask(&mut self, step: Step, command: impl Into<parse::Command>) {
-        self.rest(step);
+        self.enter(step);
         self.handle.ask(Caller::Recipe(self.program.asked), command.into(), self.out);
     }
 
     /// Moves to a step that waits for no reply.
-    fn rest(&mut self, step: Step) {
+    fn enter(&mut self, step: Step) {
         self.program.step = step;
         self.program.asked += 1;
     }

@@ -1,4 +1,5 @@
-//! When each session was heard of. That is in no log: it is lost with its server, and only the leader's count ends a session.
+//! The session tracker, which knows when each session times out. These deadlines are not
+//! replicated, and only the leader acts on them.
 
 use super::rules::{CLOSE_THROUGH_LOG, EXTEND_SESSIONS};
 use super::tree::{Session, Tree};
@@ -33,7 +34,7 @@ impl Tracker {
         self.0.iter_mut().find(|it| it.session == session)
     }
 
-    /// Counts for the sessions of this tree, and for no others.
+    /// Tracks exactly the sessions of this tree. A new one starts with its full timeout.
     pub fn follow(&mut self, tree: &Tree, out: &mut Outbox) {
         self.0.retain(|it| tree.timeout(it.session).is_some());
         for &(session, timeout) in tree.sessions.iter() {
@@ -45,7 +46,7 @@ impl Tracker {
         self.set_timer(out);
     }
 
-    /// A session is heard of.
+    /// Restarts a session's timeout.
     pub fn touch(&mut self, session: Session, out: &mut Outbox) {
         if let Some(tracked) = self.get(session) {
             tracked.touch(out);
@@ -53,14 +54,21 @@ impl Tracker {
         }
     }
 
-    /// A new leader does not know what the last one has heard.
+    /// Handles a change of leader.
     pub fn on_leader(&mut self, tree: &Tree, out: &mut Outbox) {
+        // Every client has to reconnect, so no session belongs to a server anymore.
         self.0.iter_mut().for_each(|it| it.owner = None);
+
+        // Session activity is not in the log, so a new leader does not know what the old one has
+        // heard. With its old deadlines, it would expire the sessions of clients that are alive,
+        // but had no server to ping during the election.
         if out.leads() && out.enforces(&EXTEND_SESSIONS) && !self.0.is_empty() {
             let leader = out.me;
             out.cite(&EXTEND_SESSIONS, facts![leader]);
             self.0.clear();
         }
+
+        // Each open session that has no deadline gets its full timeout.
         self.follow(tree, out);
     }
 

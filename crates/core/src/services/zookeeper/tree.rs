@@ -1,7 +1,7 @@
 //! The replicated state machine of ZooKeeper: znodes and sessions. It has no access to clocks or connections.
 //!
-//! The leader [computes](Tree::work_out) what a request changes, and every server [applies](Tree::apply) those changes
-//! unconditionally.
+//! The leader [computes](Tree::transaction_for) what a request changes, and every server
+//! [applies](Tree::apply) those changes unconditionally.
 
 use super::command::{Error, Op, Outcome, Path, Read, Request, brief};
 use super::znodes::Znodes;
@@ -178,7 +178,7 @@ impl Tree {
     }
 
     /// Computes the transaction for a write, assuming that it is applied next with this zxid.
-    pub fn work_out(&self, packet: &Packet, zxid: Zxid) -> Transaction {
+    pub fn transaction_for(&self, packet: &Packet, zxid: Zxid) -> Transaction {
         match self.result(packet, zxid) {
             Ok((changes, outcome)) => Transaction { packet: packet.clone(), changes, outcome },
             Err(error) => Transaction::failed(packet, error),

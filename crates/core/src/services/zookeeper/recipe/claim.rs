@@ -61,88 +61,140 @@ pub fn epoch_of(path: &str) -> Path {
     format!("{path}_epoch").into()
 }
 
-/// The write of a controller, which ZooKeeper itself fences.
+/// The request with which a Kafka controller writes a decision to ZooKeeper. `epoch` is the version
+/// that the epoch znode got when this controller was elected.
 pub fn decision(path: &str, epoch: u64, out: &mut Outbox) -> Command {
     let mut ops = vec![Op::Set { path: DECISION.into(), data: out.name().into(), version: None }];
+
+    // A controller may have been replaced without knowing it. Every election increments the epoch
+    // znode's version, so this check fences off the old controller. It is in the same atomic multi
+    // request as the write, so no election can come between the two.
     if out.enforces(&CHECK_EPOCH) {
         let path = epoch_of(path);
         out.cite(&CHECK_EPOCH, facts![path, epoch]);
         ops.insert(0, Op::Check { path, version: Some(epoch) });
     }
+
     Request::Multi(ops).needing(DECISION)
 }
 
 impl Run<'_, '_, '_> {
+    /// Advances a simple lock, a controller's election or a registration by one input.
     pub(super) fn claim(&mut self, recipe: &Recipe, input: Input) {
-        let (path, session) = (&recipe.path, Some(self.handle.session));
-        let (is_controller, epoch) = (recipe.kind == Kind::Controller, epoch_of(path));
+        let path = &recipe.path;
+        let session = Some(self.handle.session);
+        let is_controller = recipe.kind == Kind::Controller;
+        let epoch = epoch_of(path);
         let data = if recipe.kind.is_lock() { self.out.name().into() } else { recipe.data.clone() };
         let create =
             Op::Create { path: path.clone(), data, is_ephemeral: true, is_sequential: false };
+
         match (self.program.step, input) {
+            // The client tries to create the znode. A controller also increments the epoch.
             (_, Input::Begin) if is_controller => {
                 self.ask(Step::Get, Read::Get.of(&epoch).needing(&epoch))
             }
             (_, Input::Begin) => {
                 self.ask(Step::Create, Request::Write(create).needing(parent_of(path)))
             }
-            (Step::Get, Input::Answer(Outcome::Data(old))) => {
-                let raise = Op::Set {
+            (Step::Get, Input::Reply(Outcome::Data(old))) => {
+                let increment = Op::Set {
                     path: epoch,
                     data: (old.version + 1).to_string().into(),
                     version: Some(old.version),
                 };
-                self.ask(Step::Create, Request::Multi(vec![create, raise]));
+                self.ask(Step::Create, Request::Multi(vec![create, increment]));
             }
-            (Step::Create, Input::Answer(Outcome::Created(node))) => self.own(recipe, &node),
-            (Step::Create, Input::Answer(Outcome::Multi(ref all)))
+            (Step::Create, Input::Reply(Outcome::Created(node))) => self.own(recipe, &node),
+            (Step::Create, Input::Reply(Outcome::Multi(ref all)))
                 if let [_, Outcome::Changed(epoch)] = &all[..] =>
             {
                 self.own(recipe, epoch)
             }
-            (
-                Step::Create,
-                Input::Answer(Outcome::Error(Error::NodeExists | Error::BadVersion)),
-            ) => self.ask(Step::Watch, Read::Exists.watching(path)),
-            // After a lost reply, the existing znode may be this client's own.
-            (Step::Watch, Input::Answer(Outcome::Exists(node))) if node.owner == session => {
-                match is_controller {
-                    true => self.ask(Step::Token, Read::Get.of(&epoch)),
-                    false => self.own(recipe, &node),
-                }
+
+            // If that fails, it finds out who owns the znode, and waits for its turn.
+            (Step::Create, Input::Reply(Outcome::Error(Error::NodeExists | Error::BadVersion))) => {
+                self.ask(Step::Watch, Read::Exists.watching(path))
             }
-            (Step::Watch, Input::Answer(Outcome::Exists(node))) if node.owner.is_none() => {
-                self.give_up(IS_LASTING)
-            }
-            (Step::Token, Input::Answer(Outcome::Data(epoch))) => self.own(recipe, &epoch),
-            (Step::Watch, Input::Answer(Outcome::Error(_))) if self.out.enforces(&ASK_AGAIN) => {
-                self.out.cite(&ASK_AGAIN, facts![node = *path]);
-                self.begin();
-            }
-            (Step::Watch, Input::Answer(_)) => self.wait_for(path.clone()),
-            (Step::Wait, Input::Event(changed)) if changed == *path => {
-                self.out.cite(&TRY_AGAIN, facts![path]);
-                self.begin();
-            }
+            (Step::Watch, Input::Reply(outcome)) => self.on_owner_read(recipe, outcome),
+            (Step::Token, Input::Reply(Outcome::Data(epoch))) => self.own(recipe, &epoch),
+            (Step::Wait, Input::Event(changed)) if changed == *path => self.try_again(path),
+
+            // A controller keeps watching its own znode.
             (Step::Hold, Input::Event(changed)) if is_controller && changed == *path => {
                 self.ask(Step::Hold, Read::Exists.watching(path))
             }
-            (Step::Hold, Input::Answer(Outcome::Exists(node))) if node.owner == session => {}
-            (Step::Hold, Input::Answer(Outcome::Exists(_) | Outcome::Error(Error::NoNode))) => {
-                self.out.cite(&RESIGN, facts![path]);
-                self.begin();
-            }
+            (Step::Hold, Input::Reply(outcome)) => self.resign_unless_owner(path, outcome),
+
+            // A client that is unsure checks that the znode is its own before it deletes it. Simply
+            // retrying the delete could remove the next holder's znode.
             (Step::Hold, Input::Release) => self.delete(path.clone()),
-            // Simply retrying the delete could remove the next holder's znode.
             (_, Input::Release) | (Step::Delete | Step::Find, Input::Lost(_)) => {
                 self.ask(Step::Sync, Request::Sync)
             }
-            (Step::Sync, Input::Answer(_)) => self.ask(Step::Find, Read::Exists.of(path)),
-            (Step::Find, Input::Answer(Outcome::Exists(node))) if node.owner == session => {
+            (Step::Sync, Input::Reply(_)) => self.ask(Step::Find, Read::Exists.of(path)),
+            (Step::Find, Input::Reply(Outcome::Exists(node))) if node.owner == session => {
                 self.delete(path.clone())
             }
-            (Step::Find | Step::Delete, Input::Answer(_)) => self.finish(),
-            (_, input) => self.as_usual(input),
+            (Step::Find | Step::Delete, Input::Reply(_)) => self.finish(),
+
+            (_, input) => self.handle_by_default(input),
+        }
+    }
+
+    /// Handles the reply to the exists request that watches the znode in this client's way.
+    fn on_owner_read(&mut self, recipe: &Recipe, outcome: Outcome) {
+        let path = &recipe.path;
+
+        match outcome {
+            // After a lost reply, the znode may be this client's own, and it must not wait for
+            // itself. A controller still has to read its epoch.
+            Outcome::Exists(node) if node.owner == Some(self.handle.session) => {
+                if recipe.kind == Kind::Controller {
+                    self.ask(Step::Token, Read::Get.of(&epoch_of(path)));
+                } else {
+                    self.own(recipe, &node);
+                }
+            }
+
+            // A persistent znode belongs to no session, so no session's end will delete it.
+            Outcome::Exists(node) if node.owner.is_none() => self.give_up(IS_LASTING),
+
+            // The znode was deleted before the watch was set, so no event will report that. A
+            // client that waited anyway could wait forever for a lock that is free. The lock with a
+            // queue has the same race with the znode ahead of the client.
+            Outcome::Error(_) if self.out.enforces(&ASK_AGAIN) => {
+                self.out.cite(&ASK_AGAIN, facts![node = *path]);
+                self.begin();
+            }
+
+            _ => self.wait_for(path.clone()),
+        }
+    }
+
+    /// Handles the watch event on the znode that this client has been waiting to create.
+    ///
+    /// The event does not hand over the lock. Every waiting client gets it, and all of them try to
+    /// create the znode. Only one create succeeds, and the other clients go back to waiting.
+    fn try_again(&mut self, path: &Path) {
+        self.out.cite(&TRY_AGAIN, facts![path]);
+        self.begin();
+    }
+
+    /// Handles the reply to the exists request with which a controller watches its own znode.
+    fn resign_unless_owner(&mut self, path: &Path, outcome: Outcome) {
+        match outcome {
+            // The znode still belongs to this session, so this client is still the controller.
+            Outcome::Exists(node) if node.owner == Some(self.handle.session) => {}
+
+            // The znode can be deleted while the session lives on, for example by an operator.
+            // Another broker can then win the election, so carrying on would make two controllers.
+            Outcome::Exists(_) | Outcome::Error(Error::NoNode) => {
+                self.out.cite(&RESIGN, facts![path]);
+                self.begin();
+            }
+
+            _ => self.handle_by_default(Input::Reply(outcome)),
         }
     }
 
@@ -158,7 +210,7 @@ impl Run<'_, '_, '_> {
         }
         match kind {
             Kind::Controller => self.ask(Step::Hold, Read::Exists.watching(path)),
-            _ => self.rest(Step::Hold),
+            _ => self.enter(Step::Hold),
         }
     }
 }
