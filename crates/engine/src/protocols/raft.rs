@@ -1,6 +1,6 @@
 //! Raft, as Ongaro and Ousterhout describe it in "In Search of an Understandable Consensus Algorithm (Extended Version)"
-//! (2014). Section numbers refer to that paper. A comment says so where a detail comes from Ongaro's dissertation (2014) or
-//! from raft.tla.
+//! (2014). Section numbers refer to that paper. A comment says so where a detail comes from Ongaro's dissertation (2014), the
+//! "thesis", or from raft.tla.
 //!
 //! Each term has at most one leader. It is elected by a majority, appends every command to its log, and replicates its log
 //! to the other servers. An entry of the leader's term is committed once a majority has it on disk, and then every server
@@ -14,10 +14,12 @@
 //! | nextIndex\[\], matchIndex\[\] | `Progress` in [`node`] |
 //! | RequestVote RPC, §5.2 and §5.4.1 | [`election`] |
 //! | AppendEntries RPC, §5.3 | [`append_entries`] |
-//! | Rules for leaders, §5.3 and §5.4.2 | [`replication`] |
+//! | Rules for leaders, §5.3 | [`replication`] |
+//! | The commit rule, §5.3 and §5.4.2 | `commit` |
+//! | Persistence and restarts, dissertation §3.8 | `persistence` |
 //! | Figure 3 | [`invariants::INVARIANTS`] |
 //! | Log compaction, §7 | [`snapshot`] |
-//! | Membership changes, dissertation §4 | [`membership`] |
+//! | Membership changes, dissertation §4 | [`membership`] and `catch_up` |
 //! | Leadership transfer, dissertation §3.10 | [`transfer`] |
 //! | PreVote and CheckQuorum, dissertation §9.6 and §6.2 | [`pre_vote`] |
 //! | Reads without the log, dissertation §6.4 | [`reads`] |
@@ -34,6 +36,8 @@
 mod about;
 pub mod append_entries;
 mod card;
+mod catch_up;
+mod commit;
 mod counts;
 pub mod design_choices;
 pub mod election;
@@ -47,9 +51,11 @@ pub mod membership;
 pub mod message;
 pub mod node;
 pub mod options;
+mod persistence;
 pub mod pre_vote;
 mod profile;
 mod questions;
+mod quorums;
 pub mod reads;
 mod recovery;
 pub mod replication;

@@ -9,7 +9,7 @@ use crate::protocol::fact::{Places, facts};
 use crate::protocol::outbox::Outbox;
 
 impl Raft {
-    /// Applies the receiver's rules 1 to 5 to an AppendEntries, and returns the reply.
+    /// Handles AppendEntries by the receiver's rules in Figure 2, and returns the reply's outcome.
     pub(super) fn on_append_entries(
         &mut self,
         leader: NodeId,
@@ -19,101 +19,130 @@ impl Raft {
         leader_commit: u64,
         out: &mut Outbox<Self>,
     ) -> Outcome {
+        // Rule 1: a stale leader could overwrite entries that a newer one has committed (§5.1).
         let current = self.stable.current_term;
         if term < current && out.enforces(&REFUSE_OLD_TERM) {
             out.cite(&REFUSE_OLD_TERM, facts![leader, term, current]);
-            return self.refusal(prev);
+            return self.rejection(prev);
         }
-        // The term can be older only with REFUSE_OLD_TERM off. The entries are then accepted, but the sender is not
-        // followed.
+
+        // The leader is alive, so reset the election timer, even if the check below fails. A
+        // timeout would depose a working leader. (The terms differ only if rule 1 is off.)
         if term == current {
             self.follow(leader, out);
         }
+
+        // Entries that a snapshot covers cannot be compared. They are committed, so they match.
         let last_new = prev.index + entries.len() as u64;
-        // Everything that a snapshot covers is committed, and is the same in all logs.
-        let covered = self.stable.log.start();
-        if prev.index < covered.index {
-            entries.drain(..entries.len().min((covered.index - prev.index) as usize));
-            prev = covered;
+        let snapshot_end = self.stable.log.start();
+        if prev.index < snapshot_end.index {
+            entries.drain(..entries.len().min((snapshot_end.index - prev.index) as usize));
+            prev = snapshot_end;
         }
+
+        // Rule 2: if both logs have the entry before the new ones, they are identical up to it
+        // (§5.3). Without this check, the new entries could follow a gap or a different history.
         let has_prev = self.stable.log.term(prev.index) == Some(prev.term);
         if !has_prev && out.enforces(&CONSISTENCY_CHECK) {
-            let (found, end) = (self.stable.log.position(prev.index), self.stable.log.end());
-            out.cite(&CONSISTENCY_CHECK, facts![leader, prev, found, end]);
-            return self.refusal(prev);
+            let found = self.stable.log.position(prev.index);
+            out.cite(&CONSISTENCY_CHECK, facts![leader, prev, found, end = self.stable.log.end()]);
+            return self.rejection(prev);
         }
-        self.append_new(leader, prev.index, entries, out);
-        self.follow_commit(leader_commit, last_new, out);
+
+        // Rules 3 and 4 store the entries. A heartbeat has none.
+        let is_heartbeat = entries.is_empty();
+        self.append_new_entries(leader, prev.index, entries, out);
+        if is_heartbeat {
+            out.cite(&HEAR_LEADER, facts![leader, last = self.stable.log.last_index()]);
+        }
+
+        // Rule 5 and the reply stop at `last_new`, because any later entries were not checked.
+        self.follow_leader_commit(leader_commit, last_new, out);
         Outcome::Matches { match_index: last_new }
     }
 
-    /// Handles a message from this term's leader: a candidate becomes a follower, and the election timer is reset.
+    /// Recognizes the sender of an AppendEntries or InstallSnapshot as the current term's leader.
     pub(super) fn follow(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
-        let term = self.stable.current_term;
+        // A term has at most one leader, so a candidate for this term has lost (§5.2). A
+        // pre-candidate has learned that no election is needed.
         if let Role::Candidate { .. } | Role::PreCandidate { .. } = self.role {
-            out.cite(&CANDIDATE_YIELDS, facts![leader, term]);
+            out.cite(&CANDIDATE_YIELDS, facts![leader, term = self.stable.current_term]);
             self.become_follower(out);
         }
+
+        // Remember the leader, in order to redirect clients to it (§8).
         self.leader = Some(leader);
+
+        // An election would only disrupt a leader that is alive.
         self.reset_election_timer(out);
-        self.hold_to_leader(out);
+        self.record_leader_contact(out);
     }
 
-    /// Rejects `prev`, with the last position at which the follower's log may agree with the leader's.
-    fn refusal(&self, prev: Position) -> Outcome {
+    /// Rejects `prev`, with a hint: the last position at which this log may match the leader's.
+    fn rejection(&self, prev: Position) -> Outcome {
         let hint = self.stable.log.find_conflict_by_term(prev.term, prev.index);
         Outcome::Conflicts { prev_log_index: prev.index, hint }
     }
 
-    /// Rules 3 and 4: deletes a conflicting entry and all that follow it, and appends the missing ones; the rest stays.
-    fn append_new(
+    /// Rules 3 and 4 of AppendEntries: stores the entries of a message that has passed the
+    /// consistency check, and deletes any entries that conflict with them (§5.3).
+    fn append_new_entries(
         &mut self,
         leader: NodeId,
         prev: u64,
         entries: Vec<Entry>,
         out: &mut Outbox<Self>,
     ) {
+        // With the rule off, the follower truncates even without a conflict. A delayed message
+        // then deletes entries that the follower has already acknowledged.
+        let has_truncated =
+            !out.enforces(&TRUNCATE_CONFLICT) && self.truncate_after(prev, None, leader, out);
+
         let is_heartbeat = entries.is_empty();
-        let (mut changed, mut changes_members) = (false, false);
-        if !out.enforces(&TRUNCATE_CONFLICT) {
-            changed |= self.delete_after(prev, None, leader, out);
-        }
         let mut appended = 0;
+        let mut has_config = false;
         for (index, entry) in (prev + 1..).zip(entries) {
             match self.stable.log.term(index) {
+                // The same index and term mean the same entry, so a duplicate changes nothing.
                 Some(term) if term == entry.term => continue,
-                Some(_) => {
-                    self.delete_after(index - 1, Some(entry.term), leader, out);
-                }
+                // A different term is a conflict, and the leader's entry wins. That is safe,
+                // because a leader has every entry that was committed before its term (§5.4).
+                Some(_) => _ = self.truncate_after(index - 1, Some(entry.term), leader, out),
                 None => {}
             }
-            changes_members |= entry.command.config().is_some();
+            has_config |= entry.command.config().is_some();
             self.stable.log.push(entry);
             appended += 1;
-            changed = true;
         }
-        let last = self.stable.log.last_index();
+
         if is_heartbeat {
             out.cite(&APPEND_ENTRIES, &[]);
-            out.cite(&HEAR_LEADER, facts![leader, last]);
         } else {
+            let last = self.stable.log.last_index();
             let places = Places("entry", last + 1 - appended, last);
             out.cite(&APPEND_ENTRIES, facts![leader, places, prev, last]);
         }
-        if changes_members {
+
+        // By default, a configuration takes effect as soon as it is in the log (thesis §4.1).
+        if has_config {
             self.update_config(out);
         }
-        if changed {
-            self.write(out);
+
+        // The leader will count the reply as a replica, so the entries must survive a crash.
+        if appended > 0 || has_truncated {
+            self.persist(out);
         }
     }
 
-    /// Deletes all entries after `index`. `theirs` is the term of the leader's conflicting entry, or `None` if the rule is
-    /// off and the log is truncated without a conflict.
-    fn delete_after(
+    /// Deletes the entries after `index`, and returns true if there were any.
+    ///
+    /// The leader's next entry has `leader_term`, and this log's has another term. The follower
+    /// truncates only on such a conflict, or a delayed AppendEntries could delete entries that it
+    /// has acknowledged. `leader_term` is `None` if that rule is off.
+    fn truncate_after(
         &mut self,
         index: u64,
-        theirs: Option<u64>,
+        leader_term: Option<u64>,
         leader: NodeId,
         out: &mut Outbox<Self>,
     ) -> bool {
@@ -121,45 +150,65 @@ impl Raft {
         if index >= last {
             return false;
         }
-        let own = self.stable.log.term(index + 1).unwrap_or(0);
-        let lost = self.stable.log.lost_from(index + 1);
-        match theirs {
+
+        // Tell the simulator which entries are lost, so that it can show them.
+        let first = index + 1;
+        let own = self.stable.log.term(first).unwrap_or(0);
+        let lost = self.stable.log.lost_from(first);
+        match leader_term {
             Some(_) => out.note_overwrite(leader, &TRUNCATE_CONFLICT, lost),
             None => out.note_truncation(leader, &TRUNCATE_CONFLICT, lost),
         }
+
+        // The later entries go too. They follow an entry that the leader does not have, so by Log
+        // Matching none of them is in the leader's log (§5.3).
         self.stable.log.truncate(index);
-        self.stable.forced_commit = self.stable.forced_commit.min(index);
+        let deleted = Places("entry", first, last);
+        let facts = facts![leader, deleted, at = first, own, theirs = leader_term];
+        out.cite(&TRUNCATE_CONFLICT, facts);
+
+        // The entries that replace them are not on disk yet, and no operator has forced their
+        // commit, so neither mark may reach past `index`.
         self.disk.truncate(index);
-        let (at, deleted) = (index + 1, Places("entry", index + 1, last));
-        out.cite(&TRUNCATE_CONFLICT, facts![leader, deleted, at, own, theirs]);
+        self.stable.forced_commit = self.stable.forced_commit.min(index);
+
+        // If the configuration's entry was deleted, fall back to the previous one (thesis §4.1).
         if index < self.stable.config_index {
             self.update_config(out);
         }
         true
     }
 
-    /// Rule 5: commitIndex follows the leader's, no further than the last new entry.
-    fn follow_commit(&mut self, leader_commit: u64, last_new: u64, out: &mut Outbox<Self>) {
-        let mut bound =
-            if out.enforces(&FOLLOWER_COMMIT) { last_new } else { self.stable.log.last_index() };
+    /// Rule 5 of AppendEntries: commitIndex = min(leaderCommit, index of the last new entry).
+    fn follow_leader_commit(&mut self, leader_commit: u64, last_new: u64, out: &mut Outbox<Self>) {
+        // The message shows that the logs match only up to `last_new`. Later entries may be left
+        // over from another leader, and committing them would apply the wrong commands.
+        let last_index = self.stable.log.last_index();
+        let mut limit = if out.enforces(&FOLLOWER_COMMIT) { last_new } else { last_index };
+
+        // The limit also keeps a follower that is behind from committing entries that it lacks.
+        // With this rule off, there is no limit at all.
         if !out.enforces(&COMMIT_WITHIN_LOG) {
-            bound = u64::MAX;
+            limit = u64::MAX;
         }
-        let commit = leader_commit.min(bound);
-        if leader_commit > self.stable.log.last_index() {
+        if leader_commit > last_index {
             out.cite(&COMMIT_WITHIN_LOG, &[]);
         }
+        let commit = leader_commit.min(limit);
+
+        // A delayed message, or a new leader, can know of fewer commits than this follower does.
+        // Those entries are still committed, and already applied, so commitIndex does not fall.
         if commit < self.commit_index {
             out.cite(&COMMIT_NEVER_FALLS, facts![has = self.commit_index, commit]);
             if !out.enforces(&COMMIT_NEVER_FALLS) {
                 self.commit_index = commit;
             }
         }
-        if commit <= self.commit_index {
-            return;
+
+        if commit > self.commit_index {
+            self.commit_index = commit;
+            out.cite(&FOLLOWER_COMMIT, facts![commit, leader_commit, last_new]);
+            self.apply_committed(out);
         }
-        self.commit_index = commit;
-        out.cite(&FOLLOWER_COMMIT, facts![commit, leader_commit, last_new]);
-        self.apply_committed(out);
     }
 }

@@ -20,15 +20,15 @@ pub fn votes(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
     let given = now.disks(|disk| (disk.current_term, disk.voted_for) == vote);
     let (granted, given, rejected, kind) = match server.role {
         Role::Follower => return None,
-        Role::PreCandidate { votes_granted, votes_refused } => {
-            (votes_granted, votes_granted, votes_refused, CountKind::PreVotes)
+        Role::PreCandidate { votes_granted, votes_rejected } => {
+            (votes_granted, votes_granted, votes_rejected, CountKind::PreVotes)
         }
-        Role::Candidate { votes_granted, votes_refused } => {
-            (votes_granted, given, votes_refused, CountKind::Votes)
+        Role::Candidate { votes_granted, votes_rejected } => {
+            (votes_granted, given, votes_rejected, CountKind::Votes)
         }
         Role::Leader(_) => (given, given, NodeSet::EMPTY, CountKind::Votes),
     };
-    let (voters, needed) = server.reluctant(Election, granted, now.cluster());
+    let (voters, needed) = server.weakest_group(Election, granted, now.cluster());
     let name = now.cluster().name(server.me);
     let enough = match kind {
         CountKind::PreVotes => msg!("{n} needed to start an election."),
@@ -52,7 +52,7 @@ fn read(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
     if round == Some(0) {
         return None;
     }
-    let confirmed = round.map(|round| server.answered(round)).unwrap_or_default();
+    let confirmed = round.map(|round| server.confirmed_by(round)).unwrap_or_default();
     let (what, enough) = match pending.is_none() && progress.reads.uses_lease() {
         true => (tr!("the lease"), msg!("{n} needed to renew the lease.")),
         false if round.is_none() => {
@@ -60,7 +60,7 @@ fn read(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
         }
         false => (tr!("the read"), msg!("{n} needed to serve the read.")),
     };
-    let (voters, needed) = server.reluctant(Commit, confirmed, now.cluster());
+    let (voters, needed) = server.weakest_group(Commit, confirmed, now.cluster());
     let count = Count::toward_quorum(
         what,
         confirmed & voters,

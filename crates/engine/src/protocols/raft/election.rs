@@ -16,38 +16,72 @@ use crate::protocol::quorum_sizes::QuorumKind::Election;
 use crate::protocol::rule::Rule;
 use crate::translation::lookup;
 
+/// The event that makes a server start an election.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Trigger {
+    ElectionTimeout,
+    PreVoteWon,
+    TimeoutNow,
+}
+
 impl Raft {
-    /// Handles the election timeout of a follower or candidate.
+    /// Handles the election timeout of a follower or candidate, which has not heard from a leader.
     pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<Self>) {
+        // A learner or a removed server must not lead, so its election would only raise the term
+        // and disrupt the voters. It just stops redirecting clients to the silent leader.
         if !self.may_campaign(out) {
             let leader = self.leader.take();
             out.cite(&LEARNER_WAITS, facts![leader]);
-        } else if out.is_on(&PRE_VOTE) {
-            self.ask_first(out);
+            return;
+        }
+
+        // With PreVote, the server first checks that it could win, before it raises its term.
+        if out.is_on(&PRE_VOTE) {
+            self.start_pre_vote(out);
         } else {
-            self.start_election(&START_ELECTION, out);
+            self.start_election(Trigger::ElectionTimeout, out);
         }
     }
 
-    /// Starts an election, on conversion to candidate or after a timeout without a winner. `rule` gives the reason.
-    pub(super) fn start_election(&mut self, rule: &'static Rule, out: &mut Outbox<Self>) {
+    /// Becomes a candidate, and asks the other voters for their votes (§5.2).
+    pub(super) fn start_election(&mut self, trigger: Trigger, out: &mut Outbox<Self>) {
+        // Each server votes once per term, so a new election needs a new term. The term and the
+        // vote are persisted, or the candidate could vote for another server after a restart.
         self.stable.current_term += 1;
         self.stable.voted_for = Some(self.me);
         self.leader = None;
         let votes_granted = self.me.into();
-        self.role = Role::Candidate { votes_granted, votes_refused: NodeSet::EMPTY };
-        self.write(out);
+        self.role = Role::Candidate { votes_granted, votes_rejected: NodeSet::EMPTY };
+        self.persist(out);
+
+        // If no candidate wins, the timer starts another election. Its length is random, so that
+        // the same candidates are unlikely to split the vote again.
         self.reset_election_timer(out);
-        let (term, last) = (self.stable.current_term, self.stable.log.end());
-        out.cite(rule, facts![term, last]);
-        let transfer = Extension(rule == &TAKE_OVER);
-        for voter in self.other_voters() {
-            self.send_after_write(voter, RaftMessage::RequestVote { term, last, transfer }, out);
+
+        let term = self.stable.current_term;
+        let last = self.stable.log.end();
+        match trigger {
+            // No leader has been heard from, and without one the cluster cannot make progress.
+            Trigger::ElectionTimeout => out.cite(&START_ELECTION, facts![term, last]),
+            // A majority would vote for this server, so the new term is not a needless disruption.
+            Trigger::PreVoteWon => out.cite(&PRE_VOTE_WON, facts![term, last]),
+            // The leader has chosen this server as its successor, so there is no need to wait.
+            Trigger::TimeoutNow => out.cite(&TAKE_OVER, facts![term, last]),
         }
+
+        // Voters need the end of the log for the election restriction (§5.4.1). A leadership
+        // transfer is marked, because voters that still hear from the leader might ignore it.
+        let transfer = Extension(trigger == Trigger::TimeoutNow);
+        for voter in self.other_voters() {
+            self.send_after_fsync(voter, RaftMessage::RequestVote { term, last, transfer }, out);
+        }
+
+        // A server that is the only voter needs no replies.
         self.lead_if_elected(out);
     }
 
-    /// Handles RequestVote.
+    /// Handles RequestVote from a candidate whose log ends at `last`. If the candidate's term was
+    /// higher, this server has already adopted it and cleared its vote.
     pub(super) fn on_request_vote(
         &mut self,
         candidate: NodeId,
@@ -55,112 +89,222 @@ impl Raft {
         last: Position,
         out: &mut Outbox<Self>,
     ) {
-        let rule = self.vote_rule(candidate, term, last, out);
-        let granted = rule == &GRANT_VOTE;
-        if !granted {
-            out.cite(&REFUSE_VOTE, facts![candidate]);
+        // This server no longer knows how it voted in an earlier term, so it might vote twice.
+        // The rejection tells the candidate that its election is out of date (§5.1).
+        let current = self.stable.current_term;
+        if term < current {
+            self.reject_vote(&REFUSE_OLD_TERM_VOTE, candidate, term, last, out);
+            return;
         }
-        let (current, own, voted_for) =
-            (self.stable.current_term, self.stable.log.end(), self.stable.voted_for);
-        out.cite(rule, facts![candidate, term, last, current, own, voted_for]);
-        if granted && voted_for != Some(candidate) {
+
+        // With two votes in one term, two candidates could each get a majority (§5.2). The same
+        // candidate may have the vote again, because its request may have been duplicated.
+        let voted_for = self.stable.voted_for;
+        if voted_for.is_some_and(|other| other != candidate) && out.enforces(&REFUSE_VOTED) {
+            self.reject_vote(&REFUSE_VOTED, candidate, term, last, out);
+            return;
+        }
+
+        // The election restriction (§5.4.1): a candidate whose log is behind may lack a committed
+        // entry, and would overwrite it as the leader. Every majority includes a server that has
+        // the entry, so this check keeps such a candidate from winning.
+        if self.is_more_up_to_date_than(last, out) {
+            self.reject_vote(&REFUSE_LOG, candidate, term, last, out);
+            return;
+        }
+
+        // The vote is persisted before the reply leaves, so that a restart cannot undo it.
+        let own = self.stable.log.end();
+        out.cite(&GRANT_VOTE, facts![candidate, term, last, current, own, voted_for]);
+        if voted_for != Some(candidate) {
             self.stable.voted_for = Some(candidate);
-            self.write(out);
+            self.persist(out);
         }
-        if granted {
-            out.cite(&RESET_TIMER_ON_GRANT, &[]);
-        }
-        if !self.leads() && (granted || !out.enforces(&RESET_TIMER_ON_GRANT)) {
+
+        // Give the candidate time to win. If rejections reset the timer too, a candidate that can
+        // never win could keep the others from timing out. A leader has no election timer.
+        out.cite(&RESET_TIMER_ON_GRANT, &[]);
+        if !self.leads() {
             self.reset_election_timer(out);
         }
-        let reply = RaftMessage::RequestVoteReply { term: current, request_term: term, granted };
-        self.send_after_write(candidate, reply, out);
+
+        let reply =
+            RaftMessage::RequestVoteReply { term: current, request_term: term, granted: true };
+        self.send_after_fsync(candidate, reply, out);
     }
 
-    /// Rule 1: reject if term < currentTerm, §5.1. Rule 2: if votedFor is null or candidateId, and the candidate's log is
-    /// at least as up to date as the receiver's, grant, §5.2 and §5.4.
-    fn vote_rule(
+    /// Rejects a RequestVote. `reason` is the rule that forbids the vote: the candidate's term is
+    /// stale, this server has voted for another candidate, or the candidate's log is behind.
+    fn reject_vote(
         &self,
+        reason: &'static Rule,
         candidate: NodeId,
         term: u64,
         last: Position,
         out: &mut Outbox<Self>,
-    ) -> &'static Rule {
+    ) {
+        let current = self.stable.current_term;
+        let own = self.stable.log.end();
         let voted_for = self.stable.voted_for;
-        if term < self.stable.current_term {
-            return &REFUSE_OLD_TERM_VOTE;
+        out.cite(&REFUSE_VOTE, facts![candidate]);
+        out.cite(reason, facts![candidate, term, last, current, own, voted_for]);
+
+        // The election timer keeps running, unless that rule is off. Otherwise a candidate that can
+        // never win could keep this server from starting an election of its own.
+        if !self.leads() && !out.enforces(&RESET_TIMER_ON_GRANT) {
+            self.reset_election_timer(out);
         }
-        if voted_for.is_some_and(|other| other != candidate) && out.enforces(&REFUSE_VOTED) {
-            return &REFUSE_VOTED;
-        }
-        if self.is_ahead_of(last, out) { &REFUSE_LOG } else { &GRANT_VOTE }
+
+        // The reply carries currentTerm, so that a candidate from an earlier term steps down.
+        let reply =
+            RaftMessage::RequestVoteReply { term: current, request_term: term, granted: false };
+        self.send_after_fsync(candidate, reply, out);
     }
 
-    /// True if its own log is more up to date than one that ends here.
-    pub(super) fn is_ahead_of(&self, last: Position, out: &mut Outbox<Self>) -> bool {
+    /// The election restriction (§5.4.1). Returns true if this server's log is more up to date
+    /// than a candidate's log that ends at `last`.
+    pub(super) fn is_more_up_to_date_than(&self, last: Position, out: &mut Outbox<Self>) -> bool {
         let own = self.stable.log.end();
         if last.term != own.term {
             out.cite(&TERM_BEFORE_LENGTH, &[]);
         }
-        let is_behind =
-            if out.enforces(&TERM_BEFORE_LENGTH) { last < own } else { last.index < own.index };
-        is_behind && out.enforces(&REFUSE_LOG)
+
+        // The last terms decide, and the length only breaks a tie. A stale leader can build a long
+        // log of uncommitted entries, which lacks what was committed in later terms. With the rule
+        // off, only the length counts, and such a log can win.
+        let is_candidate_behind = if out.enforces(&TERM_BEFORE_LENGTH) {
+            (last.term, last.index) < (own.term, own.index)
+        } else {
+            last.index < own.index
+        };
+
+        // With the election restriction off, every log is good enough.
+        is_candidate_behind && out.enforces(&REFUSE_LOG)
     }
 
-    /// Handles the reply to a RequestVote. A candidate counts only the votes of its current term.
-    pub(super) fn on_vote(
+    /// Handles the reply to a RequestVote that this server sent in `request_term`.
+    pub(super) fn on_request_vote_reply(
         &mut self,
         voter: NodeId,
-        asked: u64,
+        request_term: u64,
         granted: bool,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
-        if asked < term && out.enforces(&VOTES_OF_THIS_TERM) {
-            return out.cite(&VOTES_OF_THIS_TERM, facts![voter, asked, term]);
+        // A vote holds for one term only. The voter may have voted for another candidate in this
+        // term, so counting its old vote could elect two leaders.
+        let term = self.stable.current_term;
+        if request_term < term && out.enforces(&VOTES_OF_THIS_TERM) {
+            out.cite(&VOTES_OF_THIS_TERM, facts![voter, asked = request_term, term]);
+            return;
         }
-        let Role::Candidate { votes_granted, votes_refused } = &mut self.role else {
-            return out.cite(&LATE_ANSWER, facts![sender = voter, term, role]);
+
+        // A reply of any kind can arrive after the role that needed it has ended. Here the server
+        // has already won or given up the election, so there is nothing left to count.
+        let Role::Candidate { votes_granted, votes_rejected } = &mut self.role else {
+            let role = lookup(self.role.name());
+            out.cite(&LATE_ANSWER, facts![sender = voter, term, role]);
+            return;
         };
-        (if granted { &mut *votes_granted } else { &mut *votes_refused }).insert(voter);
-        let (given, refused) = (*votes_granted, *votes_refused);
-        let (votes, needed) = (Share(self.config(), given), self.needed(Election, out));
-        if granted {
-            out.cite(&COUNT_VOTE, facts![voter, term, votes, needed]);
-            return self.lead_if_elected(out);
+
+        if !granted {
+            votes_rejected.insert(voter);
+            let rejected_by = *votes_rejected;
+            self.on_vote_rejected(voter, rejected_by, out);
+            return;
         }
-        let refusals = Share(self.config(), refused);
-        if self.is_quorum(Election, self.config().all_voters() - refused, out)
-            || !out.is_on(&EARLY_STEP_DOWN)
-        {
-            return out.cite(&COUNT_REFUSAL, facts![voter, refusals, needed]);
+
+        // The votes are a set of servers, so a duplicated reply cannot fake a majority.
+        votes_granted.insert(voter);
+        let voters = *votes_granted;
+        let votes = Share(self.config(), voters);
+        let needed = self.quorum_sizes(Election, out);
+        out.cite(&COUNT_VOTE, facts![voter, term, votes, needed]);
+        self.lead_if_elected(out);
+    }
+
+    /// On a candidate, handles a rejection. `rejected_by` has every voter that has rejected it.
+    fn on_vote_rejected(&mut self, voter: NodeId, rejected_by: NodeSet, out: &mut Outbox<Self>) {
+        let rejections = Share(self.config(), rejected_by);
+        let needed = self.quorum_sizes(Election, out);
+
+        // A candidate needs a majority, not every vote, so it keeps waiting while the remaining
+        // voters could still elect it. With `early-step-down` off, as in the paper, it waits for
+        // its election timeout in any case.
+        let can_win = self.is_quorum(Election, self.config().all_voters() - rejected_by, out);
+        if can_win || !out.is_on(&EARLY_STEP_DOWN) {
+            out.cite(&COUNT_REFUSAL, facts![voter, refusals = rejections, needed]);
+            return;
         }
-        // Modification from paper: a candidate that can no longer win becomes a follower immediately, as in etcd.
-        out.cite(&LOST_ELECTION, facts![term, refusals, needed]);
+
+        // Modification from paper: a candidate that can no longer win becomes a follower at once,
+        // as in etcd. It keeps its term and its vote, so it cannot vote twice.
+        let term = self.stable.current_term;
+        out.cite(&LOST_ELECTION, facts![term, refusals = rejections, needed]);
         self.become_follower(out);
     }
 
-    /// Becomes the leader if an election quorum has voted for it. The candidate's own vote counts once it has been fsynced.
+    /// Makes a candidate the leader if it has won its election (§5.2). This is checked after each
+    /// vote and each fsync.
     pub(super) fn lead_if_elected(&mut self, out: &mut Outbox<Self>) {
-        let Role::Candidate { votes_granted: voters, .. } = self.role else { return };
-        let has_own_vote = self.disk.is_synced() || !out.enforces(&SYNC_BEFORE_REPLY);
-        if !self.is_quorum(Election, voters, out) || !has_own_vote {
+        let Role::Candidate { votes_granted, .. } = self.role else { return };
+
+        // Any two majorities share a server, which votes only once per term, so at most one
+        // candidate gets past this check. With only half of the votes, two candidates could.
+        if !self.is_quorum(Election, votes_granted, out) {
             return;
         }
+
+        // The candidate's own vote counts only once it is on disk. Otherwise a crash could
+        // erase the vote that made the server the leader, and the term could be won a second time.
+        if !self.disk.is_synced() && out.enforces(&SYNC_BEFORE_REPLY) {
+            return;
+        }
+
+        // With flexible quorums, an election quorum of a chosen size replaces the majority.
         let is_flexible = out.cluster().quorums().are_flexible();
         out.cite(if is_flexible { &FLEXIBLE_QUORUMS } else { &MAJORITY }, &[]);
-        let term = self.stable.current_term;
-        let (voters, votes) = (voters & self.config().all_voters(), Share(self.config(), voters));
-        out.cite(&BECOME_LEADER, facts![term, voters, votes]);
+
+        // A candidate that is being removed has voted for itself, but is not one of the voters.
+        let voters = votes_granted & self.config().all_voters();
+        let votes = Share(self.config(), votes_granted);
+        out.cite(&BECOME_LEADER, facts![term = self.stable.current_term, voters, votes]);
+
+        // The new leader sends AppendEntries at once, before another server can time out.
         self.become_leader(out);
     }
 
-    /// Initializes the state of a leader that was elected when its log ended at index `last`.
-    pub(super) fn start_leading(&mut self, last: u64, out: &mut Outbox<Self>) {
+    /// Starts the term of a candidate that has won its election.
+    fn become_leader(&mut self, out: &mut Outbox<Self>) {
+        self.init_leader_state(self.stable.log.last_index(), out);
+
+        // A leader can commit entries from earlier terms only along with one from its own (§5.4.2).
+        // Without a no-op, they would stay uncommitted until a client sent a command, and until
+        // then the leader could not tell which entries are committed (§8).
+        if out.is_on(&NO_OP) {
+            let index = self.append(Command::noop(), out);
+            out.cite(&NEW_LEADER_NOOP, facts![index, term = self.stable.current_term]);
+        }
+
+        // The first heartbeats announce the leader, and so prevent new elections (§5.2). With
+        // leases, their replies also give it its first lease.
+        self.begin_lease_round(out);
+        self.broadcast_append_entries(out);
+        self.set_heartbeat_timer(out);
+        self.reset_check_quorum_timer(out);
+
+        // A leader that is the only voter will get no replies, and commits by its own replica.
+        self.count_own_disk(out);
+    }
+
+    /// Initializes the state of a leader that was elected when its log ended at `last_index`.
+    pub(super) fn init_leader_state(&mut self, last_index: u64, out: &mut Outbox<Self>) {
+        // nextIndex is an optimistic guess, which a rejection corrects. matchIndex decides what is
+        // committed, so it starts at 0 and rises only with acknowledgments.
         let size = out.cluster().size();
+        let next_index = vec![last_index + 1; size];
         let mut match_index = vec![0; size];
-        match_index[self.me.index()] = self.own_match(out);
-        let next_index = vec![last + 1; size];
+        match_index[self.me.index()] = self.own_match_index(out);
+
         self.role = Role::Leader(Progress {
             next_index,
             match_index,
@@ -176,18 +320,5 @@ impl Raft {
         });
         self.leader = Some(self.me);
         out.cancel_timer(RaftTimer::Election);
-    }
-
-    fn become_leader(&mut self, out: &mut Outbox<Self>) {
-        self.start_leading(self.stable.log.last_index(), out);
-        if out.is_on(&NO_OP) {
-            let index = self.append(Command::noop(), out);
-            out.cite(&NEW_LEADER_NOOP, facts![index, term = self.stable.current_term]);
-        }
-        self.begin_lease_round(out);
-        self.broadcast_append(out);
-        self.set_heartbeat_timer(out);
-        self.watch_quorum(out);
-        self.count_own_disk(out);
     }
 }

@@ -1,6 +1,7 @@
-//! The state that a scenario starts from. An entry shows that its term had a leader, and a snapshot or a commitIndex shows
-//! that entries were committed. A state that contradicts these facts is rejected, or gets a warning. Values that were not
-//! stated are filled in only as far as is needed to keep the facts true.
+//! The state that a scenario starts from. An entry shows that its term had a leader, and a snapshot
+//! or a commitIndex shows that entries were committed. A state that contradicts these facts is
+//! rejected, or gets a warning. Values that were not stated are filled in only as far as is needed
+//! to keep the facts true.
 
 mod commits;
 mod configurations;
@@ -34,8 +35,9 @@ struct Claims<'a> {
     cluster: &'a Cluster,
     /// The given leaders, each after its term, in the order of the terms.
     leaders: Vec<(u64, NodeId)>,
-    /// The highest term that a server can have reached if its currentTerm is not stated. An exercise that shows a leader
-    /// means the latest one, so in that case this is the highest term that appears anywhere.
+    /// The highest term that a server can have reached if its currentTerm is not stated. An
+    /// exercise that shows a leader means the latest one, so in that case this is the highest term
+    /// that appears anywhere.
     horizon: u64,
 }
 
@@ -93,8 +95,10 @@ fn complete(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> Res
     check(disks, stated, cluster)?;
     logs::share_commands(disks);
 
-    // A lone leader without a stated term leads the highest term if it can, and otherwise the next one.
-    let (given, highest) = (disks.to_vec(), highest_term(disks));
+    // A lone leader without a stated term leads the highest term if it can, and otherwise the next
+    // one.
+    let given = disks.to_vec();
+    let highest = highest_term(disks);
     let mut outcome = explain(disks, stated, cluster, highest);
     if outcome.is_err() && leaders::has_open_term(stated, cluster) {
         disks.clone_from_slice(&given);
@@ -140,7 +144,8 @@ fn losable_snapshot(disks: &[Persistent], cluster: &Cluster) -> Option<String> {
     ))
 }
 
-/// Checks that the elections and commits behind the state can have happened, and fills in what they imply.
+/// Checks that the elections and commits behind the state can have happened, and fills in what they
+/// imply.
 fn explain(
     disks: &mut [Persistent],
     stated: &Stated,
@@ -151,6 +156,8 @@ fn explain(
     let claims = &Claims::new(disks, stated, cluster);
     leaders::check(disks, claims)?;
     commits::complete(disks, claims)?;
+
+    // An error must mention any assumption that was made about the terms.
     let has_open_term = |node| claims.leads(node).is_none() && !stated.has(node, "currentTerm");
     let is_assumed = !claims.leaders.is_empty() && cluster.founders().iter().any(has_open_term);
     let outcome =
@@ -165,37 +172,43 @@ fn explain(
 }
 
 impl Raft {
-    /// Takes up a given role and commitIndex. A given leader is in the middle of its term: it appends no no-op, and its next
-    /// messages are those of its next heartbeat.
+    /// Takes up a given role and commitIndex. A given leader is in the middle of its term: it
+    /// appends no no-op, and its next messages are those of its next heartbeat.
     pub(super) fn resume(&mut self, given: &GivenState, out: &mut Outbox<Self>) {
         let disks: Vec<Persistent> =
             given.disks.iter().map(|disk| disk.read::<Persistent>().clone()).collect();
         let claims = &Claims::new(&disks, &given.stated, out.cluster());
+
         if let Some(term) = claims.leads(self.me) {
-            self.start_leading(
-                before_term(&self.stable.log, term).index.max(self.commit_index),
-                out,
-            );
+            let elected_with = before_term(&self.stable.log, term);
+            self.init_leader_state(elected_with.index.max(self.commit_index), out);
             self.set_heartbeat_timer(out);
-            self.watch_quorum(out);
-            // A leader commits an entry of its own term only by counting acknowledgments, so it has received them.
+            self.reset_check_quorum_timer(out);
+
+            // A leader commits an entry of its own term only by counting acknowledgments, so it has
+            // received them.
             if let Some(entry) = commits::last_in_term(&disks, claims, term) {
                 for peer in self.peers().filter(|peer| has(&disks[peer.index()].log, entry)) {
-                    self.update_match(peer, entry.index, out);
+                    self.update_match_index(peer, entry.index, out);
                 }
             }
             self.count_own_disk(out);
         }
+
         let stated = given.stated.number(self.me, "commitIndex").unwrap_or(0);
         self.commit_index = self.commit_index.max(stated.min(self.stable.log.last_index()));
         self.apply_committed(out);
     }
 }
 
+/// Checks that no entry is from a later term than its server's, and that each term starts at the
+/// same index in every log.
 fn check(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Result<(), String> {
     let mut first_entries: Vec<(u64, u64, &str)> = Vec::new();
     for node in cluster.founders().iter() {
-        let (name, log) = (cluster.name(node), &disks[node.index()].log);
+        let name = cluster.name(node);
+        let log = &disks[node.index()].log;
+
         if let Some(current) = stated.number(node, "currentTerm").filter(|it| *it < log.end().term)
         {
             return Err(format!(
@@ -203,6 +216,7 @@ fn check(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Result<(),
                 log.end().term
             ));
         }
+
         for index in log.start().index + 1..=log.last_index() {
             let Some(term) = log.term(index).filter(|term| log.term(index - 1) != Some(*term))
             else {
@@ -225,11 +239,14 @@ fn check(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Result<(),
 fn check_snapshots(disks: &[Persistent], cluster: &Cluster) -> Result<(), String> {
     let servers = cluster.founders();
     for (holder, node) in servers.iter().flat_map(|it| servers.iter().map(move |node| (it, node))) {
-        let (last, log) = (disks[holder.index()].log.start(), &disks[node.index()].log);
+        let last = disks[holder.index()].log.start();
+        let log = &disks[node.index()].log;
+
         let index = last.index.min(log.last_index());
         let conflicts = |term: u64| term > last.term || (index == last.index && term != last.term);
         if log.term(index).is_some_and(conflicts) && could_win(disks, cluster, node, |_| true) {
-            let (name, holder) = (cluster.name(node), cluster.name(holder));
+            let name = cluster.name(node);
+            let holder = cluster.name(holder);
             return Err(format!(
                 "{name} could be elected, but its log conflicts with {holder}'s snapshot at index {index}. Every leader has all committed entries (Leader Completeness)."
             ));
@@ -253,8 +270,8 @@ fn could_win(
     config.all_voters().contains(candidate) && config.has_quorum(Election, votes, cluster.quorums())
 }
 
-/// Changes one disk after another, last server first, until the state is safe. If it never becomes safe, the stated values
-/// rule that out, and nothing is changed.
+/// Changes one disk after another, last server first, until the state is safe. If it never becomes
+/// safe, the stated values rule that out, and nothing is changed.
 fn fill_until(
     disks: &mut [Persistent],
     cluster: &Cluster,
@@ -276,6 +293,7 @@ fn keep_committed(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) 
         return;
     };
     let last = source.log.start();
+
     let is_safe = |disks: &[Persistent]| losable_snapshot(disks, cluster).is_none();
     fill_until(disks, cluster, is_safe, |node, disk| {
         // A log that was filled in for a commitIndex already reaches beyond the snapshot.

@@ -1,6 +1,7 @@
 //! Formats the server's state for display.
 //!
-//! The world also inspects every variable after every event. The two functions that list them are inlined for that reason.
+//! The world also inspects every variable after every event. The two functions that list them are
+//! inlined for that reason.
 
 use super::given::parse_log;
 use super::log::{Entry, Log, Position};
@@ -109,6 +110,7 @@ impl Stable for Persistent {
                 ));
             }
         }
+
         // A log cannot hold an entry of a term that its server has not reached.
         self.current_term = self.current_term.max(self.log.end().term);
         Ok(())
@@ -143,6 +145,7 @@ impl Persistent {
             Snapshot::clone(snapshot.ok_or(
                 "cannot set the state variable without a snapshot: set snapshotIndex first",
             )?);
+
         let mut state = SavedState::clone(&snapshot.state);
         for pair in pairs {
             let Ok(Operation::Put { key, value }) = pair.parse() else {
@@ -151,7 +154,9 @@ impl Persistent {
             state.records.push(Record::Pair(key, value));
         }
         snapshot.state = Rc::new(state);
-        let (last, config) = (snapshot.last, snapshot.config.clone());
+
+        let last = snapshot.last;
+        let config = snapshot.config.clone();
         self.snapshot = Some(Rc::new(snapshot));
         self.give_snapshot(last, config);
         Ok(())
@@ -162,7 +167,9 @@ impl Persistent {
         let first = self.log.start().index + 1;
         let entries = (first..=self.log.last_index()).filter_map(|at| self.log.get(at).cloned());
         let entries: Vec<Entry> = entries.collect();
-        // An empty prefix has digest 0. The real digest of entries that were never given is unknown.
+
+        // An empty prefix has digest 0. The real digest of entries that were never given is
+        // unknown.
         let state = self.snapshot.as_ref().map(|it| Rc::clone(&it.state)).unwrap_or_default();
         let records = if state.records.is_empty() { 0 } else { Digest::of(&state) };
         let digest = if last.index == 0 { 0 } else { Digest::of(&last) ^ records };
@@ -224,12 +231,14 @@ impl Variable for Share<'_> {
     }
 }
 
-/// The volatile variables. A variable that a role does not have is `none`, so that every server shows the same list.
+/// The volatile variables. A variable that a role does not have is `none`, so that every server
+/// shows the same list.
 #[inline(always)]
 pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
     see.group(msg!("Volatile state on all servers"));
     see.variable("commitIndex", &server.commit_index);
     see.variable("lastApplied", &server.last_applied);
+
     see.group(msg!("Volatile state on candidates"));
     let votes = match server.role {
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
@@ -238,6 +247,7 @@ pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
         _ => None,
     };
     see.variable("votesGranted", &votes);
+
     see.group(msg!("Volatile state on leaders"));
     let peers: NodeSet = server.peers().collect();
     let (next, matches) = match &server.role {
@@ -251,11 +261,11 @@ pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
     see.variable("matchIndex", &matches);
 }
 
-/// The configuration, and the members that the server counts toward a quorum. It counts for the pending membership change,
-/// or else for the first uncommitted entry, or else for the last entry.
+/// The configuration, and the members that the server counts toward a quorum. It counts for the
+/// pending membership change, or else for the first uncommitted entry, or else for the last entry.
 fn members(server: &Raft, cluster: &Cluster) -> MembersView {
-    let (config, log) = (server.config(), &server.stable.log);
-    let (mut counted, mut subject) = (NodeSet::EMPTY, String::new());
+    let config = server.config();
+    let log = &server.stable.log;
     let mut view = MembersView {
         has_joint_groups: config.is_joint(),
         groups: Vec::new(),
@@ -264,17 +274,17 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
         says: String::new(),
         entry: None,
     };
+
+    let mut counted = NodeSet::EMPTY;
+    let mut subject = String::new();
     match &server.role {
         Role::Leader(progress) => {
-            let next = match progress.config_entry > server.commit_index {
-                true => progress.config_entry,
-                false => server.commit_index + 1,
-            };
-            let index = next.min(log.last_index());
             let matches = |node: &NodeId| progress.match_index[node.index()];
             for (learner, percent) in &mut view.learners {
                 *percent = (100 * matches(learner) / log.last_index().max(1)) as u8;
             }
+
+            let index = progress.config_entry.max(server.commit_index + 1).min(log.last_index());
             view.what = tr!("Entry {index}", index);
             view.says = match log.get(index).map(|entry| &entry.command) {
                 Some(command) if command.config().is_some_and(Configuration::is_joint) => {
@@ -285,6 +295,7 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
                 _ => String::new(),
             };
             view.entry = Some(index);
+
             let what = if view.says.is_empty() { &view.what } else { &view.says };
             subject = tr!("acknowledged {what}", what);
             counted = config.all_voters().iter().filter(|node| matches(node) >= index).collect();
@@ -300,6 +311,7 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
         }
         Role::Follower => {}
     }
+
     let titles = if config.is_joint() {
         [msg!("Old members"), msg!("New members")]
     } else {
@@ -319,6 +331,7 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
 pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
     let status = server.status();
     let is_learner = server.config().learners.contains(server.me);
+
     let (glyph, doing) = match &server.role {
         Role::Follower if is_learner => (Glyph::Eye, tr!("receives the log").to_string()),
         Role::Follower if !server.config().all_voters().contains(server.me) => {
@@ -332,13 +345,14 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
             (Glyph::Circle, voted.unwrap_or_default())
         }
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
-            let (group, needed) = server.reluctant(Election, *votes_granted, cluster);
+            let (group, needed) = server.weakest_group(Election, *votes_granted, cluster);
             let votes = (group & *votes_granted).len();
             let noun = if votes == 1 { tr!("vote") } else { tr!("votes") };
             (Glyph::Diamond, tr!("{votes} {noun}, needs {needed}", votes, noun, needed))
         }
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };
+
     let cell = |(index, entry): (u64, &Entry)| entry.cell(index, index <= server.commit_index);
     NodeView {
         doing,

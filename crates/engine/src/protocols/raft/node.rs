@@ -1,11 +1,12 @@
 //! The server: its state as Figure 2 groups it, and its steps on a message, a timer or a request.
 
+use super::catch_up::CatchUp;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::log::Log;
-use super::membership::CatchUp;
 use super::message::RaftMessage;
 use super::options::*;
+use super::persistence::OnDisk;
 use super::reads::Reads;
 use super::recovery::RaftRecovery;
 use super::rules::*;
@@ -21,14 +22,12 @@ use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::membership::{AdminRequest, Configuration};
-use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
+use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
-use crate::protocols::quorum::majority;
 use crate::translation::msg;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -59,19 +58,23 @@ pub struct Persistent {
     pub voted_for: Option<NodeId>,
     /// The log.
     pub log: Log,
-    /// The configuration in force, or `None` on an unwritten disk, which uses the cluster's initial members.
+    /// The configuration in force, or `None` on an unwritten disk, which uses the cluster's initial
+    /// members.
     pub config: Option<Configuration>,
     /// The index of its entry; 0 for the first configuration.
     pub config_index: u64,
     /// The snapshot that replaces the beginning of the log.
     pub snapshot: Option<Rc<Snapshot>>,
-    /// The index up to which an operator has declared the log committed by forcing a new cluster, or 0.
+    /// The index up to which an operator has declared the log committed by forcing a new cluster,
+    /// or 0.
     pub forced_commit: u64,
-    /// The commit index that etcd keeps beside the log, on the disk that a server starts from. Otherwise it is 0.
+    /// The commit index that etcd keeps beside the log, on the disk that a server starts from.
+    /// Otherwise it is 0.
     pub stored_commit: u64,
 }
 
-/// The extensions' fields are hashed only once they are used, so that older links keep their fingerprints.
+/// The extensions' fields are hashed only once they are used, so that older links keep their
+/// fingerprints.
 impl Hash for Persistent {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.current_term, self.voted_for, &self.log).hash(state);
@@ -94,11 +97,11 @@ pub(super) enum Role {
     /// With PreVote, a server that is asking whether it would be elected.
     PreCandidate {
         votes_granted: NodeSet,
-        votes_refused: NodeSet,
+        votes_rejected: NodeSet,
     },
     Candidate {
         votes_granted: NodeSet,
-        votes_refused: NodeSet,
+        votes_rejected: NodeSet,
     },
     Leader(Progress),
 }
@@ -119,18 +122,19 @@ impl Role {
 pub(super) struct Progress {
     pub next_index: Vec<u64>,
     pub match_index: Vec<u64>,
-    /// For each follower, the last index of each unacknowledged AppendEntries, in order. There is at most one, or with
-    /// pipelining as many as the window allows. A reply to an older message leaves them unchanged, so that it does not
-    /// start a second stream.
+    /// For each follower, the last index of each unacknowledged AppendEntries, in order. There is
+    /// at most one, or with pipelining as many as the window allows. A reply to an older message
+    /// leaves them unchanged, so that it does not start a second stream.
     pub in_flight: Vec<Vec<u64>>,
-    /// Followers that have rejected an AppendEntries, until they accept the next one or lack at most one message. They get
-    /// one message at a time even with pipelining, because otherwise each rejection would trigger many more messages.
+    /// Followers that have rejected an AppendEntries, until they accept the next one or lack at
+    /// most one message. They get one message at a time even with pipelining, because otherwise
+    /// each rejection would trigger many more messages.
     pub probing: NodeSet,
-    /// Followers that have rejected entries that they had acknowledged. If they also reject the retry, they have lost the
-    /// entries.
+    /// Followers that have rejected entries that they had acknowledged. If they also reject the
+    /// retry, they have lost the entries.
     pub maybe_wiped: NodeSet,
-    /// The snapshot that each follower is being sent, and the number of its records that have arrived. The leader may have
-    /// a later one by now.
+    /// The snapshot that each follower is being sent, and the number of its records that have
+    /// arrived. The leader may have a later one by now.
     pub sent_snapshot: Vec<Option<(Rc<Snapshot>, u64)>>,
     /// Followers that have replied since the quorum was last checked.
     pub active: NodeSet,
@@ -138,40 +142,10 @@ pub(super) struct Progress {
     pub transfer: Option<NodeId>,
     /// New voters that have to catch up first.
     pub catch_up: Option<CatchUp>,
-    /// The last entry that may be a configuration change. No other change may start until it is committed.
+    /// The last entry that may be a configuration change. No other change may start until it is
+    /// committed.
     pub config_entry: u64,
     pub reads: Box<Reads>,
-}
-
-/// The part of the log that is on the server's own disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct OnDisk {
-    pub index: u64,
-    /// Unfinished writes, each with the last index that it covers.
-    writes: Vec<(WriteId, u64)>,
-}
-
-impl OnDisk {
-    /// Records that the entries after `index` were deleted, so that no pending write counts for the entries that replace
-    /// them.
-    pub fn truncate(&mut self, index: u64) {
-        self.index = self.index.min(index);
-        for (_, covered) in &mut self.writes {
-            *covered = index.min(*covered);
-        }
-    }
-
-    /// True if all that the server wrote is on its disk.
-    pub fn is_synced(&self) -> bool {
-        self.writes.is_empty()
-    }
-
-    fn completed(&mut self, write: WriteId) {
-        let done = self.writes.iter().take_while(|(done, _)| *done <= write).count();
-        for (_, covered) in self.writes.drain(..done) {
-            self.index = self.index.max(covered);
-        }
-    }
 }
 
 /// The timers of a server.
@@ -181,8 +155,8 @@ pub enum RaftTimer {
     Election,
     /// Leaders: the time between two heartbeats.
     Heartbeat,
-    /// On a leader, the time within which a majority must reply. On a follower, the time for which it stays loyal to the
-    /// leader that it last heard from.
+    /// On a leader, the time within which a majority must reply. On a follower, the time for which
+    /// it stays loyal to the leader that it last heard from.
     CheckQuorum,
     /// Leaders: the time for which reads need no heartbeats.
     Lease,
@@ -273,45 +247,8 @@ impl Protocol for Raft {
         Some(&RaftRecovery)
     }
 
-    fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        // With its rule off, a variable was never on the disk.
-        if !out.enforces(&PERSIST_TERM) {
-            disk.current_term = disk.log.end().term;
-            disk.voted_for = None;
-        }
-        if !out.enforces(&PERSIST_VOTE) {
-            disk.voted_for = None;
-        }
-        disk.config.get_or_insert_with(|| Configuration::first(out.cluster()));
-        let covered = disk.log.start().index;
-        if let Some(snapshot) = &disk.snapshot {
-            out.effect(Effect::Restore(Rc::clone(&snapshot.state)));
-        }
-        let on_disk = OnDisk { index: disk.log.last_index(), writes: Vec::new() };
-        let (term, voted_for, end) = (disk.current_term, disk.voted_for, disk.log.end());
-        let known = std::mem::take(&mut disk.stored_commit).max(disk.forced_commit);
-        let commit = covered.max(known.min(end.index));
-        let mut server = Raft {
-            me,
-            stable: disk,
-            commit_index: commit,
-            last_applied: covered,
-            role: Role::Follower,
-            leader: None,
-            disk: on_disk,
-            received: None,
-        };
-        out.cite(&RESTART, facts![end, commit]);
-        if term > 0 {
-            out.cite(&PERSIST_TERM, facts![term]);
-        }
-        if voted_for.is_some() {
-            out.cite(&PERSIST_VOTE, facts![voted_for]);
-        }
-        server.reset_election_timer(out);
-        server.keep_lease_after_restart(out);
-        server.apply_committed(out);
-        server
+    fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {
+        Raft::start_from(me, disk, out)
     }
 
     fn on_given(&mut self, given: &GivenState, out: &mut Outbox<Self>) {
@@ -319,97 +256,123 @@ impl Protocol for Raft {
     }
 
     fn on_message(&mut self, from: NodeId, message: RaftMessage, out: &mut Outbox<Self>) {
+        // This check comes first, because adopting the candidate's term would depose the leader.
         if self.ignores_candidate(from, &message, out) {
             return;
         }
-        // The sender of a PreVote has not started the term that it names.
-        let has_begun = !matches!(message, RaftMessage::PreVote { .. });
-        if has_begun && message.term() > self.stable.current_term {
+
+        // A PreVote is exempt, because its sender has not started the term that it names.
+        let is_pre_vote = matches!(message, RaftMessage::PreVote { .. });
+        if message.term() > self.stable.current_term && !is_pre_vote {
             self.adopt_later_term(from, &message, out);
         }
+
+        // For CheckQuorum, any reply shows that the leader can still reach its sender.
         if message.is_reply()
             && let Role::Leader(progress) = &mut self.role
         {
             progress.active.insert(from);
         }
+
         match message {
             RaftMessage::RequestVote { term, last, .. } => {
                 self.on_request_vote(from, term, last, out)
             }
             RaftMessage::RequestVoteReply { request_term, granted, .. } => {
-                self.on_vote(from, request_term, granted, out)
+                self.on_request_vote_reply(from, request_term, granted, out)
             }
             RaftMessage::AppendEntries { term, prev, entries, leader_commit, round } => {
                 let outcome = self.on_append_entries(from, term, prev, entries, leader_commit, out);
-                let (current, request_term) = (self.stable.current_term, term);
-                let answer =
-                    RaftMessage::AppendEntriesReply { term: current, request_term, outcome, round };
-                self.send_after_write(from, answer, out);
+                let reply = RaftMessage::AppendEntriesReply {
+                    term: self.stable.current_term,
+                    request_term: term,
+                    outcome,
+                    round,
+                };
+                self.send_after_fsync(from, reply, out);
             }
             RaftMessage::AppendEntriesReply { request_term, outcome, round, .. } => {
-                self.on_append_reply(from, request_term, outcome, out);
-                self.on_round_answered(from, request_term, round.0, out);
+                self.on_append_entries_reply(from, request_term, outcome, out);
+                self.on_round_acknowledged(from, request_term, round.0, out);
             }
             RaftMessage::PreVote { term, last } => self.on_pre_vote(from, term, last, out),
             RaftMessage::PreVoteReply { request_term, granted, .. } => {
                 self.on_pre_vote_reply(from, request_term, granted, out)
             }
-            RaftMessage::InstallSnapshot(piece) => self.on_install_snapshot(from, piece, out),
+            RaftMessage::InstallSnapshot(chunk) => self.on_install_snapshot(from, chunk, out),
             RaftMessage::InstallSnapshotReply { request_term, last, received, .. } => {
-                self.on_snapshot_reply(from, request_term, last, received, out)
+                self.on_install_snapshot_reply(from, request_term, last, received, out)
             }
             RaftMessage::TimeoutNow { term } => self.on_timeout_now(from, term, out),
         }
     }
 
     fn on_timer(&mut self, timer: RaftTimer, out: &mut Outbox<Self>) {
-        match (timer, self.leads()) {
-            (RaftTimer::Election, false) => self.on_election_timeout(out),
-            (RaftTimer::Heartbeat, true) => self.send_heartbeats(out),
-            (RaftTimer::CheckQuorum, true) => self.check_quorum(out),
-            (RaftTimer::CheckQuorum, false) => {
-                out.cite(&LEADER_SILENT, facts![leader = self.leader]);
-            }
-            (RaftTimer::Lease, _) => out.cite(&LEASE_ENDS, facts![term = self.stable.current_term]),
-            (RaftTimer::Transfer, true) => self.give_up_transfer(out),
-            (RaftTimer::CatchUp, true) => self.on_catch_up_timeout(out),
-            (RaftTimer::Retire, true) => self.retire(out),
-            (RaftTimer::Snapshot, _) => out.effect(Effect::TakeSnapshot),
+        let is_leader = self.leads();
+        match timer {
+            RaftTimer::Election if !is_leader => self.on_election_timeout(out),
+            RaftTimer::Heartbeat if is_leader => self.send_heartbeats(out),
+            RaftTimer::CheckQuorum if is_leader => self.check_quorum(out),
+            RaftTimer::CheckQuorum => self.on_leader_silent(out),
+            RaftTimer::Lease => self.on_lease_expired(out),
+            RaftTimer::Transfer if is_leader => self.abort_transfer(out),
+            RaftTimer::CatchUp if is_leader => self.on_catch_up_timeout(out),
+            RaftTimer::Retire if is_leader => self.step_down_after_removal(out),
+            RaftTimer::Snapshot => out.effect(Effect::TakeSnapshot),
             _ => {}
         }
     }
 
+    /// Handles a client's request (§8).
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>) {
-        let Role::Leader(_) = self.role else {
-            let (client, leader) = (request.client, self.leader);
-            out.cite(&REDIRECT, facts![client, leader]);
-            return out.reply(client, request.sequence, Reply::NotLeader(leader));
-        };
-        if request.operation.is_read() && out.settings().word(&READS) != READS_BY_LOG {
-            return self.on_read(request, out);
-        }
-        if self.refuses_while_handing_over(&request, out) {
+        // Only the leader may order commands, and another server's state machine may be stale. The
+        // reply names the leader, if it is known, so that the client does not have to guess.
+        let client = request.client;
+        if !self.leads() {
+            out.cite(&REDIRECT, facts![client, leader = self.leader]);
+            out.reply(client, request.sequence, Reply::NotLeader(self.leader));
             return;
         }
-        if self.is_retiring(out) {
-            return out.cite(&REMOVED_TAKES_NOTHING, facts![client = request.client]);
+
+        // A read changes nothing, so with ReadIndex or leases it needs no log entry.
+        if request.operation.is_read() && out.settings().word(&READS) != READS_BY_LOG {
+            self.on_read(request, out);
+            return;
         }
+
+        // The target of a leadership transfer might never catch up with a growing log.
+        if self.drops_during_transfer(&request, out) {
+            return;
+        }
+
+        // With `config-on apply`, a removed leader stays only to tell the others that its removal
+        // is committed. It is about to step down, and might not see a new command through.
+        if self.has_applied_own_removal(out) {
+            out.cite(&REMOVED_TAKES_NOTHING, facts![client]);
+            return;
+        }
+
         self.append_command(request.command(), out);
     }
 
     fn on_requests(&mut self, requests: Vec<Request>, out: &mut Outbox<Self>) {
-        let takes = matches!(&self.role, Role::Leader(progress) if progress.transfer.is_none())
-            && !self.is_retiring(out);
-        if takes && requests.len() > 1 && !requests.iter().any(|it| it.operation.is_read()) {
-            return self.append_batch(&requests, out);
+        // Only writes form a batch, because reads may bypass the log.
+        let can_append =
+            self.leads() && !self.is_transferring() && !self.has_applied_own_removal(out);
+        if can_append && requests.len() > 1 && !requests.iter().any(|it| it.operation.is_read()) {
+            self.append_batch(&requests, out);
+            return;
         }
-        requests.into_iter().for_each(|request| self.on_request(request, out));
+
+        for request in requests {
+            self.on_request(request, out);
+        }
     }
 
     fn on_admin_request(&mut self, request: &AdminRequest, out: &mut Outbox<Self>) {
         match *request {
-            AdminRequest::Transfer(target) => self.transfer_to(target, out),
-            _ => self.change_members(request, out),
+            AdminRequest::Transfer(target) => self.start_transfer(target, out),
+            _ => self.on_membership_request(request, out),
         }
     }
 
@@ -418,7 +381,9 @@ impl Protocol for Raft {
     }
 
     fn on_synced(&mut self, write: WriteId, out: &mut Outbox<Self>) {
-        self.disk.completed(write);
+        self.disk.complete(write);
+
+        // A candidate's own vote and a leader's own replica count only once they are on disk.
         self.lead_if_elected(out);
         self.count_own_disk(out);
     }
@@ -511,62 +476,54 @@ impl Raft {
         matches!(self.role, Role::Candidate { .. } | Role::PreCandidate { .. })
     }
 
-    /// Adopts a higher term and becomes a follower, whatever the server's role was.
+    /// Adopts the higher term of a message, before the message itself is handled (§5.1). Terms act
+    /// as a logical clock: a higher one shows that this server has missed an election.
     fn adopt_later_term(&mut self, from: NodeId, message: &RaftMessage, out: &mut Outbox<Self>) {
-        let (term, had) = (message.term(), self.stable.current_term);
-        out.cite(&LATER_TERM, facts![sender = from, term, had]);
+        let term = message.term();
+        let old_term = self.stable.current_term;
+        out.cite(&LATER_TERM, facts![sender = from, term, had = old_term]);
+
+        // The new term may already have a leader. Servers in that term reject the old leader's
+        // entries, so it would only keep its clients waiting.
         if self.leads() {
-            out.cite(&STEP_DOWN, facts![term = had]);
+            out.cite(&STEP_DOWN, facts![term = old_term]);
         }
+
+        // A vote holds for one term, so the server is free to vote again. The term is persisted, or
+        // after a restart the server could accept a stale leader or vote in the old term again.
         self.stable.current_term = term;
         self.stable.voted_for = None;
-        let leads =
+        self.persist(out);
+
+        // Only a leader sends these two messages. Any other leaves the new term's leader unknown.
+        let is_from_leader =
             matches!(message, RaftMessage::AppendEntries { .. } | RaftMessage::InstallSnapshot(_));
-        self.leader = leads.then_some(from);
-        self.write(out);
+        self.leader = is_from_leader.then_some(from);
+
+        // Whatever role the server had, it had it for the old term only.
         self.become_follower(out);
     }
 
-    /// Becomes a follower. A leader had no election timer, so it sets one.
+    /// Becomes a follower, from any role.
     pub(super) fn become_follower(&mut self, out: &mut Outbox<Self>) {
-        if let Role::Leader(progress) = std::mem::replace(&mut self.role, Role::Follower) {
-            let others = [RaftTimer::Election, RaftTimer::Snapshot];
-            for timer in RaftTimer::ALL.iter().filter(|timer| !others.contains(timer)) {
+        let old_role = std::mem::replace(&mut self.role, Role::Follower);
+        let Role::Leader(progress) = old_role else { return };
+
+        // A leader's timers, including its lease, end with its leadership.
+        for timer in RaftTimer::ALL {
+            if !matches!(timer, RaftTimer::Election | RaftTimer::Snapshot) {
                 out.cancel_timer(*timer);
             }
-            self.reset_election_timer(out);
-            progress.reads.turn_away(self.leader, out);
         }
+
+        // A leader has no election timer, and as a follower it needs one to detect a failed leader.
+        self.reset_election_timer(out);
+        progress.reads.redirect(self.leader, out);
     }
 
-    /// Persists the changed state. Messages that are sent after this call wait for the fsync.
-    pub(super) fn write(&mut self, out: &mut Outbox<Self>) {
-        let write = out.write(self.stable.clone());
-        self.disk.writes.push((write, self.stable.log.last_index()));
-    }
-
-    /// Sends a message that depends on the persistent state.
-    pub(super) fn send_after_write(
-        &self,
-        to: NodeId,
-        message: RaftMessage,
-        out: &mut Outbox<Self>,
-    ) {
-        let when = if out.enforces(&SYNC_BEFORE_REPLY) { When::AfterWrite } else { When::Now };
-        out.send_when(to, message, when);
-    }
-
+    /// Picks a new election timeout at random, so that servers rarely time out together (§5.2).
     pub(super) fn reset_election_timer(&self, out: &mut Outbox<Self>) {
         out.set_timer(RaftTimer::Election, out.settings().range(&ELECTION_TIMEOUT));
-    }
-
-    /// The last index of its own log for which a leader counts itself.
-    pub(super) fn own_match(&self, out: &Outbox<Self>) -> u64 {
-        if out.enforces(&SYNC_BEFORE_REPLY) {
-            self.disk.index
-        } else {
-            self.stable.log.last_index()
-        }
     }
 
     /// True if it is the leader of its term.
@@ -581,55 +538,6 @@ impl Raft {
             msg!("learner")
         } else {
             self.role.name()
-        }
-    }
-
-    /// The groups that must each reach a quorum, with their quorum sizes: the voters, or under joint consensus the old
-    /// and the new voters.
-    pub(super) fn groups(
-        &self,
-        kind: QuorumKind,
-        out: &Outbox<Self>,
-    ) -> impl Iterator<Item = (NodeSet, usize)> + use<> {
-        let usual =
-            if out.enforces(&MAJORITY) { majority } else { |size: usize| (size / 2).max(1) };
-        let sizes = out.cluster().quorums();
-        let needed = move |size| sizes.size_or(kind, size, usual(size));
-        // With its rule off, a removed leader still counts itself.
-        let also = match self.leads() && !out.enforces(&REMOVED_COUNTS_NOWHERE) {
-            true => self.me.into(),
-            false => NodeSet::EMPTY,
-        };
-        self.config().groups().map(move |group| (group | also, needed(group.len())))
-    }
-
-    /// The group in which these servers are furthest from a quorum, with its quorum size.
-    pub(super) fn reluctant(
-        &self,
-        kind: QuorumKind,
-        nodes: NodeSet,
-        cluster: &Cluster,
-    ) -> (NodeSet, usize) {
-        let groups = self.config().groups().map(|it| (it, cluster.quorums().size(kind, it.len())));
-        let missing =
-            |(group, needed): &(NodeSet, usize)| needed.saturating_sub((*group & nodes).len());
-        groups.max_by_key(missing).unwrap_or_default()
-    }
-
-    /// The quorum size of each group.
-    pub(super) fn needed(&self, kind: QuorumKind, out: &Outbox<Self>) -> Vec<usize> {
-        self.groups(kind, out).map(|(_, needed)| needed).collect()
-    }
-
-    /// True if these servers form a quorum.
-    pub(super) fn is_quorum(&self, kind: QuorumKind, nodes: NodeSet, out: &Outbox<Self>) -> bool {
-        self.groups(kind, out).all(|(group, needed)| (group & nodes).len() >= needed)
-    }
-
-    /// Tells the reader what takes the place of a majority in the other rules, if the quorum sizes are flexible.
-    pub(super) fn cite_quorum_sizes(out: &mut Outbox<Self>) {
-        if out.cluster().quorums().are_flexible() {
-            out.cite(&FLEXIBLE_QUORUMS, &[]);
         }
     }
 }

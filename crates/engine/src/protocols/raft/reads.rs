@@ -1,5 +1,5 @@
-//! Reads without the log (Ongaro's dissertation, §6.4): a leader answers from its own copy, once it has made sure that it
-//! still leads: by a round of heartbeats, or by a lease that the last round gave it.
+//! Reads that bypass the log (Ongaro's thesis, §6.4). The leader serves them from its state machine
+//! once it knows that it is still the leader, from a round of heartbeats (ReadIndex) or a lease.
 
 use super::node::{Raft, RaftTimer, Role};
 use super::options::{CLOCK_DRIFT, HEARTBEAT_INTERVAL, LEASE, READS};
@@ -11,41 +11,48 @@ use crate::protocol::outbox::{Outbox, Request};
 use crate::protocol::quorum_sizes::QuorumKind::Commit;
 use crate::protocol::time::Micros;
 
-/// A leader's reads that wait, and its rounds of AppendEntries. Every message of a round has its number, and so does the
-/// answer to it.
+/// A leader's pending reads, and the rounds of AppendEntries that confirm its leadership. Each
+/// message carries the number of its round, and the reply repeats that number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reads {
-    /// The number of the last round; 0 as long as nobody needed one.
+    /// The latest round, or 0 if none has been needed.
     pub round: u64,
-    /// The last round that each server has answered.
-    answered: Vec<u64>,
-    /// The round of the last heartbeat, if that may give a lease.
+    /// The latest round that each server has acknowledged.
+    acknowledged: Vec<u64>,
+    /// The round of the latest heartbeat, if that heartbeat can renew a lease.
     heartbeat: Option<u64>,
-    /// It has handed over, or tried to: in this term it has no lease any more.
-    has_handed_over: bool,
-    waiting: Vec<WaitingRead>,
+    /// True once the leader has started a transfer. It then holds no more leases in this term.
+    has_given_up_lease: bool,
+    pending: Vec<PendingRead>,
 }
 
-/// A read that waits for a round; for none yet if the leader has committed nothing in its term.
+/// A read that the leader has not served yet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct WaitingRead {
+struct PendingRead {
     request: Request,
+    /// The round that it waits for, or `None` until the leader has committed an entry in its term.
     round: Option<u64>,
 }
 
 impl Reads {
     pub fn new(size: usize) -> Self {
-        let answered = vec![0; size];
-        Reads { round: 0, answered, heartbeat: None, has_handed_over: false, waiting: Vec::new() }
+        Reads {
+            round: 0,
+            acknowledged: vec![0; size],
+            heartbeat: None,
+            has_given_up_lease: false,
+            pending: Vec::new(),
+        }
     }
 
     pub fn resize(&mut self, size: usize) {
-        self.answered.resize(size, 0);
+        self.acknowledged.resize(size, 0);
     }
 
-    /// The round that the oldest pending read waits for, which is `Some(None)` until that round has started.
+    /// The round that the oldest pending read waits for, which is `Some(None)` until that round has
+    /// started.
     pub fn pending_round(&self) -> Option<Option<u64>> {
-        self.waiting.first().map(|read| read.round)
+        self.pending.first().map(|read| read.round)
     }
 
     /// True if the leader's heartbeats renew a lease.
@@ -53,138 +60,186 @@ impl Reads {
         self.heartbeat.is_some()
     }
 
-    /// It leads no more: its clients ask somebody else.
-    pub fn turn_away(self, leader: Option<NodeId>, out: &mut Outbox<Raft>) {
-        for WaitingRead { request: Request { client, sequence, .. }, .. } in self.waiting {
-            out.cite(&REDIRECT, facts![client, leader]);
-            out.reply(client, sequence, Reply::NotLeader(leader));
+    /// Redirects the pending reads of a leader that has stepped down, and so cannot confirm them.
+    pub fn redirect(self, leader: Option<NodeId>, out: &mut Outbox<Raft>) {
+        for PendingRead { request, .. } in self.pending {
+            out.cite(&REDIRECT, facts![client = request.client, leader]);
+            out.reply(request.client, request.sequence, Reply::NotLeader(leader));
         }
+    }
+
+    /// Removes and returns the pending reads that meet a condition.
+    fn take(&mut self, condition: impl Fn(&PendingRead) -> bool) -> Vec<PendingRead> {
+        let (taken, rest) = std::mem::take(&mut self.pending).into_iter().partition(condition);
+        self.pending = rest;
+        taken
     }
 }
 
 impl Raft {
-    pub(super) fn has_leases(out: &Outbox<Self>) -> bool {
+    pub(super) fn uses_leases(out: &Outbox<Self>) -> bool {
         out.settings().word(&READS) == LEASE
     }
 
-    /// Leaders: a client wants to read.
+    /// On the leader, handles a read without appending it to the log (thesis §6.4). The result must
+    /// reflect every write that was committed before the read arrived.
     pub(super) fn on_read(&mut self, request: Request, out: &mut Outbox<Self>) {
-        let (client, commit, term) = (request.client, self.commit_index, self.stable.current_term);
-        if self.stable.log.term(commit) != Some(term) && out.enforces(&READ_AFTER_OWN_ENTRY) {
+        let client = request.client;
+        let commit = self.commit_index;
+
+        // A new leader has every committed entry, but its commitIndex may lag behind the previous
+        // leader's. Until it commits an entry of its own, its state machine could miss a write.
+        if !self.has_committed_in_term() && out.enforces(&READ_AFTER_OWN_ENTRY) {
+            let term = self.stable.current_term;
             out.cite(&READ_AFTER_OWN_ENTRY, facts![client, term, commit]);
-            return self.wait(request, None);
+            self.queue_read(request, None);
+            return;
         }
-        if Self::has_leases(out)
+
+        // While the lease lasts, a majority ignores other candidates, so no newer leader can have
+        // committed a write. This is safe only if clock drift is bounded (thesis §6.4.1).
+        if Self::uses_leases(out)
             && let Some(left) = out.left(RaftTimer::Lease)
         {
             out.cite(&READ_BY_LEASE, facts![client, commit, left]);
-            return out.read(client, request.sequence, request.operation);
+            out.read(client, request.sequence, request.operation);
+            return;
         }
+
+        // With the rule off, the leader skips the confirmation, and can return a stale value.
         if !out.enforces(&READ_CONFIRMS_LEADER) {
             out.cite(&ANSWER_READ, facts![client, commit]);
-            return out.read(client, request.sequence, request.operation);
+            out.read(client, request.sequence, request.operation);
+            return;
         }
+
+        // A partitioned leader may not know that a newer one has committed writes, so the read
+        // waits until a majority acknowledges a heartbeat. The round must be a new one, because
+        // replies to earlier messages may be older than the newer leader's election.
         out.cite(&READ_CONFIRMS_LEADER, facts![client, commit]);
         let round = self.next_round();
-        self.wait(request, Some(round));
-        self.broadcast_append(out);
-        self.answer_reads(out);
+        self.queue_read(request, Some(round));
+        self.broadcast_append_entries(out);
+
+        // A leader that is the only voter needs no replies.
+        self.serve_confirmed_reads(out);
     }
 
-    fn wait(&mut self, request: Request, round: Option<u64>) {
+    fn queue_read(&mut self, request: Request, round: Option<u64>) {
         if let Role::Leader(progress) = &mut self.role {
-            progress.reads.waiting.push(WaitingRead { request, round });
+            progress.reads.pending.push(PendingRead { request, round });
         }
     }
 
+    /// Starts a round, which the leader itself acknowledges at once, and returns its number.
     fn next_round(&mut self) -> u64 {
-        let me = self.me.index();
         let Role::Leader(progress) = &mut self.role else { return 0 };
         progress.reads.round += 1;
-        progress.reads.answered[me] = progress.reads.round;
+        progress.reads.acknowledged[self.me.index()] = progress.reads.round;
         progress.reads.round
     }
 
-    /// A leader has committed an entry of its own term: reads that waited for that need a round now.
-    pub(super) fn confirm_waiting_reads(&mut self, out: &mut Outbox<Self>) {
+    /// Handles the reads that waited for the leader's first commit in its term.
+    pub(super) fn resume_delayed_reads(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &mut self.role else { return };
-        let waits = |read: &WaitingRead| read.round.is_none();
-        let (early, rest): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut progress.reads.waiting).into_iter().partition(waits);
-        progress.reads.waiting = rest;
-        early.into_iter().for_each(|read| self.on_read(read.request, out));
+        for read in progress.reads.take(|read| read.round.is_none()) {
+            self.on_read(read.request, out);
+        }
     }
 
-    /// A follower has answered a message of this round.
-    pub(super) fn on_round_answered(
+    /// Records a follower's reply to an AppendEntries of this round. A failed consistency check
+    /// counts too, because it also shows that the follower has seen no later term.
+    pub(super) fn on_round_acknowledged(
         &mut self,
         follower: NodeId,
-        asked: u64,
+        request_term: u64,
         round: u64,
         out: &mut Outbox<Self>,
     ) {
         let Role::Leader(progress) = &mut self.role else { return };
-        if round > 0 && asked == self.stable.current_term {
-            let answered = &mut progress.reads.answered[follower.index()];
-            *answered = round.max(*answered);
-            self.answer_reads(out);
-            self.renew_lease(out);
-        }
-    }
 
-    /// The servers that have answered this round or a later one.
-    pub(super) fn answered(&self, round: u64) -> NodeSet {
-        let Role::Leader(progress) = &self.role else { return NodeSet::EMPTY };
-        let has_answered = |server: &NodeId| progress.reads.answered[server.index()] >= round;
-        self.config().all_voters().iter().filter(has_answered).collect()
-    }
-
-    /// Answers the reads whose round a commit quorum has acknowledged. That quorum intersects the voters of any later leader.
-    fn answer_reads(&mut self, out: &mut Outbox<Self>) {
-        let Role::Leader(progress) = &self.role else { return };
-        let rounds = progress.reads.waiting.iter().filter_map(|read| read.round);
-        let Some(round) =
-            rounds.filter(|round| self.is_quorum(Commit, self.answered(*round), out)).max()
-        else {
+        // Nothing waits for round 0. Rounds start over in each term, so a number from an earlier
+        // term proves nothing.
+        if round == 0 || request_term != self.stable.current_term {
             return;
-        };
-        let (servers, commit) = (self.answered(round), self.commit_index);
+        }
+
+        let acknowledged = &mut progress.reads.acknowledged[follower.index()];
+        *acknowledged = round.max(*acknowledged);
+        self.serve_confirmed_reads(out);
+        self.renew_lease(out);
+    }
+
+    /// The voters that have acknowledged this round or a later one.
+    pub(super) fn confirmed_by(&self, round: u64) -> NodeSet {
+        let Role::Leader(progress) = &self.role else { return NodeSet::EMPTY };
+        let has_confirmed = |voter: &NodeId| progress.reads.acknowledged[voter.index()] >= round;
+        self.config().all_voters().iter().filter(has_confirmed).collect()
+    }
+
+    /// On the leader, serves the reads for which a quorum has confirmed its leadership. Each read
+    /// waits for a round of heartbeats that started after the read arrived (thesis §6.4).
+    fn serve_confirmed_reads(&mut self, out: &mut Outbox<Self>) {
+        let Role::Leader(progress) = &self.role else { return };
+
+        // Find the latest round that a quorum has acknowledged. A newer leader would have needed a
+        // vote from that quorum, and the voter would have replied with its higher term. So there
+        // was no newer leader when the round started.
+        let rounds = progress.reads.pending.iter().filter_map(|read| read.round);
+        let is_confirmed = |round: &u64| self.is_quorum(Commit, self.confirmed_by(*round), out);
+        let Some(confirmed) = rounds.filter(is_confirmed).max() else { return };
+        let servers = self.confirmed_by(confirmed);
+
+        // That also confirms the reads of earlier rounds. The leader applies entries as soon as it
+        // commits them, so its state machine has every write that finished before those reads.
         let Role::Leader(progress) = &mut self.role else { return };
-        let is_confirmed = |read: &WaitingRead| read.round.is_some_and(|own| own <= round);
-        let (ready, rest): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut progress.reads.waiting).into_iter().partition(is_confirmed);
-        progress.reads.waiting = rest;
-        for WaitingRead { request: Request { client, sequence, operation, .. }, .. } in ready {
+        let ready = progress.reads.take(|read| read.round.is_some_and(|round| round <= confirmed));
+        for PendingRead { request, .. } in ready {
+            let client = request.client;
             Self::cite_quorum_sizes(out);
-            out.cite(&STILL_LEADS, facts![client, servers, commit]);
-            out.read(client, sequence, operation);
+            out.cite(&STILL_LEADS, facts![client, servers, commit = self.commit_index]);
+            out.read(client, request.sequence, request.operation);
         }
     }
 
-    /// With leases, every heartbeat is a round.
+    /// With leases, starts a new round for the heartbeats that the leader is about to send.
     pub(super) fn begin_lease_round(&mut self, out: &Outbox<Self>) {
-        let round = Self::has_leases(out).then(|| self.next_round());
+        let round = Self::uses_leases(out).then(|| self.next_round());
         if let Role::Leader(progress) = &mut self.role {
             progress.reads.heartbeat = round;
         }
     }
 
-    /// A commit quorum has answered the last heartbeat: until an election timeout after it was sent nobody else can be elected,
-    /// however much the clocks differ within their bound.
+    /// Extends the leader's lease if a quorum has acknowledged its last heartbeat (thesis §6.4.1).
     fn renew_lease(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &self.role else { return };
         let Some(round) = progress.reads.heartbeat else { return };
-        if !Self::has_leases(out)
-            || progress.reads.has_handed_over
-            || !self.is_quorum(Commit, self.answered(round), out)
-        {
+
+        // Leases may have been switched off since the heartbeat. And once a leadership transfer has
+        // started, its target can be elected at any moment.
+        if !Self::uses_leases(out) || progress.reads.has_given_up_lease {
             return;
         }
+
+        // Each follower ignores candidates for the minimum election timeout after a heartbeat. That
+        // prevents an election only if those followers form a quorum with the leader.
+        if !self.is_quorum(Commit, self.confirmed_by(round), out) {
+            return;
+        }
+
+        // A follower's clock may run faster than the leader's, so shorten the lease by that bound.
+        let drift_per_mille = u64::from(out.settings().share(&CLOCK_DRIFT));
+        let timeout = Self::min_election_timeout(out);
+        let full_length = Micros(timeout.0 * 1_000 / (1_000 + drift_per_mille));
+
+        // The lease counts from when the heartbeat was sent, because a follower may have started
+        // its timer right then. If the heartbeat timer cannot tell when that was, there is no
+        // lease.
         let interval = out.settings().length(&HEARTBEAT_INTERVAL).unwrap_or_default();
-        let since = out.left(RaftTimer::Heartbeat).map(|left| interval.saturating_sub(left));
-        let drift = 1_000 + u64::from(out.settings().share(&CLOCK_DRIFT));
-        let whole = Micros(Self::shortest_timeout(out).0 * 1_000 / drift);
-        let length = whole.saturating_sub(since.unwrap_or(whole));
+        let elapsed = out.left(RaftTimer::Heartbeat).map(|left| interval.saturating_sub(left));
+        let length = full_length.saturating_sub(elapsed.unwrap_or(full_length));
+
+        // Further replies to the same heartbeat add no time.
         if length > out.left(RaftTimer::Lease).unwrap_or_default() {
             Self::cite_quorum_sizes(out);
             out.cite(&RENEW_LEASE, facts![length]);
@@ -192,23 +247,39 @@ impl Raft {
         }
     }
 
-    /// A leader that hands over has no lease any more: the other server may be elected at once, and a message that tells it
-    /// to may come late.
-    pub(super) fn end_lease(&mut self, out: &mut Outbox<Self>) {
+    /// Handles the end of the leader's lease, which no quorum has renewed in time (thesis §6.4.1).
+    ///
+    /// The followers may now vote for another candidate, which could commit writes that this server
+    /// does not see. To avoid a stale value, each read must again wait for a round of heartbeats.
+    pub(super) fn on_lease_expired(&self, out: &mut Outbox<Self>) {
+        // No variable changes, because every read checks whether the lease's timer is running.
+        out.cite(&LEASE_ENDS, facts![term = self.stable.current_term]);
+    }
+
+    /// Ends the lease of a leader that starts a leadership transfer. A lease assumes that followers
+    /// ignore candidates, but they do vote for the target of a transfer. The target could then
+    /// commit writes while this server still served stale reads.
+    pub(super) fn give_up_lease(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &mut self.role else { return };
-        // Leases may be switched on while that message is on its way.
-        progress.reads.has_handed_over |= out.enforces(&TRANSFER_ENDS_LEASE);
-        if Self::has_leases(out) && progress.reads.has_handed_over {
+
+        // This holds for the rest of the term, because TimeoutNow may arrive after the transfer is
+        // aborted. It is recorded even without leases, which could be switched on in the meantime.
+        progress.reads.has_given_up_lease |= out.enforces(&TRANSFER_ENDS_LEASE);
+
+        if Self::uses_leases(out) && progress.reads.has_given_up_lease {
             out.cite(&TRANSFER_ENDS_LEASE, facts![term = self.stable.current_term]);
             out.cancel_timer(RaftTimer::Lease);
         }
     }
 
-    /// A server that starts again does not know whom it has just promised an election timeout.
-    pub(super) fn keep_lease_after_restart(&self, out: &mut Outbox<Self>) {
-        if Self::has_leases(out) && out.enforces(&LEASE_OUTLIVES_RESTART) {
+    /// On a server that has just started, protects a lease that it may have helped to renew.
+    pub(super) fn honor_lease_after_restart(&self, out: &mut Outbox<Self>) {
+        // The server may have acknowledged a heartbeat just before it crashed. If it voted at once,
+        // a new leader could commit writes while the old one still served reads under its lease.
+        // So it ignores candidates for the minimum election timeout, as it does after a heartbeat.
+        if Self::uses_leases(out) && out.enforces(&LEASE_OUTLIVES_RESTART) {
             out.cite(&LEASE_OUTLIVES_RESTART, &[]);
-            self.hold_to_leader(out);
+            self.record_leader_contact(out);
         }
     }
 }

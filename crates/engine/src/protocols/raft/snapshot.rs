@@ -1,8 +1,8 @@
-//! Log compaction, §7. A snapshot of the state machine replaces the entries that produced it, and a follower that needs one
-//! of those entries gets the snapshot instead.
+//! Log compaction, §7. A snapshot of the state machine replaces the entries that produced it, and a
+//! follower that needs one of those entries gets the snapshot instead.
 //!
-//! Modification from paper: a reply to InstallSnapshot says how much has arrived, because requests and replies are separate
-//! messages here.
+//! Modification from paper: a reply to InstallSnapshot says how much has arrived, because requests
+//! and replies are separate messages here.
 
 use super::log::{Log, Position};
 use super::message::RaftMessage;
@@ -18,7 +18,8 @@ use crate::protocol::time::Micros;
 use crate::translation::lookup;
 use std::rc::Rc;
 
-/// The state machine's state after an entry, and the metadata that is needed about the log up to that entry.
+/// The state machine's state after an entry, and the metadata that is needed about the log up to
+/// that entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     /// The last entry that it covers: lastIncludedIndex and lastIncludedTerm.
@@ -33,7 +34,7 @@ pub struct Snapshot {
     pub state: Rc<SavedState>,
 }
 
-/// InstallSnapshot: a piece of a snapshot.
+/// InstallSnapshot: a chunk of a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Piece {
     /// The leader's term.
@@ -58,169 +59,227 @@ pub(super) struct Received {
 impl Raft {
     /// Asks for a snapshot once the log has grown by as many entries as `snapshot-after` says.
     pub(super) fn compact_if_long(&self, out: &mut Outbox<Self>) {
+        // This runs after every commit, and is faster than looking up the option.
         if out.settings().are_defaults() {
             return;
         }
-        let most = out.settings().count(&SNAPSHOT_AFTER);
-        if most > 0 && self.last_applied - self.stable.log.start().index >= most {
+
+        let threshold = out.settings().count(&SNAPSHOT_AFTER);
+        if threshold > 0 && self.last_applied - self.stable.log.start().index >= threshold {
             out.set_timer(RaftTimer::Snapshot, Micros::ZERO..=Micros::ZERO);
         }
     }
 
-    /// Replaces all applied entries with a snapshot of the state machine.
+    /// Replaces all applied entries with a snapshot of the state machine, so that the log does not
+    /// grow without bound (§7).
     pub(super) fn take_snapshot(&mut self, mut state: SavedState, out: &mut Outbox<Self>) {
-        let (index, covered) = (self.last_applied, self.stable.log.start().index);
-        let Some(last) = self.stable.log.position(index).filter(|last| last.index > covered) else {
-            return out.cite(&NOTHING_TO_COMPACT, facts![covered]);
+        // The state machine reflects the log only up to lastApplied, so later entries must stay. If
+        // the previous snapshot already covers that index, a new one would be the same.
+        let index = self.last_applied;
+        let covered = self.stable.log.start().index;
+        let Some(last) = self.stable.log.position(index).filter(|_| index > covered) else {
+            out.cite(&NOTHING_TO_COMPACT, facts![covered]);
+            return;
         };
+        out.cite(&TAKE_SNAPSHOT, facts![index, places = Places("entry", covered + 1, index)]);
+
+        // The sessions say which commands have been applied. With the rule off they are left out,
+        // and a server that restores the snapshot would apply a retried command a second time.
+        out.cite(&SNAPSHOT_HAS_SESSIONS, &[]);
         if !out.enforces(&SNAPSHOT_HAS_SESSIONS) {
             state.records.retain(|record| !matches!(record, Record::Session(..)));
         }
+
+        // Keep what is still needed from the deleted entries: the last index and term, for the next
+        // consistency check, and the configuration. The digest is for the simulator's invariants.
         let (config_index, config) = self.stable.config_at(index, out.cluster());
         let digest = self.stable.log.prefix_digest(index);
-        out.cite(&TAKE_SNAPSHOT, facts![index, places = Places("entry", covered + 1, index)]);
-        out.cite(&SNAPSHOT_HAS_SESSIONS, &[]);
-        let state = Rc::new(state);
-        self.stable.snapshot =
-            Some(Rc::new(Snapshot { last, digest, config, config_index, state }));
+        let snapshot = Snapshot { last, digest, config, config_index, state: Rc::new(state) };
+
+        // One write stores the snapshot and shortens the log, so a crash cannot lose both.
+        self.stable.snapshot = Some(Rc::new(snapshot));
         self.stable.log.compact(index);
-        self.write(out);
+        self.persist(out);
     }
 
-    /// On the leader, sends the next chunk of a snapshot in place of compacted entries. It finishes one snapshot before
-    /// starting a newer one, because otherwise the follower might never get a complete one.
+    /// On the leader, sends the next chunk of a snapshot. The follower needs entries that the
+    /// leader has compacted, so no AppendEntries could bring it up to date (§7).
     pub(super) fn send_snapshot(&mut self, follower: NodeId, out: &mut Outbox<Self>) {
-        let most = out.settings().count(&SNAPSHOT_RECORDS) as usize;
         let Some(latest) = self.stable.snapshot.clone() else { return };
-        let term = self.stable.current_term;
         let Role::Leader(progress) = &mut self.role else { return };
-        let sent = progress.sent_snapshot[follower.index()].get_or_insert((latest, 0));
-        let (snapshot, offset) = sent.clone();
-        progress.in_flight[follower.index()] = vec![snapshot.last.index];
+        let peer = follower.index();
+
+        // Finish the snapshot that is being sent, even if there is a newer one. Otherwise a leader
+        // that compacts often could keep starting over, and the follower would never get a whole
+        // one.
+        let (snapshot, offset) = progress.sent_snapshot[peer].get_or_insert((latest, 0)).clone();
+
+        // The chunk fills the follower's window, so that new commands do not each resend it.
+        progress.in_flight[peer] = vec![snapshot.last.index];
         progress.probing.insert(follower);
+
+        // A snapshot can be large. Each chunk also resets the follower's election timer.
+        let chunk_size = out.settings().count(&SNAPSHOT_RECORDS) as usize;
         let records = &snapshot.state.records;
-        let data: Vec<Record> = records.iter().skip(offset as usize).take(most).cloned().collect();
+        let data: Vec<_> = records.iter().skip(offset as usize).take(chunk_size).cloned().collect();
         let is_last = offset as usize + data.len() == records.len();
+
         out.cite(&SEND_SNAPSHOT, facts![follower, index = snapshot.last.index]);
-        let piece = Piece { term, about: snapshot, offset, data, is_last };
-        self.send_after_write(follower, RaftMessage::InstallSnapshot(piece), out);
+        let term = self.stable.current_term;
+        let chunk = Piece { term, about: snapshot, offset, data, is_last };
+        self.send_after_fsync(follower, RaftMessage::InstallSnapshot(chunk), out);
     }
 
-    /// Handles InstallSnapshot.
+    /// Handles InstallSnapshot, which carries one chunk of the leader's snapshot (Figure 13).
     pub(super) fn on_install_snapshot(
         &mut self,
         leader: NodeId,
-        piece: Piece,
+        chunk: Piece,
         out: &mut Outbox<Self>,
     ) {
-        let (term, current, last) = (piece.term, self.stable.current_term, piece.about.last);
-        let mut received = 0;
-        if term < current {
+        let term = chunk.term;
+        let current = self.stable.current_term;
+        let last = chunk.about.last.index;
+
+        let received = if term < current {
+            // The sender is a stale leader. It must not change this log or reset the election
+            // timer, and the term in the reply makes it step down (§5.1).
             out.cite(&REFUSE_OLD_SNAPSHOT, facts![leader, term, current]);
+            0
         } else {
+            // Like a heartbeat, each chunk shows that the leader is alive.
             self.follow(leader, out);
-            received = self.receive(leader, piece, out);
-        }
-        let answer = RaftMessage::InstallSnapshotReply {
-            term: current,
-            request_term: term,
-            last: last.index,
-            received,
+            self.receive_chunk(leader, chunk, out)
         };
-        self.send_after_write(leader, answer, out);
+
+        // The leader continues from the number of records that have arrived.
+        let reply =
+            RaftMessage::InstallSnapshotReply { term: current, request_term: term, last, received };
+        self.send_after_fsync(leader, reply, out);
     }
 
-    /// Takes a piece of a snapshot, and returns the number of records that have arrived.
-    fn receive(&mut self, leader: NodeId, piece: Piece, out: &mut Outbox<Self>) -> u64 {
-        let last = piece.about.last;
-        let all = piece.about.state.records.len() as u64;
-        if last.index <= self.commit_index {
-            out.cite(
-                &IGNORE_OLD_SNAPSHOT,
-                facts![leader, index = last.index, commit = self.commit_index],
-            );
-            return all;
+    /// Stores a chunk of the leader's snapshot (Figure 13), and returns the number of records that
+    /// the leader does not need to send again.
+    fn receive_chunk(&mut self, leader: NodeId, chunk: Piece, out: &mut Outbox<Self>) -> u64 {
+        let last = chunk.about.last;
+        let index = last.index;
+        let total = chunk.about.state.records.len() as u64;
+
+        // This server has already applied all that the snapshot covers, so installing it could only
+        // move the state machine back. Acknowledging all of it lets the leader return to entries.
+        if index <= self.commit_index {
+            out.cite(&IGNORE_OLD_SNAPSHOT, facts![leader, index, commit = self.commit_index]);
+            return total;
         }
-        let known = self.received.take().filter(|known| known.last == last);
-        let mut records = known.map_or_else(Vec::new, |known| known.records);
-        let had = records.len() as u64;
-        if piece.offset == had {
-            records.extend(piece.data);
+
+        // Chunks of different snapshots must not be mixed, so those of any other are discarded.
+        let mut records = match self.received.take() {
+            Some(partial) if partial.last == last => partial.records,
+            _ => Vec::new(),
+        };
+
+        // A duplicated or reordered chunk would repeat records or leave a gap.
+        if chunk.offset == records.len() as u64 {
+            records.extend(chunk.data);
         }
+
+        // Part of a snapshot is not a valid state, so nothing changes until all of it has arrived.
         let arrived = records.len() as u64;
-        if !piece.is_last || arrived < all {
-            out.cite(&RECEIVE_PIECE, facts![leader, arrived, all, index = last.index]);
+        if !chunk.is_last || arrived < total {
+            out.cite(&RECEIVE_PIECE, facts![leader, arrived, all = total, index]);
             self.received = Some(Received { last, records });
             return arrived;
         }
-        let state = SavedState { records, applied: piece.about.state.applied };
-        self.install(leader, Snapshot { state: Rc::new(state), ..(*piece.about).clone() }, out);
-        all
+
+        let state = Rc::new(SavedState { records, applied: chunk.about.state.applied });
+        self.install_snapshot(leader, Snapshot { state, ..(*chunk.about).clone() }, out);
+        total
     }
 
-    /// Installs a complete snapshot, which replaces the log up to its last entry. Later entries are kept if the log has
-    /// that entry.
-    fn install(&mut self, leader: NodeId, snapshot: Snapshot, out: &mut Outbox<Self>) {
+    /// Installs a complete snapshot that reaches beyond this server's commitIndex (Figure 13).
+    fn install_snapshot(&mut self, leader: NodeId, snapshot: Snapshot, out: &mut Outbox<Self>) {
         let last = snapshot.last;
-        let has_last = self.stable.log.term(last.index) == Some(last.term);
-        if has_last && out.enforces(&SNAPSHOT_KEEPS_SUFFIX) {
-            out.cite(
-                &SNAPSHOT_KEEPS_SUFFIX,
-                facts![leader, index = last.index, end = self.stable.log.end()],
-            );
-            self.stable.log.compact(last.index);
+        let index = last.index;
+
+        let has_last_entry = self.stable.log.term(index) == Some(last.term);
+        if has_last_entry && out.enforces(&SNAPSHOT_KEEPS_SUFFIX) {
+            // The snapshot is a prefix of this log. The later entries must stay, because the server
+            // may have acknowledged them, and the leader may have counted them toward a commit.
+            out.cite(&SNAPSHOT_KEEPS_SUFFIX, facts![leader, index, end = self.stable.log.end()]);
+            self.stable.log.compact(index);
         } else {
-            out.cite(&INSTALL_SNAPSHOT, facts![leader, index = last.index]);
-            // The entries before a conflict may be part of the snapshot, so only the rest is certainly lost.
-            if !has_last {
-                out.note_overwrite(
-                    leader,
-                    &INSTALL_SNAPSHOT,
-                    self.stable.log.lost_from(last.index),
-                );
+            // The log ends before the snapshot does, or conflicts with it. Each of its entries is
+            // therefore either covered by the snapshot or uncommitted, so the whole log can go.
+            out.cite(&INSTALL_SNAPSHOT, facts![leader, index]);
+
+            // Tell the simulator which entries are certainly lost: those from the conflict on.
+            if !has_last_entry {
+                out.note_overwrite(leader, &INSTALL_SNAPSHOT, self.stable.log.lost_from(index));
             }
             self.stable.log = Log::after(last, snapshot.digest);
             self.disk.truncate(0);
         }
+
+        // A snapshot holds only committed entries, and its state already includes their effects.
         out.effect(Effect::Restore(Rc::clone(&snapshot.state)));
-        (self.commit_index, self.last_applied) = (last.index, last.index);
+        self.commit_index = index;
+        self.last_applied = index;
+
+        // Those entries may have changed the configuration. The leader will count the reply as a
+        // replica, so the snapshot must survive a crash.
         self.stable.snapshot = Some(Rc::new(snapshot));
         self.update_config(out);
-        self.write(out);
+        self.persist(out);
     }
 
-    /// Handles the reply to an InstallSnapshot.
-    pub(super) fn on_snapshot_reply(
+    /// Handles a follower's reply that it has `received` records of the snapshot up to index
+    /// `last`.
+    pub(super) fn on_install_snapshot_reply(
         &mut self,
         follower: NodeId,
-        asked: u64,
+        request_term: u64,
         last: u64,
         received: u64,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
-        if asked < term {
-            return out.cite(&DISCARD_OLD_REPLY, facts![follower, asked, term]);
+        // A reply from an earlier term says nothing about what the leader has sent in this one.
+        let term = self.stable.current_term;
+        if request_term < term {
+            out.cite(&DISCARD_OLD_REPLY, facts![follower, asked = request_term, term]);
+            return;
         }
+
+        // The reply counts only while this server is the leader, and is still sending the same
+        // snapshot. An offset into another snapshot would skip or repeat records.
+        let role = lookup(self.role.name());
         let Role::Leader(progress) = &mut self.role else {
-            return out.cite(&LATE_ANSWER, facts![sender = follower, term, role]);
+            out.cite(&LATE_ANSWER, facts![sender = follower, term, role]);
+            return;
         };
-        let sent = &mut progress.sent_snapshot[follower.index()];
-        let Some((snapshot, arrived)) = sent.as_mut().filter(|(sent, _)| sent.last.index == last)
-        else {
-            return out.cite(&LATE_ANSWER, facts![sender = follower, term, role]);
+        let sending = &mut progress.sent_snapshot[follower.index()];
+        let Some((snapshot, offset)) = sending.as_mut().filter(|it| it.0.last.index == last) else {
+            out.cite(&LATE_ANSWER, facts![sender = follower, term, role]);
+            return;
         };
-        let all = snapshot.state.records.len() as u64;
-        let before = std::mem::replace(arrived, received);
-        if received < all {
-            out.cite(&COUNT_PIECE, facts![follower, received, all]);
-            // A duplicate reply sends nothing. A lost chunk is resent with the next heartbeat.
-            return if received > before {
-                self.send_snapshot(follower, out)
-            };
+
+        // Continue from where the follower is, which after a restart can be the beginning.
+        let total = snapshot.state.records.len() as u64;
+        let has_advanced = received > *offset;
+        *offset = received;
+        if received < total {
+            out.cite(&COUNT_PIECE, facts![follower, received, all = total]);
+
+            // If a duplicated reply sent a chunk too, every later chunk would be sent twice. A lost
+            // chunk is resent with the next heartbeat.
+            if has_advanced {
+                self.send_snapshot(follower, out);
+            }
+            return;
         }
-        *sent = None;
-        self.update_match(follower, last, out);
+
+        // The follower has all that the snapshot covers, so ordinary replication can resume.
+        *sending = None;
+        self.update_match_index(follower, last, out);
         if self.send_missing(follower, out) {
             out.cite(&SEND_MISSING, &[]);
         }
