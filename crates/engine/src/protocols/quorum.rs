@@ -7,21 +7,32 @@ pub fn majority(size: usize) -> usize {
     size / 2 + 1
 }
 
-/// The greatest value that at least `needed` of these have reached: with `needed` a majority of match indexes,
-/// the last index that a majority holds.
+/// The greatest value that at least `needed` of these have reached, or 0 if there is none. For a
+/// majority of match indexes, that is the last index that a majority has stored.
 pub fn reached_by(values: impl Iterator<Item = u64> + Clone, needed: usize) -> u64 {
-    let reached = |value: u64| values.clone().filter(|other| *other >= value).count();
-    let is_reached = |value: u64| needed > 0 && reached(value) >= needed;
-    values
-        .clone()
-        .fold(0, |most, value| if value > most && is_reached(value) { value } else { most })
+    if needed == 0 {
+        return 0;
+    }
+
+    // Clusters are small, so counting is cheaper than allocating a list to sort.
+    let count_at_least = |value: u64| values.clone().filter(|other| *other >= value).count();
+    let mut greatest = 0;
+    for value in values.clone() {
+        if value > greatest && count_at_least(value) >= needed {
+            greatest = value;
+        }
+    }
+    greatest
 }
 
-/// The nodes to add to `have` to make it a quorum of `size` nodes, or `None` if there are not enough `candidates`. The last nodes
-/// are taken first, because a scenario usually acts on the first ones.
+/// The nodes to add to `have` to make it a quorum of `size` nodes, or `None` if there are not
+/// enough `candidates`. The last nodes are taken first, because a scenario usually acts on the
+/// first ones.
 pub(super) fn top_up(have: NodeSet, candidates: NodeSet, size: usize) -> Option<NodeSet> {
-    let (needed, candidates) = (size.saturating_sub(have.len()), candidates - have);
-    Some(candidates.iter().skip(candidates.len().checked_sub(needed)?).collect())
+    let missing = size.saturating_sub(have.len());
+    let candidates = candidates - have;
+    let spare = candidates.len().checked_sub(missing)?;
+    Some(candidates.iter().skip(spare).collect())
 }
 
 #[cfg(test)]

@@ -51,7 +51,9 @@ impl Entry {
         if entries.is_empty() {
             return Card::heartbeat(false);
         }
-        let (first, last) = (prev.saturating_add(1), prev.saturating_add(entries.len() as u64));
+
+        let first = prev.saturating_add(1);
+        let last = prev.saturating_add(entries.len() as u64);
         let mut cells = (first..=last).zip(entries).map(|(index, entry)| entry.cell(index, false));
         Card::new("AppendEntries")
             .or_short("Append")

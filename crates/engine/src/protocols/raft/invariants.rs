@@ -61,7 +61,8 @@ invariants! {
         quorums_overlap;
 }
 
-/// Checks the server that changed in another implementation of Raft, and then records its state in the ghost.
+/// Checks the server that changed in another implementation of Raft, and then records its state in
+/// the ghost.
 pub fn observe_other(ghost: &mut Ghost, servers: &dyn Servers, report: Report) {
     let servers = AnyServers::Other(servers);
     if let Some(change) = Change::among(ghost, servers) {
@@ -90,7 +91,8 @@ impl<'a> Change<'a> {
 
     fn among(ghost: &'a Ghost, witness: AnyServers<'a>) -> Option<Self> {
         let node = witness.changed();
-        let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
+        let server = witness.node(node)?;
+        let before = ghost.servers.get(&node);
         let has_new_log = before.is_none_or(|before| before.log != server.stable.log);
         Some(Change { ghost, witness, node, server, before, has_new_log })
     }
@@ -110,9 +112,11 @@ fn election_safety(change: &Change) -> Verdict {
     if !server.leads {
         return Ok(());
     }
-    match ghost.leaders.get(&server.stable.current_term) {
+
+    let term = server.stable.current_term;
+    match ghost.leaders.get(&term) {
         Some(other) if other.node != node && witness.cluster().is_honest(other.node) => {
-            let (other, term) = (witness.cluster().name(other.node), server.stable.current_term);
+            let other = witness.cluster().name(other.node);
             Err(tr!(
                 "{name} and {other} were both elected leader in term {term}.",
                 name = change.name(),
@@ -127,6 +131,7 @@ fn election_safety(change: &Change) -> Verdict {
 fn leader_append_only(change: &Change) -> Verdict {
     let Change { server, before, .. } = *change;
     let Some(before) = before else { return Ok(()) };
+
     if change.has_new_log
         && server.leads
         && change.has_led()
@@ -147,13 +152,16 @@ fn log_matching(change: &Change) -> Verdict {
     if !change.has_new_log {
         return Ok(());
     }
+
     let cluster = witness.cluster();
     for peer in cluster.others(node).filter(|peer| cluster.is_honest(*peer)) {
         let Some(other) = witness.node(peer).map(|other| &other.stable.log) else { continue };
         if other.is_prefix_of(log) || log.is_prefix_of(other) {
             continue;
         }
-        // The logs must be identical up to the last index at which their terms match. No later index has matching terms.
+
+        // The logs must be identical up to the last index at which their terms match. No later
+        // index has matching terms.
         let start = log.start().index.max(other.start().index).max(1);
         let shared = (start..=log.last_index().min(other.last_index()))
             .rev()
@@ -161,7 +169,8 @@ fn log_matching(change: &Change) -> Verdict {
         if let Some(index) = shared
             && log.prefix_digest(index) != other.prefix_digest(index)
         {
-            let (term, peer) = (log.term(index).unwrap_or_default(), cluster.name(peer));
+            let term = log.term(index).unwrap_or_default();
+            let peer = cluster.name(peer);
             return Err(tr!(
                 "{name} and {peer} both have an entry from term {term} at index {index}, but their logs differ at or before that index.",
                 name = change.name(),
@@ -176,7 +185,10 @@ fn log_matching(change: &Change) -> Verdict {
 
 fn leader_completeness(change: &Change) -> Verdict {
     let Change { ghost, witness, server, .. } = *change;
-    let (term, log) = (server.stable.current_term, &server.stable.log);
+    let term = server.stable.current_term;
+    let log = &server.stable.log;
+
+    // A leader that has just been elected must have every entry committed in an earlier term.
     let is_elected = server.leads && !change.has_led() && !ghost.leaders.contains_key(&term);
     if is_elected && !ghost.committed.is_prefix_of(log) {
         let first = ghost.committed.start().index + 1;
@@ -197,7 +209,9 @@ fn leader_completeness(change: &Change) -> Verdict {
             }
         }
     }
-    // A newly committed entry must be in the logs of any leaders of later terms that have already been elected.
+
+    // A newly committed entry must be in the logs of any leaders of later terms that have already
+    // been elected.
     let known = ghost.committed();
     for (later, elected) in ghost.leaders.iter().rev().take_while(|(later, _)| **later > term) {
         let missing = (known.max(elected.log.start().index) + 1..=server.commit_index)
@@ -221,10 +235,12 @@ fn state_machine_safety(change: &Change) -> Verdict {
     let Change { ghost, server, before, .. } = *change;
     let log = &server.stable.log;
     let before = before.filter(|before| before.is_up);
-    let (applied, digest) =
-        before.map_or((0, 0), |before| (before.commit_index, before.committed_digest));
+    let applied = before.map_or(0, |before| before.commit_index);
+    let digest = before.map_or(0, |before| before.committed_digest);
+
+    // A snapshot must stand for the committed entries. If a run begins with snapshots, the entries
+    // that they cover are unknown.
     let covered = log.start().index;
-    // If a run begins with snapshots, the entries that they cover are unknown.
     let known = ghost.committed.start().index..=ghost.committed();
     if known.contains(&covered)
         && log.prefix_digest(covered) != ghost.committed.prefix_digest(covered)
@@ -235,6 +251,8 @@ fn state_machine_safety(change: &Change) -> Verdict {
             covered
         ));
     }
+
+    // The entries that the server had already applied must not have changed.
     if applied <= log.last_index()
         && (applied >= covered || known.contains(&applied))
         && ghost.digest(log, applied) != digest
@@ -246,8 +264,11 @@ fn state_machine_safety(change: &Change) -> Verdict {
             applied
         ));
     }
+
+    // Each newly applied entry must be the one that other servers applied at its index.
     for index in applied + 1..=server.commit_index.min(log.last_index()) {
-        if let (Some(committed), Some(entry)) = (ghost.committed.get(index), log.get(index))
+        if let Some(committed) = ghost.committed.get(index)
+            && let Some(entry) = log.get(index)
             && committed != entry
         {
             return Err(tr!(
@@ -264,7 +285,9 @@ fn state_machine_safety(change: &Change) -> Verdict {
 
 fn commit_within_log(change: &Change) -> Verdict {
     let Change { server, .. } = *change;
-    let (commit, last) = (server.commit_index, server.stable.log.last_index());
+    let commit = server.commit_index;
+    let last = server.stable.log.last_index();
+
     if commit > last {
         Err(tr!(
             "{name}'s commitIndex is {commit}, but its log ends at index {last}.",
@@ -293,6 +316,7 @@ fn commit_never_falls(change: &Change) -> Verdict {
 fn terms_never_fall(change: &Change) -> Verdict {
     let Change { server, before, .. } = *change;
     let Some(before) = before else { return Ok(()) };
+
     let term = server.stable.current_term;
     if term < before.current_term {
         return Err(tr!(
@@ -302,6 +326,8 @@ fn terms_never_fall(change: &Change) -> Verdict {
             term
         ));
     }
+
+    // Only the entries that this event added or replaced need to be checked.
     if !change.has_new_log {
         return Ok(());
     }
@@ -323,7 +349,9 @@ fn terms_never_fall(change: &Change) -> Verdict {
 fn one_vote_a_term(change: &Change) -> Verdict {
     let Change { witness, server, before, .. } = *change;
     let Some(before) = before else { return Ok(()) };
-    let (term, vote) = (server.stable.current_term, server.stable.voted_for);
+
+    let term = server.stable.current_term;
+    let vote = server.stable.voted_for;
     match before.voted_for {
         Some(first) if before.current_term == term && vote != Some(first) => {
             let cluster = witness.cluster();
@@ -343,10 +371,13 @@ fn one_vote_a_term(change: &Change) -> Verdict {
 fn match_is_durable(change: &Change) -> Verdict {
     let Change { ghost, witness, node, server, .. } = *change;
     let Some(match_index) = server.match_index else { return Ok(()) };
-    // Check only a leader of the newest term, because the followers of a deposed leader may have moved on.
+
+    // Check only a leader of the newest term, because the followers of a deposed leader may have
+    // moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > server.stable.current_term) {
         return Ok(());
     }
+
     for peer in (server.config.members() - ghost.wiped - witness.cluster().byzantine()).iter() {
         let index = match_index[peer.index()];
         let disk = witness.disk(peer);
@@ -367,28 +398,34 @@ fn match_is_durable(change: &Change) -> Verdict {
 fn committed_is_durable(change: &Change) -> Verdict {
     let Change { ghost, witness, server, before, .. } = *change;
     let index = server.commit_index;
+
     // A removed leader steps down in the same step in which it commits its removal.
     let led = change.has_led();
     let commits = before.is_none_or(|before| index > before.commit_index);
     if !commits || !(led || server.leads) {
         return Ok(());
     }
+
+    // The disk of a Byzantine server is not judged, so its acknowledgment counts.
     let digest = server.stable.log.prefix_digest(index);
     let holds = |peer: &NodeId| {
         let disk = &witness.disk(*peer).log;
         disk.last_index() >= index && ghost.digest(disk, index) == digest
     };
-    // The commit may activate another configuration, in which case the previous one formed the quorum.
-    let before = before.and_then(|before| before.config.as_ref());
-    // The disk of a Byzantine server is not judged, so its acknowledgment counts.
     let holders: NodeSet = witness.cluster().nodes().filter(holds).collect();
     let holders = holders | witness.cluster().byzantine();
+
+    // The commit may activate another configuration, in which case the previous one formed the
+    // quorum.
+    let before = before.and_then(|before| before.config.as_ref());
     let sizes = witness.cluster().quorums();
     if before.into_iter().chain([server.config]).any(|it| it.has_quorum(Commit, holders, sizes)) {
         return Ok(());
     }
+
     let voters = server.config.all_voters();
-    let (holders, size) = ((holders & voters).len(), voters.len());
+    let holders = (holders & voters).len();
+    let size = voters.len();
     Err(tr!(
         "{name} commits index {index}, but the entry is on only {holders} of {size} disks.",
         name = change.name(),
@@ -403,15 +440,19 @@ fn quorums_overlap(change: &Change) -> Verdict {
     let Some(before) = before.and_then(|before| before.config.as_ref()) else {
         return Ok(());
     };
-    // A follower may learn of several changes at once, but the leader makes them one at a time.
-    let (config, cluster) = (server.config, change.witness.cluster());
-    // With a commit quorum of one, a leader can enter joint consensus, commit it and leave it, all in one step.
+    let config = server.config;
+    let cluster = change.witness.cluster();
+
+    // With a commit quorum of one, a leader can enter joint consensus, commit it and leave it, all
+    // in one step.
     let was_joint = || {
         let (index, joint) =
             server.stable.config_at(server.stable.config_index.saturating_sub(1), cluster);
         index <= server.commit_index
             && (joint.old_voters, joint.voters) == (before.voters, config.voters)
     };
+
+    // A follower may learn of several changes at once, but the leader makes them one at a time.
     if server.leads
         && before != config
         && before.can_part_with(config, cluster.quorums())
@@ -432,8 +473,10 @@ fn next_above_match(change: &Change) -> Verdict {
     let Some((next_index, match_index)) = server.next_index.zip(server.match_index) else {
         return Ok(());
     };
+
     for peer in (server.config.members() - node.into()).iter() {
-        let (next, matches) = (next_index[peer.index()], match_index[peer.index()]);
+        let next = next_index[peer.index()];
+        let matches = match_index[peer.index()];
         if next <= matches {
             let peer = witness.cluster().name(peer);
             return Err(tr!(

@@ -40,6 +40,7 @@ fn menu(message: &RaftMessage, _: &Liar<Raft>) -> Vec<Choice> {
                 let label = tr!("Send {command} instead", command = written(&other));
                 menu.push(Choice::new(label, "command", other));
             }
+
             let index = (prev.index + entries.len() as u64).max(leader_commit + 1);
             let label = tr!("Claim that index {index} is committed", index);
             menu.push(Choice::new(label, "leaderCommit", index));
@@ -55,6 +56,8 @@ fn menu(message: &RaftMessage, _: &Liar<Raft>) -> Vec<Choice> {
         AppendEntriesReply { .. } => menu.push(Choice::new(tr!("Report success"), "success", true)),
         InstallSnapshot(_) | InstallSnapshotReply { .. } | TimeoutNow { .. } => {}
     }
+
+    // Every message has a term to lie about.
     let term = message.term() + 1;
     menu.push(Choice::new(tr!("Claim term {term}", term), "term", term));
     menu
@@ -73,8 +76,10 @@ fn tell(message: &mut RaftMessage, change: (&str, &str), _: &Liar<Raft>) -> Resu
             RequestVoteReply { term, request_term, granted }
             | PreVoteReply { term, request_term, granted },
         ) => {
+            *granted = truth(change)?;
+
             // A higher term would make the candidate step down instead of counting the vote.
-            (*granted, *term) = (truth(change)?, (*term).min(*request_term));
+            *term = (*term).min(*request_term);
         }
         ("command", AppendEntries { entries, .. }) => {
             let operation: Operation = change.1.parse()?;

@@ -37,7 +37,8 @@ impl ListItem for Entry {
     }
 }
 
-/// A log index with the term of its entry. Positions are ordered as §5.4.1 compares the ends of logs.
+/// A log index with the term of its entry. Positions are ordered as §5.4.1 compares the ends of
+/// logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The term of the entry; 0 before the first.
@@ -65,8 +66,8 @@ impl Variable for Position {
     }
 }
 
-/// A log. Index 0 is the position before the first entry, and has term 0. A compacted log begins after the last position
-/// that the snapshot covers.
+/// A log. Index 0 is the position before the first entry, and has term 0. A compacted log begins
+/// after the last position that the snapshot covers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     /// The position before the first entry.
@@ -108,7 +109,8 @@ impl Log {
         self.entries.get(self.length_to(index).checked_sub(1)?)
     }
 
-    /// The term at an index, which is 0 at index 0. Returns `None` beyond the end or before the start.
+    /// The term at an index, which is 0 at index 0. Returns `None` beyond the end or before the
+    /// start.
     pub fn term(&self, index: u64) -> Option<u64> {
         match self.start.0 {
             start if start.index == index => Some(start.term),
@@ -178,10 +180,11 @@ impl Log {
         *self = rest;
     }
 
-    /// The last position at or before `index` whose term is at most `term`. As far as this log can tell, that is the last
-    /// position at which two logs may agree.
+    /// The last position at or before `index` whose term is at most `term`. As far as this log can
+    /// tell, that is the last position at which two logs may agree.
     ///
-    /// Source: the optimisation at the end of §5.3, in the form in which etcd's `findConflictByTerm` has it.
+    /// Source: the optimisation at the end of §5.3, in the form in which etcd's
+    /// `findConflictByTerm` has it.
     pub fn find_conflict_by_term(&self, term: u64, index: u64) -> Position {
         let start = index.min(self.last_index());
         let found = (self.start.0.index..=start).rev().find_map(|index| {

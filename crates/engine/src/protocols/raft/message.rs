@@ -1,6 +1,8 @@
-//! The messages of Figure 2. A request and its reply are separate messages here, so a reply identifies its request.
+//! The messages of Figure 2. A request and its reply are separate messages here, so a reply
+//! identifies its request.
 //!
-//! candidateId and leaderId are not fields here: each is the sender, which the network knows and shows.
+//! candidateId and leaderId are not fields here: each is the sender, which the network knows and
+//! shows.
 
 use super::log::{Entry, Position};
 use super::snapshot::Piece;
@@ -97,8 +99,9 @@ pub enum RaftMessage {
 
 /// The outcome of an AppendEntries.
 ///
-/// Modification from paper: Figure 2's `success` alone does not identify its request. Here a success says how far the logs
-/// match (as in raft.tla), and a rejection gives the rejected prevLogIndex, with the hint from the end of §5.3.
+/// Modification from paper: Figure 2's `success` alone does not identify its request. Here a
+/// success says how far the logs match (as in raft.tla), and a rejection gives the rejected
+/// prevLogIndex, with the hint from the end of §5.3.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// success: the follower's log matches up to here.
@@ -110,7 +113,8 @@ pub enum Outcome {
     Conflicts {
         /// The prevLogIndex that was rejected.
         prev_log_index: u64,
-        /// The last position in the follower's log at which the logs may agree: conflictTerm and conflictIndex.
+        /// The last position in the follower's log at which the logs may agree: conflictTerm and
+        /// conflictIndex.
         hint: Position,
     },
 }

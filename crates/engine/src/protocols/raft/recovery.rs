@@ -1,8 +1,9 @@
-//! Recovery from the loss of a quorum. The paper has no such procedure, so this follows etcd's `--force-new-cluster` and
-//! `snapshot restore`.
+//! Recovery from the loss of a quorum. The paper has no such procedure, so this follows etcd's
+//! `--force-new-cluster` and `snapshot restore`.
 //!
-//! Modifications from etcd: one configuration entry removes all other members, where etcd appends one entry for each. A
-//! restored log continues at the backup's index and term, where etcd starts both again.
+//! Modifications from etcd: one configuration entry removes all other members, where etcd appends
+//! one entry for each. A restored log continues at the backup's index and term, where etcd starts
+//! both again.
 
 use super::invariants;
 use super::log::Entry;
@@ -25,14 +26,20 @@ impl Recovery for RaftRecovery {
         commit: Option<&KnownCommit>,
         cluster: &Cluster,
     ) -> NewCluster {
+        // Keep only the entries that the server knew to be committed.
         let mut disk = disk.read::<Persistent>().clone();
         let kept = last_committed(&disk, commit);
         disk.log.truncate(kept);
+
+        // No quorum is left to commit the removal of the others, so it is declared committed.
         disk.current_term = disk.current_term.max(1);
         let alone = Configuration::new(cluster, me.into(), NodeSet::EMPTY);
         let command = Command::new(Operation::Config(alone.clone()), None);
         let index = disk.log.push(Entry { term: disk.current_term, command });
-        (disk.config, disk.config_index, disk.forced_commit) = (Some(alone), index, index);
+        disk.config = Some(alone);
+        disk.config_index = index;
+        disk.forced_commit = index;
+
         new_cluster(disk, index - 1, me.into())
     }
 
@@ -40,6 +47,7 @@ impl Recovery for RaftRecovery {
         let mut backup = disk.read::<Persistent>().clone();
         let last = backup.log.start();
         backup.log.truncate(last.index);
+
         let (config_index, config) = backup.config_at(last.index, cluster);
         let members = config.members();
         let disk = Persistent {
@@ -117,7 +125,8 @@ impl Persistent {
         self.forced_commit = self.forced_commit.min(last);
         if self.config_index > last {
             let (index, config) = self.config_at(last, cluster);
-            (self.config_index, self.config) = (index, Some(config));
+            self.config_index = index;
+            self.config = Some(config);
         }
     }
 }

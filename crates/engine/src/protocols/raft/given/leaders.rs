@@ -18,7 +18,8 @@ pub fn has_open_term(stated: &Stated, cluster: &Cluster) -> bool {
     leaders.len() == 1 && !leaders.iter().any(|node| stated.has(node, "currentTerm"))
 }
 
-/// Fills in each leader's term, vote and log. A leader without a stated log gets the most up-to-date one that it can have.
+/// Fills in each leader's term, vote and log. A leader without a stated log gets the most
+/// up-to-date one that it can have.
 pub fn complete_own_disks(
     disks: &mut [Persistent],
     stated: &Stated,
@@ -29,6 +30,7 @@ pub fn complete_own_disks(
     for node in given(stated, cluster).iter() {
         let mut disk = disks[node.index()].clone();
         let term = stated.number(node, "currentTerm").unwrap_or(disk.current_term.max(least));
+
         let usable = |other: &&Persistent| other.log.start().term <= term;
         let end = |other: &Persistent| before_term(&other.log, term + 1);
         if !is_log_stated(stated, node)
@@ -36,6 +38,7 @@ pub fn complete_own_disks(
         {
             disk = Persistent { voted_for: disk.voted_for, ..up_to(best, end(best).index) };
         }
+
         disk.current_term = term;
         if !stated.has(node, "votedFor") {
             disk.voted_for = Some(node);
@@ -59,11 +62,13 @@ pub fn with_their_disks(stated: &Stated, disks: &[Persistent], cluster: &Cluster
 pub fn check(disks: &[Persistent], claims: &Claims) -> Result<(), String> {
     let cluster = claims.cluster;
     for &(term, leader) in &claims.leaders {
-        let (name, disk) = (cluster.name(leader), &disks[leader.index()]);
+        let name = cluster.name(leader);
+        let disk = &disks[leader.index()];
         let lacks = |node: NodeId| {
             let last = before_term(&disks[node.index()].log, term + 1);
             (last.term == term && !has(&disk.log, last)).then_some((cluster.name(node), last.index))
         };
+
         let why = if term == 0 {
             "the first election starts term 1".to_string()
         } else if let Some((_, other)) =
@@ -95,8 +100,10 @@ fn objection(
     (term, leader): (u64, NodeId),
     voter: NodeId,
 ) -> Option<String> {
-    let (name, disk) = (claims.cluster.name(voter), &disks[voter.index()]);
+    let name = claims.cluster.name(voter);
+    let disk = &disks[voter.index()];
     let log = &disks[leader.index()].log;
+
     if claims.latest_term(voter) < term {
         Some(format!("{name} is still in term {}", disk.current_term))
     } else if claims.stated.has(voter, "votedFor") && disk.voted_for != Some(leader) {
@@ -108,15 +115,17 @@ fn objection(
     }
 }
 
-/// Fills in the votes of a quorum for each leader. Servers that are already in the leader's term are taken first.
+/// Fills in the votes of a quorum for each leader. Servers that are already in the leader's term
+/// are taken first.
 pub fn complete_votes(disks: &mut [Persistent], claims: &Claims) -> Result<(), String> {
     let cluster = claims.cluster;
     for &(term, leader) in &claims.leaders {
         let disk = &disks[leader.index()];
         let (_, config) = disk.config_at(before_term(&disk.log, term).index, cluster);
-        let (mut votes, mut objections) = (NodeSet::EMPTY, Vec::new());
+
         // Each voter gets a rank, by how much must be filled in for it.
         let mut ranked = Vec::new();
+        let mut objections = Vec::new();
         for voter in (config.all_voters() & cluster.founders()).iter() {
             let disk = &disks[voter.index()];
             let rank = match objection(disks, claims, (term, leader), voter) {
@@ -134,6 +143,8 @@ pub fn complete_votes(disks: &mut [Persistent], claims: &Claims) -> Result<(), S
         }
         ranked.sort_unstable();
 
+        // Take the votes that need nothing filled in, and then only as many as a quorum needs.
+        let mut votes = NodeSet::EMPTY;
         for (rank, voter) in ranked {
             let disk = &mut disks[voter.index()];
             if rank > 0 && config.has_quorum(Election, votes, cluster.quorums()) {
@@ -141,10 +152,12 @@ pub fn complete_votes(disks: &mut [Persistent], claims: &Claims) -> Result<(), S
             } else if rank == 3 {
                 disk.current_term = claims.horizon;
             } else if disk.current_term <= term {
-                (disk.current_term, disk.voted_for) = (term, Some(leader));
+                disk.current_term = term;
+                disk.voted_for = Some(leader);
             }
             votes.insert(voter);
         }
+
         if !config.has_quorum(Election, votes, cluster.quorums()) {
             return Err(format!(
                 "{} cannot be the leader of term {term}, because only {} can have voted for it, which is not {}: {}.",

@@ -11,6 +11,7 @@ use crate::protocols::raft::node::Persistent;
 /// Parses the entries that follow `start`. Each is `term:command`, or a term alone.
 pub fn parse_log(words: &[&str], start: Position, cluster: &Cluster) -> Result<Vec<Entry>, String> {
     let mut entries: Vec<Entry> = Vec::new();
+
     // Empty boxes at the end of a printed log are not holes.
     let length = words.iter().rposition(|word| !HOLES.contains(word)).map_or(0, |last| last + 1);
     for (index, word) in (start.index + 1..).zip(&words[..length]) {
@@ -19,8 +20,10 @@ pub fn parse_log(words: &[&str], start: Position, cluster: &Cluster) -> Result<V
                 "this log has a hole at index {index}, which is impossible in Raft: a leader only appends, and a follower accepts an entry only if it has the previous one (the AppendEntries consistency check)"
             ));
         }
+
         let entry = parse_entry(word, cluster)?;
-        let (term, before) = (entry.term, entries.last().map_or(start.term, |entry| entry.term));
+        let term = entry.term;
+        let before = entries.last().map_or(start.term, |entry| entry.term);
         if term == 0 {
             return Err(format!("the entry at index {index} has term 0, but terms start at 1"));
         }
@@ -60,14 +63,18 @@ fn parse_entry(word: &str, cluster: &Cluster) -> Result<Entry, String> {
 pub fn check_matching(disks: &[Persistent], cluster: &Cluster) -> Result<(), String> {
     let servers = cluster.founders();
     for (one, other) in servers.iter().flat_map(|it| servers.iter().map(move |peer| (it, peer))) {
-        let (log, theirs) = (&disks[one.index()].log, &disks[other.index()].log);
+        let log = &disks[one.index()].log;
+        let theirs = &disks[other.index()].log;
         let mut terms = (1..=log.last_index().min(theirs.last_index()))
             .skip(log.start().index.max(theirs.start().index).saturating_sub(1) as usize)
             .filter_map(|index| Some((index, log.term(index)?, theirs.term(index)?)));
+
+        // Once the terms have differed, they must not agree again at a later index.
         if let Some((at, own, their)) = terms.find(|it| it.1 != it.2)
             && let Some((index, term, _)) = terms.find(|it| it.1 == it.2)
         {
-            let (name, peer) = (cluster.name(one), cluster.name(other));
+            let name = cluster.name(one);
+            let peer = cluster.name(other);
             return Err(format!(
                 "{name} and {peer} both have an entry from term {term} at index {index}, so their logs must be identical up to that index (Log Matching). But at index {at}, {name} has term {own} and {peer} has term {their}."
             ));
@@ -76,7 +83,8 @@ pub fn check_matching(disks: &[Persistent], cluster: &Cluster) -> Result<(), Str
     Ok(())
 }
 
-/// Gives each entry without a command the command that another log states for the same index and term.
+/// Gives each entry without a command the command that another log states for the same index and
+/// term.
 pub fn share_commands(disks: &mut [Persistent]) {
     let given = disks.to_vec();
     for disk in disks.iter_mut().filter(|disk| disk.log.iter().any(|it| it.command.is_unstated())) {

@@ -22,7 +22,8 @@ pub struct Ghost {
     pub(super) committed: Log,
     /// For each of them, the term in which the first server committed it.
     pub(super) committed_in: SharedVec<u64>,
-    /// The entries that were committed before each forced or restored cluster, which may have discarded some of them.
+    /// The entries that were committed before each forced or restored cluster, which may have
+    /// discarded some of them.
     committed_earlier: Vec<Log>,
     /// The latest committed configuration, or `None` while it is the initial one.
     config: Option<Configuration>,
@@ -30,8 +31,8 @@ pub struct Ghost {
     pub(in crate::protocols::raft) present: Option<Configuration>,
     /// The state of each server after its last event.
     pub(super) servers: LiteMap<NodeId, Remembered>,
-    /// Servers whose disks were wiped since the last election: the leader still counts them for entries that the old
-    /// disks had.
+    /// Servers whose disks were wiped since the last election: the leader still counts them for
+    /// entries that the old disks had.
     pub(super) wiped: NodeSet,
 }
 
@@ -77,7 +78,8 @@ impl Ghost {
         self.committed_in.get(self.committed_in.len().checked_sub(later + 1)?).copied()
     }
 
-    /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the committed entries.
+    /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the
+    /// committed entries.
     pub(super) fn digest(&self, log: &Log, index: u64) -> u64 {
         let is_covered = index < log.start().index;
         if is_covered { self.committed.prefix_digest(index) } else { log.prefix_digest(index) }
@@ -101,7 +103,8 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.wiped.insert(node);
 }
 
-/// Starts over from the disk of a new cluster. Its log is all that is committed, and its terms have had no leaders.
+/// Starts over from the disk of a new cluster. Its log is all that is committed, and its terms have
+/// had no leaders.
 pub(in crate::protocols::raft) fn adopt_history(ghost: &mut Ghost, disk: &Persistent) {
     ghost.leaders.clear();
     ghost.committed_earlier.push(std::mem::replace(&mut ghost.committed, disk.log.clone()));
@@ -122,24 +125,34 @@ pub(super) fn record(ghost: &mut Ghost, witness: AnyServers) {
     if liars.contains(node) {
         return;
     }
+
     if ghost.servers.is_empty() && ghost.leaders.is_empty() {
         // Multi-Raft has thousands of ghosts, and most of them see only one election.
         ghost.servers = LiteMap::with_capacity(witness.cluster().size());
         ghost.leaders = LiteMap::with_capacity(1);
     }
+
     let remembered = ghost.servers.entry(node).or_default();
     let Some(server) = witness.node(node) else {
-        // Its durable state still binds it. A term or vote that was lost in the crash was never sent to another server.
+        // The server is down, but its durable state still binds it. A term or vote that was lost in
+        // the crash was never sent to another server.
         let disk = witness.disk(node);
-        (remembered.current_term, remembered.voted_for) = (disk.current_term, disk.voted_for);
+        remembered.current_term = disk.current_term;
+        remembered.voted_for = disk.voted_for;
         remembered.is_up = false;
         remembered.commit_index = 0;
         remembered.committed_digest = 0;
         remembered.led_term = None;
         return;
     };
-    let (term, log) = (server.stable.current_term, &server.stable.log);
-    let (leads, led) = (server.leads, remembered.led_term == Some(term));
+
+    let term = server.stable.current_term;
+    let log = &server.stable.log;
+    let leads = server.leads;
+    let led = remembered.led_term == Some(term);
+
+    // This runs after every event, so the log and the configuration are cloned only if they
+    // changed.
     remembered.led_term = leads.then_some(term);
     remembered.current_term = term;
     if remembered.log != *log || remembered.commit_index != server.commit_index || !remembered.is_up
@@ -153,20 +166,27 @@ pub(super) fn record(ghost: &mut Ghost, witness: AnyServers) {
         remembered.config = Some(server.config.clone());
     }
     remembered.voted_for = server.stable.voted_for;
+
+    // Follow the configuration of the latest leader.
     let is_latest = ghost.leaders.last().is_none_or(|(last, _)| *last <= term);
     if leads && is_latest && ghost.present.as_ref() != Some(server.config) {
         let has_changed = !server.config.is_first(witness.cluster());
         ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config.clone());
     }
+
     // Disks from `given` lines may start with a configuration that does not include all nodes.
     let is_given = server.stable.config_index == 0 && !server.config.voters.is_empty();
     if ghost.present.is_none() && is_given && server.config.voters != witness.cluster().founders() {
         ghost.present = Some(server.config.clone());
     }
+
+    // Record the first honest leader of each term, with the log that it was elected with.
     if leads && !led && ghost.leaders.get(&term).is_none_or(|it| liars.contains(it.node)) {
         ghost.wiped = NodeSet::EMPTY;
         ghost.leaders.insert(term, Elected { node, log: log.clone() });
     }
+
+    // Record the entries that this server is the first to commit.
     if log.start().index > ghost.committed() {
         // The run began with this snapshot.
         ghost.committed = Log::after(log.start(), log.prefix_digest(log.start().index));

@@ -1,4 +1,5 @@
-//! The little that the invariants read of a server, so that they can also check a Raft that someone else wrote.
+//! The little that the invariants read of a server, so that they can also check a Raft that someone
+//! else wrote.
 
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::invariant::Witness;
