@@ -15,7 +15,7 @@
 //! | zxid ⟨e, c⟩ | 64 bits, 32 for each | [`history::Zxid`] |
 //! | leader oracle | FastLeaderElection | [`election`], [`vote`] |
 //! | Phase 1, discovery | FOLLOWERINFO, LEADERINFO, ACKEPOCH | [`discovery`] |
-//! | Phase 2, synchronization | DIFF, TRUNC or SNAP, NEWLEADER, UPTODATE | [`synchronization`], [`sync_plan`], [`follower_sync`] |
+//! | Phase 2, synchronization | DIFF, TRUNC or SNAP, NEWLEADER, UPTODATE | [`synchronization`], [`follower_sync`], `zookeeper_leader`, [`sync_plan`], `zookeeper_follower` |
 //! | Phase 3, broadcast | PROPOSAL, ACK, COMMIT | [`broadcast`] |
 //! | heartbeats | PING, initLimit, syncLimit | [`heartbeats_and_reads`] |
 //! | properties of §III | | [`invariants::INVARIANTS`] |
@@ -60,6 +60,8 @@ pub mod state;
 pub mod sync_plan;
 pub mod synchronization;
 pub mod vote;
+mod zookeeper_follower;
+mod zookeeper_leader;
 
 pub use crate::deprecated::zab::*;
 pub use node::Zab;

@@ -10,11 +10,14 @@ use crate::translation::tr;
 
 impl ZabMessage {
     pub(super) fn to_card(&self, cluster: &Cluster) -> Card {
-        let (named, acknowledged) = (Card::new(self.kind()), Card::reply(true, self.kind()));
+        let named = Card::new(self.kind());
+        let acknowledged = Card::reply(true, self.kind());
+
         match self {
-            ZabMessage::Notification(notice) => {
-                let (leader, zxid) = (cluster.name(notice.vote.leader), notice.vote.zxid);
-                match notice.state {
+            ZabMessage::Notification(notification) => {
+                let leader = cluster.name(notification.vote.leader);
+                let zxid = notification.vote.zxid;
+                match notification.state {
                     ServerState::Looking => Card::new(&tr!("Vote for {leader}", leader))
                         .or_short(&tr!("for {leader}", leader))
                         .with_note(tr!("last zxid {zxid}", zxid)),

@@ -1,8 +1,8 @@
-//! The election of a leader: Fast Leader Election (ZooKeeper 3.9, FastLeaderElection), or the oracle that the paper
-//! assumes.
+//! The election of a leader: Fast Leader Election (ZooKeeper 3.9, FastLeaderElection), or the
+//! oracle that the paper assumes.
 //!
-//! An election only has to terminate. Electing a server with the most recent history makes recovery cheap, and discovery
-//! keeps an unsuitable server from leading.
+//! An election only has to terminate. Electing a server with the most recent history makes recovery
+//! cheap, and discovery keeps an unsuitable server from leading.
 
 use super::history::Zxid;
 use super::message::ZabMessage;
@@ -16,42 +16,41 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, When};
 use crate::translation::lookup;
 
-impl Looking {
-    /// The state before any vote has arrived.
-    pub fn new(size: usize) -> Self {
-        Looking {
-            votes: vec![None; size],
-            out_of_election: vec![None; size],
-            is_finalizing: false,
-            early: Vec::new(),
-        }
-    }
-}
-
 impl Zab {
-    /// Leaves the current role to look for a leader. With voting, a new round begins. With an oracle, the server waits.
+    /// Leaves the current role, and starts a new election round.
     pub(super) fn look_for_leader(&mut self, out: &mut Outbox<Self>) {
         self.leave_role(out);
         self.role = Role::Looking(Looking::new(out.cluster().founders().len()));
-        self.vote = self.own_vote(out);
+
+        // The server reports the last zxid in its log, not the last one that it delivered.
+        // Otherwise its next leader would not know about the undelivered transactions, and could
+        // not make it drop those that were never committed (ZOOKEEPER-2845).
+        self.vote = self.vote_for_self(out);
         let history = &self.stable.history;
-        if history.last() > history.zxid(self.delivered) && out.enforces(&RELOAD) {
-            let (last, delivered) = (history.last(), history.zxids(1, self.delivered));
-            out.cite(&RELOAD, facts![last, delivered]);
+        let last = history.last();
+        if last > history.zxid(self.delivered) && out.enforces(&RELOAD) {
+            out.cite(&RELOAD, facts![last, delivered = history.zxids(1, self.delivered)]);
         }
+
+        // If an oracle picks the leader, as in the paper, the server only has to wait for it.
         if !has_votes(out.settings()) {
             return;
         }
+
+        // A new round keeps the votes of earlier elections from being counted in this one. The vote
+        // carries currentEpoch and the last zxid, so that the most recent history wins.
         self.round += 1;
         let Vote { epoch, zxid, .. } = self.vote;
         out.cite(&START_ELECTION, facts![round = self.round, epoch, zxid]);
-        self.send_notifications(out);
-        self.count_notice(self.me, self.notice(), out);
+        self.broadcast_vote(out);
+        self.count_vote(self.me, self.notification(), out);
     }
 
     /// Clears the state of the current role: timers, connections, and work that waits for the disk.
     fn leave_role(&mut self, out: &mut Outbox<Self>) {
-        self.writes.clear();
+        // A write that completes later must not resume a step of the old role.
+        self.after_fsync.clear();
+
         match std::mem::replace(&mut self.role, Role::Looking(Looking::new(0))) {
             Role::Looking(_) => {
                 out.cancel_timer(ZabTimer::Election);
@@ -59,223 +58,283 @@ impl Zab {
             }
             Role::Following(following) => {
                 out.cancel_timer(ZabTimer::Connection);
-                self.turn_away(following.reads, None, out);
+                Zab::reject_reads(following.reads, out);
                 out.close(following.leader);
             }
             Role::Leading(leading) => {
                 out.cancel_timer(ZabTimer::Heartbeat);
                 out.cancel_timer(ZabTimer::Connection);
-                self.turn_away(leading.reads, None, out);
-                leading.connected.iter().for_each(|peer| out.close(peer));
+                Zab::reject_reads(leading.reads, out);
+                leading.connected.iter().for_each(|follower| out.close(follower));
             }
         }
     }
 
-    fn own_vote(&self, out: &Outbox<Self>) -> Vote {
-        let zxid = self.last_zxid(out);
-        Vote { epoch: self.stable.current_epoch, zxid, leader: self.me }
+    fn vote_for_self(&self, out: &Outbox<Self>) -> Vote {
+        Vote { epoch: self.stable.current_epoch, zxid: self.last_zxid(out), leader: self.me }
     }
 
-    fn notice(&self) -> Notification {
+    /// This server's vote, with its round and its state.
+    fn notification(&self) -> Notification {
         Notification { vote: self.vote, round: self.round, state: self.state() }
     }
 
-    /// A vote promises nothing, so it does not wait for the disk.
-    fn send_notification(&self, peer: NodeId, out: &mut Outbox<Self>) {
-        out.send_when(peer, ZabMessage::Notification(self.notice()), When::Now);
+    /// Sends this server's vote. A vote promises nothing, so it does not wait for the disk.
+    pub(super) fn send_vote(&self, peer: NodeId, out: &mut Outbox<Self>) {
+        out.send_when(peer, ZabMessage::Notification(self.notification()), When::Now);
     }
 
-    fn send_notifications(&self, out: &mut Outbox<Self>) {
+    /// Sends this server's vote to every other server, and restarts the election timer.
+    fn broadcast_vote(&self, out: &mut Outbox<Self>) {
         let peers = out.cluster().founders() - self.me.into();
-        peers.iter().for_each(|peer| self.send_notification(peer, out));
+        peers.iter().for_each(|peer| self.send_vote(peer, out));
         out.set_timer(ZabTimer::Election, out.settings().range(&ELECTION_TIMEOUT));
     }
 
-    /// Resends the vote when the election timer fires, in case it was lost.
-    pub(super) fn notify_again(&mut self, out: &mut Outbox<Self>) {
+    /// Handles the election timeout of a server that is still looking for a leader.
+    pub(super) fn resend_vote(&mut self, out: &mut Outbox<Self>) {
+        // If an oracle picks the leader, there is no vote to resend.
         if !has_votes(out.settings()) {
             return;
         }
+
+        // The vote or the replies to it may have been lost, and the election would then stall.
+        // Unlike a Raft candidate, the server stays in its round and keeps the votes that it has.
         out.cite(&NOTIFY_AGAIN, facts![leader = self.vote.leader, round = self.round]);
-        self.send_notifications(out);
+        self.broadcast_vote(out);
     }
 
-    /// A vote arrives.
+    /// Handles a Notification, which carries the sender's vote, election round and state.
     pub(super) fn on_notification(
         &mut self,
         voter: NodeId,
-        notice: Notification,
+        notification: Notification,
         out: &mut Outbox<Self>,
     ) {
-        let Role::Looking(looking) = &mut self.role else {
-            if notice.state == ServerState::Looking {
-                let (leader, state) = (self.vote.leader, lookup(self.state().name()));
-                out.cite(&ANSWER_LOOKING, facts![voter, leader, state]);
-                self.send_notification(voter, out);
+        let is_looking = self.state() == ServerState::Looking;
+        let is_voter_looking = notification.state == ServerState::Looking;
+
+        match (is_looking, is_voter_looking) {
+            (true, true) => self.on_vote(voter, notification, out),
+            (true, false) => self.on_leader_report(voter, notification, out),
+
+            // The voter missed the end of the election, perhaps because it was down. This server no
+            // longer broadcasts its vote, so without a reply the voter could not find the leader.
+            (false, true) => {
+                let state = lookup(self.state().name());
+                out.cite(&ANSWER_LOOKING, facts![voter, leader = self.vote.leader, state]);
+                self.send_vote(voter, out);
             }
-            return;
-        };
-        if notice.state != ServerState::Looking {
-            looking.out_of_election[voter.index()] = Some(notice);
-            if notice.round == self.round {
-                looking.votes[voter.index()] = Some(notice);
-            }
-            return match notice.vote.leader == self.me {
-                true => self.lead_if_followed(voter, notice, out),
-                false => self.join_established(voter, notice, out),
-            };
+
+            // Two servers that both have a leader would otherwise reply to each other forever.
+            (false, false) => {}
         }
-        looking.out_of_election[voter.index()] = None;
-        if notice.round < self.round {
-            out.cite(&EARLIER_ROUND, facts![voter, round = notice.round, current = self.round]);
-            return self.send_notification(voter, out);
-        }
-        if notice.round > self.round {
-            self.join_round(voter, notice, out);
-        } else if notice.vote > self.vote {
-            let (better, had) = (notice.vote, self.vote);
-            out.cite(&BETTER_VOTE, facts![leader = better.leader, better, had]);
-            self.vote = better;
-            self.send_notifications(out);
-            self.count_notice(self.me, self.notice(), out);
-        }
-        self.count_notice(voter, notice, out);
     }
 
-    fn join_round(&mut self, voter: NodeId, notice: Notification, out: &mut Outbox<Self>) {
-        let had = std::mem::replace(&mut self.round, notice.round);
-        self.vote = self.own_vote(out).max(notice.vote);
+    /// Handles a vote while both this server and the voter are looking for a leader.
+    fn on_vote(&mut self, voter: NodeId, notification: Notification, out: &mut Outbox<Self>) {
+        let Role::Looking(looking) = &mut self.role else { return };
+        let Notification { vote, round, .. } = notification;
+
+        // The voter is looking again, so any leader that it reported earlier is out of date.
+        looking.out_of_election[voter.index()] = None;
+
+        // A vote from an earlier round may be for a server that has failed since, so it does not
+        // count. The reply brings the voter into the current round.
+        if round < self.round {
+            out.cite(&EARLIER_ROUND, facts![voter, round, current = self.round]);
+            self.send_vote(voter, out);
+            return;
+        }
+
+        if round > self.round {
+            self.join_round(voter, notification, out);
+        } else if vote > self.vote {
+            // Every server ranks votes by epoch, then by zxid, and then by server ID. The votes
+            // therefore converge on one server, which has the most recent history among the voters.
+            out.cite(&BETTER_VOTE, facts![leader = vote.leader, better = vote, had = self.vote]);
+            self.vote = vote;
+            self.broadcast_vote(out);
+            self.count_vote(self.me, self.notification(), out);
+        }
+
+        self.count_vote(voter, notification, out);
+    }
+
+    /// Joins the later election round of a vote that has just arrived.
+    fn join_round(&mut self, voter: NodeId, notification: Notification, out: &mut Outbox<Self>) {
+        // A quorum must agree within one round, so the votes collected so far no longer count.
+        let old_round = std::mem::replace(&mut self.round, notification.round);
         if let Role::Looking(looking) = &mut self.role {
             looking.votes.fill(None);
         }
+
+        // The server that it voted for in the old round may have failed, so it starts over: it
+        // votes for itself or for the voter's candidate, whichever ranks higher.
+        self.vote = self.vote_for_self(out).max(notification.vote);
         let leader = self.vote.leader;
-        out.cite(&LATER_ROUND, facts![voter, round = self.round, leader, had]);
-        self.send_notifications(out);
-        self.count_notice(self.me, self.notice(), out);
+        out.cite(&LATER_ROUND, facts![voter, round = self.round, leader, had = old_round]);
+        self.broadcast_vote(out);
+        self.count_vote(self.me, self.notification(), out);
     }
 
-    /// Records a vote of this round, and checks if a quorum agrees with this server's own.
-    fn count_notice(&mut self, voter: NodeId, notice: Notification, out: &mut Outbox<Self>) {
-        let (own, needed) = (self.notice(), Zab::quorum(out));
-        let (candidate, leader) = (notice.vote.leader, own.vote.leader);
+    /// Records a vote of this round, and checks whether a quorum agrees with this server's vote.
+    fn count_vote(&mut self, voter: NodeId, notification: Notification, out: &mut Outbox<Self>) {
+        let own = self.notification();
+        let leader = own.vote.leader;
+        let needed = Zab::quorum(out);
         let Role::Looking(looking) = &mut self.role else { return };
-        looking.votes[voter.index()] = Some(notice);
+
+        // A server can change its vote within a round, so only its latest vote counts.
+        looking.votes[voter.index()] = Some(notification);
         let voters = agreeing(&looking.votes, &own);
         let votes = voters.len();
         if voter != self.me {
+            let candidate = notification.vote.leader;
             out.cite(&COUNT_VOTE, facts![voter, candidate, leader, votes, needed]);
         }
+
+        // The timer changes only when the quorum is gained or lost. If every vote restarted it,
+        // resent votes could postpone the end of the election forever.
         let has_quorum = votes >= needed;
         if has_quorum == looking.is_finalizing {
             return;
         }
         looking.is_finalizing = has_quorum;
-        if !has_quorum {
-            return out.cancel_timer(ZabTimer::Finalize);
-        }
-        let wait = out.settings().length(&FINALIZE_WAIT).unwrap_or_default();
-        out.set_timer(ZabTimer::Finalize, wait..=wait);
-        out.cite(&FINALIZE, facts![leader, voters]);
-    }
 
-    /// Ends the election, because no better vote arrived in time.
-    pub(super) fn finish_election(&mut self, out: &mut Outbox<Self>) {
-        let (own, leader) = (self.notice(), self.vote.leader);
-        let Role::Looking(looking) = &self.role else { return };
-        let voters = agreeing(&looking.votes, &own);
-        if voters.len() >= Zab::quorum(out) {
-            out.cite(&FINALIZE, &[]);
-            out.cite(&ELECTED, facts![leader, voters]);
-            self.go_to(leader, out);
+        if has_quorum {
+            // A better vote may still be in flight. Deciding at once could elect a server that lags
+            // behind, or leave the servers following different leaders.
+            let timeout = out.settings().length(&FINALIZE_WAIT).unwrap_or_default();
+            out.set_timer(ZabTimer::Finalize, timeout..=timeout);
+            out.cite(&FINALIZE, facts![leader, voters]);
+        } else {
+            // This server or one of the voters has changed its vote, so the election goes on.
+            out.cancel_timer(ZabTimer::Finalize);
         }
     }
 
-    /// Joins an established leader once a quorum of servers that are not looking, including that leader, has named it.
-    fn join_established(&mut self, server: NodeId, notice: Notification, out: &mut Outbox<Self>) {
-        let (leader, needed) = (notice.vote.leader, Zab::quorum(out));
+    /// Handles the finalizeWait timeout: a quorum agreed with this server's vote, and no better
+    /// vote has arrived since.
+    pub(super) fn finalize_election(&mut self, out: &mut Outbox<Self>) {
         let Role::Looking(looking) = &self.role else { return };
-        let servers = agreeing(&looking.out_of_election, &notice);
-        let says_so = looking.out_of_election[leader.index()]
-            .is_some_and(|it| it.state == ServerState::Leading && it.agrees(&notice));
-        if !says_so || servers.len() < needed {
+
+        // The votes are counted again, because a voter may have reported another leader meanwhile.
+        let voters = agreeing(&looking.votes, &self.notification());
+        if voters.len() < Zab::quorum(out) {
+            return;
+        }
+
+        // Each server decides on its own, so two servers may decide differently. That is safe,
+        // because the winner still needs the promises of a quorum in discovery.
+        let leader = self.vote.leader;
+        out.cite(&FINALIZE, &[]);
+        out.cite(&ELECTED, facts![leader, voters]);
+        self.lead_or_follow(leader, out);
+    }
+
+    /// Handles a Notification from a server that has finished its election, and so names a leader.
+    fn on_leader_report(&mut self, server: NodeId, report: Notification, out: &mut Outbox<Self>) {
+        let Role::Looking(looking) = &mut self.role else { return };
+        looking.out_of_election[server.index()] = Some(report);
+
+        // If the sender finished in this round, its report is also its final vote.
+        if report.round == self.round {
+            looking.votes[server.index()] = Some(report);
+        }
+
+        if report.vote.leader == self.me {
+            self.lead_if_followed(server, report, out);
+        } else {
+            self.join_established(server, report, out);
+        }
+    }
+
+    /// Decides whether to follow the leader that another server has reported. `out_of_election`
+    /// holds the latest report of each server that is leading or following.
+    fn join_established(&mut self, server: NodeId, report: Notification, out: &mut Outbox<Self>) {
+        let Role::Looking(looking) = &self.role else { return };
+        let leader = report.vote.leader;
+
+        // A single report may be out of date, or come from a minority that cannot make progress.
+        let servers = agreeing(&looking.out_of_election, &report);
+        let needed = Zab::quorum(out);
+        let has_quorum = servers.len() >= needed;
+
+        // The leader must confirm that it is leading, because its followers keep reporting it for a
+        // while after it has crashed.
+        let is_confirmed = looking.out_of_election[leader.index()]
+            .is_some_and(|own| own.state == ServerState::Leading && own.agrees(&report));
+
+        if !has_quorum || !is_confirmed {
             out.cite(&JOIN_ESTABLISHED, &[]);
-            return out.cite(&HEAR_OF_LEADER, facts![server, leader, needed, servers]);
+            out.cite(&HEAR_OF_LEADER, facts![server, leader, needed, servers]);
+            return;
         }
+
+        // The server joins even if its own vote ranks higher, because a new election would
+        // interrupt a working leader. It adopts the vote so that it reports the same leader.
         out.cite(&JOIN_ESTABLISHED, facts![servers, leader]);
-        self.round = notice.round;
-        self.vote = notice.vote;
-        self.go_to(leader, out);
+        self.round = report.round;
+        self.vote = report.vote;
+        self.lead_or_follow(leader, out);
     }
 
-    /// Handles a server that follows this one while it is still looking, perhaps because the votes that elected it were
-    /// lost.
-    fn lead_if_followed(&mut self, follower: NodeId, notice: Notification, out: &mut Outbox<Self>) {
+    /// Handles a report that names this server as the leader, although it is still looking.
+    fn lead_if_followed(&mut self, follower: NodeId, report: Notification, out: &mut Outbox<Self>) {
+        // The votes that elected this server may have been lost. With this rule off, it keeps
+        // looking while its followers wait for it in vain.
         if !out.enforces(&LEAD_IF_FOLLOWED) {
             return;
         }
-        let (round, current, needed) = (notice.round, self.round, Zab::quorum(out));
         let Role::Looking(looking) = &self.role else { return };
-        let voters = agreeing(&looking.votes, &notice);
-        if round != current || voters.len() < needed {
-            return out.cite(&HEAR_OF_FOLLOWER, facts![follower, round, current, needed]);
+
+        // One follower does not prove that this server won. A report from another round may even be
+        // left over from a time when it was the leader, so it needs a quorum in its current round.
+        let round = report.round;
+        let voters = agreeing(&looking.votes, &report);
+        let needed = Zab::quorum(out);
+        if round != self.round || voters.len() < needed {
+            out.cite(&HEAR_OF_FOLLOWER, facts![follower, round, current = self.round, needed]);
+            return;
         }
+
         out.cite(&LEAD_IF_FOLLOWED, facts![follower, voters, round]);
-        self.vote = notice.vote;
-        self.go_to(self.me, out);
+        self.vote = report.vote;
+        self.lead_or_follow(self.me, out);
     }
 
-    /// The oracle names a leader.
-    pub(super) fn obey_oracle(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
+    /// Handles the oracle's choice of a leader. The oracle may tell each server something else.
+    /// That is safe, because a leader still needs the promises of a quorum in discovery.
+    pub(super) fn on_oracle(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
         out.cite(&ORACLE, &[]);
+
+        // A leader or a follower closes its connections, so that it takes no further part in the
+        // old epoch. A server that is looking keeps its state, which may hold early CEPOCHs.
         if !matches!(self.role, Role::Looking(_)) {
             self.leave_role(out);
             self.role = Role::Looking(Looking::new(out.cluster().founders().len()));
         }
+
+        // The vote only records the leader. It is never ranked, so it needs no zxid.
         self.vote = Vote { epoch: self.stable.current_epoch, zxid: Zxid::ZERO, leader };
-        self.go_to(leader, out);
+        self.lead_or_follow(leader, out);
     }
 
     /// Ends the election and begins discovery.
-    fn go_to(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
+    fn lead_or_follow(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
         out.cancel_timer(ZabTimer::Election);
         out.cancel_timer(ZabTimer::Finalize);
-        let early = match &mut self.role {
-            Role::Looking(looking) => std::mem::take(&mut looking.early),
+
+        let early_cepochs = match &mut self.role {
+            Role::Looking(looking) => std::mem::take(&mut looking.early_cepochs),
             Role::Following(_) | Role::Leading(_) => Vec::new(),
         };
         if leader == self.me {
-            self.lead(early, out);
+            self.lead(early_cepochs, out);
         } else {
-            // Any server that wanted to follow this one will abandon it.
+            // The senders of early CEPOCHs get no reply, so they will time out and look again.
             self.follow(leader, out);
-        }
-    }
-
-    /// Handles a new connection. A looking server sends its vote, and a follower that has not reached its leader retries.
-    pub(super) fn on_link_up(&mut self, peer: NodeId, out: &mut Outbox<Self>) {
-        match &self.role {
-            Role::Looking(_) if has_votes(out.settings()) => self.send_notification(peer, out),
-            Role::Following(following) if following.leader == peer && !following.is_connected => {
-                self.send_cepoch(out);
-            }
-            _ => {}
-        }
-    }
-
-    /// A connection broke.
-    pub(super) fn on_link_down(&mut self, peer: NodeId, out: &mut Outbox<Self>) {
-        match &mut self.role {
-            Role::Looking(looking) => looking.early.retain(|(from, _)| *from != peer),
-            Role::Following(following) if following.leader == peer && following.is_connected => {
-                out.cite(&BROKEN_CONNECTION, facts![peers = peer]);
-                self.lose_leader(out);
-            }
-            Role::Following(_) => {}
-            Role::Leading(leading) if leading.connected.contains(peer) => {
-                out.cite(&BROKEN_CONNECTION, facts![peers = peer]);
-                self.lose_followers([peer].into_iter().collect(), out);
-            }
-            Role::Leading(_) => {}
         }
     }
 }

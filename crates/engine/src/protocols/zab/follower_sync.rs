@@ -1,83 +1,20 @@
-//! Phase 2, the follower's side: it takes the leader's history over, and the leader with it.
+//! Phase 2, the follower's side: it adopts the leader's history, and delivers that history once the
+//! leader is established.
 
-use super::history::{History, Transaction, Zxid};
+use super::history::{History, Zxid};
 use super::message::{Mode, ZabMessage};
 use super::node::Zab;
 use super::rules::*;
 use super::state::{OnSynced, Phase, Role};
+use super::zookeeper_follower::Incoming;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, When};
 
-/// The state that a follower of mode zookeeper is sent before it is up to date.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Incoming {
-    /// The history that it will have when NEWLEADER comes.
-    pub history: History,
-    /// Proposals that are not in it yet.
-    pub kept: Vec<Transaction>,
-    /// The zxid up to which the leader has committed.
-    pub committed: Zxid,
-}
-
-impl Incoming {
-    fn new(history: History) -> Self {
-        Incoming { history, kept: Vec::new(), committed: Zxid::ZERO }
-    }
-
-    /// Moves the proposals that are committed by now into the history.
-    fn take_committed(&mut self) {
-        let count = self.kept.iter().take_while(|it| it.zxid <= self.committed).count();
-        for transaction in self.kept.drain(..count) {
-            self.history.push(transaction);
-        }
-    }
-}
-
 impl Zab {
-    /// DIFF: the follower's history is the beginning of the leader's.
-    pub(super) fn on_diff(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
-        self.prepare_history(leader, self.me, self.stable.history.clone(), out);
-    }
-
-    /// TRUNC: the follower drops the transactions that the leader has not.
-    pub(super) fn on_trunc(&mut self, leader: NodeId, zxid: Zxid, out: &mut Outbox<Self>) {
-        if self.following(leader).is_none() {
-            return;
-        }
-        let history = &mut self.stable.history;
-        let kept = history.index_up_to(zxid);
-        out.cite(&DROP_UNKNOWN, facts![dropped = history.zxids(kept + 1, history.len()), leader]);
-        out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
-        history.truncate(kept);
-        self.delivered = self.delivered.min(kept);
-        self.write(None, out);
-        self.on_diff(leader, out);
-    }
-
-    /// SNAP: the leader's state takes the place of the follower's.
-    pub(super) fn on_snap(&mut self, leader: NodeId, state: History, out: &mut Outbox<Self>) {
-        if self.following(leader).is_some() {
-            out.cite(&DROP_UNKNOWN, &[]);
-            self.prepare_history(leader, leader, state, out);
-        }
-    }
-
-    /// Prepares the history that the follower takes over with NEWLEADER: it begins with this one, its own or the
-    /// leader's.
-    fn prepare_history(
-        &mut self,
-        leader: NodeId,
-        owner: NodeId,
-        history: History,
-        out: &mut Outbox<Self>,
-    ) {
-        let Some(following) = self.following(leader) else { return };
-        out.cite(&PREPARE_HISTORY, facts![owner, history]);
-        following.incoming = Some(Incoming::new(history));
-    }
-
-    /// NEWLEADER: the follower takes the history over, and the leader with it.
+    /// Handles NEWLEADER, on which the follower adopts the leader's history (step f.2.1). In the
+    /// paper, the message carries that history. ZooKeeper has sent it ahead: DIFF, TRUNC (which
+    /// drops transactions at once) or SNAP, followed by the missing transactions.
     pub(super) fn on_new_leader(
         &mut self,
         leader: NodeId,
@@ -85,46 +22,83 @@ impl Zab {
         history: Option<History>,
         out: &mut Outbox<Self>,
     ) {
-        let (accepted, own) = (self.stable.accepted_epoch, self.stable.history.clone());
-        let Some(following) = self.following(leader) else { return };
-        if accepted != epoch {
+        let accepted = self.stable.accepted_epoch;
+        let own = self.stable.history.clone();
+
+        // Only the leader that this server follows may replace its history.
+        let Some(following) = self.follower_of(leader) else { return };
+
+        // The follower joins only the epoch that it promised last. Joining an earlier one would
+        // break that promise, and could commit transactions that the later epoch lacks.
+        if epoch != accepted {
             out.cite(&ABANDON_NEW_LEADER, facts![leader, accepted, epoch]);
-            return self.look_for_leader(out);
+            self.look_for_leader(out);
+            return;
         }
         following.phase = Phase::Synchronization;
+
+        // The leader's history replaces the follower's, so that all servers start the epoch with
+        // the same transactions. With the rule off, the follower only appends what it lacks.
         let is_paper = history.is_some();
         let history = match history {
             Some(initial) if out.enforces(&DROP_UNKNOWN) => initial,
-            Some(initial) => joined(&own, &initial),
+            Some(initial) => append_without_dropping(&own, &initial),
             None => {
                 let incoming = following.incoming.get_or_insert_with(|| Incoming::new(own.clone()));
-                incoming.take_committed();
+                incoming.append_committed();
                 incoming.history.clone()
             }
         };
         self.vote.epoch = epoch;
         out.cite(&ACCEPT_NEW_LEADER, facts![leader, epoch, history]);
+
+        // The leader has every committed transaction, so one that it lacks was never committed. A
+        // follower that kept it would deliver a transaction that the other servers do not.
         if !own.is_prefix_of(&history) {
             let dropped = own.zxids(own.common_with(&history) + 1, own.len());
             out.cite(&DROP_UNKNOWN, facts![dropped, leader]);
         }
+
+        // The ACK follows once the history and the new currentEpoch are both on disk.
+        self.persist_history_and_epoch(history, epoch, is_paper, out);
+    }
+
+    /// Persists the history and the epoch of NEWLEADER, in an order that is safe if the follower
+    /// crashes halfway.
+    fn persist_history_and_epoch(
+        &mut self,
+        history: History,
+        epoch: u64,
+        is_paper: bool,
+        out: &mut Outbox<Self>,
+    ) {
+        // With this rule off, the ACK is sent before anything is on disk (ZOOKEEPER-3911).
         if !out.enforces(&PERSIST_BEFORE_ACK_LEADER) {
             self.send_ack_leader(epoch, When::Now, out);
         }
+
+        // With this rule off, currentEpoch is written first. A crash then leaves an old history
+        // that ranks as the most recent one, and the next leader could adopt it and lose committed
+        // transactions (ZOOKEEPER-4643).
         if !out.enforces(&HISTORY_BEFORE_EPOCH) {
             self.stable.current_epoch = epoch;
-            return self.write(Some(OnSynced::WriteHistory(history)), out);
+            self.persist_then(OnSynced::WriteHistory(history), out);
+            return;
         }
+
+        // The paper persists both in one atomic write. ZooKeeper keeps them in separate files, so
+        // it writes currentEpoch only after the history's fsync.
         out.cite(&HISTORY_BEFORE_EPOCH, &[]);
-        self.take_over(history, out);
+        self.replace_history(history, out);
         if is_paper {
-            self.write_epoch(epoch, out);
+            self.persist_epoch_and_ack(epoch, out);
         } else {
-            self.write(Some(OnSynced::WriteEpoch(epoch)), out);
+            self.persist_then(OnSynced::WriteEpoch(epoch), out);
         }
     }
 
-    fn take_over(&mut self, history: History, out: &mut Outbox<Self>) {
+    /// Replaces the follower's history in memory, and reports any lost transactions to observers.
+    fn replace_history(&mut self, history: History, out: &mut Outbox<Self>) {
         let own = &self.stable.history;
         if let Role::Following(following) = &self.role
             && !own.is_prefix_of(&history)
@@ -132,27 +106,34 @@ impl Zab {
             let lost = own.lost_after(own.common_with(&history));
             out.note_truncation(following.leader, &DROP_UNKNOWN, lost);
         }
+
         self.delivered = self.delivered.min(history.len());
         self.stable.history = history;
     }
 
-    /// f.a reaches the disk, after the history or with it; then the acknowledgement leaves.
-    pub(super) fn write_epoch(&mut self, epoch: u64, out: &mut Outbox<Self>) {
+    /// Persists the new currentEpoch, and acknowledges NEWLEADER. The leader's history is either
+    /// part of the same write or already on disk.
+    pub(super) fn persist_epoch_and_ack(&mut self, epoch: u64, out: &mut Outbox<Self>) {
         self.stable.current_epoch = epoch;
-        self.write(None, out);
+        self.persist(out);
+
+        // The leader commits its history once a quorum has acknowledged it. If the ACK did not wait
+        // for the fsync, a crash could leave committed transactions on less than a quorum of disks.
+        // With the rule off, the ACK has already been sent.
         if out.enforces(&PERSIST_BEFORE_ACK_LEADER) {
             out.cite(&PERSIST_BEFORE_ACK_LEADER, &[]);
             self.send_ack_leader(epoch, When::AfterWrite, out);
         }
     }
 
-    /// The history reaches the disk after f.a: the rule that forbids it is off.
-    pub(super) fn write_history(&mut self, history: History, out: &mut Outbox<Self>) {
-        self.take_over(history, out);
-        self.write_epoch(self.stable.current_epoch, out);
+    /// Persists the history after currentEpoch, which happens only if the rule against it is off.
+    pub(super) fn persist_history_last(&mut self, history: History, out: &mut Outbox<Self>) {
+        self.replace_history(history, out);
+        self.persist_epoch_and_ack(self.stable.current_epoch, out);
     }
 
-    fn send_ack_leader(&self, epoch: u64, when: When, out: &mut Outbox<Self>) {
+    /// Acknowledges NEWLEADER. ZooKeeper uses an ordinary ACK, whose zxid has the counter 0.
+    pub(super) fn send_ack_leader(&self, epoch: u64, when: When, out: &mut Outbox<Self>) {
         let Role::Following(following) = &self.role else { return };
         let message = match Zab::mode(out) {
             Mode::Paper => ZabMessage::AckLeader { epoch },
@@ -161,7 +142,8 @@ impl Zab {
         out.send_when(following.leader, message, when);
     }
 
-    /// COMMIT-LD: the leader is established, and its history is delivered.
+    /// Handles COMMITLD, which says that a quorum has the leader's history (step f.2.2). In
+    /// ZooKeeper, UPTODATE has this role.
     pub(super) fn on_commit_leader(
         &mut self,
         leader: NodeId,
@@ -169,47 +151,30 @@ impl Zab {
         zxid: Zxid,
         out: &mut Outbox<Self>,
     ) {
-        let current = self.stable.current_epoch;
-        let Some(following) = self.following(leader) else { return };
-        if following.phase != Phase::Synchronization || current != epoch {
+        let current_epoch = self.stable.current_epoch;
+        let Some(following) = self.follower_of(leader) else { return };
+
+        // The follower must have just adopted this epoch's history. An older history may contain
+        // transactions that were never committed, and it must not deliver those.
+        if following.phase != Phase::Synchronization || current_epoch != epoch {
             return;
         }
-        following.phase = Phase::Broadcast;
-        out.cite(&DELIVER_HISTORY, facts![leader, epoch]);
-        self.deliver_to(self.stable.history.index_up_to(zxid), out);
-        self.set_connection_timer(out);
-    }
 
-    /// UPTODATE: the proposals that came meanwhile are logged now, and acknowledged one by one.
-    pub(super) fn on_up_to_date(&mut self, leader: NodeId, epoch: u64, out: &mut Outbox<Self>) {
-        let Some(following) = self.following(leader) else { return };
-        let Some(incoming) = following.incoming.take() else { return };
+        // The follower delivers only up to the leader's last committed zxid, because any later
+        // proposals may still lack a quorum. In the broadcast phase, it serves clients.
         following.phase = Phase::Broadcast;
         out.cite(&DELIVER_HISTORY, facts![leader, epoch]);
-        out.cite(&ACK_UP_TO_DATE, &[]);
-        self.send_ack_leader(epoch, When::AfterWrite, out);
-        let sure = self.stable.history.len();
-        for transaction in &incoming.kept {
-            self.stable.history.push(transaction.clone());
-        }
-        let history = &self.stable.history;
-        if history.len() > sure {
-            let transactions = history.zxids(sure + 1, history.len());
-            out.cite(&LOG_AFTER_UPTODATE, facts![transactions, leader]);
-            self.write(None, out);
-        }
-        for transaction in &incoming.kept {
-            self.acknowledge(leader, transaction.zxid, out);
-        }
-        self.deliver_to(sure.max(self.stable.history.index_up_to(incoming.committed)), out);
+        self.deliver_up_to(self.stable.history.index_up_to(zxid), out);
+
+        // The follower's timeout changes from initLimit to syncLimit.
         self.set_connection_timer(out);
     }
 }
 
-/// A history to which another one's later transactions are added, as if nothing had to be dropped.
-fn joined(own: &History, initial: &History) -> History {
+/// A follower's own history, followed by the leader's later transactions.
+fn append_without_dropping(own: &History, initial: &History) -> History {
     let mut history = own.clone();
-    for transaction in initial.iter().filter(|it| it.zxid > own.last()) {
+    for transaction in initial.iter().filter(|transaction| transaction.zxid > own.last()) {
         history.push(transaction.clone());
     }
     history

@@ -18,9 +18,11 @@ pub(super) fn complete(
 ) -> Result<(), String> {
     histories::fill_in(disks, stated, cluster)?;
     histories::share_commands(disks);
+
     let servers = cluster.founders();
     for node in servers.iter() {
-        let (name, disk) = (cluster.name(node), &disks[node.index()]);
+        let name = cluster.name(node);
+        let disk = &disks[node.index()];
         if let Some(accepted) =
             stated.number(node, "acceptedEpoch").filter(|it| *it < disk.current_epoch)
         {
@@ -29,6 +31,8 @@ pub(super) fn complete(
                 disk.current_epoch
             ));
         }
+
+        // Two histories with the first transaction of an epoch must agree on what precedes it.
         for peer in servers.iter().filter(|peer| *peer > node) {
             let other = &disks[peer.index()].history;
             let mut firsts = (1..).zip(disk.history.iter()).filter(|(_, it)| it.zxid.counter == 1);
@@ -47,11 +51,14 @@ pub(super) fn complete(
         }
     }
 
-    // A new epoch is higher than every acceptedEpoch in a quorum, so a quorum must know the latest epoch that was used.
+    // A new epoch is higher than every acceptedEpoch in a quorum, so a quorum must know the latest
+    // epoch that was used.
     let latest = disks.iter().map(|disk| disk.current_epoch).max().unwrap_or(0);
     let has_promised = |node: &NodeId| disks[node.index()].accepted_epoch >= latest;
     let unknown = servers.iter().filter(|node| !stated.has(*node, "acceptedEpoch")).collect();
-    // The stated values may rule that out. Such a state is still useful for comparing votes, so it only gets a warning.
+
+    // The stated values may rule that out. Such a state is still useful for comparing votes, so it
+    // only gets a warning.
     let presumed =
         top_up(servers.iter().filter(has_promised).collect(), unknown, majority(servers.len()))
             .unwrap_or_default();

@@ -227,10 +227,15 @@ impl History {
 ///
 /// The answer is usually near the end, so the search starts there, with steps that double in length.
 fn last_where(end: u64, holds: impl Fn(u64) -> bool) -> u64 {
-    let (mut low, mut high, mut step) = (end, end + 1, 1);
+    let mut low = end;
+    let mut high = end + 1;
+    let mut step = 1;
     while low > 0 && !holds(low) {
-        (low, high, step) = (low.saturating_sub(step), low, 2 * step);
+        high = low;
+        low = low.saturating_sub(step);
+        step *= 2;
     }
+
     while high - low > 1 {
         let middle = low.midpoint(high);
         if holds(middle) { low = middle } else { high = middle }

@@ -6,7 +6,7 @@ use super::node::{Persistent, Zab};
 use super::state::{Leading, Phase, Role};
 use super::vote::Vote;
 pub use crate::deprecated::inspect::zab::*;
-use crate::protocol::cluster::{Cluster, NodeSet};
+use crate::protocol::cluster::Cluster;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,
 };
@@ -67,8 +67,9 @@ impl Stable for Persistent {
                 ));
             }
         }
-        // A server that has a transaction has accepted its leader, and one that has accepted a leader has promised its
-        // epoch.
+
+        // A server that has a transaction has accepted its leader, and one that has accepted a
+        // leader has promised its epoch.
         self.current_epoch = self.current_epoch.max(self.history.last().epoch);
         self.accepted_epoch = self.accepted_epoch.max(self.current_epoch);
         Ok(())
@@ -94,31 +95,27 @@ pub fn volatile(server: &Zab, see: &mut dyn Inspect) {
     see.variable("phase", &server.phase());
     see.variable("lastZxid", &server.stable.history.last());
     see.variable("lastCommitted", &server.stable.history.zxid(server.delivered));
+
     see.group(msg!("Election"));
     see.variable("vote", &Candidate(&server.vote));
     see.variable("round", &server.round);
-    see.group(msg!("On leaders"));
-    let sets = match &server.role {
-        Role::Leading(leading) => [
-            Some(present(&leading.cepochs)),
-            Some(present(&leading.promised)),
-            Some(leading.acknowledged),
-        ],
-        Role::Looking(_) | Role::Following(_) => [None; 3],
-    };
-    see.variable("cepochs", &sets[0]);
-    see.variable("ackEpochs", &sets[1]);
-    see.variable("ackLeaders", &sets[2]);
-}
 
-fn present<T>(said: &[Option<T>]) -> NodeSet {
-    super::discovery::present(said)
+    let leading = match &server.role {
+        Role::Leading(leading) => Some(leading),
+        Role::Looking(_) | Role::Following(_) => None,
+    };
+    see.group(msg!("On leaders"));
+    see.variable("cepochs", &leading.map(Leading::cepoch_senders));
+    see.variable("ackEpochs", &leading.map(Leading::promisers));
+    see.variable("ackLeaders", &leading.map(|leading| leading.acknowledged));
 }
 
 /// The server as the stage draws it.
 pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
     let disk = &server.stable;
-    let (size, need) = (cluster.founders().len(), majority(cluster.founders().len()));
+    let size = cluster.founders().len();
+    let need = majority(size);
+
     let mut shown = NodeView::new(server.status(), Glyph::Circle, Zab::PROFILE.vocabulary.letter);
     match &server.role {
         Role::Looking(_) => {
@@ -146,16 +143,19 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
             shown.phases = phases(leading, size, need);
         }
     }
+
     shown.card = vec![
         format!("acceptedEpoch {}", disk.accepted_epoch),
         format!("currentEpoch {}", disk.current_epoch),
     ];
     let cell = |(index, it): (u64, &Transaction)| it.cell(index, index <= server.delivered);
     shown.log = (1..).zip(disk.history.iter()).map(cell).collect();
+
+    // A ZooKeeper follower that is synchronizing also shows what it has received but not logged.
     if let Role::Following(following) = &server.role
         && let Some(incoming) = &following.incoming
     {
-        let received = (1..).zip(incoming.history.iter().chain(&incoming.kept));
+        let received = (1..).zip(incoming.history.iter().chain(&incoming.buffered));
         let is_new = |(index, it): &(u64, &Transaction)| disk.history.get(*index) != Some(*it);
         let buffered = |entry| LogCell { committed: false, ..cell(entry) };
         shown.buffered = received.filter(is_new).map(buffered).collect();
@@ -165,11 +165,11 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
 
 /// The three phases, with the progress of each.
 fn phases(leading: &Leading, size: usize, need: usize) -> Vec<PhaseView> {
-    let promised = present(&leading.promised).len();
+    let promised = leading.promisers().len();
     let discovery = match leading.epoch {
         None => tr!(
             "{count} of {size} following, {need} needed",
-            count = present(&leading.cepochs).len(),
+            count = leading.cepoch_senders().len(),
             size,
             need
         ),
@@ -178,6 +178,7 @@ fn phases(leading: &Leading, size: usize, need: usize) -> Vec<PhaseView> {
         }
         Some(_) => tr!("epoch promised by {promised} of {size}", promised, size),
     };
+
     let acknowledged = leading.acknowledged.len();
     let synchronization = match leading.phase {
         Phase::Discovery => tr!("not started").to_string(),
@@ -186,12 +187,14 @@ fn phases(leading: &Leading, size: usize, need: usize) -> Vec<PhaseView> {
         }
         Phase::Broadcast => tr!("acknowledged by {acknowledged} of {size}", acknowledged, size),
     };
+
     let broadcast = match (leading.phase, leading.outstanding.len()) {
         (Phase::Discovery | Phase::Synchronization, _) => tr!("not started").to_string(),
         (Phase::Broadcast, 0) => tr!("all proposals committed").to_string(),
         (Phase::Broadcast, 1) => tr!("1 proposal in flight").to_string(),
         (Phase::Broadcast, count) => tr!("{count} proposals in flight", count),
     };
+
     let all = [
         (msg!("Discovery"), discovery, Phase::Discovery),
         (msg!("Synchronization"), synchronization, Phase::Synchronization),

@@ -71,7 +71,8 @@ impl<'a> Change<'a> {
     /// Returns `None` if the server is down.
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Zab>) -> Option<Self> {
         let node = witness.changed();
-        let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
+        let server = witness.node(node)?;
+        let before = ghost.servers.get(&node);
         Some(Change { ghost, witness, node, server, before })
     }
 
@@ -96,11 +97,14 @@ fn integrity(change: &Change) -> Verdict {
                 index
             ));
         };
+
         // The server's own broadcasts in this step have not been recorded yet.
         let known = ghost.broadcast(delivered.zxid);
-        if known
-            .map_or_else(|| has_broadcast(server).is_none(), |known| *known != delivered.command)
-        {
+        let was_broadcast = match known {
+            Some(command) => *command == delivered.command,
+            None => has_broadcast(server).is_some(),
+        };
+        if !was_broadcast {
             return Err(tr!(
                 "{name} delivers {delivered}, but no primary broadcast that transaction.",
                 name = change.name(),
@@ -132,6 +136,8 @@ fn total_order(change: &Change) -> Verdict {
 fn agreement(change: &Change) -> Verdict {
     let Change { ghost, server, before, .. } = *change;
     let history = &server.stable.history;
+
+    // A running server must keep what it has delivered.
     if let Some(before) = before.filter(|before| before.is_up) {
         let count = before.delivered;
         if server.delivered < count
@@ -143,6 +149,8 @@ fn agreement(change: &Change) -> Verdict {
             ));
         }
     }
+
+    // A new delivery must match what any other server delivered at that index.
     for index in change.newly_delivered() {
         if let (Some(known), Some(new)) = (ghost.delivered.get(index), history.get(index))
             && known != new
@@ -179,8 +187,8 @@ fn local_primary_order(change: &Change) -> Verdict {
 fn global_primary_order(change: &Change) -> Verdict {
     let Change { server, .. } = *change;
     for index in change.newly_delivered() {
-        let (before, zxid) =
-            (server.stable.history.zxid(index - 1), server.stable.history.zxid(index));
+        let before = server.stable.history.zxid(index - 1);
+        let zxid = server.stable.history.zxid(index);
         if zxid.epoch < before.epoch {
             return Err(tr!(
                 "{name} delivers {zxid} after {before}, which is from a later epoch.",
@@ -195,6 +203,8 @@ fn global_primary_order(change: &Change) -> Verdict {
 
 fn primary_integrity(change: &Change) -> Verdict {
     let Change { ghost, server, .. } = *change;
+
+    // Every later primary that has begun to broadcast must have delivered this transaction first.
     for index in change.newly_delivered() {
         let zxid = server.stable.history.zxid(index);
         let later = ghost.begun.iter().rev().take_while(|(epoch, _)| **epoch > zxid.epoch);
@@ -208,6 +218,8 @@ fn primary_integrity(change: &Change) -> Verdict {
             ));
         }
     }
+
+    // A primary that begins to broadcast must have caught up with all earlier deliveries.
     if let Some((epoch, count)) = ghost.begins(server) {
         let before = ghost.delivered.index_up_to(Zxid::of_epoch(epoch));
         if count < before {
@@ -243,12 +255,14 @@ fn one_leader(change: &Change) -> Verdict {
 fn initial_history(change: &Change) -> Verdict {
     let Change { ghost, server, .. } = *change;
     let history = &server.stable.history;
+
+    // A new initial history must contain everything that was delivered in earlier epochs.
     if let Some((leading, epoch)) = with_history(server)
         && !ghost.leaders.contains_key(&epoch)
     {
         let needed = ghost.delivered_before(epoch);
         let same = history.prefix_digest(needed) == ghost.delivered.prefix_digest(needed);
-        if needed > leading.initial || !same {
+        if needed > leading.initial_length || !same {
             let missing = (1..=needed).find(|at| history.get(*at) != ghost.delivered.get(*at));
             let missing = ghost.delivered.zxid(missing.unwrap_or(needed));
             return Err(tr!(
@@ -259,7 +273,8 @@ fn initial_history(change: &Change) -> Verdict {
             ));
         }
     }
-    // A transaction delivered just now must be in the initial histories of leaders that were established before.
+
+    // A new delivery must be in the initial history of every later epoch that is established.
     for index in change.newly_delivered() {
         let zxid = history.zxid(index);
         let epoch = server.stable.current_epoch;
@@ -305,6 +320,7 @@ fn epochs_never_fall(change: &Change) -> Verdict {
             accepted_epoch
         ));
     }
+
     let Some(before) = before else { return Ok(()) };
     if accepted_epoch < before.accepted_epoch {
         return Err(tr!(
@@ -314,6 +330,7 @@ fn epochs_never_fall(change: &Change) -> Verdict {
             accepted_epoch
         ));
     }
+
     if current_epoch < before.current_epoch {
         return Err(tr!(
             "{name}'s currentEpoch decreased from {before} to {current_epoch}.",
@@ -334,17 +351,19 @@ fn holds(server: &Zab, index: u64, disk: &Persistent) -> bool {
 fn acknowledged_is_durable(change: &Change) -> Verdict {
     let Change { ghost, witness, server, .. } = *change;
     let Some((leading, epoch)) = with_history(server) else { return Ok(()) };
-    // Check only a leader of the newest epoch, because the followers of an older leader may have moved on.
+
+    // Only the newest leader is checked, because an older leader's followers may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > epoch) {
         return Ok(());
     }
+
     let proposals = leading.outstanding.iter().map(|(index, acks)| (*index, *acks));
-    for (index, acks) in proposals.chain([(leading.initial, leading.acknowledged)]) {
+    for (index, acks) in proposals.chain([(leading.initial_length, leading.acknowledged)]) {
         for peer in acks.iter().filter(|peer| !ghost.wiped.contains(*peer)) {
             let disk = witness.disk(peer);
             if disk.accepted_epoch <= epoch && !holds(server, index, disk) {
-                let (peer, zxid) =
-                    (witness.cluster().name(peer), server.stable.history.zxid(index));
+                let peer = witness.cluster().name(peer);
+                let zxid = server.stable.history.zxid(index);
                 return Err(tr!(
                     "{name} counts {peer}'s acknowledgment up to {zxid}, but {peer} does not have all of those transactions on disk.",
                     name = change.name(),
@@ -364,12 +383,10 @@ fn committed_is_durable(change: &Change) -> Verdict {
     if !leads || change.newly_delivered().is_empty() {
         return Ok(());
     }
-    let holders = witness
-        .cluster()
-        .founders()
-        .iter()
-        .filter(|peer| holds(server, index, witness.disk(*peer)));
-    let (holders, size) = (holders.count(), witness.cluster().founders().len());
+
+    let servers = witness.cluster().founders();
+    let size = servers.len();
+    let holders = servers.iter().filter(|peer| holds(server, index, witness.disk(*peer))).count();
     if holders < majority(size) {
         let zxid = server.stable.history.zxid(index);
         return Err(tr!(

@@ -189,7 +189,7 @@ impl Message for ZabMessage {
 
     fn epoch(&self) -> Epoch {
         let epoch = match self {
-            ZabMessage::Notification(notice) => notice.vote.epoch,
+            ZabMessage::Notification(notification) => notification.vote.epoch,
             ZabMessage::FollowerInfo { accepted_epoch, .. } => *accepted_epoch,
             ZabMessage::LeaderInfo { epoch, .. }
             | ZabMessage::AckEpoch { epoch, .. }
@@ -211,12 +211,12 @@ impl Message for ZabMessage {
 
     fn inspect(&self, see: &mut dyn Inspect) {
         match self {
-            ZabMessage::Notification(notice) => {
-                see.variable("leader", &notice.vote.leader);
-                see.variable("peerEpoch", &notice.vote.epoch);
-                see.variable("zxid", &notice.vote.zxid);
-                see.variable("round", &notice.round);
-                see.variable("state", &notice.state.name());
+            ZabMessage::Notification(notification) => {
+                see.variable("leader", &notification.vote.leader);
+                see.variable("peerEpoch", &notification.vote.epoch);
+                see.variable("zxid", &notification.vote.zxid);
+                see.variable("round", &notification.round);
+                see.variable("state", &notification.state.name());
             }
             ZabMessage::FollowerInfo { accepted_epoch, .. } => {
                 see.variable("acceptedEpoch", accepted_epoch)
@@ -263,9 +263,9 @@ impl Message for ZabMessage {
 
     fn summary(&self) -> String {
         match self {
-            ZabMessage::Notification(notice) => {
-                let (round, vote) = (notice.round, notice.vote);
-                match notice.state {
+            ZabMessage::Notification(notification) => {
+                let Notification { vote, round, state } = *notification;
+                match state {
                     ServerState::Looking => tr!(
                         "round {round}: {epoch}, {zxid}",
                         round,

@@ -6,7 +6,7 @@ use super::invariants::{self, Ghost};
 use super::message::{Mode, ZabMessage};
 use super::options::*;
 use super::rules::*;
-use super::state::{Following, Looking, OnSynced, Phase, Role, Summary};
+use super::state::{Following, Looking, OnSynced, Phase, Promise, Role};
 use super::vote::{ServerState, Vote};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
@@ -27,7 +27,7 @@ use crate::protocols::quorum::majority;
 pub struct Zab {
     pub(super) me: NodeId,
     pub(super) stable: Persistent,
-    /// The number of transactions of its history that it has delivered; lastCommitted is the zxid of the last one.
+    /// The number of transactions that it has delivered. The last one's zxid is lastCommitted.
     pub(super) delivered: u64,
     pub(super) role: Role,
     /// The last vote that it gave, which it sends to servers that are looking.
@@ -35,7 +35,7 @@ pub struct Zab {
     /// electionEpoch: the round of the last election in which it took part.
     pub(super) round: u64,
     /// The work that waits for its disk.
-    pub(super) writes: Vec<(WriteId, OnSynced)>,
+    pub(super) after_fsync: Vec<(WriteId, OnSynced)>,
 }
 
 /// A server's durable state.
@@ -99,71 +99,94 @@ impl Protocol for Zab {
         super::given::why_unreachable(disks, stated, cluster)
     }
 
+    /// Starts a server from its disk, for the first time or after a crash. The disk holds the last
+    /// epoch that it promised (acceptedEpoch), its history, and the epoch of the leader from which
+    /// it adopted that history (currentEpoch).
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        // With its rule off, the promise was never on the disk.
+        // With this rule off, the server forgets its promise, and may promise the same epoch again.
         if !out.enforces(&PERSIST_ACCEPTED_EPOCH) {
             disk.accepted_epoch = disk.current_epoch;
         }
-        let vote = Vote { epoch: disk.current_epoch, zxid: disk.history.last(), leader: me };
-        let role = Role::Looking(Looking::new(out.cluster().founders().len()));
-        let mut server =
-            Zab { me, stable: disk, delivered: 0, role, vote, round: 0, writes: Vec::new() };
-        let (accepted, current) = (server.stable.accepted_epoch, server.stable.current_epoch);
-        out.cite(&RESTART, facts![accepted, current, history = server.stable.history]);
+
+        let accepted = disk.accepted_epoch;
+        let current = disk.current_epoch;
+        out.cite(&RESTART, facts![accepted, current, history = disk.history]);
+
+        // A promise binds the server even if it crashed before it could join that epoch.
         if accepted > current {
             out.cite(&PERSIST_ACCEPTED_EPOCH, facts![accepted]);
         }
+
+        // The disk does not say which transactions are committed, and the leader may have changed.
+        // So the server delivers nothing until it has found a leader and synchronized with it.
+        let mut server = Zab {
+            me,
+            vote: Vote { epoch: current, zxid: disk.history.last(), leader: me },
+            stable: disk,
+            delivered: 0,
+            role: Role::Looking(Looking::new(out.cluster().founders().len())),
+            round: 0,
+            after_fsync: Vec::new(),
+        };
         server.look_for_leader(out);
         server
     }
 
     fn on_message(&mut self, from: NodeId, message: ZabMessage, out: &mut Outbox<Self>) {
-        // Votes use a separate port, so they are no evidence that their sender is leading or following.
+        // Votes use a separate port, so they do not show that their sender is leading or following.
         if !matches!(message, ZabMessage::Notification(_)) || !out.enforces(&REACH_LEADER) {
-            self.hear(from, out);
+            self.record_alive(from, out);
         }
+
         match message {
-            ZabMessage::Notification(notice) => self.on_notification(from, notice, out),
+            ZabMessage::Notification(notification) => self.on_notification(from, notification, out),
+
+            // Phase 1: discovery.
             ZabMessage::FollowerInfo { accepted_epoch, .. } => {
                 self.on_cepoch(from, accepted_epoch, out)
             }
             ZabMessage::LeaderInfo { epoch, .. } => self.on_new_epoch(from, epoch, out),
             ZabMessage::AckEpoch { current_epoch, last, history, epoch } => {
                 let promise =
-                    current_epoch.map(|current_epoch| Summary { current_epoch, last, history });
+                    current_epoch.map(|current_epoch| Promise { current_epoch, last, history });
                 self.on_ack_epoch(from, epoch, promise, last, out);
             }
-            ZabMessage::NewLeader { epoch, history } => {
-                self.on_new_leader(from, epoch, history, out)
-            }
-            ZabMessage::AckLeader { epoch } => self.count_ack_leader(from, epoch, out),
-            ZabMessage::CommitLeader { epoch, zxid } => {
-                self.on_commit_leader(from, epoch, zxid, out)
-            }
+
+            // Phase 2: synchronization. ZooKeeper's ACK for NEWLEADER has the counter 0.
             ZabMessage::Diff { .. } => self.on_diff(from, out),
             ZabMessage::Trunc { zxid } => self.on_trunc(from, zxid, out),
             ZabMessage::Snap { history } => self.on_snap(from, history, out),
-            ZabMessage::UpToDate { epoch } => self.on_up_to_date(from, epoch, out),
-            ZabMessage::Propose { transaction, .. } => self.on_propose(from, transaction, out),
-            ZabMessage::Ack { zxid } if zxid.counter == 0 => {
-                self.count_ack_leader(from, zxid.epoch, out)
+            ZabMessage::NewLeader { epoch, history } => {
+                self.on_new_leader(from, epoch, history, out)
             }
+            ZabMessage::AckLeader { epoch }
+            | ZabMessage::Ack { zxid: Zxid { epoch, counter: 0 } } => {
+                self.count_ack_leader(from, epoch, out)
+            }
+            ZabMessage::CommitLeader { epoch, zxid } => {
+                self.on_commit_leader(from, epoch, zxid, out)
+            }
+            ZabMessage::UpToDate { epoch } => self.on_up_to_date(from, epoch, out),
+
+            // Phase 3: broadcast.
+            ZabMessage::Propose { transaction, .. } => self.on_propose(from, transaction, out),
             ZabMessage::Ack { zxid } => self.on_ack(from, zxid, out),
             ZabMessage::Commit { zxid } => self.on_commit(from, zxid, out),
+
+            // Heartbeats and reads.
             ZabMessage::Ping { epoch, is_answer } => self.on_ping(from, epoch, is_answer, out),
-            ZabMessage::Sync { number, is_answer, .. } => {
-                self.on_sync(from, number, is_answer, out)
-            }
+            ZabMessage::Sync { number, is_answer: false, .. } => self.on_sync(from, number, out),
+            ZabMessage::Sync { is_answer: true, .. } => self.on_sync_reply(from, out),
         }
     }
 
     fn on_timer(&mut self, timer: ZabTimer, out: &mut Outbox<Self>) {
         match (timer, &self.role) {
-            (ZabTimer::Election, Role::Looking(_)) => self.notify_again(out),
-            (ZabTimer::Finalize, Role::Looking(_)) => self.finish_election(out),
+            (ZabTimer::Election, Role::Looking(_)) => self.resend_vote(out),
+            (ZabTimer::Finalize, Role::Looking(_)) => self.finalize_election(out),
             (ZabTimer::Heartbeat, Role::Leading(_)) => self.send_pings(out),
-            (ZabTimer::Connection, Role::Leading(_)) => self.check_followers(out),
-            (ZabTimer::Connection, Role::Following(_)) => self.miss_leader(out),
+            (ZabTimer::Connection, Role::Leading(_)) => self.check_quorum(out),
+            (ZabTimer::Connection, Role::Following(_)) => self.on_leader_timeout(out),
             _ => {}
         }
     }
@@ -177,10 +200,18 @@ impl Protocol for Zab {
     }
 
     fn on_synced(&mut self, write: WriteId, out: &mut Outbox<Self>) {
-        let done = self.writes.iter().take_while(|(after, _)| *after <= write).count();
-        let done: Vec<_> = self.writes.drain(..done).collect();
-        for (_, then) in done {
-            self.go_on(then, out);
+        // An fsync also covers all earlier writes.
+        let count = self.after_fsync.iter().take_while(|(awaited, _)| *awaited <= write).count();
+        let ready: Vec<_> = self.after_fsync.drain(..count).collect();
+
+        for (_, step) in ready {
+            match step {
+                OnSynced::CountPromise(epoch) => self.count_own_promise(epoch, out),
+                OnSynced::CountAckLeader(epoch) => self.count_ack_leader(self.me, epoch, out),
+                OnSynced::CountAck(zxid) => self.count_ack(self.me, zxid, out),
+                OnSynced::WriteEpoch(epoch) => self.persist_epoch_and_ack(epoch, out),
+                OnSynced::WriteHistory(history) => self.persist_history_last(history, out),
+            }
         }
     }
 
@@ -192,7 +223,7 @@ impl Protocol for Zab {
     }
 
     fn on_elect(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
-        self.obey_oracle(leader, out);
+        self.on_oracle(leader, out);
     }
 
     fn has_oracle(settings: &Settings) -> bool {
@@ -273,73 +304,57 @@ impl Zab {
 
     /// The phase, in the paper's words.
     pub(super) fn phase(&self) -> &'static str {
-        match &self.role {
-            Role::Looking(_) => "election",
-            Role::Following(following) => following.phase.name(),
-            Role::Leading(leading) => leading.phase.name(),
-        }
+        self.role.phase().map_or("election", Phase::name)
     }
 
     /// This server's follower state, if it follows this leader.
-    pub(super) fn following(&mut self, leader: NodeId) -> Option<&mut Following> {
+    pub(super) fn follower_of(&mut self, leader: NodeId) -> Option<&mut Following> {
         match &mut self.role {
             Role::Following(following) if following.leader == leader => Some(following),
             _ => None,
         }
     }
 
-    /// The source whose message names are used.
+    /// Whether the server follows the paper or ZooKeeper.
     pub(super) fn mode(out: &Outbox<Self>) -> Mode {
         if is_zookeeper(out.settings()) { Mode::ZooKeeper } else { Mode::Paper }
     }
 
-    /// The number of servers in a quorum.
+    /// The number of servers in a quorum. With the rule off, two quorums need not overlap.
     pub(super) fn quorum(out: &Outbox<Self>) -> usize {
         let size = out.cluster().founders().len();
         if out.enforces(&MAJORITY) { majority(size) } else { (size / 2).max(1) }
     }
 
-    /// The last zxid of its log, by which this server votes, and which it sends to its leader.
+    /// The last zxid in the log, which this server puts in its vote and reports to its leader. With
+    /// the rule off, it is the last zxid that the server has delivered.
     pub(super) fn last_zxid(&self, out: &Outbox<Self>) -> Zxid {
-        match out.enforces(&RELOAD) {
-            true => self.stable.history.last(),
-            false => self.stable.history.zxid(self.delivered),
-        }
+        let history = &self.stable.history;
+        if out.enforces(&RELOAD) { history.last() } else { history.zxid(self.delivered) }
     }
 
-    /// The values by which two histories are compared: the epoch of the leader that their server accepted last, and the
-    /// last zxid.
+    /// The rank of a history: its server's currentEpoch, and then its last zxid. With the rule off,
+    /// only the zxid counts.
     pub(super) fn recency(current_epoch: u64, last: Zxid, out: &Outbox<Self>) -> (u64, Zxid) {
-        (if out.enforces(&EPOCH_BEFORE_ZXID) { current_epoch } else { 0 }, last)
+        let epoch = if out.enforces(&EPOCH_BEFORE_ZXID) { current_epoch } else { 0 };
+        (epoch, last)
     }
 
-    /// Persists the durable state, and continues with `then` after the fsync.
-    pub(super) fn write(&mut self, then: Option<OnSynced>, out: &mut Outbox<Self>) {
+    /// Starts to write the durable state to disk.
+    pub(super) fn persist(&self, out: &mut Outbox<Self>) {
+        out.write(self.stable.clone());
+    }
+
+    /// Starts to write the durable state to disk, and continues with `step` after the fsync.
+    pub(super) fn persist_then(&mut self, step: OnSynced, out: &mut Outbox<Self>) {
         let write = out.write(self.stable.clone());
-        if let Some(then) = then {
-            self.writes.push((write, then));
-        }
+        self.after_fsync.push((write, step));
     }
 
-    fn go_on(&mut self, then: OnSynced, out: &mut Outbox<Self>) {
-        match then {
-            OnSynced::CountPromise(epoch) => self.count_own_promise(epoch, out),
-            OnSynced::CountAckLeader(epoch) => self.count_ack_leader(self.me, epoch, out),
-            OnSynced::CountAck(zxid) => self.count_ack(self.me, zxid, out),
-            OnSynced::WriteEpoch(epoch) => self.write_epoch(epoch, out),
-            OnSynced::WriteHistory(history) => self.write_history(history, out),
-        }
-    }
-
-    /// When a leader's messages are sent. It is the same for all of them, so that no message overtakes a history.
+    /// Whether a leader's messages wait for its disk. The choice is the same for histories,
+    /// proposals and commits, so that none of them overtakes another.
     pub(super) fn in_order(out: &Outbox<Self>) -> When {
-        let waits = !out.is_on(&PARALLEL_DISK) && out.enforces(&LOG_BEFORE_ACK);
-        if waits { When::AfterWrite } else { When::Now }
-    }
-
-    /// Acknowledges a proposal, once the disk has it.
-    pub(super) fn acknowledge(&self, leader: NodeId, zxid: Zxid, out: &mut Outbox<Self>) {
-        let when = if out.enforces(&LOG_BEFORE_ACK) { When::AfterWrite } else { When::Now };
-        out.send_when(leader, ZabMessage::Ack { zxid }, when);
+        let waits_for_fsync = !out.is_on(&PARALLEL_DISK) && out.enforces(&LOG_BEFORE_ACK);
+        if waits_for_fsync { When::AfterWrite } else { When::Now }
     }
 }

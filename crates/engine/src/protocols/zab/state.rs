@@ -1,8 +1,8 @@
 //! The roles of a server, each with the state that only it has.
 
-use super::follower_sync::Incoming;
 use super::history::{History, Zxid};
 use super::vote::Notification;
+use super::zookeeper_follower::Incoming;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::outbox::Request;
 use crate::translation::msg;
@@ -15,6 +15,17 @@ pub(super) enum Role {
     Leading(Leading),
 }
 
+impl Role {
+    /// The phase of a leader or a follower.
+    pub fn phase(&self) -> Option<Phase> {
+        match self {
+            Role::Looking(_) => None,
+            Role::Following(following) => Some(following.phase),
+            Role::Leading(leading) => Some(leading.phase),
+        }
+    }
+}
+
 /// The state of a server without a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Looking {
@@ -22,10 +33,22 @@ pub(super) struct Looking {
     pub votes: Vec<Option<Notification>>,
     /// outofelection: the notifications of servers that are not looking.
     pub out_of_election: Vec<Option<Notification>>,
-    /// True if a quorum agrees with this server's vote, and the server is waiting in case a better vote arrives.
+    /// True if a quorum agrees with this server's vote, and it is waiting for a better vote.
     pub is_finalizing: bool,
     /// CEPOCHs that arrived early, from servers that finished the election first.
-    pub early: Vec<(NodeId, u64)>,
+    pub early_cepochs: Vec<(NodeId, u64)>,
+}
+
+impl Looking {
+    /// The state before any vote has arrived.
+    pub fn new(size: usize) -> Self {
+        Looking {
+            votes: vec![None; size],
+            out_of_election: vec![None; size],
+            is_finalizing: false,
+            early_cepochs: Vec::new(),
+        }
+    }
 }
 
 /// A follower's state.
@@ -43,45 +66,91 @@ pub(super) struct Following {
     pub reads: Vec<Request>,
 }
 
-/// A leader's state, by node, itself included.
+impl Following {
+    /// The state before the leader has replied.
+    pub fn new(leader: NodeId) -> Self {
+        Following {
+            leader,
+            phase: Phase::Discovery,
+            is_connected: false,
+            has_promised: false,
+            incoming: None,
+            reads: Vec::new(),
+        }
+    }
+}
+
+/// A leader's state. The lists of options have an entry for each server, including the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Leading {
     pub phase: Phase,
-    /// e', once it is chosen.
+    /// The new epoch (e' in the paper), once it is chosen.
     pub epoch: Option<u64>,
-    /// Followers with a connection.
+    /// The followers that have a connection to the leader.
     pub connected: NodeSet,
-    /// CEPOCH received: the epochs.
+    /// The acceptedEpoch that each server reported in CEPOCH.
     pub cepochs: Vec<Option<u64>>,
-    /// ACK-E received: the histories of the servers that have promised.
-    pub promised: Vec<Option<Summary>>,
+    /// The promise that each server made in ACKEPOCH.
+    pub promised: Vec<Option<Promise>>,
     /// The last zxid that each follower has reported.
-    pub lasts: Vec<Option<Zxid>>,
-    /// The length of the history that each server was sent with NEWLEADER.
-    pub sent: Vec<Option<u64>>,
-    /// ACK-LD received, ever.
+    pub last_zxids: Vec<Option<Zxid>>,
+    /// The length of the history that each follower was sent with NEWLEADER.
+    pub sent_length: Vec<Option<u64>>,
+    /// The servers that have ever acknowledged NEWLEADER, including the leader.
     pub acknowledged: NodeSet,
-    /// ACK-LD received on the present connection.
+    /// The followers that have acknowledged NEWLEADER on their current connection.
     pub synced: NodeSet,
     /// The length of the initial history.
-    pub initial: u64,
-    /// Proposals that are not committed: the index of each, and the servers that have it on disk.
+    pub initial_length: u64,
+    /// The uncommitted proposals: the index of each, and the servers that have it on disk.
     pub outstanding: Vec<(u64, NodeSet)>,
     /// The followers that it has heard from since the connection timer was set.
-    pub heard: NodeSet,
-    /// Syncs that wait until everything up to an index is committed.
-    pub syncs: Vec<(u64, NodeId, u64)>,
+    pub heard_from: NodeSet,
+    /// The syncs that it has not replied to, oldest first.
+    pub syncs: Vec<PendingSync>,
     /// The leader's own reads that wait for a sync.
     pub reads: Vec<Request>,
 }
 
-/// A server's history as ACK-E reports it: compared as step l.1.2 compares them.
+impl Leading {
+    /// The state before any follower has connected.
+    pub fn new(size: usize) -> Self {
+        Leading {
+            phase: Phase::Discovery,
+            epoch: None,
+            connected: NodeSet::EMPTY,
+            cepochs: vec![None; size],
+            promised: vec![None; size],
+            last_zxids: vec![None; size],
+            sent_length: vec![None; size],
+            acknowledged: NodeSet::EMPTY,
+            synced: NodeSet::EMPTY,
+            initial_length: 0,
+            outstanding: Vec::new(),
+            heard_from: NodeSet::EMPTY,
+            syncs: Vec::new(),
+            reads: Vec::new(),
+        }
+    }
+}
+
+/// What a server reports about its history when it promises an epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Summary {
+pub(super) struct Promise {
     pub current_epoch: u64,
     pub last: Zxid,
     /// The history, which ZooKeeper does not send.
     pub history: Option<History>,
+}
+
+/// A sync whose reply waits until everything up to an index is committed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct PendingSync {
+    pub index: u64,
+    /// The server that asked, which may be the leader itself.
+    pub server: NodeId,
+    /// That server's number for the request.
+    pub number: u64,
 }
 
 /// The phases of an epoch.
@@ -111,8 +180,8 @@ pub(super) enum OnSynced {
     CountAckLeader(u64),
     /// The leader has its own proposal.
     CountAck(Zxid),
-    /// The history is durable, so f.a is written next.
+    /// The history is durable, so currentEpoch is written next.
     WriteEpoch(u64),
-    /// f.a is durable and the history is written next, which is the wrong order.
+    /// currentEpoch is durable and the history is written next, which is the wrong order.
     WriteHistory(History),
 }

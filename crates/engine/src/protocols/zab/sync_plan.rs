@@ -3,7 +3,7 @@
 
 use super::history::Zxid;
 
-/// The transactions that a leader has at hand.
+/// The transactions that are available to a leader.
 #[derive(Clone, Copy, Debug)]
 pub struct AvailableLog<'a> {
     /// The zxid of the last transaction that it has processed, or that of its own NEWLEADER.
@@ -26,27 +26,41 @@ pub enum Plan {
 }
 
 /// The plan for a follower whose last zxid is `peer`.
-pub fn plan(at_hand: &AvailableLog, peer: Zxid) -> Plan {
-    let first = at_hand.window.first().copied().unwrap_or(at_hand.last);
-    let last = at_hand.window.last().copied().unwrap_or(at_hand.last);
-    // A follower that has accepted a NEWLEADER and nothing since has all of the epochs before.
+pub fn plan(log: &AvailableLog, peer: Zxid) -> Plan {
+    let first = log.window.first().copied().unwrap_or(log.last);
+    let last = log.window.last().copied().unwrap_or(log.last);
+
+    // A zxid with the counter 0 names no transaction. Such a follower has accepted a NEWLEADER and
+    // nothing since, so it has nothing to truncate.
     let is_new_epoch = peer.counter == 0;
-    if peer == at_hand.last {
-        Plan::Diff(Vec::new())
-    } else if peer > last && !is_new_epoch {
-        Plan::Trunc(last, Vec::new())
-    } else if first <= peer && peer <= last {
-        from_log(at_hand.window.iter(), peer, is_new_epoch).unwrap_or(Plan::Snap)
-    } else if at_hand.disk.first().is_some_and(|oldest| *oldest <= peer) {
-        let up_to_window = at_hand.disk.iter().take_while(|zxid| **zxid <= last);
-        match from_log(up_to_window, peer, is_new_epoch) {
-            // The log on disk must reach to the beginning of the transactions at hand.
-            Some(plan) if plan.reaches(first, peer) => plan.and_then(at_hand.window),
-            _ => Plan::Snap,
-        }
-    } else {
-        Plan::Snap
+
+    // The follower is already up to date.
+    if peer == log.last {
+        return Plan::Diff(Vec::new());
     }
+
+    // The follower is ahead of everything that the leader has committed.
+    if peer > last && !is_new_epoch {
+        return Plan::Trunc(last, Vec::new());
+    }
+
+    // The follower is slightly behind, so the transactions in memory are enough.
+    if first <= peer && peer <= last {
+        return from_log(log.window.iter(), peer, is_new_epoch).unwrap_or(Plan::Snap);
+    }
+
+    // The log on disk goes back further. It must reach the transactions in memory, or the follower
+    // would be left with a gap.
+    if log.disk.first().is_some_and(|oldest| *oldest <= peer) {
+        let on_disk = log.disk.iter().take_while(|zxid| **zxid <= last);
+        if let Some(plan) = from_log(on_disk, peer, is_new_epoch)
+            && plan.reaches(first, peer)
+        {
+            return plan.extended_with(log.window);
+        }
+    }
+
+    Plan::Snap
 }
 
 impl Plan {
@@ -58,12 +72,13 @@ impl Plan {
         }
     }
 
+    /// True if the plan brings a follower whose last zxid is `peer` at least as far as `zxid`.
     fn reaches(&self, zxid: Zxid, peer: Zxid) -> bool {
         self.transactions().last().copied().unwrap_or(peer) >= zxid
     }
 
-    /// The same, with those of these transactions that come after its own.
-    fn and_then(mut self, window: &[Zxid]) -> Plan {
+    /// Adds the transactions of the window that come after the plan's own.
+    fn extended_with(mut self, window: &[Zxid]) -> Plan {
         if let Plan::Diff(sent) | Plan::Trunc(_, sent) = &mut self {
             let last = sent.last().copied().unwrap_or(Zxid::ZERO);
             sent.extend(window.iter().filter(|zxid| **zxid > last));
@@ -72,8 +87,8 @@ impl Plan {
     }
 }
 
-/// Looks for the follower's last transaction in a log, and sends all that come after it. If it is not there, the
-/// follower is cut back to the one before it, unless that would lead into another epoch.
+/// Looks for the follower's last transaction in a log, and sends all that come after it. If it is
+/// not there, the follower truncates its history to the transaction before it.
 fn from_log<'a>(
     log: impl Iterator<Item = &'a Zxid> + Clone,
     peer: Zxid,
@@ -84,7 +99,9 @@ fn from_log<'a>(
     if log.clone().any(|zxid| *zxid == peer) || is_new_epoch {
         return Some(Plan::Diff(after));
     }
+
+    // ZooKeeper does not truncate across epochs, because the follower may lack the zxid to keep.
     let next = after.first()?;
-    let cut = before?;
-    (next.epoch == peer.epoch).then_some(Plan::Trunc(cut, after))
+    let last_kept = before?;
+    (next.epoch == peer.epoch).then_some(Plan::Trunc(last_kept, after))
 }

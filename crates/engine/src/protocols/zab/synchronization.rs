@@ -1,234 +1,228 @@
-//! Phase 2, the leader's side: the history with which an epoch begins reaches a quorum, and the leader is established.
+//! Phase 2, the leader's side: the epoch's initial history reaches a quorum, which establishes the
+//! leader.
 
-use super::discovery::present;
-use super::history::{History, Zxid};
 use super::message::{Mode, ZabMessage};
 use super::node::Zab;
-use super::options::*;
 use super::rules::*;
-use super::state::{Leading, OnSynced, Phase, Role, Summary};
-use super::sync_plan::{AvailableLog, Plan, plan};
+use super::state::{Leading, OnSynced, Phase, Promise, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 
 impl Zab {
-    /// With the promises of a quorum, itself included, the leader takes the best history over and sends it out.
-    pub(super) fn begin_synchronization(&mut self, out: &mut Outbox<Self>) {
+    /// Ends discovery once a quorum has promised the epoch, and sends the followers the epoch's
+    /// initial history (step l.2.1).
+    pub(super) fn try_to_begin_synchronization(&mut self, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &self.role else { return };
         let Leading { phase: Phase::Discovery, epoch: Some(epoch), .. } = *leading else { return };
-        let servers = present(&leading.promised);
+
+        // With less than a quorum, the leader could miss a committed transaction. It also waits for
+        // its own promise, which counts only once it is on disk.
+        let servers = leading.promisers();
         if !servers.contains(self.me) || servers.len() < Zab::quorum(out) {
             return;
         }
-        self.adopt_history(epoch, servers, out);
-        let initial = self.stable.history.len();
-        self.delivered = self.delivered.min(initial);
-        out.cite(&SEND_NEW_LEADER, &[]);
-        self.write(Some(OnSynced::CountAckLeader(epoch)), out);
+
+        // The chosen history contains all that the leader has delivered, unless a rule is off or a
+        // disk was lost. The leader counts its own replica of that history only after the fsync.
+        self.choose_initial_history(epoch, servers, out);
+        let initial_length = self.stable.history.len();
+        self.delivered = self.delivered.min(initial_length);
+        self.persist_then(OnSynced::CountAckLeader(epoch), out);
+
         let Role::Leading(leading) = &mut self.role else { return };
         leading.phase = Phase::Synchronization;
-        leading.initial = initial;
-        let waits = |peer: &NodeId| {
-            let at = peer.index();
-            leading.promised[at].is_some() || leading.cepochs[at] == Some(epoch)
+        leading.initial_length = initial_length;
+
+        // A follower accepts NEWLEADER only for the epoch that it has promised. One whose CEPOCH
+        // named this epoch promised it earlier, and will not promise it again.
+        let has_promised = |follower: &NodeId| {
+            let index = follower.index();
+            leading.promised[index].is_some() || leading.cepochs[index] == Some(epoch)
         };
-        let waiting: NodeSet = leading.connected.iter().filter(waits).collect();
+        let followers: NodeSet = leading.connected.iter().filter(has_promised).collect();
+        out.cite(&SEND_NEW_LEADER, &[]);
+
+        // The leader delivers nothing yet. Until a quorum has this history, a later leader may
+        // start without some of it, and clients would have seen transactions that are then lost.
         if out.enforces(&SERVE_AFTER_ACTIVATION) {
             out.cite(&SERVE_AFTER_ACTIVATION, &[]);
         } else {
-            self.deliver_to(initial, out);
+            self.deliver_up_to(initial_length, out);
         }
-        for peer in waiting.iter() {
-            self.send_history(peer, out);
+
+        for follower in followers.iter() {
+            self.send_history(follower, out);
         }
     }
 
-    /// The epoch begins with the most recent history of those who promised it; in ZooKeeper with the leader's own.
-    fn adopt_history(&mut self, epoch: u64, servers: NodeSet, out: &mut Outbox<Self>) {
+    /// Chooses the history with which the epoch starts, after a quorum of `servers` has promised
+    /// the epoch (step l.1.2). That quorum overlaps every quorum that has committed a transaction,
+    /// so its most recent history contains all committed transactions.
+    fn choose_initial_history(&mut self, epoch: u64, servers: NodeSet, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &self.role else { return };
         let is_paper = Zab::mode(out) == Mode::Paper;
+
+        // Histories are ranked by currentEpoch first, and then by last zxid. A server with an older
+        // currentEpoch can have a higher zxid, but only for transactions that a later epoch has
+        // dropped, and those must not come back. In a tie, the leader keeps its own history.
+        let rank = |(server, promise): &(NodeId, &Promise)| {
+            (Zab::recency(promise.current_epoch, promise.last, out), *server == self.me)
+        };
+
         if is_paper
             && out.enforces(&ADOPT_HISTORY)
-            && let Some((best, chosen)) = most_recent(&leading.promised, self.me, out)
+            && let Some((best, promise)) = leading.promises().max_by_key(rank)
         {
+            // The leader gives up any transaction of its own that the best history lacks.
             if best != self.me
-                && let Some(history) = &chosen.history
+                && let Some(history) = &promise.history
             {
                 let own = &self.stable.history;
                 out.note_truncation(best, &ADOPT_HISTORY, own.lost_after(own.common_with(history)));
                 self.stable.history = history.clone();
             }
-            let (current, last) = (chosen.current_epoch, self.stable.history.last());
+            let current = promise.current_epoch;
+            let last = self.stable.history.last();
             out.cite(&ADOPT_HISTORY, facts![epoch, best, servers, current, last]);
         } else {
+            // A ZooKeeper leader has rejected every follower with a more recent history, so its own
+            // is the most recent one in the quorum. With the rule off, nothing guarantees that.
             out.cite(&ADOPT_HISTORY, &[]);
             out.cite(&KEEP_HISTORY, facts![epoch, servers]);
         }
         if is_paper {
             out.cite(&EPOCH_BEFORE_ZXID, &[]);
         }
+
+        // From here on, this history outranks those of all earlier epochs.
         self.stable.current_epoch = epoch;
         self.vote.epoch = epoch;
     }
 
-    /// Brings a follower to the leader's history, as the paper or ZooKeeper does it.
-    pub(super) fn send_history(&mut self, to: NodeId, out: &mut Outbox<Self>) {
+    /// Sends a follower the leader's history: all of it in the paper, and only the difference in
+    /// ZooKeeper.
+    pub(super) fn send_history(&mut self, follower: NodeId, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &self.role else { return };
-        match (Zab::mode(out), leading.lasts[to.index()]) {
-            (Mode::Paper, _) => self.send_new_leader(to, out),
-            (Mode::ZooKeeper, Some(last)) => self.bring_up_to_date(to, last, out),
+        match (Zab::mode(out), leading.last_zxids[follower.index()]) {
+            (Mode::Paper, _) => self.send_new_leader(follower, out),
+            (Mode::ZooKeeper, Some(last)) => self.sync_follower(follower, last, out),
+            // The difference is unknown until the follower's ACKEPOCH brings its last zxid.
             (Mode::ZooKeeper, None) => {}
         }
     }
 
-    /// NEWLEADER with the whole history, as in the paper.
-    pub(super) fn send_new_leader(&mut self, to: NodeId, out: &mut Outbox<Self>) {
-        let (history, when) = (self.stable.history.clone(), Zab::in_order(out));
+    /// Sends NEWLEADER with the whole history, as in the paper.
+    pub(super) fn send_new_leader(&mut self, follower: NodeId, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
-        leading.sent[to.index()] = Some(history.len());
-        out.send_when(to, ZabMessage::NewLeader { epoch, history: Some(history) }, when);
+
+        let history = self.stable.history.clone();
+        leading.sent_length[follower.index()] = Some(history.len());
+        let message = ZabMessage::NewLeader { epoch, history: Some(history) };
+        out.send_when(follower, message, Zab::in_order(out));
     }
 
-    /// DIFF, TRUNC or SNAP, the transactions that the follower lacks, those proposed meanwhile, and NEWLEADER, as in
-    /// ZooKeeper.
-    pub(super) fn bring_up_to_date(&mut self, to: NodeId, last: Zxid, out: &mut Outbox<Self>) {
-        let (delivered, when) = (self.delivered, Zab::in_order(out));
-        let Role::Leading(leading) = &mut self.role else { return };
-        let Some(epoch) = leading.epoch else { return };
-        let history = &self.stable.history;
-        // A new leader takes all of its log for committed.
-        let committed = delivered.max(leading.initial);
-        leading.sent[to.index()] = Some(history.len());
-        let end = history.zxid(committed);
-        let plan = plan_for(history, committed, last, out);
-        let kept = match &plan {
-            Plan::Diff(_) => last,
-            Plan::Trunc(zxid, _) => *zxid,
-            Plan::Snap => end,
-        };
-        // The follower no longer has the transactions that it drops now, even if it acknowledged them before.
-        for (index, acks) in &mut leading.outstanding {
-            if history.zxid(*index) > kept {
-                acks.remove(to);
-            }
-        }
-        match &plan {
-            Plan::Diff(_) => {
-                let missing = history.zxids(history.index_up_to(last) + 1, committed);
-                out.cite(&SEND_DIFF, facts![follower = to, last, missing]);
-                out.send_when(to, ZabMessage::Diff { zxid: end }, when);
-            }
-            Plan::Trunc(zxid, _) => {
-                out.cite(&SEND_TRUNC, facts![follower = to, last, kept]);
-                out.send_when(to, ZabMessage::Trunc { zxid: *zxid }, when);
-            }
-            Plan::Snap => {
-                out.cite(&SEND_SNAP, facts![follower = to, last]);
-                let mut state = history.clone();
-                state.truncate(committed);
-                out.send_when(to, ZabMessage::Snap { history: state }, when);
-            }
-        }
-        let of = Mode::ZooKeeper;
-        for zxid in plan.transactions() {
-            if let Some(transaction) = history.index_of(*zxid).and_then(|at| history.get(at)) {
-                let transaction = transaction.clone();
-                out.send_when(to, ZabMessage::Propose { transaction, of }, when);
-                out.send_when(to, ZabMessage::Commit { zxid: *zxid }, when);
-            }
-        }
-        for transaction in history.from(committed + 1) {
-            out.send_when(to, ZabMessage::Propose { transaction: transaction.clone(), of }, when);
-        }
-        out.send_when(to, ZabMessage::NewLeader { epoch, history: None }, when);
-    }
-
-    /// Counts a server that has the initial history on disk; a quorum of them establishes the leader.
+    /// Counts a server that has the initial history on disk: a follower that has acknowledged
+    /// NEWLEADER, or the leader itself after its fsync (step l.2.2).
     pub(super) fn count_ack_leader(&mut self, server: NodeId, epoch: u64, out: &mut Outbox<Self>) {
-        let needed = Zab::quorum(out);
+        // An ACK for another epoch, or before NEWLEADER was sent, says nothing about this history.
         let Role::Leading(leading) = &mut self.role else { return };
         if leading.epoch != Some(epoch) || leading.phase == Phase::Discovery {
             return;
         }
+
+        // A ZooKeeper follower repeats this ACK when it receives UPTODATE. Handling it again would
+        // only send that follower a second UPTODATE.
         if leading.synced.contains(server) {
-            return out.cite(&ACK_UP_TO_DATE, facts![follower = server]);
+            out.cite(&ACK_UP_TO_DATE, facts![follower = server]);
+            return;
         }
+
+        // The history stays on the server's disk, so its ACK counts even if it disconnects. In
+        // contrast, `synced` holds only the followers that are still connected.
         leading.acknowledged.insert(server);
         if leading.connected.contains(server) {
             leading.synced.insert(server);
         }
-        let copies = leading.acknowledged.len();
-        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies, needed]);
-        if leading.phase == Phase::Broadcast {
-            let covered = leading.sent[server.index()];
-            self.send_commit_leader(server, out);
-            // In the paper the acknowledgement is of all that NEWLEADER brought; in ZooKeeper proposals are
-            // acknowledged one by one.
-            if let (Mode::Paper, Some(covered)) = (Zab::mode(out), covered) {
-                self.count_up_to(server, covered, out);
-            }
-        } else if copies >= needed || !out.enforces(&ACTIVATE) {
-            self.activate(epoch, out);
+        let acks = leading.acknowledged.len();
+        let needed = Zab::quorum(out);
+        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies = acks, needed]);
+
+        if leading.phase == Phase::Synchronization {
+            self.try_to_activate(epoch, out);
+            return;
+        }
+
+        // The leader is already established, so a late follower can start delivering at once.
+        let sent_length = leading.sent_length[server.index()];
+        self.send_commit_leader(server, out);
+
+        // In the paper, NEWLEADER also carried the proposals in flight, and the follower sends no
+        // other ACK for them (step l.3.4). A ZooKeeper follower acknowledges each one separately.
+        if let (Mode::Paper, Some(length)) = (Zab::mode(out), sent_length) {
+            self.count_acks_up_to(server, length, out);
         }
     }
 
-    /// Establishes the leader.
-    fn activate(&mut self, epoch: u64, out: &mut Outbox<Self>) {
+    /// Establishes the leader once a quorum has acknowledged NEWLEADER (step l.2.2).
+    fn try_to_activate(&mut self, epoch: u64, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &mut self.role else { return };
-        leading.phase = Phase::Broadcast;
-        let (servers, connected) = (leading.acknowledged, leading.connected);
-        let (copies, size) = (servers.len(), out.cluster().founders().len());
-        out.cite(&ACTIVATE, facts![epoch, servers, copies, size]);
-        let initial = leading.initial;
-        self.deliver_to(initial, out);
-        for peer in servers.iter().filter(|peer| connected.contains(*peer)) {
-            self.send_commit_leader(peer, out);
+
+        // Until a quorum has the initial history, a later leader could start without part of it.
+        // Anything that this leader had delivered from that part would then be lost.
+        let servers = leading.acknowledged;
+        if servers.len() < Zab::quorum(out) && out.enforces(&ACTIVATE) {
+            return;
         }
+        leading.phase = Phase::Broadcast;
+        let size = out.cluster().founders().len();
+        out.cite(&ACTIVATE, facts![epoch, servers, copies = servers.len(), size]);
+
+        // The initial history is now committed. The leader delivers it before it proposes anything,
+        // so that its own transactions build on those of earlier epochs (Primary Integrity).
+        let initial_length = leading.initial_length;
+        let connected = leading.connected;
+        self.deliver_up_to(initial_length, out);
+        for follower in servers.iter().filter(|server| connected.contains(*server)) {
+            self.send_commit_leader(follower, out);
+        }
+
+        // The leader's timeout changes from initLimit to syncLimit.
         self.set_connection_timer(out);
+
+        // Proposals can be waiting here only if the rule against proposing early is off.
         self.try_to_commit(out);
     }
 
-    /// COMMIT-LD with the last zxid committed by now, or UPTODATE.
-    fn send_commit_leader(&self, to: NodeId, out: &mut Outbox<Self>) {
+    /// Tells a follower that has acknowledged NEWLEADER that the leader is established.
+    fn send_commit_leader(&self, follower: NodeId, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         let when = Zab::in_order(out);
+
+        // A ZooKeeper follower has been sent every COMMIT since its synchronization began, so
+        // UPTODATE needs no zxid.
         if Zab::mode(out) == Mode::ZooKeeper {
-            return out.send_when(to, ZabMessage::UpToDate { epoch }, when);
+            out.send_when(follower, ZabMessage::UpToDate { epoch }, when);
+            return;
         }
-        let is_present = out.enforces(&COMMIT_PRESENT);
-        let zxid =
-            self.stable.history.zxid(if is_present { self.delivered } else { leading.initial });
+
+        // In the paper, a follower gets no COMMIT until it has acknowledged NEWLEADER, so COMMITLD
+        // must cover everything that is committed by now. If it covered only the initial history, a
+        // late follower would be left with a gap, and could never deliver anything after it.
+        let committed =
+            if out.enforces(&COMMIT_PRESENT) { self.delivered } else { leading.initial_length };
+        let zxid = self.stable.history.zxid(committed);
         out.cite(&COMMIT_PRESENT, &[]);
-        out.send_when(to, ZabMessage::CommitLeader { epoch, zxid }, when);
+        out.send_when(follower, ZabMessage::CommitLeader { epoch, zxid }, when);
     }
 }
 
-/// The plan that brings a follower with this last zxid to the committed part of a history.
-fn plan_for(history: &History, committed: u64, last: Zxid, out: &Outbox<Zab>) -> Plan {
-    let zxids: Vec<Zxid> = history.iter().map(|it| it.zxid).collect();
-    let zxids = &zxids[..usize::try_from(committed).unwrap_or_default().min(zxids.len())];
-    if !out.enforces(&DROP_UNKNOWN) {
-        return Plan::Diff(zxids.iter().copied().filter(|zxid| *zxid > last).collect());
+impl Leading {
+    /// The promises of the new epoch, each with the server that made it.
+    fn promises(&self) -> impl Iterator<Item = (NodeId, &Promise)> {
+        let by_server = (0..).map(NodeId).zip(&self.promised);
+        by_server.filter_map(|(server, promise)| Some((server, promise.as_ref()?)))
     }
-    let most = usize::try_from(out.settings().count(&COMMITTED_LOG)).unwrap_or(usize::MAX);
-    let at_hand = AvailableLog {
-        last: history.zxid(committed),
-        window: &zxids[zxids.len().saturating_sub(most)..],
-        disk: if out.is_on(&DISK_LOG) { zxids } else { &[] },
-    };
-    plan(&at_hand, last)
-}
-
-/// Of a quorum the one with the greatest f.a, and of those the one with the last zxid; of equals the leader itself.
-fn most_recent<'a>(
-    promised: &'a [Option<Summary>],
-    me: NodeId,
-    out: &Outbox<Zab>,
-) -> Option<(NodeId, &'a Summary)> {
-    let nodes = (0..).map(NodeId).zip(promised);
-    let known = nodes.filter_map(|(node, it)| it.as_ref().map(|it| (node, it)));
-    known.max_by_key(|(node, it)| (Zab::recency(it.current_epoch, it.last, out), *node == me))
 }

@@ -21,7 +21,8 @@ pub struct Vote {
 /// "B (epoch 1, zxid 1.2)" in sentences.
 impl Variable for Vote {
     fn value(&self, cluster: &Cluster) -> Value {
-        let (leader, epoch, zxid) = (cluster.name(self.leader), self.epoch, self.zxid);
+        let Vote { epoch, zxid, .. } = *self;
+        let leader = cluster.name(self.leader);
         Value::Word(tr!("{leader} (epoch {epoch}, zxid {zxid})", leader, epoch, zxid))
     }
     fn digest(&self) -> u64 {
@@ -68,18 +69,17 @@ impl Notification {
     /// For servers that are not looking, only the leader and its epoch matter, because their zxids and rounds differ if
     /// they joined late (ZOOKEEPER-1732, ZOOKEEPER-1805; Vote.equals).
     pub fn agrees(&self, other: &Notification) -> bool {
-        let (a, b) = (self, other);
-        if a.state == ServerState::Looking || b.state == ServerState::Looking {
-            (a.vote, a.round) == (b.vote, b.round)
+        if self.state == ServerState::Looking || other.state == ServerState::Looking {
+            self.vote == other.vote && self.round == other.round
         } else {
-            (a.vote.leader, a.vote.epoch) == (b.vote.leader, b.vote.epoch)
+            self.vote.leader == other.vote.leader && self.vote.epoch == other.vote.epoch
         }
     }
 }
 
-/// The servers whose notifications agree with this one. `notices` holds each server's last notification, by node index.
-pub fn agreeing(notices: &[Option<Notification>], with: &Notification) -> NodeSet {
+/// The servers whose latest notifications agree with this one. `latest` is indexed by server.
+pub fn agreeing(latest: &[Option<Notification>], with: &Notification) -> NodeSet {
     let agrees =
-        |(_, notice): &(usize, &Option<Notification>)| notice.is_some_and(|it| it.agrees(with));
-    notices.iter().enumerate().filter(agrees).map(|(at, _)| NodeId(at as u8)).collect()
+        |(_, entry): &(usize, &Option<Notification>)| entry.is_some_and(|it| it.agrees(with));
+    latest.iter().enumerate().filter(agrees).map(|(index, _)| NodeId(index as u8)).collect()
 }

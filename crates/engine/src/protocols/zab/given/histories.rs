@@ -27,6 +27,7 @@ pub fn parse_history(words: &[&str]) -> Result<History, String> {
         if HOLES.contains(word) {
             return Err("a ZAB history cannot have a hole: a follower receives the leader's transactions in order, and appends each one directly after the previous one".to_string());
         }
+
         let transaction = match word.split_once(':') {
             Some((number, _)) if number.parse::<u32>().is_ok() => {
                 return Err(format!(
@@ -38,24 +39,26 @@ pub fn parse_history(words: &[&str]) -> Result<History, String> {
             }
             None => unstated(zxid(word)?),
         };
-        let (zxid, last) = (transaction.zxid, history.last());
+
+        let zxid = transaction.zxid;
+        let last = history.last();
         let is_next = if zxid.epoch == last.epoch {
             zxid.counter == last.counter + 1
         } else {
             zxid.epoch > last.epoch && zxid.counter == 1
         };
         if !is_next {
-            let (before, advice) = match last {
-                Zxid::ZERO => (
-                    "the start of the history".to_string(),
-                    format!(". To give only the last transaction, write lastZxid={zxid}"),
-                ),
-                _ => (last.to_string(), String::new()),
-            };
+            let mut before = last.to_string();
+            let mut advice = String::new();
+            if last == Zxid::ZERO {
+                before = "the start of the history".to_string();
+                advice = format!(". To give only the last transaction, write lastZxid={zxid}");
+            }
             return Err(format!(
                 "{zxid} cannot follow {before}: epochs start at 1, and in each epoch the counter starts at 1 and increases by 1{advice}"
             ));
         }
+
         history.push(transaction);
     }
     Ok(history)
@@ -79,7 +82,8 @@ pub fn fill_in(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> 
     let mut open = Vec::new();
     for node in cluster.founders().iter() {
         let Some(word) = stated.word(node, "lastZxid") else { continue };
-        let (last, end) = (parse_last_zxid(word)?, disks[node.index()].history.last());
+        let last = parse_last_zxid(word)?;
+        let end = disks[node.index()].history.last();
         if !stated.has(node, "history") {
             open.push((last, node.index()));
         } else if end != last && (last.counter > 0 || end > last) {
@@ -87,6 +91,7 @@ pub fn fill_in(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) -> 
             return Err(format!("{name}'s history ends at {end}, but its lastZxid is {last}."));
         }
     }
+
     // Earlier epochs come first, because later ones start from them.
     while let Some(next) = (0..open.len()).min_by_key(|at| open[*at]) {
         let (Zxid { epoch, counter }, node) = open.swap_remove(next);

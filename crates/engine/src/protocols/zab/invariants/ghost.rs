@@ -107,7 +107,8 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
     let node = witness.changed();
     let Some(server) = witness.node(node) else {
-        // Its durable state still binds it. State that was lost in the crash was never sent to another server.
+        // Its durable state still binds it. State that was lost in the crash was never sent to
+        // another server.
         let disk = witness.disk(node);
         let seen = Remembered {
             is_up: false,
@@ -120,18 +121,22 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
         return;
     };
     let disk = &server.stable;
+
+    // The first command that appears under a zxid is the one that its primary broadcast.
     for Transaction { zxid, command } in ghost.new_in(node, &disk.history) {
         let of_epoch = ghost.broadcast.entry(zxid.epoch).or_default();
         if zxid.counter == of_epoch.len() as u64 + 1 {
             of_epoch.push(command.clone());
         }
     }
+
     for index in ghost.delivered.len() + 1..=server.delivered {
         if let Some(transaction) = disk.history.get(index) {
             ghost.delivered.push(transaction.clone());
             ghost.delivered_in.push(disk.current_epoch);
         }
     }
+
     if let Some((leading, epoch)) = with_history(server) {
         if !ghost.leaders.contains_key(&epoch) {
             ghost.wiped = NodeSet::EMPTY;
@@ -140,7 +145,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
         if leading.phase == Phase::Broadcast {
             ghost.established.entry(epoch).or_insert_with(|| {
                 let mut initial = disk.history.clone();
-                initial.truncate(leading.initial);
+                initial.truncate(leading.initial_length);
                 initial
             });
         }
@@ -148,6 +153,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
     if let Some((epoch, count)) = ghost.begins(server) {
         ghost.begun.insert(epoch, count);
     }
+
     let seen = ghost.servers.entry(node).or_default();
     if seen.history != disk.history {
         seen.history = disk.history.clone();
