@@ -10,7 +10,7 @@ use crate::protocol::theory::Explorable;
 use crate::translation::tr;
 use litemap::LiteMap;
 
-/// The newest timestamp that each disk has held, by node and key.
+/// The newest timestamp that each running node has stored, by node and key.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     newest: LiteMap<(NodeId, String), Stamp>,
@@ -28,21 +28,22 @@ invariants! {
 struct Change<'a> {
     ghost: &'a Ghost,
     witness: &'a dyn Witness<Register>,
-    process: &'a Register,
+    replica: &'a Register,
 }
 
 impl<'a> Change<'a> {
     /// Returns `None` if the node is down.
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Register>) -> Option<Self> {
-        Some(Change { ghost, witness, process: witness.node(witness.changed())? })
+        Some(Change { ghost, witness, replica: witness.node(witness.changed())? })
     }
 }
 
-fn newest_write_kept(&Change { ghost, witness, process }: &Change) -> Result<(), String> {
+fn newest_write_kept(&Change { ghost, witness, replica }: &Change) -> Result<(), String> {
     let node = witness.changed();
-    for (key, (stamp, command)) in process.stable.register.iter() {
+    for (key, (stamp, command)) in replica.stable.register.iter() {
         if ghost.newest.get(&(node, key.clone())).is_some_and(|newest| newest > stamp) {
-            let (name, stamp) = (witness.cluster().name(node), stamp.value(witness.cluster()));
+            let name = witness.cluster().name(node);
+            let stamp = stamp.value(witness.cluster());
             return Err(tr!(
                 "{name} replaced a newer write with the older write {command} (timestamp {stamp}).",
                 name,
@@ -62,12 +63,15 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 /// Records the timestamps of the node that changed.
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Register>) {
     let node = witness.changed();
-    if let Some(process) = witness.node(node) {
-        for (key, (stamp, _)) in process.stable.register.iter() {
-            ghost.newest.insert((node, key.clone()), *stamp);
-        }
-    } else {
+
+    // A crash may lose a write that was not on disk yet, which does not violate the invariant.
+    let Some(replica) = witness.node(node) else {
         forget(ghost, node);
+        return;
+    };
+
+    for (key, (stamp, _)) in replica.stable.register.iter() {
+        ghost.newest.insert((node, key.clone()), *stamp);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The one message, and the stamp that orders writes.
+//! The one message, and the timestamp that orders writes.
 
 use crate::protocol::Message;
 use crate::protocol::card::Card;
@@ -9,17 +9,17 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Inspect, LogCell, Variable};
 use crate::protocol::value::Value;
 
-/// The time of a write, on a clock that only counts: a node's counter is above every counter that it has seen.
+/// A Lamport timestamp. A write's counter is above every counter that its writer has seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// The counter; compared first.
+    /// The counter, which is compared first.
     pub counter: u64,
-    /// The writer, so that no two writes have the same stamp.
+    /// The writer, so that no two writes have the same timestamp.
     pub writer: NodeId,
 }
 
 impl Stamp {
-    /// A write with this stamp, as it is drawn.
+    /// A write with this timestamp, as it is drawn.
     pub(super) fn cell(self, index: u64, command: &Command) -> LogCell {
         LogCell {
             index,
@@ -43,12 +43,12 @@ impl Variable for Stamp {
     }
 }
 
-/// "I have written this": sent once to every other node.
+/// A client's write, which the node that accepted it sends once to every other node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
     /// The key.
     pub key: String,
-    /// The time of the write.
+    /// The timestamp of the write.
     pub stamp: Stamp,
     /// The command that wrote it.
     pub command: Command,

@@ -18,7 +18,7 @@ use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::translation::msg;
 use litemap::LiteMap;
 
-/// A node of the register.
+/// A node of the register. Everything that it knows is durable, so it has no volatile state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Register {
     pub(super) me: NodeId,
@@ -28,7 +28,7 @@ pub struct Register {
 /// The durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Persistent {
-    /// The greatest counter seen.
+    /// The highest counter in any timestamp that the node has seen (a Lamport clock).
     pub counter: u64,
     /// For each key, the newest write.
     pub register: LiteMap<String, (Stamp, Command)>,
@@ -55,47 +55,23 @@ impl Protocol for Register {
     type Ghost = Ghost;
 
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        for (stamp, command) in disk.register.values() {
-            apply(*stamp, command.clone(), false, out);
+        // The state machine that clients read is lost in a crash, so it is rebuilt from the disk.
+        for (timestamp, command) in disk.register.values() {
+            apply(*timestamp, command.clone(), Respond::No, out);
         }
+
         Register { me, stable: disk }
     }
 
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>) {
-        let (client, command) = (request.client, request.command());
-        let Some(key) = written_key(command.operation()).map(str::to_string) else {
-            out.cite(&READ_LOCALLY, facts![client]);
-            return apply(self.stamp(), command, true, out);
-        };
-        self.stable.counter += 1;
-        let write = Write { key, stamp: self.stamp(), command };
-        out.cite(&WRITE_AT_ONCE, facts![command = Quoted(&write.command), stamp = write.stamp]);
-        self.keep(write.clone(), true, out);
-        let others: NodeSet = out.cluster().others(self.me).collect();
-        out.cite(&TELL_THE_OTHERS, facts![others]);
-        for peer in others.iter() {
-            out.send(peer, write.clone());
+        match written_key(&request.operation) {
+            Some(key) => self.serve_write(key.to_string(), request.command(), out),
+            None => self.serve_read(&request, out),
         }
     }
 
-    fn on_message(&mut self, writer: NodeId, write: Write, out: &mut Outbox<Self>) {
-        self.stable.counter = self.stable.counter.max(write.stamp.counter);
-        let kept = self.stable.register.get(&write.key).map(|(stamp, _)| *stamp);
-        let is_newer = kept.is_none_or(|kept| write.stamp > kept);
-        let facts = facts![
-            writer,
-            key = write.key,
-            stamp = write.stamp,
-            command = Quoted(&write.command),
-            kept
-        ];
-        if is_newer || !out.enforces(&NEWEST_WINS) {
-            out.cite(&NEWEST_WINS, facts);
-            self.keep(write, false, out);
-        } else {
-            out.cite(&IGNORE_OLDER, facts);
-            out.write(self.stable.clone());
-        }
+    fn on_message(&mut self, from: NodeId, write: Write, out: &mut Outbox<Self>) {
+        self.on_write(from, write, out);
     }
 
     fn on_timer(&mut self, timer: NoTimer, _out: &mut Outbox<Self>) {
@@ -139,23 +115,87 @@ impl Protocol for Register {
     }
 }
 
+// The steps. The lab's Why? panel shows the function that cites a rule and nothing else, so each
+// function has one paragraph for each decision, and says what would go wrong without it.
 impl Register {
-    /// A timestamp made of the counter and this node's ID, so that it is unique.
-    fn stamp(&self) -> Stamp {
+    /// Serves a client's read from this node's own replica.
+    fn serve_read(&self, request: &Request, out: &mut Outbox<Self>) {
+        // No other node is asked, so the read succeeds even during a partition. The price is that
+        // it misses any write that has not reached this node.
+        out.cite(&READ_LOCALLY, facts![client = request.client]);
+        apply(self.timestamp(), request.command(), Respond::ToClient, out);
+    }
+
+    /// Stores a client's write, and then replicates it.
+    fn serve_write(&mut self, key: String, command: Command, out: &mut Outbox<Self>) {
+        // The timestamp must exceed every one that this node has seen. Otherwise other nodes could
+        // discard the write in favor of the value that it was meant to replace.
+        self.stable.counter += 1;
+        let write = Write { key, stamp: self.timestamp(), command };
+
+        // The client gets its reply without waiting for any other node, so writes succeed during a
+        // partition. But a concurrent write with a higher timestamp will silently overwrite it.
+        out.cite(&WRITE_AT_ONCE, facts![command = Quoted(&write.command), stamp = write.stamp]);
+        self.store(write.clone(), Respond::ToClient, out);
+
+        // This message is the only way for the other nodes to learn of the write. It is never
+        // resent, so a node that misses it stays stale until it gets a newer write to the key.
+        let others: NodeSet = out.cluster().others(self.me).collect();
+        out.cite(&TELL_THE_OTHERS, facts![others]);
+        for peer in others.iter() {
+            out.send(peer, write.clone());
+        }
+    }
+
+    /// Handles a write that another node has accepted from its client.
+    fn on_write(&mut self, writer: NodeId, write: Write, out: &mut Outbox<Self>) {
+        // The counter catches up, so that this node's next write ranks above the one it just saw.
+        self.stable.counter = self.stable.counter.max(write.stamp.counter);
+
+        let stored = self.stable.register.get(&write.key).map(|(timestamp, _)| *timestamp);
+        let command = Quoted(&write.command);
+        let facts = facts![writer, key = write.key, stamp = write.stamp, command, kept = stored];
+
+        // Writes reach different nodes in different orders. If the last one to arrive won, as it
+        // does with the rule off, two nodes could get the same writes and keep different values.
+        let is_newer = stored.is_none_or(|stored| write.stamp > stored);
+        if is_newer || !out.enforces(&NEWEST_WINS) {
+            out.cite(&NEWEST_WINS, facts);
+            self.store(write, Respond::No, out);
+        } else {
+            // The write is a duplicate or has been superseded, so the node persists its state with
+            // the value that it already has.
+            out.cite(&IGNORE_OLDER, facts);
+            out.write(self.stable.clone());
+        }
+    }
+
+    /// The current timestamp. The node's ID breaks ties between nodes with the same counter.
+    fn timestamp(&self) -> Stamp {
         Stamp { counter: self.stable.counter, writer: self.me }
     }
 
-    /// Stores a write in place of the older one of its key.
-    fn keep(&mut self, write: Write, answer: bool, out: &mut Outbox<Self>) {
+    /// Persists and applies a write, which replaces the previous write to its key.
+    fn store(&mut self, write: Write, respond: Respond, out: &mut Outbox<Self>) {
         let Write { key, stamp, command } = write;
         self.stable.register.insert(key, (stamp, command.clone()));
         out.write(self.stable.clone());
-        apply(stamp, command, answer, out);
+        apply(stamp, command, respond, out);
     }
 }
 
-/// Applies a command to the map that clients read. There is no log, so the counter takes the role of a log position.
-fn apply(stamp: Stamp, command: Command, answer: bool, out: &mut Outbox<Register>) {
-    let origin = Origin { epoch: stamp.counter, counter: u64::from(stamp.writer.0) };
+/// Whether a node sends the client the result of a command. Only the node that received the request
+/// does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Respond {
+    ToClient,
+    No,
+}
+
+/// Applies a command to the state machine. There is no log, so the timestamp identifies the command
+/// in place of a log index.
+fn apply(timestamp: Stamp, command: Command, respond: Respond, out: &mut Outbox<Register>) {
+    let origin = Origin { epoch: timestamp.counter, counter: u64::from(timestamp.writer.0) };
+    let answer = respond == Respond::ToClient;
     out.effect(Effect::Apply { origin, command, answer, sessions: false });
 }
