@@ -53,6 +53,7 @@ pub(super) fn volatile(replica: &QuorumRegister, see: &mut dyn Inspect) {
         Some(Phase::Query(_)) => "query",
         Some(Phase::Store(_)) => "store",
     };
+
     see.group(msg!("The latest operation, volatile"));
     see.variable("client", &latest.map(|it| it.call.client));
     see.variable("phase", &phase);
@@ -62,16 +63,17 @@ pub(super) fn volatile(replica: &QuorumRegister, see: &mut dyn Inspect) {
 
 /// The replica as the stage draws it. Its row has one cell for each key.
 pub(super) fn node_view(replica: &QuorumRegister, cluster: &Cluster) -> NodeView {
-    let (stable, status) = (&replica.stable, replica.status());
+    let stable = &replica.stable;
     let cells = (1..).zip(stable.versions.iter()).map(|(index, (_, it))| it.cell(index, cluster));
     let doing = replica.pending.last().map(|it| match (&it.phase, it.call.client) {
         (Phase::Query(_), client) => tr!("query for {client}", client),
         (Phase::Store(_), client) => tr!("store for {client}", client),
     });
+
     NodeView {
         badge: stable.timestamp(&stable.last_key).map(|it| it.shown(cluster)).unwrap_or_default(),
         doing: doing.unwrap_or_default(),
         log: cells.collect(),
-        ..NodeView::new(status, Glyph::Circle, "")
+        ..NodeView::new(replica.status(), Glyph::Circle, "")
     }
 }

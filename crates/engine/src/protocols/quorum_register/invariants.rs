@@ -35,7 +35,8 @@ struct Change<'a> {
 impl<'a> Change<'a> {
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<QuorumRegister>) -> Option<Self> {
         let node = witness.changed();
-        let (before, after) = (ghost.versions.get(&node)?, &witness.node(node)?.stable.versions);
+        let before = ghost.versions.get(&node)?;
+        let after = &witness.node(node)?.stable.versions;
         Some(Change { witness, before, after })
     }
 }
@@ -46,6 +47,7 @@ fn timestamp_monotonicity(&Change { witness, before, after }: &Change) -> Result
         let old = before.get(key).filter(|old| old.timestamp > new.timestamp);
         replaced = replaced.or(old.map(|old| (old.timestamp, new.timestamp)));
     });
+
     let Some((old, new)) = replaced else { return Ok(()) };
     let cluster = witness.cluster();
     Err(tr!(
@@ -58,8 +60,13 @@ fn timestamp_monotonicity(&Change { witness, before, after }: &Change) -> Result
 
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<QuorumRegister>) {
     let node = witness.changed();
+
     // A crash may lose a value that was not on disk yet.
-    let Some(replica) = witness.node(node) else { return drop(ghost.versions.remove(&node)) };
+    let Some(replica) = witness.node(node) else {
+        ghost.versions.remove(&node);
+        return;
+    };
+
     ghost.versions.insert(node, replica.stable.versions.clone());
     if !replica.pending.is_empty() {
         ghost.busy = node;

@@ -1,4 +1,4 @@
-//! The node: its profile and state, and the dispatch of its inputs.
+//! The node: its state, and the dispatch of its inputs.
 
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
@@ -55,7 +55,11 @@ impl Protocol for QuorumRegister {
     type Ghost = Ghost;
 
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        disk.versions.iter().for_each(|(_, version)| apply(version, out));
+        // The state machine is lost in a crash, so it is rebuilt from the disk.
+        for (_, version) in disk.versions.iter() {
+            apply(version, out);
+        }
+
         QuorumRegister { me, stable: disk, pending: Vec::new() }
     }
 
@@ -70,7 +74,7 @@ impl Protocol for QuorumRegister {
                 self.on_query_reply(from, call, version, out)
             }
             RegisterMessage::Store { call, key, version } => {
-                self.on_store(from, call, (key, version), out)
+                self.on_store(from, call, key, version, out)
             }
             RegisterMessage::StoreReply { call, timestamp } => {
                 self.on_store_reply(from, call, timestamp, out)

@@ -29,57 +29,86 @@ impl Persistent {
 }
 
 impl QuorumRegister {
+    /// Handles a Query, which is the first phase of a read or a write that another replica runs.
     pub(super) fn on_query(
         &self,
-        asker: NodeId,
+        sender: NodeId,
         call: CallId,
         key: String,
         out: &mut Outbox<Self>,
     ) {
+        // This replica may be stale, and cannot know it. The sender needs the timestamp to find the
+        // newest value in its quorum. A replica without a value replies too, so that it counts.
         let version = self.stable.versions.get(&key).cloned();
-        let write = version.as_ref().map(|it| Quoted(&it.write));
-        out.cite(&REPORT, facts![asker, key, write, timestamp = timestamp(version.as_ref())]);
-        out.send(asker, RegisterMessage::QueryReply { call, version });
+        let write = version.as_ref().map(|version| Quoted(&version.write));
+        let timestamp = timestamp(version.as_ref());
+        out.cite(&REPORT, facts![asker = sender, key, write, timestamp]);
+
+        // The reply names the client's call, so that it cannot count toward another operation.
+        out.send(sender, RegisterMessage::QueryReply { call, version });
     }
 
+    /// Handles a Store, which is the second phase of a write, or the write-back of a read.
     pub(super) fn on_store(
         &mut self,
         sender: NodeId,
         call: CallId,
-        (key, version): (String, Version),
+        key: String,
+        version: Version,
         out: &mut Outbox<Self>,
     ) {
-        let (timestamp, kept) = (version.timestamp, self.stable.timestamp(&key));
-        let unwritten = kept.is_none().then(|| key.clone());
-        let facts = facts![key, timestamp, kept, unwritten, write = Quoted(&version.write)];
-        let rule = if self.store(&key, &version, out) { &KEEP_NEWER } else { &IGNORE_OLDER };
-        out.cite(rule, facts);
-        let mut when = When::Now;
+        let timestamp = version.timestamp;
+        let stored = self.stable.timestamp(&key);
+        let unwritten = stored.is_none().then(|| key.clone());
+        let write = Quoted(&version.write);
+        let facts = facts![key, timestamp, kept = stored, unwritten, write];
+
+        // Only a higher timestamp replaces the stored value. Messages can arrive in any order, so a
+        // delayed Store could otherwise undo a newer write that has already completed.
+        if self.store_if_newer(&key, &version, out) {
+            out.cite(&KEEP_NEWER, facts);
+        } else {
+            out.cite(&IGNORE_OLDER, facts);
+        }
+
+        // The replica acknowledges in both cases, because the sender only needs to know that it has
+        // this timestamp or a higher one. The acknowledgment waits for the fsync, or else a crash
+        // could leave a completed write on less than a write quorum.
+        let reply = RegisterMessage::StoreReply { call, timestamp };
         if out.enforces(&PERSIST_BEFORE_ACK) {
             out.cite(&PERSIST_BEFORE_ACK, &[]);
-            when = When::AfterWrite;
+            out.send_when(sender, reply, When::AfterWrite);
+        } else {
+            out.send_when(sender, reply, When::Now);
         }
-        out.send_when(sender, RegisterMessage::StoreReply { call, timestamp }, when);
     }
 
     /// Stores a version if it is newer than the replica's own. Returns true if it was stored.
-    pub(super) fn store(&mut self, key: &str, version: &Version, out: &mut Outbox<Self>) -> bool {
-        let kept = self.stable.timestamp(key);
-        let replaces = match out.enforces(&KEEP_NEWER) {
-            true => Some(version.timestamp) > kept,
-            false => Some(version.timestamp) != kept,
-        };
-        if replaces {
-            self.stable.versions.insert(key.to_string(), version.clone());
-            self.stable.last_key = key.to_string();
-            out.write(self.stable.clone());
-            apply(version, out);
+    pub(super) fn store_if_newer(
+        &mut self,
+        key: &str,
+        version: &Version,
+        out: &mut Outbox<Self>,
+    ) -> bool {
+        // With the rule off, the last version to arrive wins, even if it is older.
+        let incoming = Some(version.timestamp);
+        let stored = self.stable.timestamp(key);
+        let replaces =
+            if out.enforces(&KEEP_NEWER) { incoming > stored } else { incoming != stored };
+        if !replaces {
+            return false;
         }
-        replaces
+
+        self.stable.versions.insert(key.to_string(), version.clone());
+        self.stable.last_key = key.to_string();
+        out.write(self.stable.clone());
+        apply(version, out);
+        true
     }
 }
 
-/// Puts a value into the node's state machine. There is no log, so the timestamp takes the place of an index.
+/// Applies a write to the state machine. There is no log, so the timestamp identifies the write in
+/// place of a log index.
 pub(super) fn apply(Version { timestamp, write }: &Version, out: &mut Outbox<QuorumRegister>) {
     let origin = Origin { epoch: timestamp.round, counter: timestamp.node.0.into() };
     out.effect(Effect::Apply { origin, command: write.clone(), answer: false, sessions: false });
