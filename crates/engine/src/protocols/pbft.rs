@@ -8,6 +8,7 @@
 //! whose message it has not received.
 
 mod about;
+mod agreement;
 mod card;
 mod certificate;
 mod checkpoints;
@@ -19,13 +20,16 @@ mod invariants;
 mod lies;
 mod log;
 mod message;
+mod new_view;
 mod node;
 mod options;
 mod ordering;
 mod profile;
+mod requests;
 mod retransmission;
 mod rules;
 mod signatures;
+mod state_transfer;
 mod view_change;
 
 pub use node::Pbft;

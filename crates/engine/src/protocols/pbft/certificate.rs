@@ -44,8 +44,8 @@ impl Phase {
         if self == Phase::Prepare { "Prepare" } else { "Commit" }
     }
 
-    /// The number of signatures that complete it.
-    pub fn needed(self, out: &Outbox<Pbft>) -> usize {
+    /// The number of signatures that complete it, which is 2f + 1 unless its rule is off.
+    pub fn quorum(self, out: &Outbox<Pbft>) -> usize {
         match self {
             Phase::Prepare if !out.enforces(&PREPARE_QUORUM) => 1,
             Phase::Commit if !out.enforces(&COMMIT_QUORUM) => faults(out.cluster()) + 1,
@@ -63,16 +63,14 @@ pub struct Certificate {
 }
 
 impl Certificate {
-    /// True if it has enough signatures, which must include the primary's PrePrepare in the prepare phase.
-    pub fn is_complete(&self, out: &Outbox<Pbft>) -> bool {
+    /// True if a replica accepts it as proof when another replica presents it.
+    pub fn is_valid(&self, out: &Outbox<Pbft>) -> bool {
+        // A prepared certificate must include the PrePrepare, which is the primary's signature.
         let primary = primary(self.assignment.view, out.cluster());
-        self.signers.len() >= self.phase.needed(out)
-            && (self.phase == Phase::Commit || self.signers.contains(primary))
-    }
+        let is_complete = self.signers.len() >= self.phase.quorum(out)
+            && (self.phase == Phase::Commit || self.signers.contains(primary));
 
-    /// True if a replica believes it when another replica presents it.
-    pub fn is_believed(&self, out: &Outbox<Pbft>) -> bool {
-        self.is_complete(out) || !out.enforces(&CHECK_CERTIFICATES)
+        is_complete || !out.enforces(&CHECK_CERTIFICATES)
     }
 }
 

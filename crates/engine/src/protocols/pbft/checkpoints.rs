@@ -1,4 +1,5 @@
-//! Checkpoints, §4.3. A stable checkpoint lets a replica discard its log, and bounds the size of a view change.
+//! Checkpoints, §4.3. A stable checkpoint lets a replica discard its log, and bounds the size of a
+//! view change.
 
 use super::certificate::CheckpointProof;
 use super::message::PbftMessage;
@@ -10,14 +11,14 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 
 impl Pbft {
-    /// The sequence number of its latest checkpoint, unless that is stable already.
+    /// The sequence number of the replica's latest checkpoint, unless that is stable already.
     pub(super) fn unstable_checkpoint(&self, out: &Outbox<Self>) -> Option<u64> {
         let last = self.stable.last_executed();
         let latest = last - last % out.settings().count(&CHECKPOINT_INTERVAL);
         (latest > self.stable.checkpoint.sequence).then_some(latest)
     }
 
-    /// The digest of its state after a sequence number, if it has come that far.
+    /// The digest of the replica's state after a sequence number, if it has executed that far.
     fn digest_at(&self, sequence: u64) -> Option<u64> {
         let executed = &self.stable.executed;
         (sequence <= executed.len() as u64).then(|| executed.prefix_digest(sequence as usize))
@@ -27,14 +28,25 @@ impl Pbft {
         PbftMessage::Checkpoint { sequence, digest: self.digest_at(sequence).unwrap_or_default() }
     }
 
-    /// Multicasts its latest checkpoint, if that comes after this sequence number.
-    pub(super) fn announce_checkpoint(&self, before: u64, out: &mut Outbox<Self>) {
-        if let Some(sequence) = self.unstable_checkpoint(out).filter(|it| *it > before) {
-            out.cite(&CHECKPOINT, facts![sequence]);
-            self.multicast(&self.checkpoint_message(sequence), out);
+    /// Multicasts a Checkpoint, if the requests that were just executed have reached one (§4.3).
+    /// A replica may discard its log only when it can prove its state to others, and the proof is
+    /// 2f + 1 Checkpoints with the same digest. Without them, the log would fill up.
+    pub(super) fn announce_checkpoint(&self, executed_before: u64, out: &mut Outbox<Self>) {
+        // A proof after every request would be expensive, so checkpoints are taken only at
+        // multiples of the checkpoint interval. A stable one needs no more signatures.
+        let Some(sequence) = self.unstable_checkpoint(out) else { return };
+
+        // The replica announced this checkpoint in the step that reached it.
+        if sequence <= executed_before {
+            return;
         }
+
+        out.cite(&CHECKPOINT, facts![sequence]);
+        self.multicast(&self.checkpoint_message(sequence), out);
     }
 
+    /// Handles a Checkpoint, in which the sender signs the digest of its state after a sequence
+    /// number (§4.3). The checkpoint becomes stable once 2f + 1 replicas have signed that digest.
     pub(super) fn on_checkpoint(
         &mut self,
         sender: NodeId,
@@ -42,57 +54,74 @@ impl Pbft {
         digest: u64,
         out: &mut Outbox<Self>,
     ) {
+        // The replica already has a proof for this checkpoint, or for a later one.
         if sequence <= self.stable.checkpoint.sequence {
-            return out.cite(&NOTHING_NEW, facts![kind = "Checkpoint", sender]);
+            out.cite(&NOTHING_NEW, facts![kind = "Checkpoint", sender]);
+            return;
         }
+
+        // If the replica has not executed this far, its status timer will ask for what it lacks.
         self.highest_seen = self.highest_seen.max(sequence);
-        let differs = self.digest_at(sequence).is_some_and(|own| own != digest);
-        out.cite(
-            &COUNT_CHECKPOINT,
-            facts![sender, sequence, differs = differs.then_some(sequence)],
-        );
-        match self.checkpoints.iter_mut().find(|it| (it.sequence, it.digest) == (sequence, digest))
-        {
-            Some(matching) => _ = matching.signers.insert(sender),
-            None => {
-                self.checkpoints.push(CheckpointProof { sequence, digest, signers: sender.into() })
-            }
+
+        // Honest replicas have the same state after the same requests, so the explanation points
+        // out a digest that differs from this replica's own.
+        let differs = self.digest_at(sequence).is_some_and(|own| own != digest).then_some(sequence);
+        out.cite(&COUNT_CHECKPOINT, facts![sender, sequence, differs]);
+
+        // Signatures are collected separately for each digest. Otherwise, a Checkpoint for a false
+        // state would help to prove the true one, or the other way around.
+        let matches = |it: &&mut CheckpointProof| it.sequence == sequence && it.digest == digest;
+        if let Some(proof) = self.checkpoints.iter_mut().find(matches) {
+            proof.signers.insert(sender);
+        } else {
+            self.checkpoints.push(CheckpointProof { sequence, digest, signers: sender.into() });
         }
     }
 
-    /// The unstable checkpoints of other replicas that match its own state, with its own signature added.
+    /// The unstable checkpoints that match the replica's own state, with its own signature added.
     fn matching_checkpoints(&self) -> impl Iterator<Item = CheckpointProof> {
         let matching =
             self.checkpoints.iter().filter(|it| self.digest_at(it.sequence) == Some(it.digest));
         matching.map(|it| CheckpointProof { signers: it.signers | self.me.into(), ..*it })
     }
 
-    /// The replicas that have signed the latest of those.
+    /// The replicas that have signed the latest unstable checkpoint that matches this one's state.
     pub(super) fn checkpoint_signers(&self) -> Option<NodeSet> {
         self.matching_checkpoints().max_by_key(|it| it.sequence).map(|it| it.signers)
     }
 
-    /// Makes a checkpoint stable once it has the same state itself, and a quorum of signatures.
-    pub(super) fn stabilize(&mut self, out: &mut Outbox<Self>) {
+    /// Makes a checkpoint stable once the replica has that state, and a quorum has signed it.
+    pub(super) fn try_to_stabilize_checkpoint(&mut self, out: &mut Outbox<Self>) {
         let complete = self.matching_checkpoints().filter(|it| it.is_complete(out.cluster()));
-        let proof = complete.max_by_key(|it| it.sequence);
-        proof.into_iter().for_each(|proof| self.adopt_checkpoint(proof, out));
+        if let Some(proof) = complete.max_by_key(|it| it.sequence) {
+            self.adopt_checkpoint(proof, out);
+        }
     }
 
-    /// Discards the log up to a checkpoint that has a proof, unless it has a later one.
+    /// Makes a checkpoint stable (§4.3). The caller has checked that its proof has 2f + 1 matching
+    /// signatures, so at least f + 1 honest replicas have executed every request up to it.
     pub(super) fn adopt_checkpoint(&mut self, proof: CheckpointProof, out: &mut Outbox<Self>) {
+        // A NewView or a State can carry an old proof, and the water marks must never move back.
         let CheckpointProof { sequence, signers, .. } = proof;
         if sequence <= self.stable.checkpoint.sequence {
             return;
         }
-        let behind = Some(self.stable.last_executed()).filter(|last| *last < sequence);
+
+        // A proof from another replica can be ahead of this one, which must then fetch the state.
+        let last_executed = self.stable.last_executed();
+        let behind = (last_executed < sequence).then_some(last_executed);
         out.cite(&STABLE_CHECKPOINT, facts![sequence, signers, behind]);
+
+        // No replica needs the messages up to here any more. A view change starts after the
+        // checkpoint, and a replica that is behind can fetch the state instead.
         for (covered, _) in self.stable.log.clone().range(..=sequence) {
             self.stable.log.remove(covered);
         }
         self.votes.retain(|number, _| *number > sequence);
         self.checkpoints.retain(|it| it.sequence > sequence);
+
+        // Both water marks are measured from the stable checkpoint, so this makes room in the log.
         self.stable.checkpoint = proof;
-        self.write(out);
+        self.persist(out);
     }
 }

@@ -134,7 +134,7 @@ fn is_down(now: &Now) -> Option<Claim> {
 }
 
 fn is_unassigned(now: &Now) -> Option<Claim> {
-    let mut waiting = honest(now).flat_map(|it| &it.waiting);
+    let mut waiting = honest(now).flat_map(|it| &it.pending);
     let request = waiting.find(|request| honest(now).all(|it| !it.has_executed(request)))?;
     now.claim(facts![request = Named(request, msg!("The request"), None)])
 }

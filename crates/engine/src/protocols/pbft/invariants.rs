@@ -66,12 +66,17 @@ impl<'a> Change<'a> {
 
 /// The number of requests that were executed before, and the slots that have changed since.
 fn news<'a>(before: Option<&Persistent>, now: &'a Persistent) -> (usize, Vec<&'a Slot>) {
-    let (empty, mut slots) = (SharedMap::default(), Vec::new());
+    let empty = SharedMap::default();
     let log = before.map_or(&empty, |it| &it.log);
+    let mut slots = Vec::new();
     now.log.visit_unshared(log, &mut |sequence, slot| {
-        slots.extend(Some(slot).filter(|slot| log.get(sequence) != Some(slot)));
+        if log.get(sequence) != Some(slot) {
+            slots.push(slot);
+        }
     });
-    (before.map_or(0, |it| it.executed.len().min(now.executed.len())), slots)
+
+    let executed = before.map_or(0, |it| it.executed.len().min(now.executed.len()));
+    (executed, slots)
 }
 
 /// The executions after the first few, with their sequence numbers.
@@ -84,7 +89,9 @@ fn quoted(request: &Command) -> String {
 }
 
 fn execution_safety(change: &Change) -> Result<(), String> {
-    let (Change { ghost, stable, .. }, name) = (change, change.name());
+    let Change { ghost, stable, .. } = change;
+    let name = change.name();
+
     let mut effects = LiteMap::<CallId, u64>::new();
     for (sequence, Execution { request, is_repeat }) in executions(stable, change.executed) {
         if let Some((first, other)) = ghost.executed.get(sequence as usize - 1)
@@ -99,6 +106,8 @@ fn execution_safety(change: &Change) -> Result<(), String> {
                 other = quoted(other)
             ));
         }
+
+        // The request may have taken effect before, in this step or in an earlier one.
         let Some(call) = request.call().filter(|_| !is_repeat) else { continue };
         let earlier = effects.insert(call, sequence).or(ghost.effects.get(&call).copied());
         if let Some(earlier) = earlier.filter(|it| *it != sequence) {
@@ -115,23 +124,31 @@ fn execution_safety(change: &Change) -> Result<(), String> {
 }
 
 fn commit_safety(change: &Change) -> Result<(), String> {
-    let (witness, cluster) = (change.witness, change.witness.cluster());
+    let witness = change.witness;
+    let cluster = witness.cluster();
+
     // With too many liars, a fixed f + 1 would fail before any of them has lied.
-    let needed =
-        (faults(cluster) + 1).min(quorum(cluster).saturating_sub(cluster.byzantine().len()));
-    for Certificate { assignment, .. } in change.slots.iter().filter_map(|it| it.committed.as_ref())
-    {
-        let has_it = |node: &NodeId| {
+    let honest_in_quorum = quorum(cluster).saturating_sub(cluster.byzantine().len());
+    let needed = (faults(cluster) + 1).min(honest_in_quorum);
+
+    let committed = change.slots.iter().filter_map(|it| it.committed.as_ref());
+    for Certificate { assignment, .. } in committed {
+        let has_prepared = |node: &NodeId| {
             let stable = witness.node(*node).map_or(witness.disk(*node), |it| &it.stable);
             let own = stable.log.get(&assignment.sequence).and_then(|it| it.prepared.as_ref());
             stable.checkpoint.sequence >= assignment.sequence
                 || own.is_some_and(|it| it.assignment == *assignment)
         };
-        let earlier =
-            change.ghost.preparers(assignment, cluster).filter(|it| *it.0 == assignment.request);
-        let all =
-            earlier.fold(cluster.nodes().filter(has_it).collect(), |all: NodeSet, it| all | it.1);
-        let have = (all - cluster.byzantine()).len();
+        let mut preparers: NodeSet = cluster.nodes().filter(has_prepared).collect();
+
+        // A replica may since have replaced its certificate with one from a later view.
+        for (request, nodes) in change.ghost.preparers(assignment, cluster) {
+            if *request == assignment.request {
+                preparers = preparers | nodes;
+            }
+        }
+
+        let have = (preparers - cluster.byzantine()).len();
         if have < needed {
             return Err(tr!(
                 "{name} commits {request}, but only {have} of the {needed} honest replicas that a view change relies on have prepared it.",
@@ -147,8 +164,9 @@ fn commit_safety(change: &Change) -> Result<(), String> {
 
 fn prepare_uniqueness(change: &Change) -> Result<(), String> {
     let cluster = change.witness.cluster();
-    for Certificate { assignment, .. } in change.slots.iter().filter_map(|it| it.prepared.as_ref())
-    {
+
+    let prepared = change.slots.iter().filter_map(|it| it.prepared.as_ref());
+    for Certificate { assignment, .. } in prepared {
         let mut rivals =
             change.ghost.preparers(assignment, cluster).filter(|it| *it.0 != assignment.request);
         if let Some((other, first)) =
@@ -175,7 +193,8 @@ impl Ghost {
         it: &Assignment,
         cluster: &Cluster,
     ) -> impl Iterator<Item = (&Command, NodeSet)> {
-        let (all, liars) = (self.prepared.get(&(it.sequence, it.view)), cluster.byzantine());
+        let all = self.prepared.get(&(it.sequence, it.view));
+        let liars = cluster.byzantine();
         all.into_iter().flatten().map(move |(request, nodes)| (request, *nodes - liars))
     }
 
@@ -196,11 +215,17 @@ impl Ghost {
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Pbft>) {
     let node = witness.changed();
     let Some(replica) = witness.node(node) else { return };
-    // A request from a client is not a message of the protocol, so it is recorded from the replica's own list.
-    replica.waiting.last().into_iter().for_each(|it| ghost.received.add_request(node, it));
+
+    // A client's request is not a message of the protocol, so it is read from the replica's list.
+    if let Some(request) = replica.pending.last() {
+        ghost.received.add_request(node, request);
+    }
+
+    // The invariants say nothing about a liar's state.
     if !witness.cluster().is_honest(node) {
         return;
     }
+
     let (known, slots) = news(ghost.replicas.get(&node), &replica.stable);
     for (sequence, it) in executions(&replica.stable, known) {
         if sequence > ghost.executed.len() as u64 {
@@ -210,6 +235,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Pbft>) {
             }
         }
     }
+
     for Certificate { assignment, .. } in slots.iter().filter_map(|it| it.prepared.as_ref()) {
         let all =
             ghost.prepared.get_or_insert_with((assignment.sequence, assignment.view), Vec::new);
@@ -218,6 +244,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Pbft>) {
             None => all.push((assignment.request.clone(), node.into())),
         }
     }
+
     ghost.replicas.insert(node, replica.stable.clone());
 }
 

@@ -3,8 +3,8 @@
 use super::certificate::{Assignment, Certificate, Phase, primary};
 use super::log::Execution;
 use super::message::{NewView, PbftMessage, State, ViewChange};
+use super::new_view::required_pre_prepares;
 use super::node::Pbft;
-use super::view_change::carried_over;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation, in_sentence};
 use crate::protocol::lies::{Choice, Field, Form, Liar, Lies, invented, number};
@@ -52,9 +52,11 @@ fn replacements(own: &Command, liar: &Sender) -> Vec<Choice> {
     let real = other_request(liar, liar.me, Some(own)).map(Command::to_string);
     let real = real
         .map(|it| Choice::new(tr!("Send {command} instead", command = quoted(&it)), "request", it));
+
     let fake = invented(own.operation());
     let fake =
         Choice::new(tr!("Invent the request {command}", command = quoted(&fake)), "request", fake);
+
     real.into_iter().chain([fake]).collect()
 }
 
@@ -79,6 +81,7 @@ fn names(nodes: NodeSet, liar: &Sender) -> String {
 
 fn vote_menu(phase: Phase, own: &Assignment, signer: NodeId, liar: &Sender) -> Vec<Choice> {
     let cluster = liar.witness.cluster();
+
     // The most harmful vote confirms what the receiver has been told.
     let theirs = liar.witness.disk(liar.to).accepted_at(own.sequence).map(|it| &it.request);
     let other = theirs.filter(|it| it.operation() != own.request.operation());
@@ -87,15 +90,20 @@ fn vote_menu(phase: Phase, own: &Assignment, signer: NodeId, liar: &Sender) -> V
     let other = other.map_or_else(|| invented(own.request.operation()), Command::to_string);
     let label = tr!("Vote for {command} instead", command = quoted(&other));
     let mut menu = vec![Choice::new(label, "request", other)];
+
     menu.extend(renumberings(own));
+
     if let Some(victim) = cluster.nodes().rfind(|it| ![signer, liar.to].contains(it)) {
-        let (node, held) =
-            (cluster.name(victim), liar.ghost.received.available(liar.me, phase, own, cluster));
-        let label = match held.contains(victim)
-            && (phase == Phase::Commit || victim != primary(own.view, cluster))
-        {
-            true => tr!("Replay {node}'s {kind}", node, kind = phase.name()),
-            false => tr!("Sign as {node}", node),
+        let node = cluster.name(victim);
+        let held = liar.ghost.received.available(liar.me, phase, own, cluster);
+
+        // The primary's signature in the prepare phase is a PrePrepare, which is no vote to replay.
+        let can_replay = held.contains(victim)
+            && (phase == Phase::Commit || victim != primary(own.view, cluster));
+        let label = if can_replay {
+            tr!("Replay {node}'s {kind}", node, kind = phase.name())
+        } else {
+            tr!("Sign as {node}", node)
         };
         menu.push(Choice::new(label, "signer", node));
     }
@@ -107,16 +115,19 @@ fn view_change_menu(change: &ViewChange, liar: &Sender) -> Vec<Choice> {
     let mut menu = Vec::from_iter(
         last.map(|_| Choice::new(tr!("Hide the prepared requests"), "prepared", "none")),
     );
+
     let other = other_request(liar, liar.me, last.map(|it| &it.assignment.request));
     let other = other.map_or_else(|| invented(&Operation::Noop), Command::to_string);
     let label = tr!("Claim that {command} was prepared", command = quoted(&other));
     menu.push(Choice::new(label, "prepared", other));
+
     if let Some(&Certificate { signers, .. }) = last
         && let Some(absent) = liar.witness.cluster().nodes().find(|it| !signers.contains(*it))
     {
         let label = tr!("Add {node}'s signature", node = liar.witness.cluster().name(absent));
         menu.push(Choice::new(label, "signers", names(signers | absent.into(), liar)));
     }
+
     menu.push(claim_view(change.view + 1));
     menu
 }
@@ -132,6 +143,7 @@ fn new_view_menu(new: &NewView, liar: &Sender) -> Vec<Choice> {
         menu.extend(replacements(&last.request, liar));
         menu.push(Choice::new(tr!("Hide its own prepared requests"), "prepared", "none"));
     }
+
     let others = new.view_changes.iter().filter(|it| it.signer != liar.me);
     if let Some(witness) = others.max_by_key(|it| it.prepared.len()).map(|it| it.signer) {
         let label =
@@ -208,7 +220,9 @@ fn change_view_change(
         }
         ("signers", text) => {
             let signers = nodes(text, liar)?;
-            it.prepared.last_mut().into_iter().for_each(|last| last.signers = signers);
+            if let Some(last) = it.prepared.last_mut() {
+                last.signers = signers;
+            }
         }
         _ => it.view = number(change)?,
     }
@@ -220,13 +234,17 @@ fn change_new_view(it: &mut NewView, change: (&str, &str), liar: &Sender) -> Res
         ("request", text) => {
             let last = it.pre_prepares.iter_mut().rfind(|it| !it.request.is_internal());
             let request = request(text, liar)?;
-            last.into_iter().for_each(|last| last.request = request.clone());
+            if let Some(last) = last {
+                last.request = request;
+            }
             return Ok(());
         }
         ("signers", text) => {
             let signers = nodes(text, liar)?;
-            // A ViewChange that the message lacks has to be made up, and the check of signatures refuses it.
-            let (view, checkpoint) = (it.view, Default::default());
+
+            // A ViewChange that the message lacks is made up, and then fails the signature check.
+            let view = it.view;
+            let checkpoint = Default::default();
             let made_up =
                 |signer| Rc::new(ViewChange { view, checkpoint, prepared: Vec::new(), signer });
             it.view_changes.extend((signers - it.signers()).iter().map(made_up));
@@ -238,7 +256,9 @@ fn change_new_view(it: &mut NewView, change: (&str, &str), liar: &Sender) -> Res
             }
         }
     }
-    it.pre_prepares = carried_over(it.view, &it.view_changes, true);
+
+    // The PrePrepares must follow from the changed ViewChanges, or the backups would notice.
+    it.pre_prepares = required_pre_prepares(it.view, &it.view_changes, true);
     Ok(())
 }
 
@@ -256,7 +276,9 @@ fn change_state(state: &mut State, request: Command, liar: &Sender) {
 }
 
 fn tell(message: &mut PbftMessage, change: (&str, &str), liar: &Sender) -> Result<(), String> {
-    let ((field, text), cluster) = (change, liar.witness.cluster());
+    let (field, text) = change;
+    let cluster = liar.witness.cluster();
+
     match &mut *message {
         PbftMessage::Vote(.., signer) if field == "signer" => *signer = cluster.given_node(text)?,
         PbftMessage::PrePrepare(it) | PbftMessage::Vote(_, it, _) => match field {
@@ -271,5 +293,6 @@ fn tell(message: &mut PbftMessage, change: (&str, &str), liar: &Sender) -> Resul
         PbftMessage::Status(status) => status.executed = number(change)?,
         PbftMessage::State(it) => change_state(Rc::make_mut(it), request(text, liar)?, liar),
     }
+
     liar.ghost.received.check(liar.me, message, cluster)
 }

@@ -1,6 +1,6 @@
 //! A replica's durable state: its view, its log, its stable checkpoint, and the requests that it has executed.
 
-use super::certificate::{Assignment, Certificate, CheckpointProof};
+use super::certificate::{Assignment, Certificate, CheckpointProof, Phase};
 use super::message::NewView;
 use crate::protocol::command::Command;
 use crate::protocol::shared_map::SharedMap;
@@ -45,16 +45,24 @@ pub struct Slot {
 }
 
 impl Slot {
-    /// The assignment that the replica goes by.
+    /// The assignment to show: the committed one, or else the accepted or the prepared one.
     pub fn assignment(&self) -> Option<&Assignment> {
-        let [prepared, committed] =
-            [&self.prepared, &self.committed].map(|it| it.as_ref().map(|it| &it.assignment));
+        let prepared = self.prepared.as_ref().map(|it| &it.assignment);
+        let committed = self.committed.as_ref().map(|it| &it.assignment);
         committed.or(self.accepted.as_ref()).or(prepared)
     }
 
     /// True if the replica has prepared the assignment that it accepted.
     pub fn is_prepared(&self) -> bool {
         self.prepared.as_ref().is_some_and(|it| Some(&it.assignment) == self.accepted.as_ref())
+    }
+
+    /// True if the replica needs no more votes in this phase.
+    pub fn has_completed(&self, phase: Phase) -> bool {
+        match phase {
+            Phase::Prepare => self.is_prepared(),
+            Phase::Commit => self.committed.is_some(),
+        }
     }
 }
 

@@ -35,17 +35,17 @@ pub struct Pbft {
     /// The service, which remembers each client's last timestamp and reply.
     pub(super) service: KeyValue,
     /// The requests that it has received and not executed, oldest first.
-    pub(super) waiting: Vec<Command>,
+    pub(super) pending: Vec<Command>,
     /// The Prepares and Commits that it has received, by sequence number. Those that match share a certificate.
     pub(super) votes: LiteMap<u64, Vec<Certificate>>,
     /// The PrePrepares that have overtaken the NewView of their view.
-    pub(super) early: Vec<Assignment>,
+    pub(super) early_pre_prepares: Vec<Assignment>,
     /// The Checkpoints that it has received for sequence numbers above its stable checkpoint.
     pub(super) checkpoints: Vec<CheckpointProof>,
     /// The latest ViewChange of each other replica.
     pub(super) view_changes: LiteMap<NodeId, Rc<ViewChange>>,
     /// The number of view changes that it has started since it last executed a request.
-    pub(super) attempts: u32,
+    pub(super) view_change_attempts: u32,
     /// The highest sequence number in any message since it last sent its status.
     pub(super) highest_seen: u64,
     /// Its last write, until the disk has it.
@@ -81,8 +81,8 @@ impl Pbft {
         self.primary == self.me && !self.stable.is_changing
     }
 
-    /// Writes the durable state. The messages of this step wait for it.
-    pub(super) fn write(&mut self, out: &mut Outbox<Self>) {
+    /// Writes the durable state. The messages of this step are sent only once it is on disk.
+    pub(super) fn persist(&mut self, out: &mut Outbox<Self>) {
         self.unsynced = Some(out.write(self.stable.clone()));
     }
 
@@ -97,9 +97,16 @@ impl Pbft {
         }
     }
 
-    fn keep_timer(&mut self, timer: PbftTimer, length: Option<Micros>, out: &mut Outbox<Self>) {
-        let Some(length) = length else { return self.stop_timer(timer, out) };
-        if !std::mem::replace(&mut self.timers[timer as usize], true) {
+    /// Starts a timer unless it is already running, or stops it if it has no length.
+    fn update_timer(&mut self, timer: PbftTimer, length: Option<Micros>, out: &mut Outbox<Self>) {
+        let Some(length) = length else {
+            self.stop_timer(timer, out);
+            return;
+        };
+
+        // Restarting a running timer would let any stream of messages postpone it forever.
+        let was_running = std::mem::replace(&mut self.timers[timer as usize], true);
+        if !was_running {
             out.set_timer(timer, length..=length);
         }
     }
@@ -108,19 +115,28 @@ impl Pbft {
     fn finish_step(&mut self, out: &mut Outbox<Self>) {
         self.complete_phases(out);
         self.execute_committed(out);
-        self.stabilize(out);
-        self.assign_waiting(out);
+        self.try_to_stabilize_checkpoint(out);
+        self.assign_sequence_numbers(out);
+        self.update_timers(out);
+    }
 
-        let expects_progress = match self.stable.is_changing {
-            true => self.supporters().len() >= quorum(out.cluster()),
-            false => !self.is_primary() && !self.waiting.is_empty(),
+    fn update_timers(&mut self, out: &mut Outbox<Self>) {
+        // A view can begin only once a quorum has asked for it. If the timer ran before that, an
+        // isolated replica would race through the views, far ahead of the others (§4.5.2).
+        let expects_progress = if self.stable.is_changing {
+            self.view_change_senders().len() >= quorum(out.cluster())
+        } else {
+            !self.is_primary() && !self.pending.is_empty()
         };
-        let doublings = self.attempts.saturating_sub(1).min(DOUBLINGS_MAX);
+
+        // The timers double with each failed view change, so that a slow view gets time to begin.
+        let doublings = self.view_change_attempts.saturating_sub(1).min(DOUBLINGS_MAX);
         let length = |option| out.settings().length(option).map(|it| Micros(it.0 << doublings));
         let timeout = length(&VIEW_CHANGE_TIMEOUT).filter(|_| expects_progress);
-        let interval = length(&STATUS_INTERVAL).filter(|_| self.is_unfinished(out));
-        self.keep_timer(PbftTimer::ViewChange, timeout, out);
-        self.keep_timer(PbftTimer::Status, interval, out);
+        let interval = length(&STATUS_INTERVAL).filter(|_| self.has_unfinished_work(out));
+
+        self.update_timer(PbftTimer::ViewChange, timeout, out);
+        self.update_timer(PbftTimer::Status, interval, out);
     }
 }
 
@@ -151,12 +167,12 @@ impl Protocol for Pbft {
             primary: primary(disk.view, out.cluster()),
             stable: disk,
             service: KeyValue::default(),
-            waiting: Vec::new(),
+            pending: Vec::new(),
             votes: LiteMap::new(),
-            early: Vec::new(),
+            early_pre_prepares: Vec::new(),
             checkpoints: Vec::new(),
             view_changes: LiteMap::new(),
-            attempts: 0,
+            view_change_attempts: 0,
             highest_seen: 0,
             unsynced: None,
             timers: [false; 2],
@@ -165,13 +181,23 @@ impl Protocol for Pbft {
         replica
     }
 
+    /// Resumes after a crash. The replica persisted its view and its log before it sent any message
+    /// that depends on them, and has just read them back. If it had forgotten them, it could vote
+    /// for two requests with one sequence number, as a faulty replica would.
     fn on_restart(&mut self, out: &mut Outbox<Self>) {
         out.cite(&RESTART, facts![view = self.stable.view]);
-        // The others may have gone on while it was down, so it sends its status once in any case.
+
+        // The others may have moved on while the replica was down. It assumes that it is behind, so
+        // that it asks them at least once for what it has missed.
         self.highest_seen = u64::MAX;
-        for assignment in self.stable.clone().accepted() {
-            self.await_request(&assignment.request);
+
+        // The list of pending requests was only in memory. The replica rebuilds it from its log, or
+        // else it would not suspect a primary that leaves those requests unfinished.
+        for pre_prepare in self.stable.clone().accepted() {
+            self.add_pending(&pre_prepare.request);
         }
+
+        // This continues any work that the log allows, and starts the timers.
         self.finish_step(out);
     }
 
@@ -181,7 +207,11 @@ impl Protocol for Pbft {
     }
 
     fn on_message(&mut self, from: NodeId, message: PbftMessage, out: &mut Outbox<Self>) {
-        self.highest_seen = message.assignment().map_or(0, |it| it.sequence).max(self.highest_seen);
+        // Even a message that the replica must ignore can show that it has fallen behind.
+        if let Some(assignment) = message.assignment() {
+            self.highest_seen = self.highest_seen.max(assignment.sequence);
+        }
+
         match message {
             PbftMessage::Forward(request) => self.on_client_request(request, false, out),
             PbftMessage::PrePrepare(assignment) => self.on_pre_prepare(from, assignment, out),
@@ -191,11 +221,12 @@ impl Protocol for Pbft {
             PbftMessage::Checkpoint { sequence, digest } => {
                 self.on_checkpoint(from, sequence, digest, out)
             }
-            PbftMessage::ViewChange(change) => self.on_view_change(change, out),
-            PbftMessage::NewView(new) => self.on_new_view(new, out),
+            PbftMessage::ViewChange(view_change) => self.on_view_change(view_change, out),
+            PbftMessage::NewView(new_view) => self.on_new_view(new_view, out),
             PbftMessage::Status(status) => self.on_status(from, status, out),
             PbftMessage::State(state) => self.on_state(from, &state, out),
         }
+
         self.finish_step(out);
     }
 

@@ -1,243 +1,126 @@
-//! The normal case, §4.2: the pre-prepare, prepare and commit phases.
+//! The pre-prepare phase at a backup, §4.2, and the checks that all three phases share.
 
-use super::certificate::{Assignment, Certificate, Phase, primary};
+use super::certificate::{Assignment, Phase, primary};
 use super::message::PbftMessage;
 use super::node::Pbft;
 use super::options::CHECKPOINT_INTERVAL;
 use super::rules::*;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::Command;
+use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::Outbox;
 
 impl Pbft {
-    /// Handles a request that comes from its client, or that a backup has relayed.
-    pub(super) fn on_client_request(
-        &mut self,
-        request: Command,
-        is_direct: bool,
-        out: &mut Outbox<Self>,
-    ) {
-        if self.has_executed(&request) {
-            return self.repeat_reply(&request, is_direct, out);
-        }
-        self.await_request(&request);
-        let (quoted, primary) = (Quoted(&request), self.primary);
-        if self.is_assigned(&request) || self.stable.is_changing {
-            out.cite(&AWAIT_REQUEST, facts![request = quoted]);
-        } else if self.is_primary() {
-            if self.next_sequence(out).is_none() {
-                out.cite(&LOG_IS_FULL, facts![request = quoted, high = self.high_water_mark(out)]);
-            }
-        } else if is_direct {
-            out.cite(&RELAY, facts![request = quoted, primary]);
-            out.send(primary, PbftMessage::Forward(request));
-        } else {
-            out.cite(&AWAIT_REQUEST, facts![request = quoted]);
-        }
-    }
-
-    /// Remembers a client's request until it is executed.
-    pub(super) fn await_request(&mut self, request: &Command) {
-        let is_new = !self.has_executed(request) && !self.waiting.contains(request);
-        self.waiting.extend((is_new && request.call().is_some()).then(|| request.clone()));
-    }
-
-    fn is_assigned(&self, request: &Command) -> bool {
-        self.stable.accepted().any(|it| it.request == *request)
-    }
-
-    fn high_water_mark(&self, out: &Outbox<Self>) -> u64 {
+    /// The highest sequence number that the replica accepts, which the paper calls H.
+    pub(super) fn high_water_mark(&self, out: &Outbox<Self>) -> u64 {
         self.stable.checkpoint.sequence + 2 * out.settings().count(&CHECKPOINT_INTERVAL)
     }
 
-    /// The next sequence number, unless it is above the high water mark.
-    fn next_sequence(&self, out: &Outbox<Self>) -> Option<u64> {
-        let last = self.stable.accepted().next_back().map(|it| it.sequence);
-        let next = last.unwrap_or(self.stable.checkpoint.sequence) + 1;
-        (next <= self.high_water_mark(out)).then_some(next)
-    }
-
-    /// The primary assigns sequence numbers to the waiting requests, as far as the water marks allow.
-    pub(super) fn assign_waiting(&mut self, out: &mut Outbox<Self>) {
-        while self.is_primary()
-            && let Some(sequence) = self.next_sequence(out)
-            && let Some(request) = self.waiting.iter().find(|it| !self.is_assigned(it)).cloned()
-        {
-            let view = self.stable.view;
-            out.cite(&PRE_PREPARE, facts![request = Quoted(&request), sequence, view]);
-            let assignment = Assignment { view, sequence, request };
-            self.multicast(&PbftMessage::PrePrepare(assignment.clone()), out);
-            self.stable.slot(sequence).accepted = Some(assignment);
-            self.write(out);
-        }
-    }
-
-    /// True unless a message is from an earlier view, or outside the water marks.
-    fn is_current(
+    /// Checks the view and the sequence number of a PrePrepare, a Prepare or a Commit (§4.2).
+    /// Returns false if the replica must ignore the message.
+    pub(super) fn check_view_and_sequence(
         &self,
-        (sender, kind): (NodeId, &'static str),
+        sender: NodeId,
+        kind: &'static str,
         &Assignment { view, sequence, .. }: &Assignment,
         out: &mut Outbox<Self>,
     ) -> bool {
-        let (low, high) = (self.stable.checkpoint.sequence, self.high_water_mark(out));
+        // A ViewChange reports only what its sender has prepared so far. If replicas kept voting in
+        // a view that they have left, a request could commit without the new primary knowing.
         if view < self.stable.view {
             out.cite(&OLD_VIEW, facts![kind, sender, view, own = self.stable.view]);
-        } else if sequence <= low || sequence > high {
-            out.cite(&WATER_MARKS, facts![kind, sender, sequence, first = low + 1, high]);
-        } else {
-            return true;
+            return false;
         }
-        false
+
+        // The stable checkpoint has settled every number up to the low water mark, and that part of
+        // the log is gone. The high water mark bounds the log, and keeps a faulty primary from
+        // exhausting the sequence numbers by choosing a huge one.
+        let low = self.stable.checkpoint.sequence;
+        let high = self.high_water_mark(out);
+        if sequence <= low || sequence > high {
+            out.cite(&WATER_MARKS, facts![kind, sender, sequence, first = low + 1, high]);
+            return false;
+        }
+
+        true
     }
 
-    fn has_entered(&self, view: u64) -> bool {
+    /// True if this is the replica's view, and the view change that leads to it is over.
+    pub(super) fn has_entered(&self, view: u64) -> bool {
         view == self.stable.view && !self.stable.is_changing
     }
 
+    /// Handles a PrePrepare, which proposes a sequence number for a request (§4.2).
     pub(super) fn on_pre_prepare(
         &mut self,
         sender: NodeId,
         assignment: Assignment,
         out: &mut Outbox<Self>,
     ) {
-        let (Assignment { view, sequence, .. }, kind) = (assignment.clone(), "PrePrepare");
-        if !self.is_current((sender, kind), &assignment, out) {
+        let Assignment { view, sequence, .. } = assignment;
+        let kind = "PrePrepare";
+
+        // The replica no longer votes in earlier views, and logs nothing outside its water marks.
+        if !self.check_view_and_sequence(sender, kind, &assignment, out) {
             return;
         }
+
+        // If any replica could propose, a faulty backup could send conflicting PrePrepares, and
+        // stall a view whose primary is honest.
         if sender != primary(view, out.cluster()) {
-            return out.cite(&ONLY_THE_PRIMARY, facts![sender, view]);
+            out.cite(&ONLY_THE_PRIMARY, facts![sender, view]);
+            return;
         }
+
+        // The PrePrepare has overtaken its NewView, which may reserve this number for a request
+        // from an earlier view. The replica handles it again once it has entered the view.
         if !self.has_entered(view) {
             out.cite(&LATER_VIEW, facts![kind, sender, view]);
-            return self.early.extend((!self.early.contains(&assignment)).then_some(assignment));
+            if !self.early_pre_prepares.contains(&assignment) {
+                self.early_pre_prepares.push(assignment);
+            }
+            return;
         }
+
+        // A duplicate needs no second Prepare.
+        let accepted = self.stable.accepted_at(sequence);
+        if accepted == Some(&assignment) {
+            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            return;
+        }
+
+        // A faulty primary can give two requests the same number. Any two quorums share an honest
+        // replica, so only one of the requests can be prepared, provided that it votes only once.
         let request = Quoted(&assignment.request);
-        match self.stable.accepted_at(sequence) {
-            Some(own) if *own == assignment => out.cite(&NOTHING_NEW, facts![kind, sender]),
-            Some(own) if out.enforces(&ONE_PRE_PREPARE) => {
-                let own = Quoted(&own.request);
-                out.cite(&ONE_PRE_PREPARE, facts![request, own, sequence, view]);
-            }
-            _ => {
-                out.cite(&PREPARE, facts![request, sequence]);
-                self.accept(assignment, out);
-                self.write(out);
-            }
+        if let Some(accepted) = accepted
+            && out.enforces(&ONE_PRE_PREPARE)
+        {
+            let own = Quoted(&accepted.request);
+            out.cite(&ONE_PRE_PREPARE, facts![request, own, sequence, view]);
+            return;
         }
+
+        // The primary may have told the other backups something else, so they compare through their
+        // Prepares. The vote is persisted first, so that a restart cannot lead to a second one.
+        out.cite(&PREPARE, facts![request, sequence]);
+        self.accept_and_send_prepare(assignment, out);
+        self.persist(out);
     }
 
-    /// Adds a PrePrepare to the log. A backup also sends its Prepare.
-    pub(super) fn accept(&mut self, assignment: Assignment, out: &mut Outbox<Self>) {
-        self.await_request(&assignment.request);
-        if !self.is_primary() {
-            self.multicast(&PbftMessage::Vote(Phase::Prepare, assignment.clone(), self.me), out);
-        }
-        let sequence = assignment.sequence;
-        self.stable.slot(sequence).accepted = Some(assignment);
-    }
-
-    pub(super) fn on_vote(
+    /// Adds a PrePrepare to the log. A backup also multicasts its Prepare.
+    pub(super) fn accept_and_send_prepare(
         &mut self,
-        sender: NodeId,
-        phase: Phase,
         assignment: Assignment,
         out: &mut Outbox<Self>,
     ) {
-        let (Assignment { view, sequence, .. }, kind) = (assignment.clone(), phase.name());
-        if !self.is_current((sender, kind), &assignment, out) {
-            return;
-        }
-        if phase == Phase::Prepare && sender == primary(view, out.cluster()) {
-            return out.cite(&ONLY_BACKUPS_PREPARE, facts![sender, view]);
-        }
-        let votes = self.votes.entry(sequence).or_default();
-        let is_new =
-            match votes.iter_mut().find(|it| it.phase == phase && it.assignment == assignment) {
-                Some(matching) => matching.signers.insert(sender),
-                None => {
-                    let (assignment, signers) = (assignment.clone(), sender.into());
-                    votes.push(Certificate { phase, assignment, signers });
-                    true
-                }
-            };
-        let slot = self.stable.log.get(&sequence).cloned().unwrap_or_default();
-        let is_over =
-            if phase == Phase::Prepare { slot.is_prepared() } else { slot.committed.is_some() };
-        let request = Quoted(&assignment.request);
-        match &slot.accepted {
-            _ if !self.has_entered(view) => out.cite(&LATER_VIEW, facts![kind, sender, view]),
-            Some(own) if *own != assignment && out.enforces(&MATCHING_VOTES) => {
-                let own = Quoted(&own.request);
-                out.cite(&MATCHING_VOTES, facts![kind, sender, request, own, sequence]);
-            }
-            _ if is_over || !is_new => out.cite(&NOTHING_NEW, facts![kind, sender]),
-            None => out.cite(&EARLY_VOTE, facts![kind, sender, sequence]),
-            Some(own) => {
-                // The primary's signature in the prepare phase is its PrePrepare, which is not counted among the Prepares.
-                let others = usize::from(phase == Phase::Prepare);
-                let have = self.signers(phase, own, out.enforces(&MATCHING_VOTES)).len() - others;
-                let needed = phase.needed(out) - others;
-                let progress = (have < needed).then_some(have);
-                out.cite(&COUNT_VOTE, facts![kind, sender, request, have = progress, needed]);
-            }
-        }
-    }
+        // The request may be new to this replica, which must notice if it is never executed.
+        self.add_pending(&assignment.request);
 
-    /// The replicas whose signatures it holds for an assignment that it has accepted, including its own.
-    pub(super) fn signers(&self, phase: Phase, accepted: &Assignment, must_match: bool) -> NodeSet {
-        let counts = |it: &&Certificate| {
-            (it.phase, it.assignment.view) == (phase, accepted.view)
-                && (it.assignment == *accepted || !must_match)
-        };
-        let received = self.votes.get(&accepted.sequence).into_iter().flatten().filter(counts);
-        let own = match phase {
-            Phase::Prepare => [self.me, self.primary].into_iter().collect(),
-            Phase::Commit => {
-                let slot = self.stable.log.get(&accepted.sequence);
-                slot.filter(|it| it.is_prepared()).map_or(NodeSet::EMPTY, |_| self.me.into())
-            }
-        };
-        received.fold(own, |all, it| all | it.signers)
-    }
+        // A new primary accepts the PrePrepares of its own NewView, which already are its votes.
+        if !self.is_primary() {
+            self.multicast(&PbftMessage::Vote(Phase::Prepare, assignment.clone(), self.me), out);
+        }
 
-    /// Prepares and commits the requests that have enough signatures. It waits for the disk first, because its own signature
-    /// counts, and a crash must not take that back.
-    pub(super) fn complete_phases(&mut self, out: &mut Outbox<Self>) {
-        if self.unsynced.is_some() || self.stable.is_changing {
-            return;
-        }
-        let complete = self.stable.log.iter().filter_map(|(_, slot)| {
-            let phase = match slot.is_prepared() {
-                false => Phase::Prepare,
-                true if slot.committed.is_none() => Phase::Commit,
-                true => return None,
-            };
-            let accepted = slot.accepted.as_ref()?;
-            let signers = self.signers(phase, accepted, out.enforces(&MATCHING_VOTES));
-            Some(Certificate { phase, assignment: accepted.clone(), signers })
-        });
-        let complete: Vec<Certificate> = complete.filter(|it| it.is_complete(out)).collect();
-        if !complete.is_empty() {
-            complete.into_iter().for_each(|certificate| self.complete(certificate, out));
-            self.write(out);
-        }
-    }
-
-    fn complete(&mut self, certificate: Certificate, out: &mut Outbox<Self>) {
-        let Certificate { phase, assignment, signers } = certificate.clone();
-        let (request, sequence) = (Quoted(&assignment.request), assignment.sequence);
-        if phase == Phase::Commit {
-            out.cite(&COMMIT_QUORUM, facts![request, sequence, signers]);
-            self.stable.slot(sequence).committed = Some(certificate);
-            return;
-        }
-        let backups = signers - self.primary.into();
-        out.cite(&PREPARE_QUORUM, facts![request, sequence, backups]);
-        self.stable.slot(sequence).prepared = Some(certificate);
-        if out.enforces(&COMMIT_PHASE) {
-            out.cite(&COMMIT_PHASE, facts![request]);
-            self.multicast(&PbftMessage::Vote(Phase::Commit, assignment, self.me), out);
-        }
+        let sequence = assignment.sequence;
+        self.stable.slot(sequence).accepted = Some(assignment);
     }
 }

@@ -153,39 +153,55 @@ impl Received {
         message: &PbftMessage,
         cluster: &Cluster,
     ) -> Result<(), String> {
-        let (name, mut forgery) = (cluster.name(liar), None);
         // The primary's PrePrepare stands for its Prepare only inside a certificate.
         if let PbftMessage::Vote(Phase::Prepare, it, signer) = message
             && *signer == primary(it.view, cluster)
             && *signer != liar
         {
+            let name = cluster.name(liar);
             let signer = cluster.name(*signer);
             return Err(format!(
                 "{name} cannot forge {signer}'s signature, and a primary sends no Prepare"
             ));
         }
+
+        let mut result = Ok(());
         visit(message, &mut |signed| {
-            let found = match signed {
-                Signed::Request(it) if it.is_internal() => {
-                    Some("a null request is valid only in a NewView".to_string())
-                }
-                Signed::Request(it) => (!self.get(liar, of_request(it)).has_author).then(|| {
-                    let request = in_sentence(&it.to_string());
-                    format!("{name} cannot forge a client's signature, and it has never received the request {request}")
-                }),
-                Signed::Statement(kind, view, statement, signers) => {
-                    let held = self.get(liar, statement).named(view, cluster) | liar.into();
-                    (signers.named(view, cluster) - held).iter().next().map(|signer| {
-                        let is_pre_prepare = kind == "Prepare" && signer == primary(view, cluster);
-                        let kind = if is_pre_prepare { "PrePrepare" } else { kind };
-                        let signer = cluster.name(signer);
-                        format!("{name} cannot forge {signer}'s signature, and it has never received such a {kind} from {signer}")
-                    })
-                }
-            };
-            forgery = forgery.take().or(found);
+            if result.is_ok() {
+                result = self.check_part(liar, signed, cluster);
+            }
         });
-        forgery.map_or(Ok(()), Err)
+        result
+    }
+
+    /// Returns the reason if one signed part of a message is forged.
+    fn check_part(&self, liar: NodeId, signed: Signed, cluster: &Cluster) -> Result<(), String> {
+        let name = cluster.name(liar);
+
+        match signed {
+            Signed::Request(it) if it.is_internal() => {
+                Err("a null request is valid only in a NewView".to_string())
+            }
+            Signed::Request(it) if self.get(liar, of_request(it)).has_author => Ok(()),
+            Signed::Request(it) => {
+                let request = in_sentence(&it.to_string());
+                Err(format!(
+                    "{name} cannot forge a client's signature, and it has never received the request {request}"
+                ))
+            }
+            Signed::Statement(kind, view, statement, signers) => {
+                let held = self.get(liar, statement).named(view, cluster) | liar.into();
+                let forged = signers.named(view, cluster) - held;
+                let Some(signer) = forged.iter().next() else { return Ok(()) };
+
+                let is_pre_prepare = kind == "Prepare" && signer == primary(view, cluster);
+                let kind = if is_pre_prepare { "PrePrepare" } else { kind };
+                let signer = cluster.name(signer);
+                Err(format!(
+                    "{name} cannot forge {signer}'s signature, and it has never received such a {kind} from {signer}"
+                ))
+            }
+        }
     }
 }
 

@@ -1,68 +1,38 @@
-//! View changes, §4.4, and the rules of §4.5.2 that keep them live.
+//! How a replica leaves its view, §4.4, and the rules of §4.5.2 that keep view changes live.
 
-use super::certificate::{Assignment, CheckpointProof, faults, primary, quorum};
-use super::message::{NewView, PbftMessage, ViewChange};
+use super::certificate::{Assignment, Certificate, faults, primary};
+use super::message::{PbftMessage, ViewChange};
 use super::node::{Pbft, PbftTimer};
 use super::rules::*;
 use crate::protocol::cluster::NodeSet;
-use crate::protocol::command::{Command, in_sentence};
+use crate::protocol::command::in_sentence;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::inspect::DisplayList;
 use crate::protocol::outbox::Outbox;
 use std::rc::Rc;
 
-/// The latest stable checkpoint in a set of ViewChanges, which the paper calls min-s.
-fn latest_checkpoint(changes: &[Rc<ViewChange>]) -> CheckpointProof {
-    changes.iter().map(|it| it.checkpoint).max_by_key(|it| it.sequence).unwrap_or_default()
-}
-
-/// The PrePrepares with which a view must begin. Each sequence number keeps the request that was prepared in the highest view,
-/// and a gap gets a null request.
-pub fn carried_over(
-    view: u64,
-    changes: &[Rc<ViewChange>],
-    prefers_highest: bool,
-) -> Vec<Assignment> {
-    let prepared = || changes.iter().flat_map(|it| &it.prepared).map(|it| &it.assignment);
-    let assignment = |sequence| {
-        let rivals = prepared().filter(|it| it.sequence == sequence);
-        let winner = rivals.max_by_key(|it| if prefers_highest { it.view } else { !it.view });
-        Assignment {
-            view,
-            sequence,
-            request: winner.map_or_else(Command::noop, |it| it.request.clone()),
-        }
-    };
-    let last = prepared().map(|it| it.sequence).max().unwrap_or_default();
-    (latest_checkpoint(changes).sequence + 1..=last).map(assignment).collect()
-}
-
 /// The requests of some assignments, as a sentence lists them.
-fn requests<'a>(assignments: impl Iterator<Item = &'a Assignment>) -> Vec<String> {
+pub(super) fn request_names<'a>(assignments: impl Iterator<Item = &'a Assignment>) -> Vec<String> {
     assignments.map(|it| in_sentence(&it.request.to_string())).collect()
 }
 
-fn is_valid(change: &ViewChange, out: &Outbox<Pbft>) -> bool {
-    change.checkpoint.is_complete(out.cluster())
-        && change.prepared.iter().all(|it| it.is_believed(out) && it.assignment.view < change.view)
-}
-
-/// The number of ViewChanges that a NewView needs.
-fn needed(out: &Outbox<Pbft>) -> usize {
-    match out.enforces(&VIEW_CHANGE_QUORUM) {
-        true => quorum(out.cluster()),
-        false => faults(out.cluster()) + 1,
+impl ViewChange {
+    /// True if signatures prove its checkpoint and its prepared requests. A request can have been
+    /// prepared only in a view before the one that the message asks for.
+    pub(super) fn is_valid(&self, out: &Outbox<Pbft>) -> bool {
+        let is_proved = |it: &Certificate| it.is_valid(out) && it.assignment.view < self.view;
+        self.checkpoint.is_complete(out.cluster()) && self.prepared.iter().all(is_proved)
     }
 }
 
 impl Pbft {
-    /// The replicas that have asked for its view or for a later one, including itself.
-    pub(super) fn supporters(&self) -> NodeSet {
+    /// The replicas that have asked for this replica's view or for a later one, including itself.
+    pub(super) fn view_change_senders(&self) -> NodeSet {
         let others = self.view_changes.values().filter(|it| it.view >= self.stable.view);
         others.map(|it| it.signer).chain([self.me]).collect()
     }
 
-    /// Its ViewChange for the view that it is changing to.
+    /// The replica's ViewChange for the view that it is changing to.
     pub(super) fn own_view_change(&self, out: &Outbox<Self>) -> Rc<ViewChange> {
         let prepared = self.stable.log.iter().filter_map(|(_, slot)| slot.prepared.clone());
         Rc::new(ViewChange {
@@ -73,129 +43,105 @@ impl Pbft {
         })
     }
 
+    /// Handles the view-change timeout (§4.4). A replica cannot tell a faulty primary from a slow
+    /// one, so it asks to replace any primary under which it sees no progress. Otherwise, a faulty
+    /// primary could stall the service forever.
     pub(super) fn suspect_primary(&mut self, out: &mut Outbox<Self>) {
-        let (old, view) = (self.stable.view, self.stable.view + 1);
-        let primary = (!self.stable.is_changing).then_some(self.primary);
-        let request = self.waiting.first().filter(|_| !self.stable.is_changing).cloned();
-        let failed = self.stable.is_changing.then_some(self.stable.view);
+        let old = self.stable.view;
+        let view = old + 1;
+
+        // The explanation names one of two causes. Either the replica was in a view, and its oldest
+        // pending request was not executed, or the view that it had asked for failed to begin.
+        let was_in_view = !self.stable.is_changing;
+        let primary = was_in_view.then_some(self.primary);
+        let request = self.pending.first().filter(|_| was_in_view).cloned();
+        let failed = (!was_in_view).then_some(old);
         out.cite(&SUSPECT, facts![old, view, primary, request = Quoted(&request), failed]);
-        self.ask_for_view(view, out);
-        self.lead_if_supported(out);
+
+        // The replicas take turns as the primary, so repeated view changes reach an honest one.
+        self.start_view_change(view, out);
+
+        // This replica may be the next primary, and its own ViewChange may complete the quorum.
+        self.try_to_start_view(out);
     }
 
-    fn move_to(&mut self, view: u64, is_changing: bool, out: &mut Outbox<Self>) {
-        (self.stable.view, self.stable.is_changing) = (view, is_changing);
+    /// Moves to a view, and stops the timers that belong to the previous one.
+    pub(super) fn set_view(&mut self, view: u64, out: &mut Outbox<Self>) {
+        self.stable.view = view;
         self.primary = primary(view, out.cluster());
+
         self.stop_timer(PbftTimer::ViewChange, out);
         self.stop_timer(PbftTimer::Status, out);
     }
 
-    fn ask_for_view(&mut self, view: u64, out: &mut Outbox<Self>) {
-        self.move_to(view, true, out);
-        self.attempts += 1;
-        let change = self.own_view_change(out);
-        let prepared = requests(change.prepared.iter().map(|it| &it.assignment));
+    /// Leaves the current view, and multicasts a ViewChange that asks for a later one (§4.4).
+    fn start_view_change(&mut self, view: u64, out: &mut Outbox<Self>) {
+        // From here on, the replica votes in no earlier view, so its report below stays complete.
+        self.set_view(view, out);
+        self.stable.is_changing = true;
+
+        // Each further attempt doubles the timeout, so a slow view gets time to begin (§4.5.2).
+        self.view_change_attempts += 1;
+
+        // A request that this replica has prepared may have been executed elsewhere. If no replica
+        // reported it, the new primary could give its sequence number to another request. So the
+        // ViewChange has a certificate for each one since the stable checkpoint, if there are any.
+        let view_change = self.own_view_change(out);
+        let prepared = request_names(view_change.prepared.iter().map(|it| &it.assignment));
         if !prepared.is_empty() {
             out.cite(&REPORT_PREPARED, facts![prepared = DisplayList { items: &prepared }]);
         }
-        self.multicast(&PbftMessage::ViewChange(change), out);
-        self.write(out);
+
+        // The message waits for the disk, so a restart cannot put the replica back in its old view.
+        self.multicast(&PbftMessage::ViewChange(view_change), out);
+        self.persist(out);
     }
 
-    /// True if it has entered this view, or has moved beyond it.
+    /// True if the replica has entered this view, or has moved beyond it.
     pub(super) fn has_passed(&self, view: u64) -> bool {
-        (view, false) < (self.stable.view, !self.stable.is_changing)
+        view < self.stable.view || self.has_entered(view)
     }
 
-    pub(super) fn on_view_change(&mut self, change: Rc<ViewChange>, out: &mut Outbox<Self>) {
-        let (sender, view, kind) = (change.signer, change.view, "ViewChange");
-        if !is_valid(&change, out) {
-            return out.cite(&CHECK_CERTIFICATES, facts![kind, sender]);
+    /// Handles another replica's request for a view (§4.4, §4.5.2).
+    pub(super) fn on_view_change(&mut self, view_change: Rc<ViewChange>, out: &mut Outbox<Self>) {
+        let ViewChange { view, signer: sender, .. } = *view_change;
+        let kind = "ViewChange";
+
+        // Without proof, a faulty replica could claim to have prepared any request, and displace
+        // one that has been executed.
+        if !view_change.is_valid(out) {
+            out.cite(&CHECK_CERTIFICATES, facts![kind, sender]);
+            return;
         }
-        if self.has_passed(view) || self.view_changes.get(&sender).is_some_and(|it| it.view >= view)
+
+        // That view change may be over here. Also, only each sender's latest ViewChange is kept, so
+        // that no sender counts twice, and a delayed message must not replace a newer one.
+        let is_superseded = || self.view_changes.get(&sender).is_some_and(|it| it.view >= view);
+        if self.has_passed(view) || is_superseded() {
+            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            return;
+        }
+        self.view_changes.insert(sender, view_change);
+
+        let for_later_views = self.view_changes.values().filter(|it| it.view > self.stable.view);
+        let replicas: NodeSet = for_later_views.clone().map(|it| it.signer).collect();
+        let lowest_view = for_later_views.map(|it| it.view).min();
+        if let Some(lowest_view) = lowest_view
+            && replicas.len() > faults(out.cluster())
         {
-            return out.cite(&NOTHING_NEW, facts![kind, sender]);
+            // At least one of f + 1 replicas is honest, so this one joins them rather than delay
+            // the view change until its own timer expires. It picks the lowest of their views,
+            // because a higher one may have been named only by a liar.
+            out.cite(&JOIN_VIEW_CHANGE, facts![view = lowest_view, replicas]);
+            self.start_view_change(lowest_view, out);
+        } else {
+            // If f replicas were enough, the faulty ones could depose every honest primary. The
+            // explanation names the few that have asked, unless this replica has left its view too.
+            let few = if self.stable.is_changing { NodeSet::EMPTY } else { replicas };
+            out.cite(&COUNT_VIEW_CHANGE, facts![sender, view, few]);
         }
-        self.view_changes.insert(sender, change);
-        let ahead = self.view_changes.values().filter(|it| it.view > self.stable.view);
-        let (replicas, lowest): (NodeSet, _) =
-            (ahead.clone().map(|it| it.signer).collect(), ahead.map(|it| it.view).min());
-        match lowest.filter(|_| replicas.len() > faults(out.cluster())) {
-            Some(view) => {
-                out.cite(&JOIN_VIEW_CHANGE, facts![view, replicas]);
-                self.ask_for_view(view, out);
-            }
-            None => {
-                let few = if self.stable.is_changing { NodeSet::EMPTY } else { replicas };
-                out.cite(&COUNT_VIEW_CHANGE, facts![sender, view, few]);
-            }
-        }
-        self.lead_if_supported(out);
-    }
 
-    /// The primary of the next view starts it, once it has a quorum of ViewChanges.
-    fn lead_if_supported(&mut self, out: &mut Outbox<Self>) {
-        let view = self.stable.view;
-        if !self.stable.is_changing || self.primary != self.me {
-            return;
-        }
-        let others = self.view_changes.values().filter(|it| it.view == view).cloned();
-        let view_changes: Vec<_> = others.chain([self.own_view_change(out)]).collect();
-        if view_changes.len() < needed(out) {
-            return;
-        }
-        let pre_prepares = carried_over(view, &view_changes, out.enforces(&HIGHEST_VIEW));
-        let new = Rc::new(NewView { view, view_changes, pre_prepares });
-        out.cite(&VIEW_CHANGE_QUORUM, facts![view, signers = new.signers()]);
-        let carried = requests(new.pre_prepares.iter());
-        if !carried.is_empty() && out.enforces(&HIGHEST_VIEW) {
-            out.cite(&HIGHEST_VIEW, facts![requests = DisplayList { items: &carried }, view]);
-        }
-        self.multicast(&PbftMessage::NewView(new.clone()), out);
-        self.enter_view(new, out);
-    }
-
-    pub(super) fn on_new_view(&mut self, new: Rc<NewView>, out: &mut Outbox<Self>) {
-        let (view, sender) = (new.view, primary(new.view, out.cluster()));
-        if self.has_passed(view) {
-            return out.cite(&NOTHING_NEW, facts![kind = "NewView", sender]);
-        }
-        let valid = new.view_changes.iter().filter(|it| it.view == view && is_valid(it, out));
-        let have = valid.map(|it| it.signer).collect::<NodeSet>().len();
-        if have < needed(out).max(new.view_changes.len()) {
-            return out.cite(&UNSUPPORTED_VIEW, facts![sender, have, needed = needed(out)]);
-        }
-        let expected = carried_over(view, &new.view_changes, out.enforces(&HIGHEST_VIEW));
-        if expected != new.pre_prepares && out.enforces(&CHECK_NEW_VIEW) {
-            let missing = requests(expected.iter().filter(|it| !new.pre_prepares.contains(it)));
-            return out
-                .cite(&CHECK_NEW_VIEW, facts![sender, missing = DisplayList { items: &missing }]);
-        }
-        let low = self.stable.checkpoint.sequence;
-        let carried = requests(new.pre_prepares.iter().filter(|it| it.sequence > low));
-        out.cite(&ENTER_VIEW, facts![view, sender, requests = DisplayList { items: &carried }]);
-        self.enter_view(new, out);
-    }
-
-    fn enter_view(&mut self, new: Rc<NewView>, out: &mut Outbox<Self>) {
-        self.move_to(new.view, false, out);
-        self.adopt_checkpoint(latest_checkpoint(&new.view_changes), out);
-        for (sequence, _) in self.stable.log.clone().iter() {
-            self.stable.slot(*sequence).accepted = None;
-        }
-        let low = self.stable.checkpoint.sequence;
-        for assignment in new.pre_prepares.iter().filter(|it| it.sequence > low) {
-            self.accept(assignment.clone(), out);
-        }
-        self.votes.iter_mut().for_each(|(_, all)| all.retain(|it| it.assignment.view >= new.view));
-        for assignment in std::mem::take(&mut self.early) {
-            match assignment.view.cmp(&new.view) {
-                std::cmp::Ordering::Less => {}
-                std::cmp::Ordering::Equal => self.on_pre_prepare(self.primary, assignment, out),
-                std::cmp::Ordering::Greater => self.early.push(assignment),
-            }
-        }
-        self.stable.new_view = Some(new);
-        self.write(out);
+        // This replica may be the next primary, and this ViewChange may complete its quorum.
+        self.try_to_start_view(out);
     }
 }

@@ -1,0 +1,220 @@
+//! The prepare and commit phases, §4.2, in which the replicas agree on the primary's order.
+
+use super::certificate::{Assignment, Certificate, Phase, primary};
+use super::log::Slot;
+use super::message::PbftMessage;
+use super::node::Pbft;
+use super::rules::*;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::fact::{Quoted, facts};
+use crate::protocol::outbox::Outbox;
+
+impl Pbft {
+    /// Handles a Prepare or a Commit: its sender's vote for a request's sequence number (§4.2).
+    pub(super) fn on_vote(
+        &mut self,
+        sender: NodeId,
+        phase: Phase,
+        assignment: Assignment,
+        out: &mut Outbox<Self>,
+    ) {
+        let view = assignment.view;
+        let kind = phase.name();
+
+        // The replica no longer votes in earlier views, and logs nothing outside its water marks.
+        if !self.check_view_and_sequence(sender, kind, &assignment, out) {
+            return;
+        }
+
+        // The PrePrepare is the primary's vote in this phase, so an honest primary sends no
+        // Prepare. Counting one among the 2f Prepares would give a faulty primary two votes.
+        if phase == Phase::Prepare && sender == primary(view, out.cluster()) {
+            out.cite(&ONLY_BACKUPS_PREPARE, facts![sender, view]);
+            return;
+        }
+
+        // Messages can arrive in any order, so the vote is logged even if it cannot count yet.
+        let is_new = self.log_vote(sender, phase, &assignment);
+
+        // Until the replica has checked a view's NewView, it does not know which requests that view
+        // must preserve, so it acts on no vote and no PrePrepare of that view. It keeps them,
+        // because otherwise it would have to wait for them to be resent.
+        if !self.has_entered(view) {
+            out.cite(&LATER_VIEW, facts![kind, sender, view]);
+            return;
+        }
+
+        self.count_vote(sender, phase, &assignment, is_new, out);
+    }
+
+    /// Logs a vote with those that match it. Returns false if the log already had it.
+    fn log_vote(&mut self, sender: NodeId, phase: Phase, assignment: &Assignment) -> bool {
+        let votes = self.votes.entry(assignment.sequence).or_default();
+        let matching =
+            votes.iter_mut().find(|it| it.phase == phase && it.assignment == *assignment);
+        if let Some(matching) = matching {
+            return matching.signers.insert(sender);
+        }
+
+        votes.push(Certificate { phase, assignment: assignment.clone(), signers: sender.into() });
+        true
+    }
+
+    /// Works out whether a Prepare or a Commit that has just been logged counts toward its quorum.
+    /// If the quorum is complete, the replica prepares or commits in `complete_phases`.
+    fn count_vote(
+        &self,
+        sender: NodeId,
+        phase: Phase,
+        vote: &Assignment,
+        is_new: bool,
+        out: &mut Outbox<Self>,
+    ) {
+        let kind = phase.name();
+        let sequence = vote.sequence;
+        let request = Quoted(&vote.request);
+        let slot = self.stable.log.get(&sequence);
+        let pre_prepare = slot.and_then(|slot| slot.accepted.as_ref());
+
+        // A faulty primary can tell each backup something else. If votes for another request
+        // counted, two replicas could each reach a quorum for a different request.
+        if let Some(pre_prepare) = pre_prepare
+            && pre_prepare != vote
+            && out.enforces(&MATCHING_VOTES)
+        {
+            let own = Quoted(&pre_prepare.request);
+            out.cite(&MATCHING_VOTES, facts![kind, sender, request, own, sequence]);
+            return;
+        }
+
+        // A replica does not wait for every vote, because f replicas may never send one, so some
+        // votes arrive after the quorum is complete. A duplicate must not count either, or a faulty
+        // replica could fill a quorum alone. Other late or duplicate messages are ignored too.
+        let is_late = slot.is_some_and(|slot| slot.has_completed(phase));
+        if is_late || !is_new {
+            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            return;
+        }
+
+        // The vote has overtaken the PrePrepare, so there is nothing to match it against yet. It
+        // stays in the log, and counts once a matching PrePrepare arrives.
+        let Some(pre_prepare) = pre_prepare else {
+            out.cite(&EARLY_VOTE, facts![kind, sender, sequence]);
+            return;
+        };
+
+        // The signers are a set, so each replica counts once. In the prepare phase they include the
+        // primary, whose vote is its PrePrepare, so only 2f of the 2f + 1 votes are Prepares.
+        let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
+        let pre_prepares = usize::from(phase == Phase::Prepare);
+        let have = signers.len() - pre_prepares;
+        let needed = phase.quorum(out) - pre_prepares;
+
+        // The explanation gives the count only while votes are still missing.
+        let have = (have < needed).then_some(have);
+        out.cite(&COUNT_VOTE, facts![kind, sender, request, have, needed]);
+    }
+
+    /// The replicas that have voted in a phase for an accepted PrePrepare, including this replica.
+    /// Unless `must_match` is set, votes for another request count too.
+    pub(super) fn signers(&self, phase: Phase, accepted: &Assignment, must_match: bool) -> NodeSet {
+        // A replica sends no message to itself, so its own vote is implied by its log. It sent a
+        // Prepare when it accepted the primary's PrePrepare, and a Commit when it prepared.
+        let is_prepared = || self.stable.log.get(&accepted.sequence).is_some_and(Slot::is_prepared);
+        let mut signers = match phase {
+            Phase::Prepare => [self.me, self.primary].into_iter().collect(),
+            Phase::Commit if is_prepared() => self.me.into(),
+            Phase::Commit => NodeSet::EMPTY,
+        };
+
+        for votes in self.votes.get(&accepted.sequence).into_iter().flatten() {
+            let is_same_round = votes.phase == phase && votes.assignment.view == accepted.view;
+            if is_same_round && (votes.assignment == *accepted || !must_match) {
+                signers = signers | votes.signers;
+            }
+        }
+        signers
+    }
+
+    /// Prepares and commits the requests that have a quorum of votes.
+    pub(super) fn complete_phases(&mut self, out: &mut Outbox<Self>) {
+        // The replica's own vote counts, so it must be on disk, where a crash cannot take it back.
+        if self.unsynced.is_some() {
+            return;
+        }
+
+        // The replica's ViewChange would not report a request that it prepared after sending it.
+        if self.stable.is_changing {
+            return;
+        }
+
+        // A request advances by one phase at a time, because the replica's own Commit counts only
+        // after the write below.
+        let mut has_advanced = false;
+        for (_, slot) in self.stable.log.clone().iter() {
+            let Some(pre_prepare) = &slot.accepted else { continue };
+            if !slot.is_prepared() {
+                has_advanced |= self.try_to_prepare(pre_prepare, out);
+            } else if slot.committed.is_none() {
+                has_advanced |= self.try_to_commit(pre_prepare, out);
+            }
+        }
+
+        if has_advanced {
+            self.persist(out);
+        }
+    }
+
+    /// Ends the prepare phase of a request whose PrePrepare the replica has accepted, if it has
+    /// enough Prepares (§4.2). Returns true if the request is prepared.
+    fn try_to_prepare(&mut self, pre_prepare: &Assignment, out: &mut Outbox<Self>) -> bool {
+        let phase = Phase::Prepare;
+        let sequence = pre_prepare.sequence;
+        let request = Quoted(&pre_prepare.request);
+
+        // The PrePrepare and 2f matching Prepares are votes from 2f + 1 of the 3f + 1 replicas. Two
+        // such quorums share an honest replica, which votes only once. So even a primary that lies
+        // cannot get two requests prepared with the same view and sequence number.
+        let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
+        if signers.len() < phase.quorum(out) {
+            return false;
+        }
+
+        // The replica keeps the signatures, to prove in a view change that it prepared the request.
+        let backups = signers - self.primary.into();
+        out.cite(&PREPARE_QUORUM, facts![request, sequence, backups]);
+        let certificate = Certificate { phase, assignment: pre_prepare.clone(), signers };
+        self.stable.slot(sequence).prepared = Some(certificate);
+
+        // It is too early to execute. This may be the only replica that has prepared the request,
+        // so a view change could miss it and give its number to another request. Through their
+        // Commits, the replicas find out whether enough of them have prepared it.
+        if out.enforces(&COMMIT_PHASE) {
+            out.cite(&COMMIT_PHASE, facts![request]);
+            self.multicast(&PbftMessage::Vote(Phase::Commit, pre_prepare.clone(), self.me), out);
+        }
+        true
+    }
+
+    /// Ends the commit phase of a request that the replica has prepared, if it has enough Commits
+    /// (§4.2). Returns true if the request is committed.
+    fn try_to_commit(&mut self, pre_prepare: &Assignment, out: &mut Outbox<Self>) -> bool {
+        let phase = Phase::Commit;
+        let sequence = pre_prepare.sequence;
+
+        // Up to f Commits may be lies, so it takes 2f + 1 to show that f + 1 honest replicas have
+        // prepared the request. Any 2f + 1 ViewChanges include one of those replicas, so every
+        // later view keeps the request at this number. With fewer, a view change could lose it.
+        let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
+        if signers.len() < phase.quorum(out) {
+            return false;
+        }
+
+        // The request is executed once all lower numbers have been. The replica keeps the
+        // signatures, to prove the commit to any replica that has missed it.
+        out.cite(&COMMIT_QUORUM, facts![request = Quoted(&pre_prepare.request), sequence, signers]);
+        let certificate = Certificate { phase, assignment: pre_prepare.clone(), signers };
+        self.stable.slot(sequence).committed = Some(certificate);
+        true
+    }
+}
