@@ -66,6 +66,7 @@ pub fn coordinator(coordinator: &Coordinator, unsynced: &Unsynced, see: &mut dyn
         Phase::Decided(_) => "decided",
         Phase::Ended(_) => "ended",
     };
+
     see.group(msg!("On the coordinator, volatile"));
     see.corrected("phase", &name(unsynced.visible(coordinator).phase), &name(coordinator.phase));
     see.variable("yesVotes", &coordinator.yes);
@@ -114,6 +115,7 @@ pub fn coordinating(coordinator: &Coordinator, view: NodeView, cluster: &Cluster
         Phase::Decided(_) => tr!("waiting for acks").to_string(),
         Phase::Ended(_) => tr!("done").to_string(),
     };
+
     let request = Some(match coordinator.phase {
         Phase::Idle => RequestStatus::Unknown,
         Phase::Logging(_) => RequestStatus::Logging,
@@ -128,6 +130,7 @@ pub fn participant_view(participant: &Participant, disk: &Persistent) -> NodeVie
     let &Participant { key, status, is_blocked, awaited, .. } = participant;
     let readers = participant.readers.iter().map(|call| call.client).collect();
     let own = ParticipantView { key, status, is_blocked, readers };
+
     NodeView {
         phase: Some(lookup(status.name()).to_string()),
         doing: if is_blocked { tr!("blocked").to_string() } else { String::new() },

@@ -36,6 +36,7 @@ impl Ghost {
         if let Some(decision) = decision(witness) {
             self.decided[decision as usize].insert(node);
         }
+
         let participant = witness.node(node).and_then(P::participant);
         if participant.is_some_and(|it| it.status == Status::Prepared) {
             self.prepared.insert(node);
@@ -73,30 +74,38 @@ fn decision<P: Host>(witness: &dyn Witness<P>) -> Option<Decision> {
     witness.node(node)?.decision(witness.disk(node))
 }
 
-/// The nodes that have reached the other decision than the node that just changed, and whether that node has committed.
-fn opponents<P: Host>(ghost: &Ghost, witness: &dyn Witness<P>) -> (NodeSet, bool) {
-    match decision(witness) {
-        Some(Decision::Commit) => (ghost.deciders(Decision::Abort), true),
-        Some(Decision::Abort) => (ghost.deciders(Decision::Commit), false),
-        None => (NodeSet::EMPTY, false),
+/// The nodes that have ever reached the opposite of this decision.
+fn opponents(ghost: &Ghost, decision: Decision) -> NodeSet {
+    match decision {
+        Decision::Commit => ghost.deciders(Decision::Abort),
+        Decision::Abort => ghost.deciders(Decision::Commit),
     }
 }
 
 fn atomicity<P: Host>(ghost: &Ghost, witness: &dyn Witness<P>) -> Result<(), String> {
-    let (node, (opponents, has_committed)) = (witness.changed(), opponents(ghost, witness));
-    // The participants come last in the cluster, and they show the damage better than a coordinator does.
-    let Some(other) = (opponents - node.into()).iter().last() else { return Ok(()) };
-    let [one, other] = if has_committed { [node, other] } else { [other, node] };
-    let [one, other] = [one, other].map(|it| witness.cluster().name(it));
+    let node = witness.changed();
+    let Some(decision) = decision(witness) else { return Ok(()) };
+
+    // The participants come last in the cluster, and show the damage better than a coordinator.
+    let others = opponents(ghost, decision) - node.into();
+    let Some(other) = others.iter().last() else { return Ok(()) };
+
+    let committer = if decision == Decision::Commit { node } else { other };
+    let aborter = if decision == Decision::Commit { other } else { node };
+    let one = witness.cluster().name(committer);
+    let other = witness.cluster().name(aborter);
     Err(tr!("{one} has committed the transaction, but {other} has aborted it.", one, other))
 }
 
 fn stability<P: Host>(ghost: &Ghost, witness: &dyn Witness<P>) -> Result<(), String> {
-    let name = witness.cluster().name(witness.changed());
-    match opponents(ghost, witness).0.contains(witness.changed()) {
-        true => Err(tr!("{name} has reversed its decision.", name)),
-        false => Ok(()),
+    let node = witness.changed();
+    let has_reversed = decision(witness).is_some_and(|it| opponents(ghost, it).contains(node));
+    if !has_reversed {
+        return Ok(());
     }
+
+    let name = witness.cluster().name(node);
+    Err(tr!("{name} has reversed its decision.", name))
 }
 
 fn commit_validity<P: Host>(ghost: &Ghost, witness: &dyn Witness<P>) -> Result<(), String> {
@@ -105,6 +114,8 @@ fn commit_validity<P: Host>(ghost: &Ghost, witness: &dyn Witness<P>) -> Result<(
     if missing.is_empty() || decision(witness) != Some(Decision::Commit) {
         return Ok(());
     }
-    let (name, missing) = (cluster.name(witness.changed()), cluster.list(missing.iter()));
+
+    let name = cluster.name(witness.changed());
+    let missing = cluster.list(missing.iter());
     Err(tr!("{name} has committed without a yes vote from {missing}.", name, missing))
 }

@@ -161,7 +161,8 @@ impl Protocol for TwoPhaseCommit {
 }
 
 impl TwoPhaseCommit {
-    /// Takes a step in the node's role, and writes any new records. The step's messages wait for that write.
+    /// Takes a step in the node's role, and writes any new records. The step's messages wait for
+    /// that write.
     fn step(
         &mut self,
         out: &mut Outbox<Self>,
@@ -172,6 +173,8 @@ impl TwoPhaseCommit {
         out.set_held_rules(AFTER_FSYNC);
 
         match &mut self.role {
+            // The coordinator can continue in memory before its record is durable, because no
+            // message leaves the node until then.
             Role::Coordinator(it) => {
                 let mut next = as_coordinator(it, out);
                 while let Some(record) = next {
@@ -186,12 +189,19 @@ impl TwoPhaseCommit {
     }
 }
 
-/// Adds a record to the coordinator's durable state.
+/// Adds a record to the coordinator's log. The step's messages are sent only after its fsync.
 fn log(record: Record, disk: &mut Persistent, out: &mut Outbox<TwoPhaseCommit>) {
-    match record {
-        Record::Decided(_) | Record::End if !out.enforces(&PERSIST_DECISION) => return,
-        Record::Decided(decision) => out.cite(&PERSIST_DECISION, facts![decision]),
-        Record::Start | Record::Prepare | Record::End => {}
+    // With this rule switched off, the decision stays in memory. The end record is left out too,
+    // because it means nothing without a decision before it.
+    let is_outcome = matches!(record, Record::Decided(_) | Record::End);
+    if is_outcome && !out.enforces(&PERSIST_DECISION) {
+        return;
+    }
+
+    // This write is the commit point. Without it, the coordinator could send Commit, crash, find no
+    // decision in its log, and abort a transaction that a participant has already committed.
+    if let Record::Decided(decision) = record {
+        out.cite(&PERSIST_DECISION, facts![decision]);
     }
     disk.records.0.push(record);
 }

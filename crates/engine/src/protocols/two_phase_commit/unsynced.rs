@@ -11,7 +11,8 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, WriteId};
 use crate::protocol::rule::Rule;
 
-/// The rules whose sentences are true only once the node's records are durable.
+/// The rules whose sentences are true only once the node's records are durable, and whose citations
+/// therefore wait for the fsync.
 pub static AFTER_FSYNC: &[&Rule] = &[
     &REQUEST_VOTES,
     &VOTE_YES,
@@ -36,14 +37,19 @@ pub static AFTER_FSYNC: &[&Rule] = &[
 pub struct Unsynced(Vec<(WriteId, Record)>);
 
 impl Unsynced {
-    /// Ends a step that has added these records to `stable`. Its messages wait for the disk, and so
-    /// do its citations of [`AFTER_FSYNC`].
+    /// Ends a step by writing the records that it has added to `stable`, the node's durable state.
+    /// The outbox holds back the step's messages until every write so far has been fsynced.
     pub fn persist<P: Host>(&mut self, added: &[Record], stable: &P::Stable, out: &mut Outbox<P>) {
+        // A crash before the fsync loses the records. If a vote or a decision had been sent by
+        // then, the node could restart and contradict it.
         if !added.is_empty() {
             let write = out.write(stable.clone());
             self.0.extend(added.iter().map(|record| (write, *record)));
         }
 
+        // A step that adds no record may still depend on an earlier one that is not durable yet.
+        // Its explanation waits along with its messages, and meanwhile names the latest record that
+        // affects the outcome, or else the end record.
         if !self.is_empty() {
             let record = self.awaited().unwrap_or(Record::End).name();
             out.hold_citations(&AWAIT_FSYNC, facts![record]);

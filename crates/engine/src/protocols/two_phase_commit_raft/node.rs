@@ -183,14 +183,12 @@ impl Protocol for TwoPhaseCommitRaft {
 
     fn observe(ghost: &mut Ghost, witness: &dyn Witness<Self>) {
         ghost.observe(witness);
-        let Some(Replica { raft, .. }) = witness.node(witness.changed()).and_then(Self::replica)
-        else {
-            return;
-        };
-        for index in ghost.committed.len() as u64 + 1..=raft.commit_index() {
-            ghost
-                .committed
-                .extend(raft.stable().log.get(index).map(|entry| entry.cell(index, true)));
+
+        // The picture shows every entry that any server has committed.
+        let Some(replica) = witness.node(witness.changed()).and_then(Self::replica) else { return };
+        let log = &replica.raft.stable().log;
+        for index in ghost.committed.len() as u64 + 1..=replica.raft.commit_index() {
+            ghost.committed.extend(log.get(index).map(|entry| entry.cell(index, true)));
         }
     }
 
@@ -212,7 +210,8 @@ impl TwoPhaseCommitRaft {
         }
     }
 
-    /// Takes a step if the node is a participant, and writes any new records. The step's messages wait for that write.
+    /// Takes a step if the node is a participant, and writes any new records. The step's messages
+    /// wait for that write.
     fn as_participant(
         &mut self,
         out: &mut Outbox<Self>,

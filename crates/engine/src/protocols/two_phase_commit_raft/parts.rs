@@ -166,12 +166,20 @@ const RULE_COUNT: usize = TABLES[0].len() + TABLES[1].len() + TABLES[2].len() + 
 
 /// The rules of this protocol, followed by those that it takes from the other two.
 pub static ALL_RULES: [&Rule; RULE_COUNT] = {
-    let (mut all, mut table, mut row, mut index) = ([RULES[0]; RULE_COUNT], 0, 0, 0);
+    let mut all = [RULES[0]; RULE_COUNT];
+    let mut table = 0;
+    let mut row = 0;
+
+    let mut index = 0;
     while index < RULE_COUNT {
         all[index] = TABLES[table][row];
-        (table, row) =
-            if row + 1 < TABLES[table].len() { (table, row + 1) } else { (table + 1, 0) };
         index += 1;
+
+        row += 1;
+        if row == TABLES[table].len() {
+            table += 1;
+            row = 0;
+        }
     }
     all
 };

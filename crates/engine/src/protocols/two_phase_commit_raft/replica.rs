@@ -10,7 +10,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::{Message, Protocol};
 use crate::protocols::raft::{Raft, node::Persistent};
-use crate::protocols::two_phase_commit::coordinator::{Coordinator, tell_decision};
+use crate::protocols::two_phase_commit::coordinator::{Coordinator, on_decision_request};
 use crate::protocols::two_phase_commit::host::{participants, send};
 use crate::protocols::two_phase_commit::message::CommitMessage;
 use crate::protocols::two_phase_commit::options::CommitTimer;
@@ -26,15 +26,15 @@ pub struct Replica {
     /// The coordinator, from when the server has recovered as the leader until it steps down.
     pub coordinator: Option<Coordinator>,
     /// The client's request, if it arrived before the leader had recovered.
-    held: Option<Decision>,
+    held_request: Option<Decision>,
 }
 
 impl Replica {
     pub fn start(me: NodeId, disk: Persistent, out: Out) -> Replica {
         let (raft, effects) = out.nested(|out| Raft::start(me, disk, out));
         let mut replica =
-            Replica { raft, records: Records::default(), coordinator: None, held: None };
-        replica.take_effects(effects, out);
+            Replica { raft, records: Records::default(), coordinator: None, held_request: None };
+        replica.forward_effects(effects, out);
         replica
     }
 
@@ -42,54 +42,90 @@ impl Replica {
     pub fn run_raft(&mut self, out: Out, step: impl FnOnce(&mut Raft, &mut Outbox<Raft>)) {
         let was_leader = self.raft.status().leads;
         let ((), effects) = out.nested(|out| step(&mut self.raft, out));
-        match (was_leader, self.raft.status().leads) {
-            (true, false) => self.step_down(out),
-            (false, true) if !out.enforces(&RECOVER_FROM_LOG) => self.presume_abort(out),
-            _ => {}
+        let is_leader = self.raft.status().leads;
+
+        // Only the leader can append records, so a server that steps down stops coordinating.
+        if was_leader && !is_leader {
+            self.stop_coordinating(out);
         }
-        self.take_effects(effects, out);
+
+        // A new leader must wait for its no-op to commit, unless that rule is switched off.
+        if is_leader && !was_leader && !out.enforces(&RECOVER_FROM_LOG) {
+            self.presume_abort(out);
+        }
+
+        self.forward_effects(effects, out);
     }
 
-    /// Takes a step of the coordinator, if this server is acting as the coordinator, and logs the record that it asks for.
+    /// Takes a step of the coordinator, if this server is acting as the coordinator, and logs the
+    /// record that the step returns.
     pub fn coordinate(
         &mut self,
         out: Out,
         step: impl FnOnce(&mut Coordinator, Out) -> Option<Record>,
     ) {
-        if let Some(record) = self.coordinator.as_mut().and_then(|it| step(it, out)) {
-            self.log(record, out);
+        let Some(coordinator) = &mut self.coordinator else { return };
+        if let Some(record) = step(coordinator, out) {
+            self.replicate(record, out);
         }
     }
 
+    /// Handles the client's request to commit or to abort.
     pub fn on_request(&mut self, wanted: Decision, out: Out) {
-        if self.coordinator.is_none() && self.raft.status().leads {
-            self.held = Some(wanted);
+        // A new leader becomes the coordinator only once an entry of its own term is committed.
+        // Until then, it does not know whether an earlier leader has started or even decided the
+        // transaction, and could contradict that decision. It handles the request after recovering.
+        let is_recovering = self.coordinator.is_none() && self.raft.status().leads;
+        if is_recovering {
+            self.held_request = Some(wanted);
             out.cite(&HOLD_REQUEST, facts![wanted]);
+            return;
         }
-        self.coordinate(out, |it, out| it.on_request(wanted, out));
+
+        // Only the acting coordinator handles the request, so this does nothing on a follower.
+        self.coordinate(out, |coordinator, out| coordinator.on_request(wanted, out));
     }
 
+    /// Handles a participant's message at one of the coordinator's Raft servers.
     pub fn on_message(&mut self, sender: NodeId, message: CommitMessage, out: Out) {
-        match (&self.coordinator, message) {
-            (Some(_), _) => self.coordinate(out, |it, out| it.on_message(sender, message, out)),
-            (None, CommitMessage::DecisionRequest) => {
-                tell_decision(sender, self.records.decision(), out);
-            }
-            (None, _) => out.cite(&NOT_COORDINATOR, facts![sender, kind = message.kind()]),
+        // Only a leader that has recovered from the log acts as the coordinator.
+        if self.coordinator.is_some() {
+            self.coordinate(out, |coordinator, out| coordinator.on_message(sender, message, out));
+            return;
         }
+
+        // A server applies only committed records, which are final. So any server that has applied
+        // the decision can unblock a participant, even while there is no leader.
+        if message == CommitMessage::DecisionRequest {
+            on_decision_request(sender, self.records.decision(), out);
+            return;
+        }
+
+        // This server cannot log a decision or an end record, so it has no use for a vote or an
+        // Ack. Dropping it is safe: the next coordinator aborts an undecided transaction, and
+        // resends a logged decision.
+        out.cite(&NOT_COORDINATOR, facts![sender, kind = message.kind()]);
     }
 
-    fn log(&mut self, record: Record, out: Out) {
+    /// Logs one of the coordinator's records. The Raft log takes the place of its disk.
+    fn replicate(&mut self, record: Record, out: Out) {
+        // A record on one disk would be out of reach while that server is down, and prepared
+        // participants would be blocked. Once Raft has committed the entry, every later leader has
+        // it. The coordinator continues only then, when the entry is applied.
         out.cite(&REPLICATE_RECORD, &[]);
         let command = Command::new(record.operation(), None);
         self.run_raft(out, |raft, out| raft.append_command(command, out));
+
+        // The lab can switch that wait off for a decision, which is then announced at once. A new
+        // leader may lack the entry, and abort a transaction that a participant has committed.
         if record.decision().is_some() && !out.enforces(&COMMIT_BEFORE_ANNOUNCING) {
-            self.coordinate(out, |it, out| it.on_logged(record, out));
+            self.coordinate(out, |coordinator, out| coordinator.on_logged(record, out));
         }
     }
 
-    /// Passes Raft's effects on to the world, except for the committed entries, which this server applies itself.
-    fn take_effects(&mut self, effects: Vec<Effect>, out: Out) {
+    /// Passes Raft's effects on to the world, except for the committed entries, which this server
+    /// applies itself.
+    fn forward_effects(&mut self, effects: Vec<Effect>, out: Out) {
         let mut committed = Vec::new();
         for effect in effects {
             match effect {
@@ -107,46 +143,85 @@ impl Replica {
                 {
                     out.effect(effect);
                 }
-                // The others concern clients, extensions, and observers of a state machine that this protocol does not have.
+                // The others concern clients, extensions, and observers of a state machine that
+                // this protocol does not have.
                 _ => {}
             }
         }
-        committed.into_iter().for_each(|(origin, command)| self.apply(origin, &command, out));
-    }
 
-    fn apply(&mut self, origin: Origin, command: &Command, out: Out) {
-        let status = self.raft.status();
-        if let Some(record) = Record::parse(command) {
-            self.records.0.push(record);
-            let is_awaited = self.coordinator.as_ref().is_some_and(|it| it.decision().is_none());
-            if let Some(decision) = record.decision().filter(|_| is_awaited) {
-                out.cite(&COMMIT_BEFORE_ANNOUNCING, facts![decision]);
-            }
-            self.coordinate(out, |it, out| it.on_logged(record, out));
-        } else if status.leads && origin.epoch == status.epoch.number {
-            self.take_over(out);
+        // Applying an entry can start another step of Raft, whose effects must come after these.
+        for (origin, command) in committed {
+            self.apply(origin, &command, out);
         }
     }
 
-    /// Becomes the coordinator, now that the leader's no-op is committed.
-    fn take_over(&mut self, out: Out) {
+    /// Applies an entry that Raft has committed. It holds a record, or a new leader's no-op.
+    fn apply(&mut self, origin: Origin, command: &Command, out: Out) {
+        let Some(record) = Record::parse(command) else {
+            // Entries are applied in order, so a leader that reaches the no-op of its own term has
+            // applied every record of earlier leaders. An older no-op does not show that.
+            let status = self.raft.status();
+            if status.leads && origin.epoch == status.epoch.number {
+                self.become_coordinator(out);
+            }
+            return;
+        };
+
+        // Every server keeps the records, because any of them may become the coordinator.
+        self.records.0.push(record);
+
+        // This is the commit point, if the record is the decision that this server is waiting to
+        // announce. Had it announced the decision on appending it, a new leader without the entry
+        // could have aborted, although a participant had committed.
+        let is_waiting = self.coordinator.as_ref().is_some_and(|it| it.decision().is_none());
+        if is_waiting && let Some(decision) = record.decision() {
+            out.cite(&COMMIT_BEFORE_ANNOUNCING, facts![decision]);
+        }
+
+        // The coordinator sends Prepare after a start record, and Commit or Abort after a decision.
+        self.coordinate(out, |coordinator, out| coordinator.on_logged(record, out));
+    }
+
+    /// Makes a new leader the coordinator, once the no-op of its own term is committed (Raft §8).
+    /// Before that, its log may hold a decision that an earlier leader committed and announced, but
+    /// that this server has not applied. Aborting then would contradict that decision.
+    fn become_coordinator(&mut self, out: Out) {
+        // Committing the no-op has committed every earlier entry, so these records are complete.
         out.cite(&RECOVER_FROM_LOG, facts![records = self.records]);
         self.coordinator = Some(Coordinator::of(&self.records));
-        self.coordinate(out, |it, out| it.recover(out));
-        if let Some(wanted) = self.held.take() {
+
+        // The leader recovers like a restarted coordinator. It resends a logged decision, or logs
+        // an abort for an undecided transaction, whose votes were only in the old leader's memory.
+        self.coordinate(out, |coordinator, out| coordinator.recover(out));
+
+        // A client's request that arrived in the meantime had to wait for this state.
+        if let Some(wanted) = self.held_request.take() {
             self.on_request(wanted, out);
         }
     }
 
+    /// Aborts an unfinished transaction as soon as this server becomes the leader. This is a
+    /// deliberate mistake, which runs only if the rule to recover from the log is switched off.
     fn presume_abort(&self, out: Out) {
-        if self.records.has(Record::Start) && self.records.decision().is_none() {
-            out.cite(&PRESUME_ABORT, facts![records = self.records]);
-            send(participants(out.cluster()), CommitMessage::Decided(Decision::Abort), out);
+        // A restarted coordinator with its own disk may abort if it finds a start record and no
+        // decision. But these are only the records that this server has applied. A commit record
+        // may be later in its log, already committed and announced by the previous leader.
+        let seems_undecided = self.records.has(Record::Start) && self.records.decision().is_none();
+        if !seems_undecided {
+            return;
         }
+
+        // The abort bypasses the log, where an earlier decision would have taken precedence. So one
+        // participant can abort although another has committed.
+        out.cite(&PRESUME_ABORT, facts![records = self.records]);
+        send(participants(out.cluster()), CommitMessage::Decided(Decision::Abort), out);
     }
 
-    fn step_down(&mut self, out: Out) {
-        (self.coordinator, self.held) = (None, None);
+    /// Drops the coordinator's volatile state. The next leader recovers from the log instead.
+    fn stop_coordinating(&mut self, out: Out) {
+        self.coordinator = None;
+        self.held_request = None;
+
         out.cancel_timer(CommitTimer::Vote.into());
         out.cancel_timer(CommitTimer::Resend.into());
     }
