@@ -1,4 +1,4 @@
-//! The acceptor: all of it is on disk. Phase 1(b) and phase 2(b), PMS §2.2.
+//! The acceptor promises (Phase 1b) and accepts (Phase 2b), and persists both (PMS §2.2).
 
 use super::message::{PaxosMessage, Vote};
 use super::node::{LEARNERS, Paxos, Persistent};
@@ -7,7 +7,6 @@ use super::rules::*;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::{Numbered, facts};
 use crate::protocol::outbox::{Outbox, When};
-use crate::protocol::rule::Rule;
 use crate::protocols::ballot::Ballot;
 
 /// The state that an acceptor must remember (PMS §2.2): two variables, both in stable storage.
@@ -20,11 +19,18 @@ pub struct Acceptor {
 }
 
 impl Acceptor {
-    /// The state of a restarted acceptor. With its rule off, a variable was never on the disk.
-    pub(super) fn recovered(&self, out: &mut Outbox<Paxos>) -> Acceptor {
-        let accepted = self.accepted.clone().filter(|_| out.enforces(&PERSIST_ACCEPTED));
-        let accepted_n = accepted.as_ref().map(|vote| vote.n);
-        let promised = if out.enforces(&PERSIST_PROMISE) { self.promised } else { accepted_n };
+    /// Recovers the acceptor's state from its disk after a restart (PMS §2.5).
+    pub(super) fn recover(&self, out: &mut Outbox<Paxos>) -> Acceptor {
+        // The accepted proposal may be chosen. If the acceptor forgot it, a later proposer could
+        // miss that value in Phase 1 and get a different one chosen.
+        let accepted = if out.enforces(&PERSIST_ACCEPTED) { self.accepted.clone() } else { None };
+
+        // An acceptor that forgot its promise could accept a lower-numbered proposal, which the
+        // proposer that holds the promise knows nothing about. With the rule off, the acceptor
+        // remembers only the promise that its accepted proposal implies.
+        let implied = accepted.as_ref().map(|proposal| proposal.n);
+        let promised = if out.enforces(&PERSIST_PROMISE) { self.promised } else { implied };
+
         if promised.is_some() {
             out.cite(&PERSIST_PROMISE, facts![promised]);
         }
@@ -34,7 +40,7 @@ impl Acceptor {
         Acceptor { promised, accepted }
     }
 
-    /// Phase 1(b).
+    /// Phase 1b: replies to a Prepare with a promise not to accept proposals numbered below `n`.
     pub(super) fn on_prepare(
         &mut self,
         proposer: NodeId,
@@ -42,29 +48,43 @@ impl Acceptor {
         disk: &Persistent,
         out: &mut Outbox<Paxos>,
     ) {
-        let before = self.promised;
-        if let Some(promised) = before
+        // Promising a lower number would withdraw the higher promise, whose proposer relies on
+        // this acceptor not to accept anything below it.
+        if let Some(promised) = self.promised
             && n < promised
             && out.enforces(&REFUSE_PREPARE)
         {
-            return refuse(&REFUSE_PREPARE, proposer, n, promised, out);
+            out.cite(&REFUSE_PREPARE, facts![proposer, n, promised]);
+            send_nack(proposer, n, promised, out);
+            return;
         }
-        if self.accepted.as_ref().is_some_and(|vote| vote.n == n) {
-            return out.cite(&LATE_PREPARE, facts![proposer, accepted = Numbered(&self.accepted)]);
+
+        // If proposal n is already accepted, this Prepare is a duplicate or was overtaken by its
+        // own Accept. The proposer has finished Phase 1, so it has no use for a promise.
+        if self.accepted.as_ref().is_some_and(|proposal| proposal.n == n) {
+            out.cite(&LATE_PREPARE, facts![proposer, accepted = Numbered(&self.accepted)]);
+            return;
         }
-        if before != Some(n) {
+
+        // The promise is persisted, so that a restart cannot break it. A duplicate Prepare needs
+        // no write, but gets another reply in case the first one was lost.
+        let previous_promise = self.promised;
+        if previous_promise != Some(n) {
             self.promised = Some(n);
             out.write(disk.with_acceptor(self.clone()));
         }
-        out.cite(&PROMISE, facts![proposer, n, before]);
-        let accepted = self.accepted.clone().filter(|_| out.enforces(&REPORT_ACCEPTED));
+        out.cite(&PROMISE, facts![proposer, n, before = previous_promise]);
+
+        // The accepted proposal may already be chosen. This report is how the proposer finds out
+        // that it must not propose a different value (P2c).
+        let accepted = if out.enforces(&REPORT_ACCEPTED) { self.accepted.clone() } else { None };
         if self.accepted.is_some() {
             out.cite(&REPORT_ACCEPTED, facts![accepted = Numbered(&accepted)]);
         }
-        reply(proposer, PaxosMessage::Promise { n, accepted }, out);
+        send_after_fsync(proposer, PaxosMessage::Promise { n, accepted }, out);
     }
 
-    /// Phase 2(b).
+    /// Phase 2b: accepts a proposal, unless the acceptor has promised a higher number.
     pub(super) fn on_accept(
         &mut self,
         proposer: NodeId,
@@ -72,49 +92,66 @@ impl Acceptor {
         disk: &Persistent,
         out: &mut Outbox<Paxos>,
     ) {
-        let (n, before) = (proposal.n, self.promised);
-        if let Some(promised) = before
-            && (n < promised && out.enforces(&REFUSE_ACCEPT)
-                || n == promised && !out.enforces(&ACCEPT_PROMISED))
-        {
-            return refuse(&REFUSE_ACCEPT, proposer, n, promised, out);
+        let n = proposal.n;
+        let previous_promise = self.promised;
+
+        if let Some(promised) = previous_promise {
+            // The proposer of the higher number relies on the promise, and may propose a different
+            // value. If the acceptor broke its promise, both values could be chosen (P1a).
+            let breaks_promise = n < promised && out.enforces(&REFUSE_ACCEPT);
+
+            // The promised number itself must be allowed, or no proposer could use the promises
+            // that it has collected. It is rejected only if that rule is switched off.
+            let rejects_promised = n == promised && !out.enforces(&ACCEPT_PROMISED);
+
+            if breaks_promise || rejects_promised {
+                out.cite(&REFUSE_ACCEPT, facts![proposer, n, promised]);
+                send_nack(proposer, n, promised, out);
+                return;
+            }
+            if n == promised {
+                out.cite(&ACCEPT_PROMISED, &[]);
+            }
         }
-        if before == Some(n) {
-            out.cite(&ACCEPT_PROMISED, &[]);
-        }
-        if before < Some(n) && out.enforces(&RAISE_ON_ACCEPT) {
+
+        // The acceptor may have missed the Prepare for n. Unless it raises its promise now, a
+        // delayed lower-numbered Accept could overwrite this proposal, which may be chosen.
+        if previous_promise < Some(n) && out.enforces(&RAISE_ON_ACCEPT) {
             self.promised = Some(n);
             out.cite(&RAISE_ON_ACCEPT, facts![n]);
         }
+
+        // The proposal is persisted, so that the acceptor can still report it after a restart. A
+        // duplicate Accept needs no write.
         if self.accepted.as_ref() != Some(&proposal) {
             self.accepted = Some(proposal.clone());
             out.write(disk.with_acceptor(self.clone()));
         }
-        out.cite(&ACCEPT, facts![proposal = Numbered(&proposal), before]);
+        out.cite(&ACCEPT, facts![proposal = Numbered(&proposal), before = previous_promise]);
+
+        // The learners and the proposer count Accepted messages to find out what is chosen (PMS
+        // §2.3). A proposer that is also a learner needs only one message.
         let learners = out.cluster().with_role(&LEARNERS).filter(|node| *node != proposer);
         for node in learners.chain([proposer]) {
-            reply(node, PaxosMessage::Accepted { proposal: proposal.clone() }, out);
+            send_after_fsync(node, PaxosMessage::Accepted { proposal: proposal.clone() }, out);
         }
     }
 }
 
-/// Refuses a request because of a promise. The acceptor may say so or keep silent.
-fn refuse(
-    rule: &'static Rule,
-    proposer: NodeId,
-    n: Ballot,
-    promised: Ballot,
-    out: &mut Outbox<Paxos>,
-) {
-    out.cite(rule, facts![proposer, n, promised]);
+/// Tells a proposer that its request for proposal `n` was rejected, because the acceptor has
+/// promised a higher number.
+fn send_nack(proposer: NodeId, n: Ballot, promised: Ballot, out: &mut Outbox<Paxos>) {
+    // A Nack saves the proposer from waiting for its timeout, and tells it which number to exceed.
+    // Safety does not depend on it, because silence looks like a lost message, so it is an option.
     if out.is_on(&NACKS) {
         out.cite(&NACK, facts![proposer]);
-        reply(proposer, PaxosMessage::Nack { n, promised }, out);
+        send_after_fsync(proposer, PaxosMessage::Nack { n, promised }, out);
     }
 }
 
-/// Sends a message that says something about the durable state.
-fn reply(to: NodeId, message: PaxosMessage, out: &mut Outbox<Paxos>) {
+/// Sends a message once the acceptor's state is on disk. If the message left earlier, a crash could
+/// erase a promise or an acceptance that another node has already counted (PMS §2.5).
+fn send_after_fsync(to: NodeId, message: PaxosMessage, out: &mut Outbox<Paxos>) {
     let when = if out.enforces(&SYNC_BEFORE_REPLY) { When::AfterWrite } else { When::Now };
     out.send_when(to, message, when);
 }

@@ -21,7 +21,7 @@ pub(super) struct Learner {
     pub learned: Option<Vote>,
 }
 
-/// The proposals of which a learner has heard, with the acceptors that have accepted each.
+/// The proposals that a learner knows of, with the acceptors that have accepted each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Accepts {
     /// A number has several proposals only if a rule is off.
@@ -51,6 +51,7 @@ impl Accepts {
             acceptors.insert(acceptor);
             return *acceptors;
         }
+
         proposals.push((proposal.clone(), acceptor.into()));
         *self.by_value.get_or_insert_with(Digest::of(&proposal.value), || 0) += 1;
         acceptor.into()
@@ -71,28 +72,42 @@ impl Learner {
         self.learned.as_ref().map(|vote| &vote.value)
     }
 
-    /// An acceptor has accepted a proposal. `is_counted` is true if this node has already explained the count as a proposer.
+    /// Counts an Accepted message, and learns the value once a majority has accepted the proposal
+    /// (PMS §2.3). A proposer counts the Accepted messages for its own proposal in the same way.
     pub(super) fn on_accepted(
         &mut self,
         acceptor: NodeId,
         proposal: Vote,
-        is_counted: bool,
+        counted_as_proposer: bool,
         out: &mut Outbox<Paxos>,
     ) {
+        // The acceptors form a set, so a duplicated message cannot count twice.
         let acceptors = self.record(acceptor, &proposal, out);
-        let (accepts, needed) = (acceptors.len(), accepts_needed(out));
-        if !is_counted {
-            out.cite(
-                &COUNT_ACCEPTED,
-                facts![acceptor, proposal = Numbered(&proposal), accepts, needed],
-            );
+        let accepts = acceptors.len();
+        let needed = accepts_needed(out);
+
+        // A server that has just counted this message as a proposer has already explained it.
+        if !counted_as_proposer {
+            let proposal = Numbered(&proposal);
+            out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
         }
-        if accepts < needed || self.value() == Some(&proposal.value) {
+
+        // A later proposer can miss a value that only a minority has accepted, and get another
+        // value chosen. It cannot miss a majority, because any two majorities share an acceptor.
+        if accepts < needed {
             return;
         }
+
+        // More Accepted messages for the chosen value may follow, but it is applied only once.
+        if self.value() == Some(&proposal.value) {
+            return;
+        }
+
         out.cite(&MAJORITY_ACCEPTS, &[]);
         out.cite(&LEARN, facts![value = Quoted(&proposal.value), acceptors]);
         self.learned = Some(proposal.clone());
+
+        // Basic Paxos has no clients, so there is no reply to send and no retry to detect.
         out.effect(Effect::Apply {
             origin: THE_DECISION,
             command: proposal.value,
@@ -101,17 +116,26 @@ impl Learner {
         });
     }
 
-    /// Records that an acceptor has accepted a proposal, and returns all acceptors that count toward it.
+    /// Records that an acceptor has accepted a proposal, and returns all acceptors that count
+    /// toward that proposal.
     fn record(&mut self, acceptor: NodeId, proposal: &Vote, out: &mut Outbox<Paxos>) -> NodeSet {
         let acceptors = self.accepts.add(acceptor, proposal);
+
+        // The rule makes a difference only if several proposals have this value.
         if self.accepts.is_repeated(&proposal.value) {
             out.cite(&COUNT_ONE_NUMBER, &[]);
         }
+
+        // Each proposal number has its own count. A value that a majority has accepted under
+        // different numbers is not yet chosen: a proposal with a number in between may have another
+        // value, which a later proposer can still adopt.
         if out.enforces(&COUNT_ONE_NUMBER) {
             return acceptors;
         }
-        let same_value = |(known, _): &&(Vote, NodeSet)| known.value == proposal.value;
-        self.accepts.iter().filter(same_value).flat_map(|(_, nodes)| nodes.iter()).collect()
+
+        // With the rule off, the learner adds up the acceptors of all proposals with this value.
+        let same_value = self.accepts.iter().filter(|(other, _)| other.value == proposal.value);
+        same_value.flat_map(|(_, acceptors)| acceptors.iter()).collect()
     }
 }
 

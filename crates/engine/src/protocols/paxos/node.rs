@@ -181,9 +181,9 @@ impl Protocol for Paxos {
 
     fn empty_disk(me: NodeId, cluster: &Cluster) -> Persistent {
         match cluster.role(me) {
-            Some(part) if *part == PROPOSERS => Persistent::Proposer { n: None },
-            Some(part) if *part == ACCEPTORS => Persistent::Acceptor(Acceptor::default()),
-            Some(part) if *part == SERVERS => {
+            Some(role) if *role == PROPOSERS => Persistent::Proposer { n: None },
+            Some(role) if *role == ACCEPTORS => Persistent::Acceptor(Acceptor::default()),
+            Some(role) if *role == SERVERS => {
                 Persistent::Server { n: None, acceptor: Acceptor::default() }
             }
             _ => Persistent::Learner,
@@ -202,30 +202,46 @@ impl Protocol for Paxos {
         super::given::why_unreachable(disks, stated, cluster)
     }
 
+    /// Starts a node from its disk. Everything that it held only in memory is lost (PMS §2.5).
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        let part = out.cluster().role(me).map(|part| lookup(part.name));
-        out.cite(&RESTART, facts![part]);
-        let (stable, volatile) = match disk {
+        let role = out.cluster().role(me).map(|role| lookup(role.name));
+        out.cite(&RESTART, facts![part = role]);
+
+        match disk {
+            // A proposer recovers its highest proposal number, so that it never reuses a number.
             Persistent::Proposer { n } => {
-                let proposer = Proposer::recovered(me, n, out);
-                (Persistent::Proposer { n: proposer.n }, Volatile::Proposer(proposer))
+                let proposer = Proposer::recover(me, n, out);
+                let stable = Persistent::Proposer { n: proposer.n };
+                Paxos { stable, volatile: Volatile::Proposer(proposer) }
             }
+
+            // An acceptor recovers its promise and its accepted proposal, because other nodes may
+            // have counted them toward a majority.
             Persistent::Acceptor(acceptor) => {
-                (Persistent::Acceptor(acceptor.recovered(out)), Volatile::Acceptor)
+                let stable = Persistent::Acceptor(acceptor.recover(out));
+                Paxos { stable, volatile: Volatile::Acceptor }
             }
-            Persistent::Learner => (Persistent::Learner, Volatile::Learner(Learner::default())),
+
+            // A learner can safely forget everything, because the acceptors hold the chosen value.
+            Persistent::Learner => {
+                let volatile = Volatile::Learner(Learner::default());
+                Paxos { stable: Persistent::Learner, volatile }
+            }
+
+            // A server plays all three roles.
             Persistent::Server { n, acceptor } => {
-                let proposer = Proposer::recovered(me, n, out);
-                let stable =
-                    Persistent::Server { n: proposer.n, acceptor: acceptor.recovered(out) };
-                (stable, Volatile::Server(proposer, Learner::default()))
+                let proposer = Proposer::recover(me, n, out);
+                let stable = Persistent::Server { n: proposer.n, acceptor: acceptor.recover(out) };
+                Paxos { stable, volatile: Volatile::Server(proposer, Learner::default()) }
             }
-        };
-        Paxos { stable, volatile }
+        }
     }
 
+    /// Passes a message to the role that handles it.
     fn on_message(&mut self, from: NodeId, message: PaxosMessage, out: &mut Outbox<Self>) {
-        let (disk, (proposer, learner)) = (&mut self.stable, self.volatile.roles());
+        let disk = &mut self.stable;
+        let (proposer, learner) = self.volatile.roles();
+
         match (message, disk.acceptor().cloned(), proposer) {
             (PaxosMessage::Prepare { n }, Some(mut acceptor), _) => {
                 acceptor.on_prepare(from, n, disk, out);
@@ -242,14 +258,16 @@ impl Protocol for Paxos {
                 proposer.on_nack(from, n, promised, out);
             }
             (PaxosMessage::Accepted { proposal }, _, proposer) => {
-                // A server receives every Accepted as a learner, and as a proposer only those that it is waiting for.
+                // A server receives every Accepted as a learner. Its proposer gets only those that
+                // it is waiting for, or it would report all the others as late replies.
                 let proposer = proposer.filter(|it| learner.is_none() || it.awaits(proposal.n));
-                let is_counted = proposer.is_some();
+                let counted_as_proposer = proposer.is_some();
+
                 if let Some(proposer) = proposer {
                     proposer.on_accepted(from, proposal.clone(), out);
                 }
                 if let Some(learner) = learner {
-                    learner.on_accepted(from, proposal, is_counted, out);
+                    learner.on_accepted(from, proposal, counted_as_proposer, out);
                 }
             }
             // No node is ever sent a message that is meant for another member role.
@@ -275,7 +293,13 @@ impl Protocol for Paxos {
         }
     }
 
+    /// Handles the end of an fsync. An acceptor sends its replies with `When::AfterWrite`, so they
+    /// have been held back until this moment, and leave now.
+    ///
+    /// If a Promise or an Accepted left earlier, a crash could erase the state behind it. Another
+    /// node would then count a promise or an acceptance that the acceptor has forgotten (PMS §2.5).
     fn on_synced(&mut self, _write: WriteId, out: &mut Outbox<Self>) {
+        // Proposers also write to disk, but this rule is only about an acceptor's replies.
         if self.acceptor().is_some() && out.enforces(&SYNC_BEFORE_REPLY) {
             out.cite(&SYNC_BEFORE_REPLY, &[]);
         }
@@ -291,14 +315,15 @@ impl Protocol for Paxos {
 
     fn status(&self) -> NodeStatus {
         let promised = self.acceptor().and_then(|acceptor| acceptor.promised);
-        let (part, epoch) = match &self.volatile {
+        let (role, epoch) = match &self.volatile {
             Volatile::Proposer(proposer) => (PROPOSERS, proposer.n),
             Volatile::Acceptor => (ACCEPTORS, promised),
             Volatile::Learner(learner) => (LEARNERS, learner.learned.as_ref().map(|vote| vote.n)),
             Volatile::Server(proposer, _) => (SERVERS, proposer.n.max(promised)),
         };
+
         NodeStatus {
-            role: part.name,
+            role: role.name,
             epoch: epoch.map(Ballot::epoch).unwrap_or_default(),
             leads: false,
         }

@@ -6,7 +6,7 @@ use crate::protocol::command::Command;
 use crate::translation::msg;
 use litemap::LiteMap;
 
-/// The phase of the present proposal, with the state that only this phase needs.
+/// The phase of the current proposal, with the state that only this phase needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     /// No proposal is in progress, because none has started or the last one was abandoned.

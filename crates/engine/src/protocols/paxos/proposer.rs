@@ -1,4 +1,5 @@
-//! The proposer picks a proposal number, sends Prepare (Phase 1a), and then sends Accept (Phase 2a), PMS §2.2.
+//! The proposer picks a proposal number, sends Prepare (Phase 1a), and then sends Accept (Phase
+//! 2a), as in PMS §2.2.
 
 use super::learner::accepts_needed;
 use super::message::{PaxosMessage, Vote};
@@ -21,12 +22,12 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Proposer {
     me: NodeId,
-    /// The number of its present proposal, or of its last one.
+    /// The number of its current proposal, or of its last one.
     pub n: Option<Ballot>,
     /// The value that it was told to propose.
     pub own: Option<Command>,
     /// The highest round that it has learned of from other nodes.
-    heard: u64,
+    highest_round_seen: u64,
     /// The number of proposals of its own value that have failed.
     failures: u32,
     pub phase: Phase,
@@ -38,7 +39,8 @@ impl Proposer {
         self.n == Some(n) && matches!(self.phase, Phase::Accept { .. })
     }
 
-    /// A digest of what decides its next steps, apart from how long it waits. The promises matter only in Phase 1.
+    /// A digest of what decides its next steps, apart from the length of its timeouts. The promises
+    /// matter only in Phase 1.
     pub fn essence(&self) -> u64 {
         let phase = match &self.phase {
             Phase::Prepare(promises) => {
@@ -48,7 +50,7 @@ impl Proposer {
             Phase::Accept { value, accepts, .. } => Digest::of(&("accept", value, accepts)),
             Phase::Idle => 0,
         };
-        Digest::of(&(self.n, &self.own, self.heard, phase))
+        Digest::of(&(self.n, &self.own, self.highest_round_seen, phase))
     }
 
     /// The promises for the current proposal so far.
@@ -67,16 +69,25 @@ const DOUBLINGS_MAX: u32 = 6;
 const NOTHING: &str = "nothing";
 
 impl Proposer {
-    /// A proposer that starts from its disk. It knows of no value.
-    pub(super) fn recovered(me: NodeId, n: Option<Ballot>, out: &mut Outbox<Paxos>) -> Proposer {
+    /// Recovers a proposer from its disk, which holds only the highest proposal number that it has
+    /// used (PMS §2.5).
+    pub(super) fn recover(me: NodeId, n: Option<Ballot>, out: &mut Outbox<Paxos>) -> Proposer {
+        // A proposer that forgot its number could use it again for a different value, and then
+        // two values could be chosen.
         let n = n.filter(|_| out.enforces(&PERSIST_NUMBER));
         let proposer = Proposer { me, n, ..Proposer::default() };
-        if n.is_some() {
-            out.cite(&PERSIST_NUMBER, facts![n]);
-            out.cite(&A_VALUE_TO_PROPOSE, facts![own = Quoted(&proposer.own)]);
-            if !out.enforces(&A_VALUE_TO_PROPOSE) {
-                out.set_timer(PaxosTimer::Retry, proposer.majority_timeout(out));
-            }
+
+        // A proposer that has never used a number has nothing to recover or to retry.
+        if n.is_none() {
+            return proposer;
+        }
+        out.cite(&PERSIST_NUMBER, facts![n]);
+
+        // The crash erased the proposer's value, so it stays idle until it is given a new one. With
+        // the rule off it retries anyway, and can get a value chosen that was never proposed.
+        out.cite(&A_VALUE_TO_PROPOSE, facts![own = Quoted(&proposer.own)]);
+        if !out.enforces(&A_VALUE_TO_PROPOSE) {
+            out.set_timer(PaxosTimer::Retry, proposer.retry_timeout(out));
         }
         proposer
     }
@@ -89,62 +100,90 @@ impl Proposer {
         out: &mut Outbox<Paxos>,
     ) {
         let Some(n) = self.fresh_number(proposal.round, disk, out) else { return };
+
+        // The failures of an earlier value should not lengthen the backoff for this one.
         self.own = Some(proposal.value);
         self.failures = 0;
-        self.prepare(n, disk, out);
+        self.send_prepare(n, disk, out);
     }
 
-    /// Retries when the timer fires.
+    /// Starts over with a higher proposal number when the retry timer fires, either because no
+    /// majority replied in time or because the backoff after a Nack has ended (PMS §2.4).
     pub(super) fn on_retry(&mut self, disk: &Persistent, out: &mut Outbox<Paxos>) {
+        // Each failure lengthens the backoff, which gives a rival proposer time to finish. An idle
+        // proposer has already counted its failure, when the Nack arrived.
         if !matches!(self.phase, Phase::Idle) {
             self.failures += 1;
         }
+
+        // The acceptors may have promised a higher number by now, so the old one could be rejected
+        // forever. A new number needs new promises, so the proposer goes back to Phase 1.
         out.cite(&RETRY, facts![n = self.n]);
         if let Some(n) = self.fresh_number(None, disk, out) {
-            self.prepare(n, disk, out);
+            self.send_prepare(n, disk, out);
         }
     }
 
-    /// An unused proposal number that no other proposer can pick, or `None` if the requested round has already been used.
+    /// Picks a proposal number that no proposer has used (PMS §2.5). A scenario may request the
+    /// round, and gets `None` unless that round is higher than all that this proposer has used.
     fn fresh_number(
         &self,
-        round: Option<u64>,
+        requested_round: Option<u64>,
         disk: &Persistent,
         out: &mut Outbox<Paxos>,
     ) -> Option<Ballot> {
+        // Acceptors reject numbers below their promise, so the proposer goes above every round that
+        // it knows of: its own, those in replies, the one that it has promised if it is also an
+        // acceptor, and those in the scenario's starting state. With the rule off, it keeps its
+        // round.
         let used = self.n.map_or(0, |n| n.round);
-        // A server also knows the round that it has promised as an acceptor.
         let promised = disk.acceptor().and_then(|it| it.promised).map_or(0, |n| n.round);
-        let next = if out.enforces(&FRESH_NUMBER) {
-            used.max(self.heard).max(promised).max(out.cluster().given_round()).saturating_add(1)
+        let next_round = if out.enforces(&FRESH_NUMBER) {
+            let seen = self.highest_round_seen.max(promised).max(out.cluster().given_round());
+            used.max(seen).saturating_add(1)
         } else {
             used.max(1)
         };
-        let round = round.unwrap_or(next);
+        let round = requested_round.unwrap_or(next_round);
+
+        // A reused number could get a second value, and then two values could be chosen.
         if round <= used && out.enforces(&FRESH_NUMBER) {
             out.cite(&FRESH_NUMBER, facts![round, used]);
             return None;
         }
         out.cite(&FRESH_NUMBER, &[]);
+
+        // Two proposers can pick the same round. The number includes the proposer's ID, so that
+        // they still cannot propose different values with one number. With the rule off, they all
+        // use the first proposer's ID.
         out.cite(&OWN_NUMBERS, &[]);
-        let first = out.cluster().with_role(&PROPOSERS).next();
-        let node = if out.enforces(&OWN_NUMBERS) { self.me } else { first.unwrap_or(self.me) };
+        let first_proposer = out.cluster().with_role(&PROPOSERS).next().unwrap_or(self.me);
+        let node = if out.enforces(&OWN_NUMBERS) { self.me } else { first_proposer };
         Some(Ballot { round, node })
     }
 
-    /// Phase 1(a).
-    fn prepare(&mut self, n: Ballot, disk: &Persistent, out: &mut Outbox<Paxos>) {
+    /// Phase 1a: asks the acceptors to promise the new proposal number `n`. Their replies tell the
+    /// proposer whether some value may already be chosen.
+    fn send_prepare(&mut self, n: Ballot, disk: &Persistent, out: &mut Outbox<Paxos>) {
+        // Promises for an earlier number do not hold for this one, so the count starts from zero.
         self.n = Some(n);
         self.phase = Phase::Prepare(Promises::default());
+
+        // The number reaches the disk before any Prepare leaves, so that the proposer cannot use
+        // it again after a restart (PMS §2.5).
         out.write(disk.with_number(self.n));
+
+        // A majority would be enough, but the proposer cannot know which acceptors are up.
         out.cite(&PREPARE, facts![n, own = Quoted(&self.own)]);
         for acceptor in out.cluster().with_role(&ACCEPTORS) {
             out.send(acceptor, PaxosMessage::Prepare { n });
         }
-        out.set_timer(PaxosTimer::Retry, self.majority_timeout(out));
+
+        // Messages can be lost, so without a timer the proposer could wait forever.
+        out.set_timer(PaxosTimer::Retry, self.retry_timeout(out));
     }
 
-    /// Handles the reply to a prepare request.
+    /// Counts an acceptor's promise, and starts Phase 2 once a majority has promised.
     pub(super) fn on_promise(
         &mut self,
         acceptor: NodeId,
@@ -152,90 +191,127 @@ impl Proposer {
         accepted: Option<Vote>,
         out: &mut Outbox<Paxos>,
     ) {
-        let present = self.n;
-        if present != Some(n) && out.enforces(&PROMISES_OF_THIS_NUMBER) {
-            return out.cite(&PROMISES_OF_THIS_NUMBER, facts![acceptor, n, present]);
+        // A promise for an earlier number is out of date. The acceptor may since have accepted a
+        // proposal that the promise does not report, and that proposal may be chosen.
+        if self.n != Some(n) && out.enforces(&PROMISES_OF_THIS_NUMBER) {
+            out.cite(&PROMISES_OF_THIS_NUMBER, facts![acceptor, n, present = self.n]);
+            return;
         }
+
+        // After Phase 1, the proposal either has its value or has been abandoned. Acting on a late
+        // promise could give the same number a second value.
         let Phase::Prepare(promises) = &mut self.phase else {
-            // Promises count only in Phase 1.
-            out.cite(&COUNT_PROMISE, &[]);
-            return self.ignore(acceptor, n, out);
+            self.ignore_late_promise(acceptor, n, out);
+            return;
         };
-        self.heard = self.heard.max(accepted.as_ref().map_or(0, |vote| vote.n.round));
+
+        // If this proposal fails, the next one must go above every round that was reported.
+        let reported_round = accepted.as_ref().map_or(0, |proposal| proposal.n.round);
+        self.highest_round_seen = self.highest_round_seen.max(reported_round);
+
+        // The network can duplicate a Promise. The proposer counts acceptors and not messages,
+        // because otherwise a minority could pass for a majority.
         promises.messages += 1;
-        if promises.reports.insert(acceptor, accepted).is_some() {
+        let is_duplicate = promises.reports.insert(acceptor, accepted).is_some();
+        if is_duplicate {
             out.cite(&DISTINCT_PROMISES, &[]);
         }
-        let distinct = out.enforces(&DISTINCT_PROMISES);
-        let have = if distinct { promises.reports.len() } else { promises.messages };
+        let counts_acceptors = out.enforces(&DISTINCT_PROMISES);
+        let count = if counts_acceptors { promises.reports.len() } else { promises.messages };
         let needed = promises_needed(out);
-        out.cite(&COUNT_PROMISE, facts![acceptor, have, needed]);
-        if have >= needed {
-            self.ask_to_accept(out);
+        out.cite(&COUNT_PROMISE, facts![acceptor, have = count, needed]);
+
+        // Any two majorities share an acceptor, so if a lower-numbered proposal is chosen, one of
+        // these promises reports its value. Fewer promises could all miss it.
+        if count >= needed {
+            out.cite(&MAJORITY_PROMISES, &[]);
+            self.send_accept(out);
         }
     }
 
-    /// Phase 2(a).
-    fn ask_to_accept(&mut self, out: &mut Outbox<Paxos>) {
+    /// Phase 2a: asks the acceptors to accept a value, now that a majority has promised.
+    fn send_accept(&mut self, out: &mut Outbox<Paxos>) {
+        // Taking the promises ends Phase 1, so that a later promise cannot lead to a second Accept
+        // with the same number and a different value.
         let Some(n) = self.n else { return };
         let Phase::Prepare(promises) = std::mem::take(&mut self.phase) else { return };
-        out.cite(&MAJORITY_PROMISES, &[]);
+
+        // A reported value may already be chosen, so it takes priority over the proposer's own.
         let value = self.value_to_propose(&promises, out);
         let proposal = Vote { n, value: value.clone() };
-        out.cite(
-            &SEND_ACCEPT,
-            facts![proposal = Numbered(&proposal), n, acceptors = promises.who()],
-        );
+
+        // Acceptors that have not promised get the request too, because any majority can choose
+        // the value.
+        let acceptors = promises.who();
+        out.cite(&SEND_ACCEPT, facts![proposal = Numbered(&proposal), n, acceptors]);
         for acceptor in out.cluster().with_role(&ACCEPTORS) {
             out.send(acceptor, PaxosMessage::Accept { proposal: proposal.clone() });
         }
+
         self.phase = Phase::Accept { promises, value, accepts: NodeSet::EMPTY };
     }
 
-    /// P2c: the value of the highest-numbered proposal that was reported, or else its own.
+    /// Picks the value for Phase 2 from the promises of a majority (PMS §2.2, P2c).
     fn value_to_propose(&self, promises: &Promises, out: &mut Outbox<Paxos>) -> Command {
-        let own = self.own.clone();
-        let own = own.unwrap_or_else(|| Command::new(Operation::Word(NOTHING.to_string()), None));
+        // A proposer lacks a value only if a rule is off and it has retried after a restart.
+        let placeholder = || Command::new(Operation::Word(NOTHING.to_string()), None);
+        let own = self.own.clone().unwrap_or_else(placeholder);
+
+        // If no promise reports a proposal, this majority has accepted nothing with a lower number,
+        // and has promised never to. No such proposal can be chosen, so any value is safe.
         let (Some(lowest), Some(highest)) = (promises.lowest(), promises.highest()) else {
             out.cite(&OWN_VALUE, facts![own = Quoted(&own)]);
             return own;
         };
+
+        // Once a value is chosen, every higher-numbered proposal has that value (P2b). So if any
+        // value is chosen, the highest-numbered report has it, while a lower one may be obsolete.
         if lowest.n != highest.n {
             out.cite(&HIGHEST_NUMBERED, &[]);
         }
         let reported = if out.enforces(&HIGHEST_NUMBERED) { highest } else { lowest };
+
+        // The proposer cannot tell whether the reported value is chosen, so it must assume so. If
+        // it proposed its own value instead, two different values could be chosen.
         let value = if out.enforces(&ADOPT_REPORTED) { reported.value.clone() } else { own };
         out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest = Numbered(highest)]);
         value
     }
 
-    /// Handles the reply to an accept request.
+    /// Counts an Accepted message, and finishes once a majority has accepted the proposal.
     pub(super) fn on_accepted(
         &mut self,
         acceptor: NodeId,
         proposal: Vote,
         out: &mut Outbox<Paxos>,
     ) {
+        // A value is chosen only if a majority accepts it under one number, so replies to an
+        // earlier proposal must not count. Outside Phase 2, there is nothing to count.
         let (value, acceptors) = match &mut self.phase {
-            Phase::Accept { value, accepts, .. } if self.n == Some(proposal.n) => {
-                accepts.insert(acceptor);
-                (value.clone(), *accepts)
+            Phase::Accept { value, accepts, .. } if self.n == Some(proposal.n) => (value, accepts),
+            _ => {
+                self.ignore_reply(acceptor, proposal.n, out);
+                return;
             }
-            _ => return self.ignore(acceptor, proposal.n, out),
         };
-        let (accepts, needed) = (acceptors.len(), accepts_needed(out));
-        out.cite(
-            &COUNT_ACCEPTED,
-            facts![acceptor, proposal = Numbered(&proposal), accepts, needed],
-        );
+
+        // The acceptors form a set, so a duplicated message cannot count twice.
+        acceptors.insert(acceptor);
+        let accepts = acceptors.len();
+        let needed = accepts_needed(out);
+        let proposal = Numbered(&proposal);
+        out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
+
+        // Every later Phase 1 includes an acceptor of this majority, so the value can no longer
+        // change, and the proposer has no reason to retry.
         if accepts >= needed {
-            out.cite(&KNOW_CHOSEN, facts![value = Quoted(&value), acceptors]);
-            self.phase = Phase::Done { value, accepts: acceptors };
+            out.cite(&KNOW_CHOSEN, facts![value = Quoted(&*value), acceptors = *acceptors]);
+            self.phase = Phase::Done { value: value.clone(), accepts: *acceptors };
             out.cancel_timer(PaxosTimer::Retry);
         }
     }
 
-    /// Handles the rejection of a request.
+    /// Abandons proposal `n`, which an acceptor has rejected because it promised a higher number.
     pub(super) fn on_nack(
         &mut self,
         acceptor: NodeId,
@@ -243,35 +319,62 @@ impl Proposer {
         promised: Ballot,
         out: &mut Outbox<Paxos>,
     ) {
-        self.heard = self.heard.max(promised.round);
-        if self.n != Some(n) || !matches!(self.phase, Phase::Prepare(_) | Phase::Accept { .. }) {
-            return self.ignore(acceptor, n, out);
+        // The next proposal must go above this round, or the acceptor will reject it too.
+        self.highest_round_seen = self.highest_round_seen.max(promised.round);
+
+        // A late Nack must not end a newer proposal, or restart one that is already over.
+        let is_in_progress = matches!(self.phase, Phase::Prepare(_) | Phase::Accept { .. });
+        if self.n != Some(n) || !is_in_progress {
+            self.ignore_reply(acceptor, n, out);
+            return;
         }
+
+        // Another proposer has a higher number, so this proposal is unlikely to succeed. Giving up
+        // is always safe, because the acceptors remember whatever they have accepted.
         out.cite(&ABANDON, facts![acceptor, n, promised]);
         self.phase = Phase::Idle;
+
+        // If the proposer retried at once, it and its rival could preempt each other forever (PMS
+        // §2.4). The backoff is random, and grows with each failure, unless that option is off.
         self.failures += 1;
         out.set_timer(PaxosTimer::Retry, self.backoff_delay(out));
     }
 
-    /// Ignores a reply about `n` that the proposer is not waiting for.
-    fn ignore(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
-        let (present, phase) = (self.n, lookup(self.phase.name()));
-        out.cite(&LATE_ANSWER, facts![acceptor, n, present, phase]);
+    /// Ignores a promise that arrives after Phase 1.
+    fn ignore_late_promise(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
+        // The rule is cited without a sentence, because links and scenarios may wait for it here.
+        out.cite(&COUNT_PROMISE, &[]);
+        self.ignore_reply(acceptor, n, out);
     }
 
-    /// How long it waits for a majority. This is constant or, with backoff, up to twice as long after each failure.
-    fn majority_timeout(&self, out: &Outbox<Paxos>) -> RangeInclusive<Micros> {
-        let least = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
-        least..=if out.is_on(&BACKOFF) { self.doubled(least) } else { least }
+    /// Ignores a reply about proposal `n`, because the proposer has abandoned that proposal or has
+    /// finished the phase that the reply belongs to.
+    ///
+    /// Such replies are normal, because a phase ends as soon as a majority has replied. Acting on
+    /// them would do harm: a late Promise could give the proposal a second value, an old Accepted
+    /// would count toward the wrong proposal, and an old Nack would end a newer proposal.
+    fn ignore_reply(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
+        let phase = lookup(self.phase.name());
+        out.cite(&LATE_ANSWER, facts![acceptor, n, present = self.n, phase]);
     }
 
-    /// How long it waits after a rejection. This is zero or, with backoff, a random time.
+    /// How long the proposer waits for a majority. With backoff, the upper limit doubles after each
+    /// failure.
+    fn retry_timeout(&self, out: &Outbox<Paxos>) -> RangeInclusive<Micros> {
+        let base = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
+        let longest = if out.is_on(&BACKOFF) { self.doubled_per_failure(base) } else { base };
+        base..=longest
+    }
+
+    /// How long the proposer waits after a Nack. Without backoff, it does not wait at all.
     fn backoff_delay(&self, out: &Outbox<Paxos>) -> RangeInclusive<Micros> {
-        let least = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
-        Micros::ZERO..=if out.is_on(&BACKOFF) { self.doubled(least) } else { Micros::ZERO }
+        let base = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
+        let longest =
+            if out.is_on(&BACKOFF) { self.doubled_per_failure(base) } else { Micros::ZERO };
+        Micros::ZERO..=longest
     }
 
-    fn doubled(&self, length: Micros) -> Micros {
+    fn doubled_per_failure(&self, length: Micros) -> Micros {
         Micros(length.0.saturating_mul(1 << self.failures.min(DOUBLINGS_MAX)))
     }
 }
