@@ -1,4 +1,5 @@
-//! The acceptor: its promises, acceptances and refusals; PMS §2.2.
+//! The acceptor promises a ballot for all slots (Phase 1b), and accepts values slot by slot (Phase
+//! 2b), as in PMS §2.2.
 
 use super::message::PaxosMessage;
 use super::node::MultiPaxos;
@@ -9,11 +10,10 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::consequence::LostEntry;
 use crate::protocol::fact::{Numbered, Quoted, facts};
 use crate::protocol::outbox::Outbox;
-use crate::protocol::rule::Rule;
 use crate::protocols::ballot::Ballot;
 
 impl MultiPaxos {
-    /// Phase 1b.
+    /// Phase 1b: replies to a Prepare with a promise not to accept lower ballots in any slot.
     pub(super) fn on_prepare(
         &mut self,
         proposer: NodeId,
@@ -21,25 +21,42 @@ impl MultiPaxos {
         from_slot: u64,
         out: &mut Outbox<Self>,
     ) {
-        self.hear_of(ballot, out);
-        let had = self.stable.promised;
-        if Some(ballot) < had {
-            return self.refuse(&REFUSE_PREPARE, proposer, ballot, out);
+        // If this node is a candidate or a leader in a lower ballot, it steps down.
+        self.observe_ballot(ballot, out);
+
+        // Promising a lower ballot would withdraw the higher promise, whose proposer relies on this
+        // acceptor not to accept anything below it.
+        if let Some(promised) = self.stable.promised
+            && ballot < promised
+        {
+            out.cite(&REFUSE_PREPARE, facts![proposer, ballot, promised]);
+            self.send_nack(proposer, ballot, promised, out);
+            return;
         }
-        if Some(ballot) > had {
+
+        // The promise is persisted, so that a restart cannot break it. A duplicate Prepare needs
+        // no write, but gets another reply in case the first one was lost.
+        let previous_promise = self.stable.promised;
+        if Some(ballot) > previous_promise {
             self.stable.promised = Some(ballot);
-            self.write(out);
+            self.persist(out);
         }
+
+        // Another candidate needs time to finish, so this node postpones a ballot of its own.
         if proposer != self.me {
             self.reset_election_timer(out);
         }
-        let reported = self.stable.log.from(from_slot);
-        let accepted: Slots<Vote> = reported.map(|(slot, vote)| (slot, vote.clone())).collect();
-        out.cite(&PROMISE, facts![proposer, ballot, had, from_slot, slots = Filled(&accepted)]);
-        self.answer(proposer, PaxosMessage::Promise { ballot, accepted }, out);
+
+        // Any accepted value may already be chosen, so the candidate must know of it before it
+        // proposes (P2c). It has executed the slots below `from_slot`, so those are left out.
+        let log_suffix = self.stable.log.from(from_slot);
+        let accepted: Slots<Vote> = log_suffix.map(|(slot, vote)| (slot, vote.clone())).collect();
+        let slots = Filled(&accepted);
+        out.cite(&PROMISE, facts![proposer, ballot, had = previous_promise, from_slot, slots]);
+        self.reply(proposer, PaxosMessage::Promise { ballot, accepted }, out);
     }
 
-    /// Phase 2b.
+    /// Phase 2b: accepts a value (a decree) in a slot, unless a higher ballot is promised.
     pub(super) fn on_accept(
         &mut self,
         leader: NodeId,
@@ -48,41 +65,62 @@ impl MultiPaxos {
         decree: Decree,
         out: &mut Outbox<Self>,
     ) {
+        // The leader of the higher ballot relies on the promise, and may propose a different value
+        // in this slot. If the acceptor broke its promise, both values could be chosen.
+        if let Some(promised) = self.stable.promised
+            && ballot < promised
+            && out.enforces(&REFUSE_ACCEPT)
+        {
+            out.cite(&REFUSE_ACCEPT, facts![proposer = leader, ballot, promised]);
+            self.send_nack(leader, ballot, promised, out);
+            return;
+        }
+
+        // Like a heartbeat, an Accept shows that the leader is alive, so no election is needed.
         let promised = self.stable.promised;
-        if Some(ballot) < promised && out.enforces(&REFUSE_ACCEPT) {
-            return self.refuse(&REFUSE_ACCEPT, leader, ballot, out);
+        self.follow_leader(leader, ballot, out);
+
+        let vote = Vote { ballot, decree };
+        let old_vote = self.stable.log.get(slot).cloned();
+        let command = Quoted(&vote.decree);
+        out.cite(&ACCEPT, facts![slot, command, ballot, promised, had = Numbered(&old_vote)]);
+
+        // Overwriting a different value is safe: if that value were chosen, the leader would have
+        // adopted it in Phase 1. The note only lets the lab show what was overwritten.
+        if let Some(old_vote) = &old_vote
+            && old_vote.decree != vote.decree
+        {
+            out.note_overwrite(leader, &ACCEPT, vec![lost_entry(slot, old_vote)]);
         }
-        self.follow(leader, ballot, out);
-        let (vote, had) = (Vote { ballot, decree }, self.stable.log.get(slot).cloned());
-        out.cite(
-            &ACCEPT,
-            facts![slot, command = Quoted(&vote.decree), ballot, promised, had = Numbered(&had)],
-        );
-        if let Some(Vote { ballot, decree }) = had.clone().filter(|it| it.decree != vote.decree) {
-            let Decree { command, origin } = decree;
-            let lost = LostEntry { index: slot, epoch: ballot.epoch(), origin, command };
-            out.note_overwrite(leader, &ACCEPT, vec![lost]);
-        }
-        if had.as_ref() != Some(&vote) || promised < Some(ballot) {
+
+        // The value is persisted, so that the acceptor can still report it after a restart. The
+        // promise rises too, or a delayed Accept from a lower ballot could overwrite the value. A
+        // duplicate Accept changes neither, so it needs no write.
+        if old_vote.as_ref() != Some(&vote) || promised < Some(ballot) {
             self.stable.promised = promised.max(Some(ballot));
             self.stable.log.insert(slot, vote);
-            self.write(out);
+            self.persist(out);
         }
-        self.answer(leader, PaxosMessage::Accepted { ballot, slot }, out);
+        self.reply(leader, PaxosMessage::Accepted { ballot, slot }, out);
     }
 
-    /// Refuses a ballot below the promised one, with a courteous answer to others.
-    pub(super) fn refuse(
+    /// Tells another node that its ballot was rejected, so that it steps down sooner. Safety does
+    /// not depend on a Nack, because silence looks like a lost message, so it is an option.
+    pub(super) fn send_nack(
         &mut self,
-        rule: &'static Rule,
         proposer: NodeId,
         ballot: Ballot,
+        promised: Ballot,
         out: &mut Outbox<Self>,
     ) {
-        let Some(promised) = self.stable.promised else { return };
-        out.cite(rule, facts![proposer, ballot, promised]);
         if proposer != self.me && out.is_on(&NACK) {
-            self.answer(proposer, PaxosMessage::Nack { ballot, promised }, out);
+            self.reply(proposer, PaxosMessage::Nack { ballot, promised }, out);
         }
     }
+}
+
+/// Describes an overwritten vote for the observers.
+fn lost_entry(slot: u64, vote: &Vote) -> LostEntry {
+    let Decree { command, origin } = vote.decree.clone();
+    LostEntry { index: slot, epoch: vote.ballot.epoch(), origin, command }
 }

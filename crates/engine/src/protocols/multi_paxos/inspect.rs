@@ -89,7 +89,7 @@ pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
     let (promises, next_slot) = match &node.role {
         Role::Follower => (None, None),
         Role::Candidate { promises, .. } => (Some(*promises), None),
-        Role::Leader(leading) => (None, Some(leading.next_slot)),
+        Role::Leader(leader) => (None, Some(leader.next_slot)),
     };
     see.variable("promises", &promises);
     see.variable("nextSlot", &next_slot);

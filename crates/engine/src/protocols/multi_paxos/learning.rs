@@ -1,16 +1,17 @@
-//! Learning chosen values, and executing them in order; PMS §2.3, PMMC's replica.
+//! A node learns the chosen values (PMS §2.3), and executes them in order. PMMC calls this process
+//! the replica.
 
 use super::message::PaxosMessage;
 use super::node::{MultiPaxos, Role};
 use super::rules::*;
-use super::slots::{Decree, Vote};
+use super::slots::Decree;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::{Numbered, Places, Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocols::ballot::Ballot;
 
 impl MultiPaxos {
-    /// The value that was proposed under this ballot in this slot is chosen.
+    /// Handles a Commit, which says that the value proposed in this slot and ballot is chosen.
     pub(super) fn on_commit(
         &mut self,
         leader: NodeId,
@@ -18,63 +19,104 @@ impl MultiPaxos {
         slot: u64,
         out: &mut Outbox<Self>,
     ) {
-        self.follow(leader, ballot, out);
+        // A Commit from the current leader shows that it is alive. One from a stale leader is not
+        // rejected, because a chosen value stays chosen.
+        self.follow_leader(leader, ballot, out);
+
+        // The Commit carries no value, so the node looks it up in its own log. If it missed this
+        // ballot's Accept, the slot is empty or holds another ballot's value, which may not be the
+        // chosen one. The leader will resend the slot after a later heartbeat.
         let vote = self.stable.log.get(slot).cloned();
-        if vote.as_ref().is_none_or(|vote| vote.ballot != ballot) {
+        let is_same_ballot = vote.as_ref().is_some_and(|vote| vote.ballot == ballot);
+        if !is_same_ballot {
             out.cite(&COMMIT_SAME_BALLOT, facts![leader, slot, ballot, vote = Numbered(&vote)]);
             if out.enforces(&COMMIT_SAME_BALLOT) {
                 return;
             }
         }
-        let Some(Vote { ballot: voted, decree }) = vote else { return };
-        out.cite(&LEARN, facts![leader, slot, command = Quoted(&decree), voted, ballot]);
+
+        // Even with that rule off, an empty slot has no value to learn.
+        let Some(vote) = vote else { return };
+
+        // A ballot has only one value for each slot, so the accepted value is the chosen one. A
+        // duplicate Commit changes nothing.
+        let command = Quoted(&vote.decree);
+        out.cite(&LEARN, facts![leader, slot, command, voted = vote.ballot, ballot]);
         if !self.decided.has(slot) {
-            self.decide(slot, decree, out);
+            self.decide(slot, vote.decree, out);
         }
     }
 
-    /// Records the value chosen in a slot, and executes all slots that can be executed now.
+    /// Records the value (the decree) that is chosen in a slot, and executes every slot that no
+    /// longer has a gap before it.
     pub(super) fn decide(&mut self, slot: u64, decree: Decree, out: &mut Outbox<Self>) {
         self.decided.insert(slot, decree.clone());
-        let before = self.executed;
-        if slot > before + 1 {
-            out.cite(&CONTIGUOUS, facts![gap = before + 1]);
+        let previously_executed = self.executed;
+
+        // Slots can be chosen in any order, but every node must execute them in the same order, or
+        // the state machines would diverge. So a slot after a gap has to wait.
+        let next_slot = previously_executed + 1;
+        if slot > next_slot {
+            out.cite(&CONTIGUOUS, facts![gap = next_slot]);
         }
+
+        // With the rule switched off, the node executes the slot at once and skips the gap.
         if !out.enforces(&CONTIGUOUS) {
             self.apply(&decree, out);
-            self.executed = before.max(slot);
+            self.executed = previously_executed.max(slot);
         }
+
+        // This slot may have filled a gap, so the slots that were waiting behind it follow.
         while let Some(decree) = self.decided.get(self.executed + 1).cloned() {
             self.executed += 1;
             self.apply(&decree, out);
         }
-        if self.executed > before {
+        if self.executed > previously_executed {
             out.cite(&EXECUTE, facts![places = Places("slot", slot, self.executed)]);
         }
     }
 
-    /// Executes one slot. The leader replies to the clients for the commands that it took under its own ballot.
+    /// Applies a chosen command to the state machine.
     fn apply(&self, decree: &Decree, out: &mut Outbox<Self>) {
+        // A client that gets no reply retries, so its command can be chosen in two slots and would
+        // take effect twice. With sessions, the state machine remembers each client's last sequence
+        // number and result, and skips the duplicate. A no-op has no client, so it needs no check.
         let sessions = out.enforces(&SESSIONS);
-        if sessions && decree.command.call().is_some() {
+        let is_from_client = decree.command.call().is_some();
+        if sessions && is_from_client {
             out.cite(&SESSIONS, &[]);
         }
+
+        // Every node applies the command, but the client needs only one reply. It comes from the
+        // leader that received the request, if that node still leads in the same ballot.
+        let replies_to_client = matches!(self.role, Role::Leader(_)) && decree.is_of(self.ballot);
         out.effect(Effect::Apply {
             origin: decree.origin,
             command: decree.command.clone(),
-            answer: matches!(self.role, Role::Leader(_)) && decree.is_of(self.ballot),
+            answer: replies_to_client,
             sessions,
         });
     }
 
-    /// A leader's heartbeat arrives.
+    /// Handles a leader's heartbeat.
     pub(super) fn on_heartbeat(&mut self, leader: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
-        if Some(ballot) < self.stable.promised {
-            return self.refuse(&REFUSE_HEARTBEAT, leader, ballot, out);
+        // This node would reject a stale leader's proposals, so that leader's heartbeats must not
+        // keep it from starting an election. The Nack tells the stale leader to step down.
+        if let Some(promised) = self.stable.promised
+            && ballot < promised
+        {
+            out.cite(&REFUSE_HEARTBEAT, facts![proposer = leader, ballot, promised]);
+            self.send_nack(leader, ballot, promised, out);
+            return;
         }
-        self.follow(leader, ballot, out);
+
+        // The leader is alive, so the node resets its election timer instead of preempting it.
+        self.follow_leader(leader, ballot, out);
+
+        // The reply tells the leader how far this node has executed the log, so that the leader can
+        // resend any Accept or Commit that was lost.
         let executed = self.executed;
         out.cite(&HEED_LEADER, facts![leader, ballot, next = executed + 1]);
-        self.answer(leader, PaxosMessage::HeartbeatReply { ballot, executed }, out);
+        self.reply(leader, PaxosMessage::HeartbeatReply { ballot, executed }, out);
     }
 }

@@ -27,7 +27,7 @@ pub struct MultiPaxos {
     pub(super) me: NodeId,
     /// The acceptor.
     pub(super) stable: Persistent,
-    /// The highest ballot that this node has used or heard of.
+    /// The highest ballot that this node has used or seen.
     pub(super) ballot: Option<Ballot>,
     pub(super) role: Role,
     /// The leader of that ballot, as far as this node knows.
@@ -36,9 +36,9 @@ pub struct MultiPaxos {
     pub(super) decided: Slots<Decree>,
     /// The last slot that it has executed; PMMC's slot_out is the next one.
     pub(super) executed: u64,
-    /// Commands that wait for a ballot of their own, without a stable leader.
-    pub(super) waiting: Vec<Request>,
-    disk: OwnDisk,
+    /// Without a stable leader, the requests that are waiting for a ballot of their own.
+    pub(super) queued_requests: Vec<Request>,
+    local_replies: LocalReplies,
 }
 
 /// An acceptor's durable state, for all slots.
@@ -54,12 +54,13 @@ pub struct Persistent {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Follower,
-    /// Phase 1 is in progress. It holds the nodes that have promised, and the binding vote reported for each slot.
+    /// Phase 1 is in progress. The candidate holds the nodes that have promised, and for each slot
+    /// the reported vote with the highest ballot.
     Candidate {
         promises: NodeSet,
         reported: Slots<Vote>,
     },
-    Leader(Leading),
+    Leader(LeaderState),
 }
 
 impl Role {
@@ -74,13 +75,14 @@ impl Role {
 
 /// A leader's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Leading {
+pub(super) struct LeaderState {
     /// The first slot that is free; PMMC's slot_in.
     pub next_slot: u64,
     /// The first slot that was free at its last heartbeat.
-    pub out_since_last: u64,
-    /// The first slot that was free at the heartbeat before that. Proposals below it have waited long enough to be resent.
-    pub out_for_long: u64,
+    pub next_slot_at_last_heartbeat: u64,
+    /// The first slot that was free at the heartbeat before that. Proposals below it have waited
+    /// long enough to be resent.
+    pub resend_below: u64,
     /// Its proposals under its ballot, by slot.
     pub proposals: Slots<Proposal>,
 }
@@ -94,10 +96,11 @@ pub(super) struct Proposal {
 
 /// The acceptor's replies to its own proposer, which wait for the fsync.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct OwnDisk {
-    /// The last write that is not complete.
-    writing: Option<WriteId>,
-    answers: Vec<(WriteId, PaxosMessage)>,
+struct LocalReplies {
+    /// The last write that is not yet on disk.
+    unsynced_write: Option<WriteId>,
+    /// Each reply, with the write that it waits for.
+    queue: Vec<(WriteId, PaxosMessage)>,
 }
 
 /// The timers of a node.
@@ -142,16 +145,28 @@ impl Protocol for MultiPaxos {
         super::given::why_unreachable(disks, stated, cluster)
     }
 
+    /// Starts a node from its disk, which holds only its promise and accepted values (PMS §2.5).
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        // With its rule off, a variable was never on the disk.
+        // A node that forgot its promise could accept a lower ballot's value, which the leader that
+        // holds the promise knows nothing about. With the rule off, the node remembers only the
+        // promise that its accepted values imply.
         if !out.enforces(&PERSIST_PROMISE) {
             disk.promised = disk.log.iter().map(|(_, vote)| vote.ballot).max();
         }
+
+        // An accepted value may be chosen. If the node forgot it, as it does with the rule off, a
+        // later leader could miss that value in Phase 1 and get a different one chosen.
         if !out.enforces(&PERSIST_ACCEPT) {
             disk.log = Slots::default();
         }
-        let ballot = if out.enforces(&FRESH_BALLOT) { disk.promised } else { None };
-        let (promised, last) = (disk.promised, disk.log.last());
+
+        // A node promises each of its own ballots, so every ballot above its promise is unused. If
+        // it reused a ballot, it could propose two values for one slot in that ballot.
+        let promised = disk.promised;
+        let ballot = if out.enforces(&FRESH_BALLOT) { promised } else { None };
+
+        // Even a former leader starts as a follower, because it has forgotten its proposals. The
+        // node can safely forget what is chosen, because it learns that again from a leader.
         let node = MultiPaxos {
             me,
             stable: disk,
@@ -160,17 +175,21 @@ impl Protocol for MultiPaxos {
             leader: None,
             decided: Slots::default(),
             executed: 0,
-            waiting: Vec::new(),
-            disk: OwnDisk::default(),
+            queued_requests: Vec::new(),
+            local_replies: LocalReplies::default(),
         };
+
         out.cite(&RESTART, facts![next = node.executed + 1]);
         if promised.is_some() {
             out.cite(&PERSIST_PROMISE, facts![promised]);
             out.cite(&FRESH_BALLOT, facts![ballot]);
         }
-        if last > 0 {
-            out.cite(&PERSIST_ACCEPT, facts![last]);
+        let last_slot = node.stable.log.last();
+        if last_slot > 0 {
+            out.cite(&PERSIST_ACCEPT, facts![last = last_slot]);
         }
+
+        // If no leader is heard from before the timeout, the node starts a ballot of its own.
         node.reset_election_timer(out);
         node
     }
@@ -209,24 +228,37 @@ impl Protocol for MultiPaxos {
 
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>) {
         match self.role {
+            // A stable leader's Phase 1 covers all slots, so it goes straight to Phase 2.
             Role::Leader(_) if out.is_on(&STABLE_LEADER) => self.propose_command(&request, out),
+
+            // Without a stable leader, the command has to wait for a ballot of its own.
             Role::Leader(_) => {
-                self.waiting.push(request);
-                self.start_ballot_for_a_command(out);
+                self.queued_requests.push(request);
+                self.start_ballot_for_queued_command(out);
             }
-            Role::Candidate { .. } if !self.waiting.is_empty() => self.waiting.push(request),
-            _ => self.redirect(&request, out),
+
+            // This candidate is a leader that is repeating Phase 1 for a queued command, so there
+            // is no better node to redirect the client to.
+            Role::Candidate { .. } if !self.queued_requests.is_empty() => {
+                self.queued_requests.push(request)
+            }
+
+            Role::Candidate { .. } | Role::Follower => self.redirect(&request, out),
         }
     }
 
+    /// Delivers the node's replies to itself that were waiting for this fsync.
     fn on_synced(&mut self, write: WriteId, out: &mut Outbox<Self>) {
-        if self.disk.writing.is_some_and(|last| last <= write) {
-            self.disk.writing = None;
+        let LocalReplies { unsynced_write, queue } = &mut self.local_replies;
+        if unsynced_write.is_some_and(|last| last <= write) {
+            *unsynced_write = None;
         }
-        let ready = self.disk.answers.iter().take_while(|(after, _)| *after <= write).count();
-        let ready: Vec<_> = self.disk.answers.drain(..ready).collect();
-        for (_, answer) in ready {
-            self.on_message(self.me, answer, out);
+
+        // A reply that depends on a later write has to wait for the next fsync.
+        let count = queue.iter().take_while(|(after, _)| *after <= write).count();
+        let replies: Vec<_> = queue.drain(..count).collect();
+        for (_, reply) in replies {
+            self.on_message(self.me, reply, out);
         }
     }
 
@@ -288,33 +320,47 @@ impl Protocol for MultiPaxos {
 }
 
 impl MultiPaxos {
-    /// Records a ballot that is higher than any seen so far. A node that is proposing under a lower ballot steps down.
-    pub(super) fn hear_of(&mut self, ballot: Ballot, out: &mut Outbox<Self>) {
+    /// Records the ballot of an incoming message. A candidate or leader steps down if that ballot is
+    /// higher than its own.
+    pub(super) fn observe_ballot(&mut self, ballot: Ballot, out: &mut Outbox<Self>) {
+        // Only a higher ballot shows that another node has started a newer election.
         if Some(ballot) <= self.ballot {
             return;
         }
-        let had = self.ballot.replace(ballot);
+
+        // The node's next ballot must go above this one. The leader that it knew is stale, and it
+        // does not know yet whether the new ballot has a leader.
+        let old_ballot = self.ballot.replace(ballot);
         self.leader = None;
+
+        // Acceptors that promise the higher ballot will reject this node's requests. If it started
+        // a new ballot at once, the two nodes could preempt each other forever (PMS §2.4), so it
+        // becomes a follower until its election timeout.
         if !matches!(self.role, Role::Follower) {
-            out.cite(&PREEMPTED, facts![had, ballot]);
+            out.cite(&PREEMPTED, facts![had = old_ballot, ballot]);
             self.become_follower(out);
         }
     }
 
     fn become_follower(&mut self, out: &mut Outbox<Self>) {
+        // A leader has no election timer, while a candidate's is already running.
         if let Role::Leader(_) = self.role {
             out.cancel_timer(PaxosTimer::Heartbeat);
             self.reset_election_timer(out);
         }
         self.role = Role::Follower;
-        for request in std::mem::take(&mut self.waiting) {
+
+        // A follower cannot propose the queued commands, so their clients must try another node.
+        for request in std::mem::take(&mut self.queued_requests) {
             self.redirect(&request, out);
         }
     }
 
-    /// Follows the leader of a ballot, and resets the election timer.
-    pub(super) fn follow(&mut self, leader: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
-        self.hear_of(ballot, out);
+    /// Follows the sender of an Accept, a Commit or a Heartbeat, and resets the election timer.
+    pub(super) fn follow_leader(&mut self, leader: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
+        self.observe_ballot(ballot, out);
+
+        // A stale leader must not postpone an election, and a leader does not follow itself.
         if Some(ballot) == self.ballot && leader != self.me {
             self.leader = Some(leader);
             self.reset_election_timer(out);
@@ -325,29 +371,38 @@ impl MultiPaxos {
         out.set_timer(PaxosTimer::Election, out.settings().range(&ELECTION_TIMEOUT));
     }
 
-    /// Persists the acceptor's changed state. Messages that are sent after this call wait for the fsync.
-    pub(super) fn write(&mut self, out: &mut Outbox<Self>) {
-        self.disk.writing = Some(out.write(self.stable.clone()));
+    /// Writes the acceptor's state to disk. The replies that follow wait for the fsync.
+    pub(super) fn persist(&mut self, out: &mut Outbox<Self>) {
+        self.local_replies.unsynced_write = Some(out.write(self.stable.clone()));
     }
 
-    /// Replies to a proposer once the state that the reply depends on is durable. The node's own proposer needs no message.
-    pub(super) fn answer(&mut self, to: NodeId, message: PaxosMessage, out: &mut Outbox<Self>) {
-        let waits = out.enforces(&SYNC_BEFORE_REPLY);
+    /// Replies to a candidate or leader once the acceptor's state is on disk (PMS §2.5).
+    pub(super) fn reply(&mut self, to: NodeId, message: PaxosMessage, out: &mut Outbox<Self>) {
+        // If the reply left before the fsync, a crash could erase a promise or an accepted value
+        // that has already been counted toward a majority.
+        let waits_for_fsync = out.enforces(&SYNC_BEFORE_REPLY);
         if to != self.me {
-            return out.send_when(to, message, if waits { When::AfterWrite } else { When::Now });
+            let when = if waits_for_fsync { When::AfterWrite } else { When::Now };
+            out.send_when(to, message, when);
+            return;
         }
-        match self.disk.writing.filter(|_| waits) {
-            Some(write) => {
-                out.cite(&SYNC_BEFORE_REPLY, facts![answer = message.kind()]);
-                self.disk.answers.push((write, message));
-            }
-            None => self.on_message(to, message, out),
+
+        // A node's reply to itself needs no network, but it counts toward the same majority, so it
+        // waits in a queue until the fsync. If nothing is being written, it is handled at once.
+        if waits_for_fsync && let Some(write) = self.local_replies.unsynced_write {
+            out.cite(&SYNC_BEFORE_REPLY, facts![answer = message.kind()]);
+            self.local_replies.queue.push((write, message));
+        } else {
+            self.on_message(to, message, out);
         }
     }
 
+    /// Rejects a client's request, because this node is not the leader. Without promises from a
+    /// majority, it cannot know which slots are free, so it could overwrite a chosen value.
     fn redirect(&self, request: &Request, out: &mut Outbox<Self>) {
-        let (client, leader) = (request.client, self.leader);
-        out.cite(&REDIRECT, facts![client, leader]);
-        out.reply(client, request.sequence, Reply::NotLeader(leader));
+        // The reply names the leader, if this node knows one, so that the client does not have to
+        // guess where to retry.
+        out.cite(&REDIRECT, facts![client = request.client, leader = self.leader]);
+        out.reply(request.client, request.sequence, Reply::NotLeader(self.leader));
     }
 }

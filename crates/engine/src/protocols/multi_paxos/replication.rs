@@ -1,8 +1,8 @@
-//! Phase 2, the leader's side: proposing, counting, choosing, and sending missing messages again; PMS §2.2, PMMC's
-//! commander.
+//! The leader's side of Phase 2: it proposes values, counts the replies, and resends what was lost
+//! (PMS §2.2). PMMC calls this process the commander.
 
 use super::message::PaxosMessage;
-use super::node::{Leading, MultiPaxos, PaxosTimer, Proposal, Role};
+use super::node::{MultiPaxos, PaxosTimer, Proposal, Role};
 use super::options::{BATCH, HEARTBEAT_INTERVAL, PARALLEL_DISK};
 use super::quorums::commit_quorum;
 use super::rules::*;
@@ -13,42 +13,45 @@ use crate::protocol::outbox::{Outbox, Request, When};
 use crate::protocols::ballot::Ballot;
 
 impl MultiPaxos {
-    /// Proposes a client's command in the next free slot.
+    /// Phase 2a: proposes a client's command in the next free slot (PMS §3).
     pub(super) fn propose_command(&mut self, request: &Request, out: &mut Outbox<Self>) {
-        let (Some(ballot), Role::Leader(leading)) = (self.ballot, &mut self.role) else { return };
-        let slot = leading.next_slot;
-        leading.next_slot += 1;
+        // Only a leader may propose, because only it holds promises from a majority.
+        let Some(ballot) = self.ballot else { return };
+        let Role::Leader(leader) = &mut self.role else { return };
+
+        // Each slot is used only once, because a ballot must not have two values in one slot.
+        let slot = leader.next_slot;
+        leader.next_slot += 1;
+
+        // The lab records where each value (a decree) was first proposed, in order to compare the
+        // order of proposals with the order of execution.
         let decree = Decree::new(request.command(), ballot, slot);
         out.note_broadcast(decree.origin);
+
+        // The promises cover all slots, and none of them reported a value for this one. So any
+        // value is safe, and the leader sends Accept without another Phase 1.
         out.cite(&PROPOSE, facts![slot, command = Quoted(&decree), ballot]);
         self.propose(slot, decree, out);
     }
 
-    /// Phase 2a.
+    /// Phase 2a: asks every node to accept a value in a slot.
     pub(super) fn propose(&mut self, slot: u64, decree: Decree, out: &mut Outbox<Self>) {
-        let (Some(ballot), Role::Leader(leading)) = (self.ballot, &mut self.role) else { return };
+        let Some(ballot) = self.ballot else { return };
+        let Role::Leader(leader) = &mut self.role else { return };
+
+        // Even an adopted value starts with no acceptors, because earlier ballots do not count.
         let proposal = Proposal { decree: decree.clone(), accepted_by: NodeSet::EMPTY };
-        leading.proposals.insert(slot, proposal);
+        leader.proposals.insert(slot, proposal);
+
         for peer in out.cluster().others(self.me) {
-            self.send_accept(peer, ballot, slot, decree.clone(), out);
+            send_accept(peer, ballot, slot, decree.clone(), out);
         }
+
+        // The leader is an acceptor too, and needs no message to reach itself.
         self.on_accept(self.me, ballot, slot, decree, out);
     }
 
-    fn send_accept(
-        &self,
-        peer: NodeId,
-        ballot: Ballot,
-        slot: u64,
-        decree: Decree,
-        out: &mut Outbox<Self>,
-    ) {
-        let waits = !out.is_on(&PARALLEL_DISK) && out.enforces(&SYNC_BEFORE_REPLY);
-        let when = if waits { When::AfterWrite } else { When::Now };
-        out.send_when(peer, PaxosMessage::Accept { ballot, slot, decree }, when);
-    }
-
-    /// The answer to an Accept.
+    /// Counts an acceptor's reply to an Accept.
     pub(super) fn on_accepted(
         &mut self,
         acceptor: NodeId,
@@ -56,58 +59,99 @@ impl MultiPaxos {
         slot: u64,
         out: &mut Outbox<Self>,
     ) {
+        // A value is chosen only if a majority accepts it in one ballot. Since replying in an older
+        // ballot, the acceptor may have accepted a different value, which can still be chosen.
         let whose = Whose(self.me, acceptor);
         if Some(ballot) != self.ballot && out.enforces(&VOTES_OF_THIS_BALLOT) {
-            let current = self.ballot;
-            return out.cite(&VOTES_OF_THIS_BALLOT, facts![whose, slot, ballot, current]);
+            out.cite(&VOTES_OF_THIS_BALLOT, facts![whose, slot, ballot, current = self.ballot]);
+            return;
         }
-        let needed = self.phase_2_quorum(out);
-        let Role::Leader(Leading { proposals, .. }) = &mut self.role else {
-            return self.ignore(acceptor, ballot, out);
+
+        // A reply can outlive its proposal, because a node forgets its proposals when it restarts
+        // or leaves its ballot. There is then nothing to count.
+        let needed = accepts_needed(out);
+        let Role::Leader(leader) = &mut self.role else {
+            self.ignore_reply(acceptor, ballot, out);
+            return;
         };
-        let Some(Proposal { decree, accepted_by }) = proposals.get_mut(slot) else {
-            return self.ignore(acceptor, ballot, out);
+        let Some(proposal) = leader.proposals.get_mut(slot) else {
+            self.ignore_reply(acceptor, ballot, out);
+            return;
         };
-        accepted_by.insert(acceptor);
-        let (decree, accepted_by) = (decree.clone(), *accepted_by);
-        if self.decided.has(slot) {
-            // It was enough before.
-            return out.cite(&COUNT_ACCEPTED, &[]);
-        }
-        out.cite(&COUNT_ACCEPTED, facts![whose, slot, count = accepted_by.len(), needed]);
-        if accepted_by.len() >= needed {
-            self.choose(slot, decree, accepted_by, out);
+
+        // The acceptors form a set, so a duplicated message cannot count twice.
+        proposal.accepted_by.insert(acceptor);
+
+        let is_undecided = !self.decided.has(slot);
+        if is_undecided {
+            let count = proposal.accepted_by.len();
+            out.cite(&COUNT_ACCEPTED, facts![whose, slot, count, needed]);
+            let proposal = proposal.clone();
+            self.commit_if_chosen(slot, proposal, needed, out);
+        } else {
+            // A majority has replied before, so this reply must not commit the slot a second time.
+            out.cite(&COUNT_ACCEPTED, &[]);
         }
     }
 
-    /// A commit quorum has accepted.
-    fn choose(&mut self, slot: u64, decree: Decree, acceptors: NodeSet, out: &mut Outbox<Self>) {
+    /// Commits a slot once the leader's proposal has the `needed` acceptors, which by default are a
+    /// majority of the nodes.
+    fn commit_if_chosen(
+        &mut self,
+        slot: u64,
+        proposal: Proposal,
+        needed: usize,
+        out: &mut Outbox<Self>,
+    ) {
         let Some(ballot) = self.ballot else { return };
-        let (count, size) = (acceptors.len(), out.cluster().size());
+        let Proposal { decree, accepted_by: acceptors } = proposal;
+
+        // A later leader can miss a value that only a minority has accepted, and get another value
+        // chosen. It cannot miss a majority, because any two majorities share an acceptor.
+        let count = acceptors.len();
+        if count < needed {
+            return;
+        }
+
+        let size = out.cluster().size();
         out.cite(&PHASE_2_QUORUM, &[]);
         out.cite(&CHOOSE, facts![slot, command = Quoted(&decree), ballot, acceptors, count, size]);
+
+        // Only the leader receives the Accepted messages, so it has to tell the other nodes. The
+        // ballot and the slot identify the value, which they have from the Accept.
         for peer in out.cluster().others(self.me) {
             out.send(peer, PaxosMessage::Commit { ballot, slot });
         }
         self.decide(slot, decree, out);
-        self.start_ballot_for_a_command(out);
+
+        // Without a stable leader, the next command may have been waiting for this slot.
+        self.start_ballot_for_queued_command(out);
     }
 
-    /// The heartbeat timer, and the first moment of a leadership.
+    /// Sends heartbeats, when the node becomes the leader and then after every heartbeat interval.
     pub(super) fn send_heartbeats(&mut self, out: &mut Outbox<Self>) {
-        let (Some(ballot), Role::Leader(leading)) = (self.ballot, &mut self.role) else { return };
-        leading.out_for_long = leading.out_since_last;
-        leading.out_since_last = leading.next_slot;
+        let Some(ballot) = self.ballot else { return };
+        let Role::Leader(leader) = &mut self.role else { return };
+
+        // The slots proposed before the previous heartbeat have had a full interval to be accepted,
+        // so they may be resent. Resending newer slots would duplicate messages still in flight.
+        leader.resend_below = leader.next_slot_at_last_heartbeat;
+        leader.next_slot_at_last_heartbeat = leader.next_slot;
+
+        // Followers cannot tell an idle leader from a crashed one. Without heartbeats, they would
+        // time out and preempt it.
         let others: NodeSet = out.cluster().others(self.me).collect();
         out.cite(&HEARTBEAT, facts![others, ballot]);
         for peer in others.iter() {
             out.send(peer, PaxosMessage::Heartbeat { ballot });
         }
+
         let interval = out.settings().length(&HEARTBEAT_INTERVAL).unwrap_or_default();
         out.set_timer(PaxosTimer::Heartbeat, interval..=interval);
     }
 
-    /// The answer to a Heartbeat: sends again what the follower has not answered or not executed.
+    /// Handles the reply to a heartbeat, which says how far the follower has executed the log, and
+    /// resends the slots that the follower is missing.
     pub(super) fn on_heartbeat_reply(
         &mut self,
         follower: NodeId,
@@ -115,54 +159,93 @@ impl MultiPaxos {
         executed: u64,
         out: &mut Outbox<Self>,
     ) {
+        // Resending means proposing in this ballot, which only its leader may do.
         if !matches!(self.role, Role::Leader(_)) || Some(ballot) != self.ballot {
-            return self.ignore(follower, ballot, out);
+            self.ignore_reply(follower, ballot, out);
+            return;
         }
         out.cite(&HEAR_FOLLOWER, facts![follower, next = executed + 1]);
+
+        // Slots are executed in order, so without retransmission, one lost Accept or Commit could
+        // block all later slots for as long as this node leads.
         if !out.enforces(&SEND_AGAIN) {
             return;
         }
-        let missing = self.missing_at(follower, executed, out.settings().count(&BATCH));
-        if missing.last() > 0 {
+
+        // The batch size keeps the leader from flooding a follower that is far behind.
+        let batch_size = out.settings().count(&BATCH);
+        let missing = self.slots_to_resend(follower, executed, batch_size);
+        let is_behind = missing.last() > 0;
+        if is_behind {
             out.cite(&SEND_AGAIN, facts![follower, slots = Filled(&missing)]);
         }
+
+        // Even a chosen slot needs an Accept, because its Commit carries no value.
         for (slot, decree) in missing.iter() {
-            self.send_accept(follower, ballot, slot, decree.clone(), out);
+            send_accept(follower, ballot, slot, decree.clone(), out);
             if self.decided.has(slot) {
                 out.send(follower, PaxosMessage::Commit { ballot, slot });
             }
         }
     }
 
-    /// The proposals that a follower has not answered, and the decided slots that it has not executed.
-    fn missing_at(&mut self, follower: NodeId, executed: u64, most: u64) -> Slots<Decree> {
+    /// The proposals that a follower has not acknowledged, and the chosen slots that it has not
+    /// executed.
+    fn slots_to_resend(
+        &mut self,
+        follower: NodeId,
+        follower_executed: u64,
+        batch_size: u64,
+    ) -> Slots<Decree> {
         let mut missing = Slots::default();
-        let Role::Leader(leading) = &mut self.role else { return missing };
-        // Under an earlier leader, the follower may have executed slots that this leader has not. This leader still needs the
-        // follower's replies for those slots.
-        let first = executed.min(self.executed) + 1;
-        let end = leading.out_for_long.min(first.saturating_add(most));
+        let Role::Leader(leader) = &mut self.role else { return missing };
+
+        // Under an earlier leader, the follower may have executed slots that this leader has not.
+        // This leader still needs the follower's replies for those slots.
+        let first = follower_executed.min(self.executed) + 1;
+        let end = leader.resend_below.min(first.saturating_add(batch_size));
+
         for slot in first..end {
+            // Both nodes know the chosen value, so neither needs anything from the other.
             let decided = self.decided.get(slot);
-            if decided.is_some() && slot <= executed {
+            if decided.is_some() && slot <= follower_executed {
                 continue;
             }
+
+            // A slot that was chosen in an earlier ballot may have no proposal in this one.
+            // Proposing the chosen value again is always safe.
             if let Some(decree) = decided
-                && !leading.proposals.has(slot)
+                && !leader.proposals.has(slot)
             {
                 let proposal = Proposal { decree: decree.clone(), accepted_by: NodeSet::EMPTY };
-                leading.proposals.insert(slot, proposal);
+                leader.proposals.insert(slot, proposal);
             }
-            // Without no-ops in the gaps a slot may be empty.
-            let Some(proposal) = leading.proposals.get(slot) else { continue };
+
+            // A slot has no proposal if the rule that fills gaps with no-ops is off.
+            let Some(proposal) = leader.proposals.get(slot) else { continue };
             if decided.is_some() || !proposal.accepted_by.contains(follower) {
                 missing.insert(slot, proposal.decree.clone());
             }
         }
         missing
     }
+}
 
-    fn phase_2_quorum(&self, out: &Outbox<Self>) -> usize {
-        if out.enforces(&PHASE_2_QUORUM) { commit_quorum(out.cluster()) } else { 1 }
-    }
+/// Sends an Accept, by default after the leader's own disk write. Sending it in parallel is safe
+/// too, because the leader counts itself only after its fsync.
+fn send_accept(
+    peer: NodeId,
+    ballot: Ballot,
+    slot: u64,
+    decree: Decree,
+    out: &mut Outbox<MultiPaxos>,
+) {
+    let waits_for_fsync = !out.is_on(&PARALLEL_DISK) && out.enforces(&SYNC_BEFORE_REPLY);
+    let when = if waits_for_fsync { When::AfterWrite } else { When::Now };
+    out.send_when(peer, PaxosMessage::Accept { ballot, slot, decree }, when);
+}
+
+/// The number of nodes that must accept a value in one ballot before it is chosen.
+fn accepts_needed(out: &Outbox<MultiPaxos>) -> usize {
+    if out.enforces(&PHASE_2_QUORUM) { commit_quorum(out.cluster()) } else { 1 }
 }
