@@ -259,13 +259,15 @@ impl Proposer {
 
         // If no promise reports a proposal, this majority has accepted nothing with a lower number,
         // and has promised never to. No such proposal can be chosen, so any value is safe.
-        let (Some(lowest), Some(highest)) = (promises.lowest(), promises.highest()) else {
+        let Some(highest) = promises.highest() else {
             out.cite(&OWN_VALUE, facts![own = Quoted(&own)]);
             return own;
         };
 
         // Once a value is chosen, every higher-numbered proposal has that value (P2b). So if any
         // value is chosen, the highest-numbered report has it, while a lower one may be obsolete.
+        // With the rule off, the proposer takes the lowest-numbered report instead.
+        let lowest = promises.lowest().unwrap_or(highest);
         if lowest.n != highest.n {
             out.cite(&HIGHEST_NUMBERED, &[]);
         }
