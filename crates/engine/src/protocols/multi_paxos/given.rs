@@ -1,4 +1,5 @@
-//! The disks that a scenario starts from: each slot must be a possible state of Paxos, and no ballot may be used twice.
+//! The disks that a scenario starts from: each slot must be a possible state of Paxos, and no
+//! ballot may be used twice.
 
 use super::node::Persistent;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
@@ -8,6 +9,7 @@ use crate::protocols::given_proposals::{
     Accepted, check_values, presumed_promises, unadopted_value,
 };
 
+/// Checks the given disks, and fills in the promises that they imply.
 pub(super) fn complete(
     disks: &mut [Persistent],
     stated: &Stated,
@@ -18,13 +20,15 @@ pub(super) fn complete(
         check_values(&accepted, nodes, cluster).map_err(|why| format!("In slot {slot}, {why}"))?;
     }
 
-    // A node picks its next ballot above its own promise. Reusing a ballot is unsafe only if a value was accepted in it.
+    // A node picks its next ballot above its own promise. Reusing a ballot is unsafe only if a
+    // value was accepted in it.
     let used: Vec<Ballot> =
         disks.iter().flat_map(|disk| disk.log.iter()).map(|(_, vote)| vote.ballot).collect();
     for ballot in used.iter().filter(|ballot| ballot.proposer().is_some()) {
         let promised = &mut disks[ballot.node.index()].promised;
         if *promised < Some(*ballot) && stated.has(ballot.node, "promised") {
-            let (name, ballot) = (cluster.name(ballot.node), ballot.shown(cluster));
+            let name = cluster.name(ballot.node);
+            let ballot = ballot.shown(cluster);
             return Err(format!(
                 "{name} has proposed a value in ballot {ballot}, so it must have promised at least {ballot}."
             ));
@@ -35,6 +39,7 @@ pub(super) fn complete(
     let Some(highest) = used.into_iter().max() else { return Ok(()) };
     let promised = |node: NodeId| disks[node.index()].promised;
     let presumed = presumed_promises(highest, nodes, promised, stated, cluster)?;
+
     // These promises matter only if a node can still use a lower ballot.
     let next = |node| Ballot { round: promised(node).map_or(0, |it| it.round) + 1, node };
     if nodes.iter().any(|node| next(node) < highest) {
@@ -43,6 +48,7 @@ pub(super) fn complete(
     Ok(())
 }
 
+/// Explains why no run of Multi-Paxos leads to these disks, if it finds a reason.
 pub(super) fn why_unreachable(
     disks: &[Persistent],
     stated: &Stated,
@@ -76,7 +82,8 @@ fn slots(disks: &[Persistent], nodes: NodeSet) -> impl Iterator<Item = (u64, Vec
     let last = disks.iter().map(|disk| disk.log.last()).max().unwrap_or(0);
     (1..=last).map(move |slot| {
         let vote = |node: NodeId| {
-            disks[node.index()].log.get(slot).map(|it| (node, it.ballot, &it.decree.command))
+            let vote = disks[node.index()].log.get(slot)?;
+            Some(Accepted { acceptor: node, n: vote.ballot, value: &vote.decree.command })
         };
         (slot, nodes.iter().filter_map(vote).collect())
     })
