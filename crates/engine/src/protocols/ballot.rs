@@ -19,7 +19,8 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    /// Stands in for the proposer of a number that was given without one. Such a number is the highest of its round.
+    /// Stands in for the proposer of a number that was given without one. Such a number is the
+    /// highest of its round.
     const NO_PROPOSER: NodeId = NodeId(u8::MAX);
 
     /// The proposer, unless a scenario gave the number without one.
@@ -65,6 +66,7 @@ impl Ballot {
             None => (text, Some(Ballot::NO_PROPOSER)),
         };
         let round = round.parse().ok().filter(|round| *round > 0);
+
         match round.zip(node).map(|(round, node)| Ballot { round, node }) {
             Some(ballot) if ballot.round <= COUNTER_MAX => Ok(ballot),
             Some(_) => Err(format!(

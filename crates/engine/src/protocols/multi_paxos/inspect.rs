@@ -55,6 +55,7 @@ impl Stable for Persistent {
                 ));
             }
         }
+
         // Accepting a ballot implies promising it.
         let accepted = self.log.iter().map(|(_, vote)| vote.ballot).max();
         self.promised = self.promised.max(accepted);
@@ -84,6 +85,7 @@ pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
     see.large_variable("decided", &node.decided);
     see.items("decided", &node.decided);
     see.variable("executed", &node.executed);
+
     see.group(msg!("Proposer, volatile"));
     see.variable("ballot", &node.ballot);
     let (promises, next_slot) = match &node.role {
@@ -106,15 +108,19 @@ pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
             (Glyph::Circle, promised.unwrap_or_default())
         }
         Role::Candidate { promises, .. } => {
-            let (have, need) = (promises.len(), election_quorum(cluster));
+            let have = promises.len();
+            let need = election_quorum(cluster);
             let noun = if have == 1 { tr!("promise") } else { tr!("promises") };
             (Glyph::Diamond, tr!("{have} {noun}, needs {need}", have, noun, need))
         }
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };
-    let (log, decided) = (&node.stable.log, &node.decided);
+
+    let log = &node.stable.log;
+    let decided = &node.decided;
     let cell = |slot| {
-        let (vote, known) = (log.get(slot), decided.get(slot));
+        let vote = log.get(slot);
+        let known = decided.get(slot);
         let decree = known.or(vote.map(|vote| &vote.decree))?;
         Some(LogCell {
             index: slot,
@@ -126,6 +132,7 @@ pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
             origin: None,
         })
     };
+
     NodeView {
         doing,
         badge: node.ballot.map_or(String::new(), |ballot| ballot.shown(cluster)),

@@ -116,6 +116,7 @@ impl<'a> New<'a> {
     ) -> Self {
         let accepted = node.stable.log.new_since(before.map(|before| &before.log));
         let learned = node.decided.new_since(before.map(|before| &before.decided));
+
         let pending = before.map_or(&[][..], |before| &before.pending);
         let disk = &witness.disk(witness.changed()).log;
         let votes =
@@ -130,7 +131,8 @@ impl<'a> New<'a> {
         ghost: &Ghost,
         witness: &dyn Witness<MultiPaxos>,
     ) -> impl Iterator<Item = (u64, &'a Decree)> {
-        let (me, needed) = (witness.changed(), commit_quorum(witness.cluster()));
+        let me = witness.changed();
+        let needed = commit_quorum(witness.cluster());
         let is_chosen = move |(slot, vote): &&(u64, &Vote)| {
             ghost.count(*slot, vote.ballot, &vote.decree, Some(me)) >= needed
         };
@@ -209,14 +211,18 @@ fn decided_is_chosen(change: &Change) -> Verdict {
         if ghost.chosen.get(slot) == Some(decree) {
             continue;
         }
-        let (me, size) = (witness.changed(), witness.cluster().size());
+
+        // The node's own new votes are not in the ghost yet, so they are counted separately.
+        let me = witness.changed();
         let own = change.new.cast.iter().filter(|(at, vote)| *at == slot && vote.decree == *decree);
         let own: Vec<Ballot> = own.map(|(_, vote)| vote.ballot).collect();
         let known = ghost.votes.get(slot).into_iter().flat_map(|ballots| ballots.iter());
         let known = known.filter(|(_, cast)| cast.decree == *decree).map(|(ballot, _)| *ballot);
         let count = |ballot| ghost.count(slot, ballot, decree, own.contains(&ballot).then_some(me));
         let most = known.chain(own.iter().copied()).map(count).max().unwrap_or(0);
+
         if most < commit_quorum(witness.cluster()) {
+            let size = witness.cluster().size();
             let command = &decree.command;
             return Err(tr!(
                 "{name} believes that {command} is chosen in slot {slot}, but at most {most} of {size} nodes accepted it in any one ballot.",
@@ -237,9 +243,11 @@ fn promise_monotonic(change: &Change) -> Verdict {
     let shown = |ballot: Option<Ballot>| {
         ballot.map_or(tr!("nothing").to_string(), |ballot| ballot.shown(witness.cluster()))
     };
+
     let promised = node.stable.promised;
     if promised < before.promised {
-        let (had, has) = (shown(before.promised), shown(promised));
+        let had = shown(before.promised);
+        let has = shown(promised);
         return Err(tr!(
             "{name}'s promised ballot decreased from {had} to {has}.",
             name = change.name(),
@@ -247,10 +255,12 @@ fn promise_monotonic(change: &Change) -> Verdict {
             has
         ));
     }
+
     for &(slot, vote) in &change.new.accepted {
         let ballot = Some(vote.ballot);
         if ballot > promised || ballot < before.promised {
-            let (ballot, promised) = (shown(ballot), shown(before.promised.max(promised)));
+            let ballot = shown(ballot);
+            let promised = shown(before.promised.max(promised));
             return Err(tr!(
                 "{name} accepts a value for slot {slot} in ballot {ballot}, but has promised {promised}.",
                 name = change.name(),
@@ -283,28 +293,33 @@ fn one_value(change: &Change) -> Verdict {
 
 fn highest_reported_value(change: &Change) -> Verdict {
     let Change { ghost, witness, before, .. } = *change;
+
     // A node's initial state from `given` lines has no recorded history to check against.
     if before.is_none() {
         return Ok(());
     }
+
     for &(slot, vote) in &change.new.cast {
         if ghost.cast(slot, vote.ballot).is_some() {
             continue;
         }
+
         let needed = election_quorum(witness.cluster());
         let has_promised = |peer: &NodeId| witness.disk(*peer).promised >= Some(vote.ballot);
         let mut free: NodeSet = witness.cluster().nodes().filter(has_promised).collect();
-        let mut is_bound_to_it = false;
-        // Walk down from the ballot, removing each lower ballot's voters. An election quorum must remain either when one of them
-        // has voted for this value, or at the end.
+
+        // The loop walks down from the ballot, and removes each lower ballot's voters. An election
+        // quorum must remain either when one of them has voted for this value, or at the end.
+        let mut is_highest_report = false;
         for (_, cast) in ghost.below(slot, vote.ballot).rev() {
             let reports = cast.voters.iter().any(|voter| free.contains(voter));
-            is_bound_to_it |= reports && free.len() >= needed && cast.decree == vote.decree;
+            is_highest_report |= reports && free.len() >= needed && cast.decree == vote.decree;
             for voter in cast.voters.iter() {
                 free.remove(voter);
             }
         }
-        if !is_bound_to_it && free.len() < needed {
+
+        if !is_highest_report && free.len() < needed {
             return Err(tr!(
                 "{command} is accepted for slot {slot} in ballot {ballot}, but no majority of nodes has made promises that allow this value.",
                 command = vote.decree.command,
@@ -320,7 +335,8 @@ fn executed_prefix(change: &Change) -> Verdict {
     let Change { ghost, node, before, .. } = *change;
     let from = before.map_or(0, |before| before.executed);
     for slot in from + 1..=node.executed {
-        if let (Some(first), Some(decree)) = (ghost.executed.get(slot), node.decided.get(slot))
+        if let Some(first) = ghost.executed.get(slot)
+            && let Some(decree) = node.decided.get(slot)
             && first != decree
         {
             return Err(tr!(
@@ -367,12 +383,16 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
     let me = witness.changed();
     let disk = witness.disk(me);
     let mut before = std::mem::take(ghost.nodes.entry(me).or_default());
+
     let Some(node) = witness.node(me) else {
-        // Its durable state still binds it. State that was lost in the crash was never sent to another node.
-        let (promised, log) = (disk.promised, disk.log.clone());
+        // Its durable state still binds it. State that was lost in the crash was never sent to
+        // another node.
+        let promised = disk.promised;
+        let log = disk.log.clone();
         ghost.nodes.insert(me, Remembered { promised, log, ..Remembered::default() });
         return;
     };
+
     let new = New::of(node, Some(&before), witness);
     let is_new = |(slot, decree): &(u64, &Decree)| ghost.chosen.get(*slot) != Some(*decree);
     for (slot, decree) in new.chosen(ghost, witness).filter(is_new).collect::<Vec<_>>() {
@@ -383,6 +403,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
             ghost.also_chosen.push((slot, decree.clone()));
         }
     }
+
     for &(slot, vote) in &new.cast {
         ghost.votes.change(slot, |ballots| {
             // Most slots see only one ballot.
@@ -395,6 +416,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
             ballots
         });
     }
+
     for slot in before.executed + 1..=node.executed {
         if let Some(decree) = node.decided.get(slot)
             && !ghost.executed.has(slot)
@@ -402,10 +424,12 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
             ghost.executed.insert(slot, decree.clone());
         }
     }
+
     let accepted: Vec<_> =
         new.accepted.iter().map(|(slot, vote)| (*slot, (*vote).clone())).collect();
     before.pending.extend(accepted);
     before.pending.retain(|(slot, vote)| !is_cast(&disk.log, *slot, vote));
+
     let now = Remembered {
         promised: node.stable.promised,
         log: node.stable.log.clone(),

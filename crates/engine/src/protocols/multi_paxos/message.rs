@@ -163,6 +163,7 @@ impl Message for PaxosMessage {
             PaxosMessage::HeartbeatReply { executed, .. } => tr!("executed {executed}", executed),
         }
     }
+
     fn word(&self) -> String {
         match self {
             PaxosMessage::Accept { decree, .. } => written(&decree.command.to_string()),
@@ -176,6 +177,7 @@ impl Message for PaxosMessage {
         let kind = self.kind();
         let cell =
             |slot, ballot: Ballot, decree: &Decree| ballot.cell(slot, &decree.command, cluster);
+
         match self {
             PaxosMessage::Prepare { .. } => Card::new(kind).with_note(self.summary()),
             PaxosMessage::Promise { accepted, .. } => {

@@ -184,9 +184,11 @@ impl<T: Clone> Slots<T> {
     fn cell(&mut self, slot: u64) -> Option<&mut Option<T>> {
         let (number, position) = address(slot)?;
         let empty = || Rc::new([const { None }; CHUNK]);
+
         if let Some((previous, chunk)) = self.tail.take_if(|(last, _)| *last < number) {
             self.earlier.insert(previous, chunk);
         }
+
         let (last, tail) = self.tail.get_or_insert_with(|| (number, empty()));
         let chunk =
             if number == *last { tail } else { self.earlier.get_or_insert_with(number, empty) };
@@ -203,6 +205,7 @@ impl<T: PartialEq> Slots<T> {
     /// The values that an earlier state did not have, or all values if there is no earlier state.
     pub(super) fn new_since<'s>(&'s self, before: Option<&Slots<T>>) -> Vec<(u64, &'s T)> {
         let Some(before) = before else { return self.iter().collect() };
+
         let mut new = Vec::new();
         let mut compare = |number: &u64, chunk: &'s Chunk<T>| match before.chunk(*number) {
             Some(old) if Rc::ptr_eq(old, chunk) => {}
@@ -216,6 +219,7 @@ impl<T: PartialEq> Slots<T> {
                 }
             }
         };
+
         self.earlier.visit_unshared(&before.earlier, &mut compare);
         if let Some((number, tail)) = &self.tail {
             compare(number, tail);
@@ -240,9 +244,12 @@ impl<T: Eq> Eq for Slots<T> {}
 
 impl<T: Hash> Hash for Slots<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let (groups, mut values) = (self.last().div_ceil(HASHED_TOGETHER), self.iter().peekable());
+        let groups = self.last().div_ceil(HASHED_TOGETHER);
+        let mut values = self.iter().peekable();
+
         for before in (0..groups).map(|group| group * HASHED_TOGETHER) {
-            let (mut group, mut len) = ([None; HASHED_TOGETHER as usize], 0);
+            let mut group = [None; HASHED_TOGETHER as usize];
+            let mut len = 0;
             while let Some((slot, value)) =
                 values.next_if(|(slot, _)| *slot <= before + HASHED_TOGETHER)
             {
@@ -368,7 +375,8 @@ mod tests {
 
     #[test]
     fn the_changes_are_those_that_a_full_comparison_finds() {
-        let (mut slots, mut copies) = (Slots::default(), Vec::new());
+        let mut slots = Slots::default();
+        let mut copies = Vec::new();
         for step in 0..600_u64 {
             // Most writes append; the others overwrite a slot, or leave or fill a gap.
             let slot = if step % 5 == 0 { Digest::of(&step) % (step + 40) } else { step };

@@ -45,6 +45,7 @@ impl Stable for Persistent {
                 ));
             }
         };
+
         match (&mut *self, variable) {
             (Persistent::Proposer { n } | Persistent::Server { n, .. }, "n") => {
                 *n = number(cluster, word)?
@@ -74,6 +75,7 @@ impl Stable for Persistent {
                 return Err(tr!("a learner stores nothing on disk").to_string());
             }
         }
+
         if let Persistent::Acceptor(acceptor) | Persistent::Server { acceptor, .. } = self {
             // An acceptor that has accepted a proposal has promised its number.
             let accepted = acceptor.accepted.as_ref().map(|vote| vote.n);
@@ -92,6 +94,7 @@ pub(super) fn vote(cluster: &Cluster, word: &str) -> Result<Option<Vote>, String
     if word == "none" {
         return Ok(None);
     }
+
     let wrong = || {
         format!("\"{word}\" is not a valid proposal; write number:value, such as 10:X or 1.P1:X")
     };
@@ -129,6 +132,7 @@ pub(super) fn volatile(node: &Paxos, see: &mut dyn Inspect) {
         see.variable("reported", &promises.and_then(Promises::highest).cloned());
         see.variable("accepts", &accepts);
     }
+
     if let Some(learner) = node.learner() {
         see.group(msg!("On learners, volatile"));
         see.variable("learned", &learner.value().cloned());
@@ -149,15 +153,19 @@ pub(super) fn node_view(node: &Paxos, cluster: &Cluster) -> NodeView {
         Some(acceptor) => accepting(acceptor, view, cluster),
         None => view,
     };
+
     match &node.volatile {
         Volatile::Proposer(proposer) => proposing(proposer, blank(Glyph::Pentagon), cluster),
         Volatile::Acceptor => as_acceptor(blank(Glyph::Square)),
         Volatile::Learner(learner) => learning(learner, blank(Glyph::Eye), cluster),
         Volatile::Server(proposer, learner) => {
             let view = as_acceptor(proposing(proposer, blank(Glyph::Square), cluster));
-            // The color shows the highest number that the server has seen, so an older proposal gets no badge.
+
+            // The color shows the highest number that the server has seen, so an older proposal
+            // gets no badge.
             let is_latest = proposer.n.is_some_and(|n| n.epoch() == view.epoch);
             let view = if is_latest { view } else { NodeView { badge: String::new(), ..view } };
+
             let is_learning = learner.learned.is_some() && proposer.promises().is_none();
             if !is_learning {
                 return view;
@@ -208,6 +216,7 @@ fn proposing(proposer: &Proposer, blank: NodeView, cluster: &Cluster) -> NodeVie
         Some(own) => tr!("wants {own}", own),
         None => tr!("no value to propose").to_string(),
     };
+
     let (phase, doing) = match &proposer.phase {
         Phase::Idle if proposer.n.is_none() => (None, String::new()),
         Phase::Idle => (Some(tr!("Idle after {ballot}", ballot)), wants),

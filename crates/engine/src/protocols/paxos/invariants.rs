@@ -113,6 +113,8 @@ fn has_passed(ghost: &Ghost, witness: Seen, node: NodeId, n: Ballot, value: &Com
 
 fn agreement(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
+
+    // A newly chosen value must match whatever was chosen or learned before.
     for vote in &change.chosen {
         let value = &vote.value;
         if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
@@ -134,6 +136,8 @@ fn agreement(change: &Change) -> Verdict {
             ));
         }
     }
+
+    // So must the value that the changed node has learned.
     let Some(value) = known(witness) else { return Ok(()) };
     let name = changed_name(witness);
     if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
@@ -176,7 +180,8 @@ fn stability(change: &Change) -> Verdict {
     match change.chosen.iter().find(|vote| vote.value != first.value) {
         Some(vote) => {
             let cluster = witness.cluster();
-            let (vote, first) = (vote.shown(cluster), first.shown(cluster));
+            let vote = vote.shown(cluster);
+            let first = first.shown(cluster);
             Err(tr!("{first} was chosen, and now {vote} is chosen too.", first, vote))
         }
         None => Ok(()),
@@ -201,13 +206,13 @@ fn learned_is_chosen(change: &Change) -> Verdict {
 fn promise_monotonic(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
     let node = witness.changed();
-    let (Some(now), Some(past)) =
-        (witness.node(node).and_then(Paxos::acceptor), ghost.acceptor(node))
-    else {
-        return Ok(());
-    };
-    let (name, cluster) = (changed_name(witness), witness.cluster());
+    let Some(now) = witness.node(node).and_then(Paxos::acceptor) else { return Ok(()) };
+    let Some(past) = ghost.acceptor(node) else { return Ok(()) };
+
+    let name = changed_name(witness);
+    let cluster = witness.cluster();
     let show = |n: Option<Ballot>| n.map_or(tr!("nothing").to_string(), |n| n.shown(cluster));
+
     if now.promised < past.promised {
         return Err(tr!(
             "{name}'s promised number decreased from {before} to {now}.",
@@ -216,6 +221,7 @@ fn promise_monotonic(change: &Change) -> Verdict {
             now = show(now.promised)
         ));
     }
+
     let accepted = now.accepted.as_ref().map(|vote| vote.n);
     if accepted > now.promised {
         return Err(tr!(
@@ -248,18 +254,23 @@ fn p2b(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
     let cluster = witness.cluster();
     let wrong = |proposed: &Vote, chosen: &Vote| {
-        let (proposed, chosen) = (proposed.shown(cluster), chosen.shown(cluster));
+        let proposed = proposed.shown(cluster);
+        let chosen = chosen.shown(cluster);
         Err(tr!(
             "{chosen} is chosen, but the higher-numbered proposal {proposed} has a different value.",
             chosen,
             proposed
         ))
     };
+
+    // A new proposal must match every lower-numbered proposal that is chosen.
     if let Some(vote) = &change.proposal
         && let Some(chosen) = ghost.chosen_against(vote)
     {
         return wrong(vote, chosen);
     }
+
+    // A proposal can also become chosen after a higher-numbered one was made.
     for chosen in &change.chosen {
         let later = ghost.proposals().iter().rev().take_while(|(n, _)| **n > chosen.n);
         for (n, value) in later {
@@ -279,37 +290,48 @@ fn p2c(change: &Change) -> Verdict {
     else {
         return Ok(());
     };
+
     let cluster = witness.cluster();
     let has_promised = |node: &NodeId| promised_on_disk(witness, *node) >= Some(vote.n);
-    let bound: Vec<NodeId> = acceptors(cluster).filter(has_promised).collect();
-    // The acceptors that have accepted nothing between c and n or, if there is no c, nothing below n.
+    let promisers: Vec<NodeId> = acceptors(cluster).filter(has_promised).collect();
+
+    // These acceptors have accepted nothing between c and n or, if there is no c, nothing below n.
     let silent_since = |c: Option<Ballot>| {
-        bound.iter().filter(move |node| ghost.highest_vote_below(**node, vote.n) <= c)
+        promisers.iter().filter(move |node| ghost.highest_vote_below(**node, vote.n) <= c)
     };
     let is_quorum = |count: usize| count >= election_quorum(cluster);
-    let free = is_quorum(silent_since(None).count());
-    // If an acceptor voted in c and not since, then c is its highest vote. So only each acceptor's highest vote is tried.
-    let by_highest_vote = |node: &NodeId| {
+
+    // Any value is allowed if a quorum has nothing to report.
+    if is_quorum(silent_since(None).count()) {
+        return Ok(());
+    }
+
+    // Otherwise, the value must be the highest-numbered report of some quorum. If an acceptor voted
+    // in c and not since, then c is its highest vote, so only each highest vote is tried.
+    let reports_value = |node: &NodeId| {
         ghost.highest_vote_below(*node, vote.n).is_some_and(|c| {
             ghost.values_of(c).any(|value| *value == vote.value)
                 && ghost.has_voted(*node, c, &vote.value)
                 && is_quorum(silent_since(Some(c)).count())
         })
     };
-    match free || bound.iter().any(by_highest_vote) {
-        true => Ok(()),
-        false => Err(tr!(
-            "{vote} is proposed, but no majority of acceptors has made promises that allow this proposal.",
-            vote = vote.shown(cluster)
-        )),
+    if promisers.iter().any(reports_value) {
+        return Ok(());
     }
+
+    Err(tr!(
+        "{vote} is proposed, but no majority of acceptors has made promises that allow this proposal.",
+        vote = vote.shown(cluster)
+    ))
 }
 
 fn votes_safe(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
     let cluster = witness.cluster();
     for vote in &change.votes {
-        let (name, shown) = (changed_name(witness), || vote.shown(cluster));
+        let name = changed_name(witness);
+        let shown = || vote.shown(cluster);
+
         if !ghost.values_of(vote.n).any(|value| *value == vote.value) {
             return Err(tr!(
                 "{name} accepts {shown}, which was never proposed.",
@@ -317,7 +339,8 @@ fn votes_safe(change: &Change) -> Verdict {
                 shown = shown()
             ));
         }
-        // The negation of NoneOtherChoosableAt in Voting.tla.
+
+        // This is the negation of NoneOtherChoosableAt in Voting.tla.
         let is_choosable = |(c, value): &(&Ballot, &Command)| {
             let is_settled = |node: &NodeId| {
                 ghost.has_voted(*node, **c, &vote.value)
@@ -345,12 +368,15 @@ fn honest_promise(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
     let Some(node) = witness.node(witness.changed()) else { return Ok(()) };
     let Some(proposer) = node.proposer() else { return Ok(()) };
-    let (Some(n), Some(promises)) = (proposer.n, proposer.promises()) else { return Ok(()) };
+    let Some(n) = proposer.n else { return Ok(()) };
+    let Some(promises) = proposer.promises() else { return Ok(()) };
+
     let cluster = witness.cluster();
     for (acceptor, report) in promises.reports.iter().filter(|it| cluster.is_honest(*it.0)) {
         let name = cluster.name(*acceptor);
-        let (reported, accepted) =
-            (report.as_ref().map(|vote| vote.n), ghost.highest_vote_below(*acceptor, n));
+
+        let reported = report.as_ref().map(|vote| vote.n);
+        let accepted = ghost.highest_vote_below(*acceptor, n);
         if reported != accepted {
             let show =
                 |n: Option<Ballot>| n.map_or(tr!("nothing").to_string(), |n| n.shown(cluster));
@@ -362,6 +388,7 @@ fn honest_promise(change: &Change) -> Verdict {
                 accepted = show(accepted)
             ));
         }
+
         let Some(disk) = witness.disk(*acceptor).acceptor() else { continue };
         if disk.promised < Some(n) {
             return Err(tr!(

@@ -18,22 +18,23 @@ pub(super) const FIELDS: &[Field] = &[
 ];
 
 fn menu(message: &PaxosMessage, _: &Liar<Paxos>) -> Vec<Choice> {
-    let other = |vote: Option<&Vote>| {
+    let other_value = |vote: Option<&Vote>| {
         invented(vote.map_or(&Operation::Word(String::new()), |it| it.value.operation()))
     };
     let round = message.n().round + 1;
     let next_round = Choice::new(tr!("Claim round {round}", round), "round", round);
+
     match message {
         Prepare { .. } => vec![next_round],
         Promise { accepted, .. } => {
-            let value = other(accepted.as_ref());
+            let value = other_value(accepted.as_ref());
             let label = tr!("Claim to have accepted {value}", value = in_sentence(&value));
             let hide = Choice::new(tr!("Hide the accepted value"), "accepted", "none");
             let hide = accepted.is_some().then_some(hide);
             hide.into_iter().chain([Choice::new(label, "accepted", value)]).collect()
         }
         Accept { proposal } | Accepted { proposal } => {
-            let value = other(Some(proposal));
+            let value = other_value(Some(proposal));
             let label = tr!("Send {command} instead", command = in_sentence(&value));
             vec![Choice::new(label, "value", value), next_round]
         }

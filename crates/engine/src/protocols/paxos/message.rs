@@ -133,12 +133,15 @@ impl Message for PaxosMessage {
             }
         }
     }
+
     fn word(&self) -> String {
         self.kind().to_string()
     }
 
     fn card(&self, cluster: &Cluster) -> Card {
-        let (kind, cell) = (self.kind(), |vote: &Vote| vote.n.cell(1, &vote.value, cluster));
+        let kind = self.kind();
+        let cell = |vote: &Vote| vote.n.cell(1, &vote.value, cluster);
+
         match self {
             PaxosMessage::Prepare { .. } => Card::new(kind),
             PaxosMessage::Promise { accepted: None, .. } => Card::reply(true, kind),

@@ -67,7 +67,7 @@ impl Ghost {
         &self.requests
     }
 
-    /// The progress of an acceptance under this number, if the acceptor does not refuse.
+    /// The progress of an acceptance under this number, unless the acceptor has rejected it.
     pub(super) fn acceptance(&self, node: NodeId, n: Ballot) -> Option<RequestStatus> {
         let past = self.acceptor(node)?;
         let is_pending = past.pending.iter().any(|vote| vote.n == n);
@@ -150,9 +150,9 @@ impl Ghost {
     /// from a disk that was given to it has accepted nothing just now.
     pub(super) fn fresh_votes(&self, witness: Seen) -> Vec<Vote> {
         let node = witness.changed();
-        let (Some(disk), Some(past)) = (witness.disk(node).acceptor(), self.acceptor(node)) else {
-            return Vec::new();
-        };
+        let Some(disk) = witness.disk(node).acceptor() else { return Vec::new() };
+        let Some(past) = self.acceptor(node) else { return Vec::new() };
+
         let durable = disk.accepted.as_ref().map(|vote| vote.n);
         let mut votes = past.pending.clone();
         votes.extend(disk.accepted.clone());
@@ -175,16 +175,18 @@ impl Ghost {
         votes
     }
 
-    /// Takes a disk that was given for the acceptor's past.
-    fn take_over(&mut self, node: NodeId, disk: &Persistent, cluster: &Cluster) {
+    /// Records a disk that the scenario gave as the acceptor's past.
+    fn record_given_disk(&mut self, node: NodeId, disk: &Persistent, cluster: &Cluster) {
         let past = self.acceptors.entry(node).or_default();
         let Some(disk) = disk.acceptor() else { return };
-        self.requests.take_over(node, disk);
+        self.requests.record_given_disk(node, disk);
+
         let Some(vote) = &disk.accepted else { return };
         past.votes.insert(vote.n, vote.value.clone());
         self.open.reopen_all(&self.proposals);
         self.old_proposals.insert(vote.n, vote.value.clone());
         self.add_proposed(&vote.value);
+
         let voters = acceptors(cluster).filter(|node| self.has_voted(*node, vote.n, &vote.value));
         if voters.count() >= commit_quorum(cluster) {
             self.add_chosen(vote.clone());
@@ -201,18 +203,22 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 
 /// Records the state of the node that changed, after the checks.
 pub fn observe(ghost: &mut Ghost, witness: Seen) {
-    let (node, cluster) = (witness.changed(), witness.cluster());
+    let node = witness.changed();
+    let cluster = witness.cluster();
+
     if witness.disk(node).acceptor().is_some() {
         if ghost.acceptor(node).is_none() {
-            ghost.take_over(node, witness.disk(node), cluster);
+            ghost.record_given_disk(node, witness.disk(node), cluster);
         }
         observe_acceptor(ghost, witness);
     }
+
     ghost.requests.observe(witness);
     let Some(process) = witness.node(node) else { return };
     if let Some(value) = process.knows() {
         ghost.known.insert(node, value.clone());
     }
+
     if let Some(vote) = proposal(witness).filter(|vote| !ghost.proposals.contains_key(&vote.n)) {
         ghost.open.add(vote.n, &vote.value);
         ghost.proposals.insert(vote.n, vote.value);
@@ -234,11 +240,13 @@ fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
     let fresh = ghost.fresh_votes(witness);
     let chosen = ghost.chosen_by(&fresh, witness);
     chosen.into_iter().for_each(|vote| ghost.add_chosen(vote));
+
     let Some(past) = ghost.acceptors.get_mut(&node) else { return };
     past.pending.retain(|vote| !fresh.contains(vote));
     for vote in &fresh {
         past.votes.insert(vote.n, vote.value.clone());
     }
+
     match witness.node(node).and_then(Paxos::acceptor) {
         Some(now) => {
             past.promised = now.promised;
@@ -248,13 +256,15 @@ fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
             past.pending.extend(now.accepted.iter().filter(is_new).cloned().collect::<Vec<_>>());
         }
         _ => {
-            // The state on its disk still binds it; the state that the crash took was never sent to anybody.
+            // The state on its disk still binds it. State that was lost in the crash was never sent
+            // to another node.
             if let Some(disk) = witness.disk(node).acceptor() {
                 past.promised = disk.promised;
             }
             past.pending.clear();
         }
     }
+
     open::observe(ghost, &fresh, witness);
 }
 
@@ -272,9 +282,10 @@ impl Explorable for Paxos {
     fn past(ghost: &Ghost) -> u64 {
         // The other fields only speed up the checks, or are only for display.
         let Ghost { proposed, proposals, old_proposals, acceptors, chosen, known, .. } = ghost;
+
         // The search's checksum depends on these being hashed as plain lists.
-        let (proposed, chosen): (Vec<_>, Vec<_>) =
-            (proposed.iter().collect(), chosen.iter().collect());
+        let proposed: Vec<_> = proposed.iter().collect();
+        let chosen: Vec<_> = chosen.iter().collect();
         Digest::of(&(proposed, proposals, old_proposals, acceptors, chosen, known))
     }
 

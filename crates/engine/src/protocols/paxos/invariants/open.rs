@@ -60,12 +60,15 @@ impl OpenProposals {
 
 /// Updates the open proposals after an acceptor's event, in which it persisted these votes.
 pub(super) fn observe(ghost: &mut Ghost, votes: &[Vote], witness: Seen) {
-    let (cluster, proposals) = (witness.cluster(), ghost.proposals().clone());
+    let cluster = witness.cluster();
+    let proposals = ghost.proposals().clone();
     ghost.open.follow_promise(&proposals, witness);
+
     for vote in votes {
         if let Some(value) = proposals.get(&vote.n) {
             ghost.open.add(vote.n, value);
         }
+
         for (n, value) in ghost.open.clone().rivals_of(vote) {
             // The model checker caches this function's effect only if it does not read other nodes' disks.
             let promises = ghost.open.promised.iter().filter(|(_, promised)| **promised > Some(*n));

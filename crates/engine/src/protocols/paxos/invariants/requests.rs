@@ -22,14 +22,14 @@ pub(super) struct Requests {
     ballots: SharedMap<Ballot, bool>,
     /// The numbers that their proposers' disks do not hold yet: the requests wait for that.
     unsent: Vec<(NodeId, Ballot)>,
-    /// The acceptors' answers to prepare requests.
+    /// The acceptors' replies to prepare requests.
     promises: SharedMap<(Ballot, NodeId), RequestStatus>,
     /// The promises that each proposer has counted, which it forgets when it moves on.
     counted: SharedMap<Ballot, NodeSet>,
     /// The promises that the acceptors' disks do not hold yet.
     unwritten: Vec<(NodeId, Ballot)>,
     /// The acceptors' rejections of accept requests.
-    refused: SharedMap<(Ballot, NodeId), RequestStatus>,
+    rejected: SharedMap<(Ballot, NodeId), RequestStatus>,
     /// The highest number that each acceptor remembers.
     remembered: LiteMap<NodeId, Option<Ballot>>,
 }
@@ -50,8 +50,9 @@ impl Requests {
         self.arriving = request.map(|request| (node, request));
     }
 
-    /// Takes the promise from a disk that was given; one that goes with an acceptance need never have been asked for.
-    pub fn take_over(&mut self, node: NodeId, disk: &Acceptor) {
+    /// Records the promise on a disk that the scenario gave. A promise that matches the accepted
+    /// proposal does not imply a Prepare, because accepting raises the promise too.
+    pub fn record_given_disk(&mut self, node: NodeId, disk: &Acceptor) {
         let accepted = disk.accepted.as_ref().map(|vote| vote.n);
         for n in accepted.into_iter().chain(disk.promised) {
             self.ballots.get_or_insert_with(n, || false);
@@ -65,13 +66,16 @@ impl Requests {
     pub fn observe(&mut self, witness: Seen) {
         let node = witness.changed();
         let request = self.arriving.take().filter(|(to, _)| *to == node);
-        let (disk, process) = (witness.disk(node), witness.node(node));
+        let disk = witness.disk(node);
+        let process = witness.node(node);
+
         if let Some(disk) = disk.acceptor() {
             let now = process.and_then(Paxos::acceptor);
             self.remembered.insert(node, now.and_then(|now| now.promised).max(disk.promised));
             if let Some((now, (_, request))) = now.zip(request) {
-                self.answer(node, request, now);
+                self.record_reply(node, request, now);
             }
+
             // A promise that a crash took was never sent.
             let promises = &mut self.promises;
             self.unwritten.retain(|(by, n)| {
@@ -85,21 +89,26 @@ impl Requests {
                 false
             });
         }
+
         let Some(proposer) = process.and_then(Paxos::proposer) else {
             // The requests that a crash took were never sent either.
             return self.unsent.retain(|(by, _)| *by != node);
         };
-        if let (Some(n), Phase::Prepare(_)) = (proposer.n, &proposer.phase)
+
+        if let Some(n) = proposer.n
+            && matches!(proposer.phase, Phase::Prepare(_))
             && !*self.ballots.get_or_insert_with(n, || false)
             && !self.unsent.contains(&(node, n))
         {
             self.unsent.push((node, n));
         }
+
         if let Some((n, promises)) = proposer.n.zip(proposer.promises())
             && self.counted_for(n) != promises.who()
         {
             self.counted.insert(n, promises.who());
         }
+
         let ballots = &mut self.ballots;
         self.unsent.retain(|(by, n)| {
             let is_sent = *by == node && disk.number() >= Some(*n);
@@ -120,9 +129,9 @@ impl Requests {
         if is_kept || done != RequestStatus::Done { done } else { RequestStatus::Lost }
     }
 
-    /// The acceptor's present state shows its answer to the request. The first answer stays: a request that arrives
-    /// again changes nothing.
-    fn answer(&mut self, node: NodeId, request: Request, now: &Acceptor) {
+    /// Infers the acceptor's reply to a request from its current state. The first reply stays, so a
+    /// duplicate request changes nothing.
+    fn record_reply(&mut self, node: NodeId, request: Request, now: &Acceptor) {
         match request {
             Request::Prepare(n) => {
                 let progress = match &now.accepted {
@@ -139,14 +148,14 @@ impl Requests {
                 }
             }
             Request::Accept(vote) if now.accepted.as_ref() != Some(&vote) => {
-                self.refused.insert((vote.n, node), RequestStatus::Refused);
+                self.rejected.insert((vote.n, node), RequestStatus::Refused);
             }
             Request::Accept(_) => {}
         }
     }
 }
 
-/// The highest ballots, at most so many, and the number of ballots below them.
+/// The highest ballots, at most `most` of them, and the number of ballots below them.
 pub fn ballots(
     ghost: &Ghost,
     in_flight: &[(NodeId, &PaxosMessage)],
@@ -168,14 +177,16 @@ fn row(
 ) -> BallotRow {
     let is_accept = |message: &PaxosMessage| matches!(message, PaxosMessage::Accept { .. });
     let is_prepare = |message: &PaxosMessage| matches!(message, PaxosMessage::Prepare { .. });
-    let travels = |node: NodeId, is_kind: fn(&PaxosMessage) -> bool| {
+    let is_in_flight = |node: NodeId, is_kind: fn(&PaxosMessage) -> bool| {
         in_flight.iter().any(|(to, message)| *to == node && message.n() == n && is_kind(message))
     };
+
     // A request that was sent, has not arrived and is not in flight is lost.
     let open = |node: NodeId, is_kind: fn(&PaxosMessage) -> bool, is_sent: bool| {
         let lost = is_sent.then_some(RequestStatus::Lost);
-        if travels(node, is_kind) { Some(RequestStatus::OnItsWay) } else { lost }
+        if is_in_flight(node, is_kind) { Some(RequestStatus::OnItsWay) } else { lost }
     };
+
     let cell = |node: NodeId| BallotCell {
         acceptor: node.index(),
         is_counted: ghost.requests().counted_for(n).contains(node),
@@ -188,9 +199,10 @@ fn row(
         accept: ghost
             .acceptance(node, n)
             .map(|done| ghost.requests().kept(node, n, done))
-            .or_else(|| ghost.requests().refused.get(&(n, node)).copied())
+            .or_else(|| ghost.requests().rejected.get(&(n, node)).copied())
             .or_else(|| open(node, is_accept, ghost.proposals().contains_key(&n))),
     };
+
     let value = ghost.values_of(n).next();
     BallotRow {
         epoch: n.epoch(),
