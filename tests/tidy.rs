@@ -48,10 +48,12 @@ const WEB_LAYERS: Layers = &[
 ];
 
 /// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
-/// but gathers the titles that the protocols and Multi-Raft declare.
+/// but gathers the titles that the protocols and Multi-Raft declare. The parser reads the
+/// catalog's words, because a page must know that `zk` is ZooKeeper before it downloads any code.
 const UPWARD: &[(&str, &str)] = &[
     ("protocol/invariant/titles.rs", "protocols.rs"),
     ("protocol/invariant/titles.rs", "fleet.rs"),
+    ("scenario/word.rs", "catalog/words.rs"),
 ];
 
 /// Code that exists once, each with the only file that may contain it.

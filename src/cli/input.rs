@@ -2,6 +2,7 @@
 //! quote them.
 
 use super::{Failure, corrections};
+use quorarium_core::catalog::words;
 use quorarium_core::compare::COMPARISONS;
 use quorarium_core::experiment::EXPERIMENTS;
 use quorarium_core::lesson::collection::File;
@@ -100,7 +101,11 @@ impl Input {
             return Input::read(path, limits.file_size());
         }
         let typed = path.display().to_string();
-        match built_in().find(|(name, _)| name.eq_ignore_ascii_case(&typed)) {
+        let standard = match typed.split_once('/') {
+            Some((protocol, name)) => format!("{}/{name}", words::protocol(protocol)),
+            None => typed.clone(),
+        };
+        match built_in().find(|(name, _)| name.eq_ignore_ascii_case(&standard)) {
             Some((name, text)) => Ok(Input { name, text: text.to_string() }),
             None => {
                 let longer = built_in()

@@ -1,7 +1,7 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
 use super::output::{progress, say};
-use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::catalog::{entries, find_protocol, words};
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::erased::AnyProtocol;
 use quorarium_core::protocol::rule::Rule;
@@ -27,7 +27,7 @@ use std::time::Instant;
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The protocol or service to test, such as raft, multi-paxos, etcd or multi-raft.
-    #[arg(value_parser = |name: &str| Ok::<_, String>(name.to_ascii_lowercase()))]
+    #[arg(value_parser = |name: &str| Ok::<_, String>(words::protocol(name).to_ascii_lowercase()))]
     protocol: String,
     /// The number of seeds to try.
     #[arg(long, default_value_t = 2000)]
@@ -55,7 +55,9 @@ pub struct Arguments {
 impl Arguments {
     /// What is set, but for the machine.
     fn options(&self) -> Vec<(String, String)> {
-        self.set.iter().filter(|(option, _)| option != MACHINE).cloned().collect()
+        let options = self.set.iter().filter(|(option, _)| option != MACHINE);
+        let standard = |option| words::option(&self.protocol, option).to_string();
+        options.map(|(option, value)| (standard(option), value.clone())).collect()
     }
 }
 
@@ -141,7 +143,7 @@ fn names(
     arguments: &Arguments,
 ) -> Result<(&'static dyn AnyProtocol, Option<&'static Rule>), String> {
     let name = match arguments.set.iter().rfind(|(option, _)| option == MACHINE) {
-        Some((_, machine)) => with_machine(&arguments.protocol, machine)?.name,
+        Some((_, machine)) => with_machine(&arguments.protocol, words::protocol(machine))?.name,
         None => &arguments.protocol,
     };
     if quorarium_core::catalog::is_custom(name) {

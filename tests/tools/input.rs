@@ -15,6 +15,7 @@ mod spellings;
 mod streams;
 mod typed;
 mod warnings;
+mod words;
 
 use quorarium::session::runner::run_scenario;
 

@@ -4,9 +4,12 @@
 pub mod about;
 #[doc(hidden)]
 pub mod custom;
+#[doc(hidden)]
+pub mod words;
 
 pub use custom::is_custom;
 
+use crate::protocol::Message;
 use crate::protocol::about::About;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::profile::Profile;
@@ -55,6 +58,9 @@ macro_rules! services {
         pub static SERVICES: [ProtocolEntry; SERVICE_ABOUTS.len()] = [$(service!($file, $service)),*];
 
         const SERVICE_ABOUTS: &[(&str, About)] = &[$((<$service>::PROFILE.name, <$service>::ABOUT)),*];
+
+        const SERVICE_MESSAGE_KINDS: &[&[&str]] =
+            &[$(<<$service as Service>::Message as Message>::KINDS),*];
     };
 }
 

@@ -22,7 +22,9 @@ per line: first the setup, then actions and expectations. A `#` starts a comment
 as in `250us`, `1.5ms` or `2s`. Wherever an action takes a node name, you can write `leader` for the current leader.
 
 To check a scenario, run `quorarium run FILE`. To open it in the browser, run `quorarium open FILE` or drop the file onto a lab page. \
-Common variations such as `150 ms`, `A, B, C` and `x := 1` are accepted too.";
+Common variations such as `150 ms`, `A, B, C` and `x := 1` are accepted too. \
+Each protocol below lists its other names, and its words for nodes, messages and options. In the name of a protocol or a message, case, \
+hyphens and underscores do not matter, so `PRE-PREPARE` is `PrePrepare`. A node's own name wins over a word such as `primary`.";
 
 /// A cluster with a leader and one committed write: the examples of conditions are true of it.
 const WRITTEN: &str = "timeout A\nsettle\nrequest x=1\nsettle";
@@ -160,6 +162,7 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
     if !titled.is_empty() {
         let _ = writeln!(text, "- The page shows {}", titled.join(", "));
     }
+    describe_words(profile.name, text);
     describe_values(&session, text);
     describe_lies(protocol, text);
     let mut head = "\n| Option (if not listed above) | Default | Effect |\n|---|---|---|\n";
@@ -172,6 +175,30 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
                 "{head}| `{}` | `{default}` | {} |",
                 option.name, option.description
             );
+        }
+    }
+}
+
+/// The words that a protocol accepts besides the standard ones.
+fn describe_words(protocol: &str, text: &mut String) {
+    let Some(words) = catalog::about::words().of(protocol) else { return };
+    let list = |words: &[&str]| Vec::from_iter(words.iter().map(|word| format!("`{word}`")));
+    let pairs = |pairs: &[(&str, &str)]| {
+        Vec::from_iter(pairs.iter().map(|(other, standard)| format!("`{other}` for `{standard}`")))
+    };
+    let size = |factor| format!("`cluster {protocol} f=1` chooses {factor}f + 1");
+
+    for (title, items) in [
+        ("Other names", list(words.aliases)),
+        ("Size", Vec::from_iter(words.nodes_per_fault.map(size))),
+        ("Words for the leader", list(words.leader)),
+        ("Words for the only node with that role", list(words.members)),
+        ("Other names for messages", pairs(words.messages)),
+        ("Other names for options", pairs(words.options)),
+        ("Also accepts the words of", list(words.built_on)),
+    ] {
+        if !items.is_empty() {
+            let _ = writeln!(text, "- {title}: {}", items.join(", "));
         }
     }
 }

@@ -62,6 +62,7 @@ pub mod traffic;
 pub(crate) mod transitions;
 #[doc(hidden)]
 pub mod trust;
+mod typed_words;
 mod wait;
 #[doc(hidden)]
 pub mod warnings;

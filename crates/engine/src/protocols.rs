@@ -31,12 +31,12 @@ pub mod pbft;
 
 pub use crate::deprecated::protocols::*;
 
-use crate::protocol::Protocol;
 use crate::protocol::about::About;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::profile::Workload;
 use crate::protocol::questions::Questions;
 use crate::protocol::theory::Theory;
+use crate::protocol::{Message, Protocol};
 use std::pin::Pin;
 use std::sync::OnceLock;
 
@@ -190,6 +190,11 @@ macro_rules! registry {
         #[doc(hidden)]
         pub const ABOUTS: &[(&str, About)] =
             &[$(($module::$protocol::PROFILE.name, $module::$protocol::ABOUT)),*];
+
+        /// The kinds of each protocol's messages.
+        #[doc(hidden)]
+        pub const MESSAGE_KINDS: &[&[&str]] =
+            &[$(<<$module::$protocol as Protocol>::Message as Message>::KINDS),*];
 
         /// What a search needs of the protocol with this name.
         pub fn theory(name: &str) -> Option<Theory> {

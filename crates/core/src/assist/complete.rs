@@ -5,7 +5,7 @@ use super::usage::{self, Slot, first_sentence};
 use super::values::Values;
 use super::words::Words;
 use super::{Completion, Completions, condition};
-use crate::catalog::{SERVICES, entries, find_protocol};
+use crate::catalog::{self, SERVICES, entries, find_protocol};
 use crate::experiment::{Measure, Parameter};
 use crate::language::lookup;
 use crate::protocol::options::OptionKind;
@@ -94,7 +94,9 @@ fn offer<'a>(words: &Words, slot: Slot, arguments: &[&str], word: &'a str) -> Of
             assigned(words.variables(arguments.first().unwrap_or(&"")))
         }
         Slot::Other("ROLE=2" | "ROLE=5") => {
-            let protocol = arguments.first().and_then(|name| find_protocol(name)?.protocol());
+            let protocol = arguments
+                .first()
+                .and_then(|name| find_protocol(catalog::words::protocol(name))?.protocol());
             let roles = protocol.into_iter().flat_map(|it| it.profile().member_roles);
             assigned(roles.map(|role| Completion::word(role.plural)).collect())
         }

@@ -4,7 +4,7 @@
 //! reads.
 
 use super::SERVICE_ABOUTS;
-use crate::protocol::about::{About, OptionTopic, RuleRow, about_column};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, about_column};
 use crate::protocols::ABOUTS;
 use crate::{custom, fleet, sim};
 
@@ -12,7 +12,8 @@ use crate::{custom, fleet, sim};
 const OTHERS: &[(&str, About)] = &[
     ("multi-raft", fleet::about::ABOUT),
     (custom::ANY, custom::about::ABOUT),
-    ("simulator", sim::about::ABOUT),
+    (custom::RAFT, custom::about::ABOUT_RAFT),
+    ("the simulator", sim::about::ABOUT),
 ];
 
 /// One field of every description, each with the name of the protocol or service that declares it.
@@ -67,6 +68,7 @@ lookups! {
     own_violations: Pairs;
     options: &'static [(&'static str, &'static str, OptionTopic)];
     sources: Pairs;
+    words: Words;
 }
 
 /// The row of the rule with this id.

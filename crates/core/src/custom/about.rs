@@ -1,7 +1,7 @@
-//! What Settings says about the options of a learner's own code.
+//! What Settings and scenarios say about the protocols for a learner's own code.
 
 use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic};
+use crate::protocol::about::{About, OptionTopic, Words};
 
 pub(crate) const ABOUT: About = About {
     options: &[
@@ -10,3 +10,6 @@ pub(crate) const ABOUT: About = About {
     ],
     ..About::NOTHING
 };
+
+/// A learner's Raft has the same options, and is known to need a majority.
+pub(crate) const ABOUT_RAFT: About = About { words: Words::MAJORITY, ..About::NOTHING };

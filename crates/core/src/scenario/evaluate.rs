@@ -1,7 +1,7 @@
 //! The meaning of a condition: against the facts about a cluster it is true, false or senseless.
 
 use super::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
-use super::notation::standard_comparison;
+use super::notation::{standard_comparison, with_standard_message, with_standard_node};
 use super::spelling::quantity;
 use super::values;
 use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_variable};
@@ -52,6 +52,16 @@ pub trait Facts {
     fn cited(&self, rule: &str) -> Result<bool, String>;
     /// The possible values of a variable or a global, if they are fixed words or node names.
     fn domain(&self, _name: &str) -> Option<Domain<Vec<&'static str>>> {
+        None
+    }
+    /// What a role such as `coordinator` stands for: the name of a node, or `leader`.
+    #[doc(hidden)]
+    fn node_meant(&self, _word: &str) -> Option<String> {
+        None
+    }
+    /// The kind of message that a word such as `PRE-PREPARE` is another name for.
+    #[doc(hidden)]
+    fn message_meant(&self, _word: &str) -> Option<&'static str> {
         None
     }
     /// A node's variable, or without a node a global, reduced to the part that is wanted, with the index of its first element.
@@ -354,10 +364,16 @@ impl<'f> Evaluator<'f> {
         {
             return self.variable(node, &path.head, &path.tail).map(ExprValue::One);
         }
+        if let Some(standard) = with_standard_message(path, self.facts) {
+            return self.path(&standard, left);
+        }
         let global = || Some((self.global(head)?, 1));
         if let Some((value, first)) = self.excerpt(None, &path.head, &path.tail).or_else(global) {
             return values::part_of(path, value, first, path.head.index.as_deref(), &path.tail)
                 .map(ExprValue::One);
+        }
+        if let Some(standard) = with_standard_node(path, left, self.facts) {
+            return self.path(&standard, left);
         }
         match (bare, self.counted) {
             (Some(word), _) if left.is_some() || self.names.iter().any(|name| name == word) => {

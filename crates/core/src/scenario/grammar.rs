@@ -13,9 +13,10 @@ use super::phrase::{
     Answer, CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector,
 };
 use super::spelling::given::is_entry;
-use super::statement::{KUBECTL, RECIPE, Statement};
+use super::statement::{KUBECTL, MACHINE, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader, is_part_of_a_name};
-use super::word::{Mode, Switch, Word, did_you_mean, is_like_a_node, node_name};
+use super::word::declared::hint;
+use super::word::{Mode, Switch, Word, did_you_mean, is_like_a_node, node_name, protocol_name};
 use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
 
@@ -129,7 +130,10 @@ fn within(protocol: &Word, statement: Statement) -> Result<Statement, Diagnostic
             Err(protocol
                 .error("`in` can only be followed by an action, a setting or an expectation"))
         }
-        _ => Ok(Statement::In { protocol: protocol.clone(), statement: Box::new(statement) }),
+        _ => Ok(Statement::In {
+            protocol: protocol_name(protocol.clone()),
+            statement: Box::new(statement),
+        }),
     }
 }
 
@@ -163,6 +167,7 @@ fn unknown(first: &Token, rest: &[Token]) -> Diagnostic {
         command if command.contains(['=', '←']) || CLIENT_VERBS.contains(&command) => {
             ": a client command goes after `request`, as in `request x=1` or, on etcd, `request put x 1`".to_string()
         }
+        _ if let Some(hint) = hint(&word.text) => format!(": {hint}"),
         _ => did_you_mean(&word.text, forms().map(Form::word)),
     };
     word.error(format!("unknown statement \"{word}\"{advice}"))
@@ -177,6 +182,9 @@ fn set(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     }
     Ok(match local_option(&option, words)? {
         Some(local) => Statement::SetLocal(local, words.value("a value")?),
+        None if option.text == MACHINE => {
+            Statement::Set { option, value: protocol_name(words.value("a value")?) }
+        }
         None => Statement::Set { option, value: words.value("a value")? },
     })
 }

@@ -1,5 +1,6 @@
-//! The spellings in a condition whose meaning depends on the cluster: `3` for the node S3, `3.1` for the ballot 3.S1, and
-//! `0x100000009` for the zxid 1.9.
+//! The spellings in a condition whose meaning depends on the cluster: `3` for the node S3, `3.1`
+//! for the ballot 3.S1, `0x100000009` for the zxid 1.9, and a protocol's other words for its nodes
+//! and messages.
 
 use super::condition::{Condition, Expr, Literal, Operator, Path};
 use super::evaluate::Facts;
@@ -12,29 +13,86 @@ impl Condition {
     #[doc(hidden)]
     pub fn as_meant(&self, facts: &dyn Facts) -> Condition {
         let mut meant = self.clone();
-        meant.respell(facts);
+        meant.respell(facts, false);
         meant
     }
 
-    fn respell(&mut self, facts: &dyn Facts) {
+    fn respell(&mut self, facts: &dyn Facts, in_count: bool) {
         if let Some(standard) = standard_comparison(self, facts) {
             *self = standard;
         }
         match self {
             Condition::And(parts) | Condition::Or(parts) => {
-                parts.iter_mut().for_each(|part| part.respell(facts))
+                parts.iter_mut().for_each(|part| part.respell(facts, in_count))
             }
-            Condition::Not(part) => part.respell(facts),
+            Condition::Not(part) => part.respell(facts, in_count),
             Condition::Compare { left, right, .. } => {
-                for side in [left, right] {
-                    if let Expr::Count(counted) = side {
-                        counted.respell(facts);
-                    }
-                }
+                left.respell(None, facts, in_count);
+                right.respell(Some(left), facts, in_count);
             }
-            Condition::Cited(_) | Condition::Truth(_) => {}
+            Condition::Truth(term) => term.respell(None, facts, in_count),
+            Condition::Cited(_) => {}
         }
     }
+}
+
+impl Expr {
+    /// The right side of a comparison is respelled with its left one in view.
+    fn respell(&mut self, left: Option<&Expr>, facts: &dyn Facts, in_count: bool) {
+        match self {
+            Expr::Count(counted) => counted.respell(facts, true),
+            // Inside `count`, a word such as `primary` is first of all each node's own variable.
+            Expr::Path(path) if in_count && facts.variable_names().contains(&path.head.name) => {}
+            Expr::Path(path) => {
+                let standard = with_standard_message(path, facts)
+                    .or_else(|| with_standard_node(path, left, facts));
+                if let Some(standard) = standard {
+                    *path = standard;
+                }
+            }
+            Expr::Holds(_) | Expr::Literal(_) | Expr::List(_) => {}
+        }
+    }
+}
+
+/// `C1.decision` for `coordinator.decision`, or `None` if the path does not start with a role.
+pub(super) fn with_standard_node(
+    path: &Path,
+    left: Option<&Expr>,
+    facts: &dyn Facts,
+) -> Option<Path> {
+    let name = facts.node_meant(&path.head.name).filter(|_| path.head.index.is_none())?;
+
+    // A word on the right is a value, as in `role = primary`, unless the left side holds a node.
+    if path.tail.is_empty() && left.is_some_and(|left| !holds_nodes(left, facts)) {
+        return None;
+    }
+
+    let mut standard = path.clone();
+    standard.head.name = name;
+    Some(standard)
+}
+
+fn holds_nodes(term: &Expr, facts: &dyn Facts) -> bool {
+    let Expr::Path(path) = term else { return false };
+    let last = path.tail.last().unwrap_or(&path.head);
+    !has_data(path) && matches!(facts.domain(&last.name), Some(Domain::Node | Domain::Nodes))
+}
+
+/// `sent.PrePrepare` for `sent.PRE-PREPARE`, or `None` if the path has no such spelling.
+pub(super) fn with_standard_message(path: &Path, facts: &dyn Facts) -> Option<Path> {
+    if !matches!(&*path.head.name, "sent" | "delivered") {
+        return None;
+    }
+    let typed = path.head.index.as_ref().or(path.tail.first().map(|it| &it.name))?;
+    let kind = facts.message_meant(typed)?.to_string();
+
+    let mut standard = path.clone();
+    match &mut standard.head.index {
+        Some(index) => *index = kind,
+        None => standard.tail[0].name = kind,
+    }
+    Some(standard)
 }
 
 /// A comparison in its standard spelling, or `None` if it already has that.

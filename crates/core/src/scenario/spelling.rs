@@ -15,6 +15,7 @@ pub(crate) mod quantity;
 use super::diagnostic::Diagnostic;
 use super::recovery::FORCE_NEW_CLUSTER;
 use super::token::{Token, TokenKind, is_one_word};
+use super::word::declared::is_message;
 use crate::text::is_invisible;
 use links::arrows;
 
@@ -63,9 +64,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diag
                 .collect(),
         });
     }
-    let is_selector =
-        |word: &&Token| word.word.text.contains(['-', '#']) && !word.word.text.contains('=');
-    let (selectors, rest) = words.split_at(words.iter().take_while(is_selector).count());
+    let (selectors, rest) = words.split_at(selector_count(&words));
     if ON_MESSAGES.contains(&verb) && selectors.len() > 1 {
         let statement = |selector| [&prefix[..], std::slice::from_ref(selector), rest].concat();
         return Ok(selectors.iter().map(statement).collect());
@@ -78,6 +77,22 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diag
         return Err(all.word.error(format!("list the nodes by name, as in `{verb} A B C`")));
     }
     Ok(words.into_iter().map(|node| [&prefix[..], &[node]].concat()).collect())
+}
+
+/// The number of links and message numbers that some words begin with.
+fn selector_count(words: &[Token]) -> usize {
+    let is_selector =
+        |word: &&Token| word.word.text.contains(['-', '#']) && !word.word.text.contains('=');
+    let count = words.iter().take_while(is_selector).count();
+
+    // A message type such as PRE-PREPARE looks like one more link, unless another type follows it.
+    let is_type = |word: &Token| !word.is("all") && !word.is("by") && !word.word.text.contains('=');
+    match &words[..count] {
+        [_, .., last] if is_message(&last.word.text) && !words.get(count).is_some_and(is_type) => {
+            count - 1
+        }
+        _ => count,
+    }
 }
 
 /// The words after a statement's verb.

@@ -2,6 +2,9 @@
 
 pub use crate::deprecated::scenario::word::*;
 
+/// The parser's only import from a higher layer, which holds nothing but tables of words.
+pub(super) use crate::catalog::words as declared;
+
 use super::statement::LEADER;
 use super::token;
 use crate::protocol::cluster::numbered_name;
@@ -208,13 +211,18 @@ pub fn check_name(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The node that a word means: a name, `leader`, or `S2` for the number 2.
+/// The node that a word means: a name, a role such as `leader`, or `S2` for the number 2.
 pub(super) fn node_name(word: Word) -> Result<Word, Diagnostic> {
     match numbered_name(&word.text) {
         Some(text) => Ok(Word { text, ..word }),
-        None if word.text == LEADER => Ok(word),
+        None if word.text == LEADER || declared::is_role(&word.text) => Ok(word),
         None => check_name(&word.text).map_err(|message| word.error(message)).map(|()| word),
     }
+}
+
+/// The standard name of the protocol or the service that a word means.
+pub(super) fn protocol_name(word: Word) -> Word {
+    Word { text: declared::protocol(&word.text).to_string(), ..word }
 }
 
 /// True for the names that exercises use, such as `A`, `S1` and `2`, which are unlikely to be any other kind of word.
@@ -224,7 +232,7 @@ pub(super) fn is_like_a_node(text: &str) -> bool {
 }
 
 /// The message about an unknown node. If the nodes have their default names, it shows the line that names them like this one.
-pub(crate) fn unknown_node(word: &str, names: &[String], protocol: &str) -> String {
+pub(crate) fn unknown_node(word: &str, names: &[String], protocol: Option<&str>) -> String {
     let stem = |name: &str| name.trim_end_matches(|it: char| it.is_ascii_digit()).to_string();
     let letters = stem(word);
     let is_default = names.first().is_some_and(|first| first == "A" || first == "P1");
@@ -234,10 +242,13 @@ pub(crate) fn unknown_node(word: &str, names: &[String], protocol: &str) -> Stri
     }
     let count = names.iter().filter(|name| name.len() == 1 || stem(name) == "A").count();
     let own: Vec<String> = (1..=count.max(1)).map(|number| format!("{letters}{number}")).collect();
+    let line = match protocol {
+        Some(protocol) => format!("`cluster {protocol} {}`", own.join(" ")),
+        None => format!("`{}` after the protocol in the `cluster` line", own.join(" ")),
+    };
     format!(
-        "unknown node \"{word}\": the nodes are {}. To choose their names, write `cluster {protocol} {}`",
-        names.join(", "),
-        own.join(" ")
+        "unknown node \"{word}\": the nodes are {}. To choose their names, write {line}",
+        names.join(", ")
     )
 }
 

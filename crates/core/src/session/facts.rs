@@ -3,6 +3,7 @@
 use super::InvariantStatus;
 use super::excerpt::Excerpts;
 use super::resolve::client_of;
+use super::typed_words::Dictionary;
 use crate::custom;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Operation, Reply};
@@ -246,6 +247,14 @@ impl<T: Observed> Facts for T {
             "waiting" => Domain::Clients,
             _ => return domain(protocol.profile(), name),
         })
+    }
+
+    fn node_meant(&self, word: &str) -> Option<String> {
+        Dictionary::of(self.world()).node(word)
+    }
+
+    fn message_meant(&self, word: &str) -> Option<&'static str> {
+        Dictionary::of(self.world()).message(word)
     }
 
     fn cited(&self, rule: &str) -> Result<bool, String> {

@@ -4,6 +4,7 @@ use super::checks::Watched;
 use super::facts::Context;
 use super::reader::READER;
 use super::resolve::node;
+use super::typed_words::Dictionary;
 use super::wait::Wait;
 use super::{Session, branch_name, lie, recovery, resolve, setup, tell};
 use crate::protocol::cluster::{NodeId, NodeSet};
@@ -16,7 +17,7 @@ use crate::scenario::phrase::{
     CheckVerb, GivenValue, Joins, Link, MessageVerb, NODES_MAX, NodeVerb, Selector,
 };
 use crate::scenario::statement::{Place, Statement};
-use crate::scenario::word::{Mode, Switch, Word, unknown};
+use crate::scenario::word::{Mode, Switch, Word, check_name, unknown};
 use crate::sim::action::Action;
 use crate::sim::event::Event;
 use std::cell::Cell;
@@ -27,12 +28,16 @@ const BRANCH_COST: u64 = 100;
 impl Session {
     /// Performs one statement.
     pub(super) fn dispatch(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+        if let Some(both) = Dictionary::of(self.world()).with_second_link(statement) {
+            return both.iter().try_for_each(|statement| self.dispatch(statement));
+        }
+
         self.check_writable(statement)?;
         self.spend_on_statement(match statement {
             Statement::Branch { .. } | Statement::Switch { .. } => BRANCH_COST,
             _ => 1,
         })?;
-        let statement = &resolve::with_leader(self.world(), statement)?;
+        let statement = &Dictionary::of(self.world()).standard(statement, self.world().leader())?;
         self.branch_name.clear();
         if self.context.history.is_in_the_past() {
             self.branch_name = branch_name::branch_name(self.world(), statement);
@@ -221,6 +226,7 @@ impl Session {
                 let message = format!("cannot start another node: the limit is {NODES_MAX} nodes");
                 return Err(word.error(message));
             }
+            check_name(&word.text).map_err(|message| word.error(message))?;
             cluster.join(word.text.clone());
         }
         let servers = words.iter().map(|word| node(&cluster, word)).collect::<Result<_, _>>()?;

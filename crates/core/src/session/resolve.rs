@@ -9,7 +9,7 @@ use crate::protocol::time::parse_range;
 use crate::scenario::command::{CommandText, texts};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, LocalOption, Selector};
-use crate::scenario::statement::{KUBECTL, LEADER, RECIPE, Statement};
+use crate::scenario::statement::{KUBECTL, RECIPE, Statement};
 use crate::scenario::word::{Word, unknown, unknown_node};
 use crate::sim::event::MessageLabel;
 use crate::sim::local::{Local, Region};
@@ -21,28 +21,29 @@ pub const USUAL_CLIENT: ClientId = ClientId(1);
 
 /// The node with this name, or an error that lists the nodes.
 pub fn node(cluster: &Cluster, word: &Word) -> Result<NodeId, Diagnostic> {
-    node_of("PROTOCOL", cluster, word)
+    node_of(None, cluster, word)
 }
 
 /// The same, with the protocol that an error puts into its example of a `cluster` line.
 pub(super) fn node_of(
-    protocol: &str,
+    protocol: Option<&str>,
     cluster: &Cluster,
     word: &Word,
 ) -> Result<NodeId, Diagnostic> {
-    let unknown = || word.error(unknown_node(&word.text, cluster.names(), protocol));
-    cluster.node(&word.text).ok_or_else(unknown)
-}
-
-/// Replaces `leader` in a statement with the name of the current leader.
-pub fn with_leader(world: &World, statement: &Statement) -> Result<Statement, Diagnostic> {
-    let mut statement = statement.clone();
-    for word in statement.nodes_mut().into_iter().filter(|word| word.text == LEADER) {
-        let nobody =
-            || Diagnostic::impossible("there is no leader: use `run until leader != none` first");
-        word.text = world.cluster().name(world.leader().ok_or_else(nobody)?).to_string();
+    if let Some(node) = cluster.node(&word.text) {
+        return Ok(node);
     }
-    Ok(statement)
+
+    // The usual advice, to rename the nodes, would be wrong for the name of a client.
+    let is_typo = cluster.names().iter().any(|name| name.eq_ignore_ascii_case(&word.text));
+    let has_only_servers = !cluster.has_programs() && cluster.role(NodeId::default()).is_none();
+    if client_of(&word.text).is_some() && has_only_servers && !is_typo {
+        return Err(word.error(format!(
+            "unknown node \"{word}\": that is a client, and the nodes are {}. To lose its messages, write `set client-network on` and `drop {word}->* all`",
+            cluster.names().join(", ")
+        )));
+    }
+    Err(word.error(unknown_node(&word.text, cluster.names(), protocol)))
 }
 
 /// The numbers of the messages that a selector matches, in order. An empty match is an error unless the selector says

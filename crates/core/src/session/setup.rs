@@ -6,8 +6,9 @@ use super::facts::unknown_among;
 use super::given::{self, GivenLine};
 pub use super::given::{give, meant_variables};
 use super::resolve::{locals, node, node_of};
+use super::typed_words::Dictionary;
 use super::{Session, code};
-use crate::catalog::{SERVICES, entries, find_protocol};
+use crate::catalog::{SERVICES, entries, find_protocol, words};
 use crate::custom;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::code::SharedCode;
@@ -19,7 +20,7 @@ use crate::protocol::service::Program;
 use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
-use crate::scenario::phrase;
+use crate::scenario::phrase::{self, GivenValue};
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
@@ -258,13 +259,19 @@ impl<'s> ParsedSetup<'s> {
             text: String::new(),
         };
         for (line, statement) in set_up(scenario) {
-            parsed.take(line, statement).map_err(|error| error.on_line(line))?;
-            let _ = writeln!(parsed.text, "{statement}");
+            let dictionary = Dictionary { protocol: kind, cluster: &parsed.cluster };
+            let standard = dictionary.standard_setup(statement).map_err(|it| it.on_line(line))?;
+            let taken = match statement {
+                Statement::Given { node, values } => parsed.take_given(line, node, values),
+                _ => parsed.take(&standard),
+            };
+            taken.map_err(|error| error.on_line(line))?;
+            let _ = writeln!(parsed.text, "{standard}");
         }
         Ok(parsed)
     }
 
-    fn take(&mut self, line: u32, statement: &'s Statement) -> Result<(), Diagnostic> {
+    fn take(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         match statement {
             Statement::Seed(seed) => self.seed = *seed,
             Statement::Set { option, value } if statement.machine().is_none() => {
@@ -296,20 +303,27 @@ impl<'s> ParsedSetup<'s> {
                     }
                 }
             }
-            Statement::Given { node: whose, values } => {
-                let node = node_of(self.kind.profile().name, &self.cluster, whose)?;
-                if self.kind.profile().logs_results {
-                    return Err(Diagnostic::invalid(
-                        "`given` does not work with this state machine, because its logs store the results of requests: send requests instead",
-                    ));
-                }
-                if self.cluster.program(node).is_some() {
-                    return Err(whose.error(format!("{whose} stores nothing on disk")));
-                }
-                self.given.push((line, node, values));
-            }
             _ => {}
         }
+        Ok(())
+    }
+
+    fn take_given(
+        &mut self,
+        line: u32,
+        whose: &Word,
+        values: &'s [(Word, GivenValue)],
+    ) -> Result<(), Diagnostic> {
+        let node = node_of(Some(self.kind.profile().name), &self.cluster, whose)?;
+        if self.kind.profile().logs_results {
+            return Err(Diagnostic::invalid(
+                "`given` does not work with this state machine, because its logs store the results of requests: send requests instead",
+            ));
+        }
+        if self.cluster.program(node).is_some() {
+            return Err(whose.error(format!("{whose} stores nothing on disk")));
+        }
+        self.given.push((line, node, values));
         Ok(())
     }
 }
@@ -339,6 +353,16 @@ pub fn check_option<'c>(
     if load::OPTIONS.iter().any(|known| known.name == option.text) {
         return Err(option.error(format!(
             "{option} applies only to raft, multi-paxos and zab with the default key-value store"
+        )));
+    }
+    if let Some((protocol, name)) = words::owner_of_option(&option.text) {
+        return Err(option.error(format!(
+            "unknown option \"{option}\": it stands for {name}, which is an option of {protocol}"
+        )));
+    }
+    if matches!(&*option.text, "n" | "f") {
+        return Err(option.error(format!(
+            "unknown option \"{option}\": the size belongs in the `cluster` line, as a number or as f=1"
         )));
     }
     let meant = match did_you_mean(&option.text, [&names[..], &[MACHINE]].concat()) {

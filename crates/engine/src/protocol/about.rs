@@ -27,6 +27,8 @@ pub struct About {
     pub options: &'static [(&'static str, &'static str, OptionTopic)],
     /// Each abbreviation or repository that its rules cite, with the name that a student knows.
     pub sources: &'static [(&'static str, &'static str)],
+    /// The other words that people type for it and for its parts.
+    pub words: Words,
 }
 
 impl About {
@@ -40,7 +42,49 @@ impl About {
         own_violations: &[],
         options: &[],
         sources: &[],
+        words: Words::NONE,
     };
+}
+
+/// The words that scenarios accept besides the standard ones. `..Words::NONE` fills in the rest.
+///
+/// In the names of protocols and messages, case, hyphens and underscores do not matter, so
+/// `multipaxos` and `PRE-PREPARE` need no row.
+#[derive(Clone, Copy, Debug)]
+pub struct Words {
+    /// Other names for the protocol.
+    pub aliases: &'static [&'static str],
+    /// The protocols whose words for nodes, messages and options it accepts too.
+    pub built_on: &'static [&'static str],
+    /// Other words for the current leader.
+    pub leader: &'static [&'static str],
+    /// The member roles whose names stand for a node, if only one node has that role.
+    pub members: &'static [&'static str],
+    /// Other names for messages, each with the standard one.
+    pub messages: &'static [(&'static str, &'static str)],
+    /// Other names for options, each with the standard one.
+    pub options: &'static [(&'static str, &'static str)],
+    /// The number k for which kf + 1 nodes tolerate f faults, if the protocol has one.
+    pub nodes_per_fault: Option<u8>,
+    /// Words that people try as statements, each with a clause that says what to write instead.
+    pub hints: &'static [(&'static str, &'static str)],
+}
+
+impl Words {
+    /// The words of a protocol that accepts only the standard ones.
+    pub const NONE: Words = Words {
+        aliases: &[],
+        built_on: &[],
+        leader: &[],
+        members: &[],
+        messages: &[],
+        options: &[],
+        nodes_per_fault: None,
+        hints: &[],
+    };
+
+    /// The same for a protocol that needs a majority, and so 2f + 1 nodes.
+    pub const MAJORITY: Words = Words { nodes_per_fault: Some(2), ..Words::NONE };
 }
 
 /// The group in which Settings lists an option.

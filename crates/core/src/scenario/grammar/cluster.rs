@@ -3,17 +3,22 @@
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::number;
 use crate::scenario::phrase::{ClusterSpec, ColumnSpec, MULTI_RAFT, Members, NODES_MAX};
+use crate::scenario::statement::MACHINE;
 use crate::scenario::token::TokenReader;
-use crate::scenario::word::{Word, check_name, node_name};
+use crate::scenario::word::declared::{is_protocol, nodes_per_fault};
+use crate::scenario::word::{Word, check_name, node_name, protocol_name};
 
 /// A protocol and its nodes.
 pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic> {
-    let protocol = words.word("a protocol")?;
+    let protocol = protocol_name(words.word("a protocol")?);
     if protocol.text == MULTI_RAFT {
         return Ok(ClusterSpec { protocol, members: Members::Fleet(words.rest()) });
     }
     let first = words.peek().ok_or_else(|| words.wanted("a node count or a list of node names"))?;
-    let members = if first.word.text.contains('=') {
+    // The session reports an unknown protocol, whatever follows it.
+    let members = if first.word.text.starts_with("f=") && is_protocol(&protocol.text) {
+        size_for_faults(&protocol, words)?
+    } else if first.word.text.contains('=') {
         members_by_role(words)?
     } else if first.word.text.parse::<i64>().is_ok() {
         size_or_numbers(words)?
@@ -21,6 +26,23 @@ pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic
         named(words.nodes()?)?
     };
     Ok(ClusterSpec { protocol, members })
+}
+
+/// Reads `f=1` as the smallest cluster that tolerates that many faults.
+fn size_for_faults(protocol: &Word, words: &mut TokenReader) -> Result<Members, Diagnostic> {
+    let (word, _, faults) = role::<()>(words, &[])?;
+    let factor = nodes_per_fault(&protocol.text).map_err(|message| word.error(message))?;
+    if words.list_goes_on() {
+        return Err(word.error("f sets the number of nodes, so write either f or the nodes"));
+    }
+
+    let most = (NODES_MAX - 1) / factor.max(1);
+    match faults.text.parse::<u8>() {
+        Ok(faults) if faults <= most => Ok(Members::Size(factor * faults + 1)),
+        _ => Err(word.error(format!(
+            "f must be a whole number up to {most}, because {protocol} needs {factor}f + 1 nodes and the limit is {NODES_MAX}"
+        ))),
+    }
 }
 
 /// One number is a count. Several are the IDs of the nodes, which are put in order because a node's position breaks ties.
@@ -118,7 +140,9 @@ pub(super) fn column(words: &mut TokenReader) -> Result<ColumnSpec, Diagnostic> 
     let mut options: Vec<(Word, Word)> = Vec::new();
     if words.take("with") {
         while options.is_empty() || !words.is_empty() {
-            options.push(option(&words.word("OPTION=VALUE")?, &options)?);
+            let (name, value) = option(&words.word("OPTION=VALUE")?, &options)?;
+            let value = if name.text == MACHINE { protocol_name(value) } else { value };
+            options.push((name, value));
         }
     }
     Ok(ColumnSpec { cluster, options })

@@ -1,7 +1,7 @@
 //! What the other pages and the searches say about etcd and Kubernetes.
 
 use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 
 pub(super) const ABOUT: About = About {
     rules: RULES,
@@ -24,8 +24,11 @@ pub(super) const ABOUT: About = About {
         ("strict-reconfig-check", msg!("Strict reconfiguration check"), OptionTopic::Other),
     ],
     sources: &[("client-go", "Kubernetes client library"), ("apiserver", "Kubernetes API server")],
+    words: WORDS,
     ..About::NOTHING
 };
+
+const WORDS: Words = Words { built_on: &["raft"], ..Words::MAJORITY };
 
 const RULES: &[RuleRow] = &[
     safety_rule("etcd.compare-when-applied", "Evaluate comparisons when the entry is applied", 0),

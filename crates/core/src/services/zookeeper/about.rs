@@ -2,7 +2,7 @@
 //! etcd shares some of these rules and options.
 
 use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 
 pub(super) const ABOUT: About = About {
     keywords: "Locks, fencing, service discovery",
@@ -23,8 +23,11 @@ pub(super) const ABOUT: About = About {
         ("work", msg!("Work before each write"), OptionTopic::Clients),
         ("fencing", msg!("Fencing"), OptionTopic::Clients),
     ],
+    words: WORDS,
     ..About::NOTHING
 };
+
+const WORDS: Words = Words { aliases: &["zk"], built_on: &["zab"], ..Words::MAJORITY };
 
 const RULES: &[RuleRow] = &[
     safety_rule("zookeeper.prepare-on-proposed", "Check writes against pending proposals too", 1),

@@ -34,8 +34,10 @@ pub(super) fn nodes(protocol: &dyn AnyProtocol, spec: &ClusterSpec) -> Result<Cl
         Members::NamedRoles(roles) => roles.clone(),
     };
     if profile.member_roles.is_empty() {
+        let size = protocol.refusals().fitting_size(3);
+        let names = Members::Size(size).names().join(" ");
         return Err(roles.first().map_or(&spec.protocol, |(role, _)| role).error(format!(
-            "{} has no separate roles: write `cluster {1} 3` or `cluster {1} A B C`",
+            "{} has no separate roles: write `cluster {1} {size}` or `cluster {1} {names}`",
             profile.title, spec.protocol
         )));
     }

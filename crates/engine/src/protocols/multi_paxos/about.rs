@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about Multi-Paxos.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -32,7 +32,23 @@ pub(super) const ABOUT: About = About {
         ("PMMC", "Paxos Made Moderately Complex"),
         ("DSLabs", "University of Washington's Paxos lab"),
     ],
+    words: WORDS,
     ..About::NOTHING
+};
+
+const WORDS: Words = Words {
+    leader: &["master"],
+    messages: &[
+        ("1a", "Prepare"),
+        ("Phase1a", "Prepare"),
+        ("1b", "Promise"),
+        ("Phase1b", "Promise"),
+        ("2a", "Accept"),
+        ("Phase2a", "Accept"),
+        ("2b", "Accepted"),
+        ("Phase2b", "Accepted"),
+    ],
+    ..Words::MAJORITY
 };
 
 const RULES: &[RuleRow] = &[

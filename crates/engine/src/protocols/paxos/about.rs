@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about Basic Paxos.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -31,7 +31,25 @@ pub(super) const ABOUT: About = About {
         ("Paxos.tla", "TLA+ specification of Paxos"),
         ("Voting.tla", "TLA+ specification of Paxos"),
     ],
+    words: WORDS,
     ..About::NOTHING
+};
+
+const WORDS: Words = Words {
+    aliases: &["basic-paxos", "single-decree-paxos", "synod"],
+    members: &["proposer", "acceptor", "learner"],
+    messages: &[
+        ("1a", "Prepare"),
+        ("Phase1a", "Prepare"),
+        ("1b", "Promise"),
+        ("Phase1b", "Promise"),
+        ("2a", "Accept"),
+        ("Phase2a", "Accept"),
+        ("2b", "Accepted"),
+        ("Phase2b", "Accepted"),
+    ],
+    hints: &[("prepare", "write `propose P1 value_X`")],
+    ..Words::MAJORITY
 };
 
 const RULES: &[RuleRow] = &[

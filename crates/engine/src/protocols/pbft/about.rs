@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about PBFT.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -22,8 +22,23 @@ pub(super) const ABOUT: About = About {
         ("PBFT", "Practical Byzantine Fault Tolerance"),
         ("pbft.tla", "TLA+ specification of PBFT"),
     ],
+    words: WORDS,
     ..About::NOTHING
 };
+
+const WORDS: Words = Words {
+    aliases: &["bft"],
+    leader: &["primary"],
+    nodes_per_fault: Some(3),
+    hints: &[
+        ("view-change", "write `crash primary`, `request x=1 to B` and `run 1s`"),
+        ("lie", LIE),
+        ("equivocate", LIE),
+    ],
+    ..Words::NONE
+};
+
+const LIE: &str = "write `byzantine primary`, and then `change` its messages";
 
 const RULES: &[RuleRow] = &[
     safety_rule("pbft.prepare-quorum", "Wait for 2f Prepares", 1).nodes(4),

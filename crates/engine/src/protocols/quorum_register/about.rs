@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about the quorum register.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -8,7 +8,14 @@ pub(super) const ABOUT: About = About {
     rules: RULES,
     violations: &[("Timestamp Monotonicity", "An older value overwrites a newer one")],
     options: &[("resend", msg!("Resend timeout"), OptionTopic::Timers)],
+    words: WORDS,
     ..About::NOTHING
+};
+
+const WORDS: Words = Words {
+    aliases: &["abd"],
+    options: &[("R", "read-quorum"), ("W", "write-quorum")],
+    ..Words::MAJORITY
 };
 
 const RULES: &[RuleRow] = &[

@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about Raft.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -49,7 +49,24 @@ pub(super) const ABOUT: About = About {
         ("etcd-io/raft", "etcd's Raft library"),
         ("Ongaro 2015", "Ongaro's 2015 correction to the Raft thesis"),
     ],
+    words: WORDS,
     ..About::NOTHING
+};
+
+const WORDS: Words = Words {
+    // These are the names in raft.tla and in etcd's library.
+    messages: &[
+        ("RequestVoteRequest", "RequestVote"),
+        ("MsgVote", "RequestVote"),
+        ("RequestVoteResponse", "RequestVoteReply"),
+        ("MsgVoteResp", "RequestVoteReply"),
+        ("AppendEntriesRequest", "AppendEntries"),
+        ("MsgApp", "AppendEntries"),
+        ("AppendEntriesResponse", "AppendEntriesReply"),
+        ("MsgAppResp", "AppendEntriesReply"),
+    ],
+    hints: &[("commit", "the leader commits what a client sends with `request x=1`")],
+    ..Words::MAJORITY
 };
 
 /// Reads use leases, and a client reaches a server without the network.

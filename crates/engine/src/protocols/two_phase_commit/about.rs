@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about two-phase commit.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -18,8 +18,37 @@ pub(super) const ABOUT: About = About {
         ("idle-timeout", msg!("Timeout before Prepare"), OptionTopic::Timers),
         ("cooperative", msg!("Cooperative termination"), OptionTopic::Other),
     ],
+    words: WORDS,
     ..About::NOTHING
 };
+
+const WORDS: Words = Words {
+    aliases: &["2pc"],
+    members: &["coordinator", "participant"],
+    messages: &[
+        ("VOTE_REQUEST", "Prepare"),
+        ("VOTE-REQ", "Prepare"),
+        ("canCommit", "Prepare"),
+        ("GLOBAL_COMMIT", "Commit"),
+        ("doCommit", "Commit"),
+        ("GLOBAL_ABORT", "Abort"),
+        ("doAbort", "Abort"),
+        ("haveCommitted", "Ack"),
+        ("DECISION-REQ", "DecisionRequest"),
+        ("getDecision", "DecisionRequest"),
+    ],
+    hints: &[
+        ("commit", START),
+        ("prepare", START),
+        ("abort", ABORT),
+        ("rollback", ABORT),
+        ("vote", "a participant votes yes, unless you write `propose P1 abort`"),
+    ],
+    ..Words::NONE
+};
+
+const START: &str = "write `propose coordinator commit`";
+const ABORT: &str = "write `propose coordinator abort`, or `propose P1 abort` for a no vote";
 
 const RULES: &[RuleRow] = &[
     safety_rule("two-phase-commit.unanimity", "Commit only if all vote yes", 0),

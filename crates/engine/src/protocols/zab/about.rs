@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about ZAB.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, other_rule, safety_rule};
+use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -36,7 +36,14 @@ pub(super) const ABOUT: About = About {
         ("reads", msg!("How reads are served"), OptionTopic::Clients),
     ],
     sources: &[("Zab.tla", "TLA+ specification of ZAB")],
+    words: WORDS,
     ..About::NOTHING
+};
+
+const WORDS: Words = Words {
+    leader: &["primary"],
+    messages: &[("PROPOSAL", "PROPOSE"), ("ACK-E", "ACKEPOCH")],
+    ..Words::MAJORITY
 };
 
 /// An oracle names the leader, so that a search spends no steps on Fast Leader Election.
