@@ -100,7 +100,7 @@ pub fn start() {
 async fn work() {
     let work = match &*browser::worker::name() {
         "find" => (find::CODE.load)().await.map(|loaded| loaded.code.work),
-        "explorer" => (lab::tools::ask::panel::CODE.load)().await.map(|loaded| loaded.code.work),
+        "ask" => (lab::tools::ask::panel::CODE.load)().await.map(|loaded| loaded.code.work),
         "write" => (write::CODE.load)().await.map(|loaded| loaded.code.work),
         _ => (experiments::CODE.load)().await.map(|loaded| loaded.code.work),
     };

@@ -27,7 +27,7 @@ const LAYERS: Layers = &[
     &["render"],
     &["chunks.rs", "compare", "exercise", "experiment", "find", "practice"],
     &["lesson", "link", "handout", "assist", "hero.rs"],
-    &["reference.rs", "static_pages"],
+    &["ask", "reference.rs", "static_pages"],
     &["web", "cli", "api", "deprecated", "main.rs", "lib.rs"],
 ];
 

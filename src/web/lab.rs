@@ -17,8 +17,7 @@ pub(crate) mod embedded;
 pub(crate) mod live;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod page;
-// Natively, only tests use the tools.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod tools;
 
 #[cfg(target_arch = "wasm32")]

@@ -29,7 +29,7 @@ mod pool;
 #[path = "../browser/site.rs"]
 mod site;
 
-mod explorer;
+mod ask;
 mod first_visit;
 mod pacing;
 mod practice;

@@ -126,7 +126,7 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
         nodes: [...all('g.node[data-key^=node-][aria-label]').map(node), ...all('.store').map(store)].map(it => it.join(' ')),
         text: all('#text')[0]?.value,
         question: all('#condition')[0]?.value,
-        panel: ['story', 'explorer'].find(name => all('.side-panel.' + name).length),
+        panel: [['story', '.story'], ['explorer', '.ask-panel']].find(([, it]) => all('.side-panel' + it).length)?.[0],
         captions: all('.remark').filter(it => it.textContent.trim()).length,
         runs: all('.figure .run').length,
         notice: all('.toast, [role=alert]:not(.sr)').map(it => it.textContent).join(' ').trim(),

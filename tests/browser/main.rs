@@ -21,6 +21,7 @@ mod serving;
 mod site;
 
 mod accessibility;
+mod ask;
 mod authors;
 mod axe;
 mod book;
@@ -42,7 +43,6 @@ mod embedded_story;
 mod etcd;
 mod every_field;
 mod every_page;
-mod explorer;
 mod fault_table;
 mod faults;
 mod find;

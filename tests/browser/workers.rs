@@ -28,7 +28,7 @@ const TEST: Feature = Feature {
 
 const QUESTION: Feature = Feature {
     address: "#/lab/raft?scenario=figure-7&ask=",
-    button: Some((".explorer button", "Who can win the next election?")),
+    button: Some((".ask-panel button", "Who can win the next election?")),
     result: (".answer:not(:has(progress))", "Show run"),
 };
 

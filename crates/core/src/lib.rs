@@ -7,6 +7,8 @@
 #[warn(missing_docs)]
 pub mod api;
 #[doc(hidden)]
+pub mod ask;
+#[doc(hidden)]
 pub mod assist;
 #[cfg(target_arch = "wasm32")]
 #[doc(hidden)]

@@ -5,7 +5,8 @@ use super::live::links::{self, Wanted};
 use super::state::sharing::ScenarioText;
 use super::state::suggestions::manual_step;
 use super::state::{LabState, SEED};
-use super::tools::ask::panel as explorer;
+use super::tools::ask::job::Searching;
+use super::tools::ask::panel as ask;
 use super::tools::story;
 use super::view::toolbar::toolbar;
 use super::view::turns::Part;
@@ -56,6 +57,8 @@ pub struct LabPage {
     wanted: Vec<Wanted>,
     /// True from a change of position until the player has been told.
     has_moved: bool,
+    /// The worker of "Can this happen?".
+    searching: Option<Searching>,
 }
 
 impl LabPage {
@@ -81,7 +84,8 @@ impl LabPage {
         (lab.pauses_at_consequences, lab.has_story) = (true, is_alone);
         lab.shows_console |= is_alone;
         let protocol = code.profile().name;
-        let mut page = LabPage { lab, protocol, wanted: Vec::new(), has_moved: false };
+        let mut page =
+            LabPage { lab, protocol, wanted: Vec::new(), has_moved: false, searching: None };
         if is_alone && !browser::saves_data() {
             yew::platform::spawn_local(prefetch());
         }
@@ -126,8 +130,10 @@ impl LabPage {
         {
             return parts.in_turn(Part::Panel, || (code.view)(state, tab, handle));
         }
-        match handle.loaded(explorer::CODE).filter(|_| state.view_options.shows_explorer()) {
-            Some(code) => parts.in_turn(Part::Panel, || (code.view)(state, handle)),
+        match handle.loaded(ask::CODE).filter(|_| state.view_options.shows_ask()) {
+            Some(code) => {
+                parts.in_turn(Part::Panel, || (code.view)(state, self.searching.as_ref(), handle))
+            }
             None => parts.panel(),
         }
     }
@@ -226,11 +232,13 @@ impl Playable for LabPage {
             self.lab.state.not_opened(lookup(NOT_LOADED).to_string());
         }
         let state = &mut self.lab.state;
-        if state.view_options.is_exploring || !state.explorer.queue.is_empty() {
-            handle.load(explorer::CODE);
+        if state.view_options.is_exploring || !state.ask.queue.is_empty() {
+            handle.load(ask::CODE);
         }
         // A panel that has closed still has to end its search.
-        handle.loaded(explorer::CODE).iter().for_each(|code| (code.update)(&mut self.lab));
+        if let Some(code) = handle.loaded(ask::CODE) {
+            (code.update)(&mut self.lab, &mut self.searching);
+        }
         let state = &mut self.lab.state;
         if state.view_options.story.is_some() || !state.story.queue.is_empty() {
             handle.load(story::CODE).iter().for_each(|code| (code.update)(state, &handle));

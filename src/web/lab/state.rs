@@ -4,6 +4,9 @@
 //! [`view_options`] the display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to
 //! interpret a click or a key, but changes none.
 
+// Natively, only tests ask questions.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(super) mod ask;
 mod captions;
 // Natively, only tests use the console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -24,9 +27,9 @@ mod transition;
 pub mod view_model;
 pub mod view_options;
 
-use super::tools::ask::Explorer;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
+use ask::Ask;
 use console::Console;
 use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
@@ -74,7 +77,7 @@ pub struct LabState {
     /// The console of a service.
     pub console: Console,
     /// The state of the "Can this happen?" panel.
-    pub(super) explorer: Explorer,
+    pub(super) ask: Ask,
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
     /// True if the lab is on its own page and shows its bottom bar.
@@ -130,7 +133,7 @@ impl LabState {
             refusal: String::new(),
             asked_for: None,
             console: Console::default(),
-            explorer: Explorer::default(),
+            ask: Ask::default(),
             waiting: Vec::new(),
             #[cfg(target_arch = "wasm32")]
             has_lab_bar: false,
@@ -256,7 +259,7 @@ impl LabState {
             }
             UiAction::Story(command) => self.story.queue.push(command),
             UiAction::Explore(_) if run.session().world().has_code() => {}
-            UiAction::Explore(command) => self.explorer.queue.push(command),
+            UiAction::Explore(command) => self.ask.queue.push(command),
             UiAction::Keys(are_on) => options.has_keys = are_on,
             // While a story is open, every way to present starts from its beginning.
             UiAction::Present(words) if words.is_empty() && options.shown_story().is_some() => {
@@ -405,7 +408,7 @@ impl LabState {
         self.view_options.forget_targets();
         self.reader = Reader::default();
         self.console.forget_run();
-        self.explorer.is_stale = true;
+        self.ask.is_stale = true;
         self.view_options.is_exploring &= !self.run.session().world().has_code();
         if self.is_recording() {
             self.view_options.story = None;

@@ -38,7 +38,7 @@ pub fn header(toolbar: Option<Toolbar>, open: Option<Sheet>) -> Html {
                     }
                     { tool(icon::SEARCH, tr!("Search (/)"), "sheet search") }
                     if can_share { { labeled("btn quiet", icon::SHARE, tr!("Share"), "sheet share") } }
-                    { menu_button(Sheet::Menu, open, "btn icon quiet overflow", "keys language report invariants explorer", html! {
+                    { menu_button(Sheet::Menu, open, "btn icon quiet overflow", "keys language report invariants ask-panel", html! {
                         <>{ icon(icon::DOTS) }{ icon(icon::MENU) }<span class="sr">{ tr!("Menu") }</span></>
                     }) }
                 </div>

@@ -105,6 +105,8 @@ fn section_of(path: &str) -> String {
     let protocol =
         path.strip_prefix("crates/engine/src/protocols/").and_then(|it| it.split_once('/'));
     let section = match protocol {
+        // The grid is part of the interface, and a service shows that of its protocol.
+        Some((_, "questions.rs")) => "interface".to_string(),
         Some((folder, _)) => folder.replace('_', "-"),
         None => {
             let has = |(_, starts): &&(_, &[&str])| starts.iter().any(|it| path.starts_with(it));

@@ -16,6 +16,8 @@ pub struct Questions {
     pub log_variable: &'static str,
     /// The variable with the last index that a snapshot covers, if logs are compacted.
     pub snapshot_index: Option<&'static str>,
+    /// The roles of a node that has won an election.
+    pub elected_roles: &'static [&'static str],
     /// How it elects a leader, if it does.
     pub election: Option<Election>,
     /// How its leader replicates a log, if it does.
@@ -34,6 +36,7 @@ impl Questions {
         names: &[],
         log_variable: "log",
         snapshot_index: None,
+        elected_roles: &["leader"],
         election: None,
         replication: None,
         proposals: None,
@@ -41,11 +44,11 @@ impl Questions {
         grid: None,
     };
 
-    /// The facts of a system that is built on this protocol. It has the same log, but only its
-    /// invariants can be asked about.
+    /// The facts of a system that is built on this protocol. It has the same log and the same
+    /// leaders, but only its invariants can be asked about.
     pub const fn for_layer_above(self) -> Questions {
-        let Questions { log_variable, snapshot_index, .. } = self;
-        Questions { log_variable, snapshot_index, ..Questions::INVARIANTS_ONLY }
+        let Questions { log_variable, snapshot_index, elected_roles, .. } = self;
+        Questions { log_variable, snapshot_index, elected_roles, ..Questions::INVARIANTS_ONLY }
     }
 
     /// The variable with a node's vote, if each node casts one vote per term.
@@ -136,7 +139,6 @@ pub struct Replication {
 
 /// How a node records what is committed. Each variant has the name of the variable.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Commit {
     /// The variable has the index of the last committed entry.
     UpToIndex(&'static str),

@@ -83,7 +83,7 @@ pub fn visit(
     let question = query.take(&|it| has_question && QUESTION_PARAMETERS.contains(&it.name()));
     if has_question && is_alone {
         let step = query.get("k").map_or("", |it| it.text());
-        state.explorer.queue.push(format!("link {question}&{step}"));
+        state.ask.queue.push(format!("link {question}&{step}"));
     }
     let (link, mut problems) = Link::parse(&query.to_string());
     if is_alone

@@ -7,6 +7,8 @@ use crate::translation::msg;
 pub(super) const QUESTIONS: Questions = Questions {
     names: &["zab", "zookeeper"],
     log_variable: "history",
+    // The winner is leading before it is established.
+    elected_roles: &["leading"],
     election: Some(Election {
         term: "currentEpoch",
         vote: None,

@@ -72,7 +72,7 @@ impl LabState {
         let shown = &self.run.shown;
         let (branch, view) =
             (shown.branch().to_string(), (self.view_options.view, self.view_options.shows_history));
-        let (story, question) = (self.view_options.story, self.explorer.address.clone());
+        let (story, question) = (self.view_options.story, self.ask.address.clone());
         (branch, self.run.step(), shown.last_step, shown.fingerprint, view, story, question)
     }
 
@@ -125,7 +125,7 @@ impl LabState {
     pub(crate) fn panel_parameters(&self) -> (&str, String) {
         // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
         let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
-        (&self.explorer.address, story.unwrap_or_default())
+        (&self.ask.address, story.unwrap_or_default())
     }
 
     /// The part of the lab's address before the `?`.

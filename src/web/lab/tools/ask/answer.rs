@@ -1,25 +1,26 @@
 //! Draws the answer of a search: its question, its headline, what it rests on, and the steps of its schedule.
 
-use super::asking::Command;
-use super::question::Question;
-use super::search::{Row, Search};
-use super::showing::Shown;
-use super::topics::Topics;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::ask::commands::Command;
+use crate::web::lab::state::ask::showing::Shown;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
+use quorarium_core::ask::question::Question;
+use quorarium_core::ask::search::{Row, Search};
+use quorarium_core::ask::topics::Topics;
 use quorarium_core::find::reach::{Answer, Ending};
 use quorarium_core::language::tr;
 use yew::prelude::*;
 
-pub fn view(state: &LabState, search: &Search) -> Html {
-    let (asking, is_list) = (&state.explorer.asking, search.is_list());
-    let shown = asking.shown_answer();
-    let warning = state.explorer.job.as_ref().and_then(|it| it.warning());
+/// Draws an answer, with the warning of a worker that has stalled.
+pub fn view(state: &LabState, search: &Search, warning: Option<&'static str>) -> Html {
+    let ask = &state.ask;
+    let is_list = search.is_list();
+    let shown = ask.shown_answer();
     let can_retry = warning.is_some() || matches!(search.report.ending, Some(Ending::Failed(_)));
 
     html! {
-        <div key={search.number} class="answer">
+        <div key={ask.count} class="answer">
             <div class="gist">
                 <p class="about">
                     if search.question.is_some() {
@@ -37,14 +38,14 @@ pub fn view(state: &LabState, search: &Search) -> Html {
                 </div>
                 if let Some(warning) = warning { <p role="alert">{ warning }</p> }
                 if search.is_running {
-                    <progress aria-label={tr!("Searching…")} value={search.report.depth.to_string()} max={search.bounds.steps.to_string()} />
+                    <progress aria-label={tr!("Searching…")} value={search.report.depth.to_string()} max={search.query.bounds.steps.to_string()} />
                 }
                 if is_list {
                     <ul class="entries">{ for search.rows().into_iter().map(|it| row(state, search, it)) }</ul>
                 } else {
                     { lead_up(search, 0) }
                 }
-                { offers(search.follow_up().as_slice(), &asking.topics) }
+                { offers(search.follow_up().as_slice(), &ask.topics) }
             </div>
             <p>{ &search.meaning }</p>
             <p class="scope">{ search.explanation() }</p>
@@ -60,7 +61,7 @@ pub fn view(state: &LabState, search: &Search) -> Html {
 /// Questions that one click asks.
 pub fn offers(questions: &[Question], topics: &Topics) -> Html {
     let offer = |question: &Question| {
-        let command = Command::Ask(question.id(topics.family));
+        let command = Command::Ask(question.id(topics));
         html! { <li><button type="button" class="inline" data-do={command}>{ question.sentence(topics) }</button></li> }
     };
     html! { if !questions.is_empty() { <ul class="question-list">{ for questions.iter().map(offer) }</ul> } }
@@ -88,7 +89,7 @@ fn lead_up(search: &Search, condition: usize) -> Html {
 }
 
 fn row(state: &LabState, search: &Search, Row { names, verdict, condition }: Row) -> Html {
-    let shown = state.explorer.asking.shown_answer().filter(|it| it.condition == condition);
+    let shown = state.ask.shown_answer().filter(|it| it.condition == condition);
     html! {
         <li>
             <div class="ruling">

@@ -1,252 +1,344 @@
-//! The grid in which the reader types the state of an exercise, with a row for each node.
-//!
-//! This file has its cells and how typing moves among them. `reading` fills them from text, `writing` turns them into a
-//! scenario, `lab` connects them to the run, and `saving` keeps them in the browser.
+//! Draws the grid as a modal dialog, and handles its keys and the clipboard.
 
-mod lab;
-mod reading;
-#[cfg(target_arch = "wasm32")]
-mod saving;
-#[cfg(test)]
-mod tests;
-#[cfg(target_arch = "wasm32")]
-pub(super) mod view;
-mod writing;
-
-use quorarium_core::scenario::phrase::NODES_MAX;
-use quorarium_core::scenario::statement::Statement;
-use std::cell::RefCell;
+use super::saving::{forget_grid, resume_grid, save_grid};
+use crate::web::browser;
+use crate::web::dom_events;
+use crate::web::lab::live::LiveLab;
+use crate::web::lab::state::LabState;
+use crate::web::lab::state::ask::SharedGrid;
+use crate::web::player::Handle;
+use crate::web::widgets::icon::{self, icon};
+use js_sys::{Function, Reflect};
+use quorarium_core::ask::grid::{Column, Grid, Place};
+use quorarium_core::language::{lookup, tr};
+use std::cell::Cell;
 use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{DataTransfer, HtmlInputElement};
+use yew::html::Scope;
+use yew::prelude::*;
 
-/// The grid, which the lab keeps while it is closed, and which its dialog edits without redrawing the lab.
-pub(super) type SharedGrid = Rc<RefCell<Grid>>;
-
-/// The columns of a protocol, under the names of their variables.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Layout {
-    /// The variable that has a cell for each entry, if there is one.
-    list: Option<&'static str>,
-    /// The variables that have one cell.
-    values: &'static [&'static str],
-    /// How many of them come before the list.
-    leading: usize,
+/// The dialog, if it is open.
+pub fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
+    let grid = state.ask.grid.clone();
+    let is_open = grid.borrow().is_open;
+    let start = lab.callback(|lab, edits_text| lab.state.start_from_grid(edits_text));
+    let close = lab.callback(|lab, ()| lab.state.ask.grid.borrow_mut().is_open = false);
+    let discard = lab.callback(|lab, _: MouseEvent| {
+        forget_grid(&lab.state.ask.grid.take());
+        lab.state.open_grid();
+        browser::focus(".state-grid input");
+    });
+    if is_open {
+        html! { <Dialog {grid} {start} {close} {discard} /> }
+    } else {
+        Html::default()
+    }
 }
 
-impl Layout {
-    fn of(protocol: &str) -> Option<Layout> {
-        let (list, values, leading): (_, &[&str], _) = match protocol {
-            "raft" | "etcd" => (Some("log"), &["currentTerm", "votedFor"], 0),
-            "paxos" => (None, &["promised", "accepted"], 2),
-            "multi-paxos" => (Some("log"), &["promised"], 1),
-            "zab" => (Some("history"), &["lastZxid", "currentEpoch", "acceptedEpoch"], 1),
+#[derive(Properties)]
+struct Props {
+    grid: SharedGrid,
+    /// Starts a run from the grid, and opens its text if the value is true.
+    start: Callback<bool>,
+    close: Callback<()>,
+    discard: Callback<MouseEvent>,
+}
+
+/// The lab may have changed the grid in place.
+impl PartialEq for Props {
+    fn eq(&self, _: &Props) -> bool {
+        false
+    }
+}
+
+/// What the handlers share. They edit the grid and move the focus at once, because on a slow device the next key can arrive
+/// before the dialog has been drawn again.
+#[derive(Clone)]
+struct Editor {
+    grid: SharedGrid,
+    /// The cell that gets the focus as soon as it has been drawn.
+    awaited: Rc<Cell<Option<Place>>>,
+    link: Scope<Dialog>,
+}
+
+impl Editor {
+    /// Makes a change, which returns the cell to go on in.
+    fn edit(&self, change: impl FnOnce(&mut Grid) -> Option<Place>) {
+        let next = change(&mut self.grid.borrow_mut());
+        save_grid(&self.grid.borrow());
+        self.awaited.set(next.or(self.awaited.get()));
+        self.move_focus();
+        self.link.send_message(Message::Edited);
+    }
+
+    fn handler<E>(&self, handle: impl Fn(&Editor, E) + 'static) -> Callback<E> {
+        let editor = self.clone();
+        Callback::from(move |event| handle(&editor, event))
+    }
+
+    /// Focuses the awaited cell if it exists by now, and returns it.
+    fn move_focus(&self) -> Option<Place> {
+        let place = self.awaited.get().filter(|place| browser::element(&id(*place)).is_some())?;
+        self.awaited.set(None);
+        browser::focus(&format!("#{}", id(place)));
+        Some(place)
+    }
+
+    /// Handles a key, unless it is left to the field. Left and Right leave a field only at the ends of its text.
+    fn press(&self, place: Place, event: &KeyboardEvent) -> Option<()> {
+        let place = self.move_focus().unwrap_or(place);
+        let field: HtmlInputElement = browser::element(&id(place))?.dyn_into().ok()?;
+        let (start, end) = (field.selection_start().ok()?, field.selection_end().ok()?);
+        let length = field.value().encode_utf16().count();
+        let is_chord = event.ctrl_key() || event.meta_key();
+        let (down, right) = match &*event.key() {
+            _ if event.shift_key() || event.alt_key() || event.is_composing() => return None,
+            "Enter" => {
+                event.prevent_default();
+                let next = self.grid.borrow_mut().next_row(place.0).filter(|_| !is_chord);
+                match next {
+                    Some(_) => self.edit(|_| next),
+                    None => self.link.send_message(Message::Start(false)),
+                }
+                return Some(());
+            }
+            _ if is_chord => return None,
+            "ArrowUp" => (-1, 0),
+            "ArrowDown" => (1, 0),
+            "ArrowLeft" if start.is_none_or(|start| start == 0) => (0, -1),
+            "ArrowRight" if end.is_none_or(|end| end as usize == length) => (0, 1),
+            "Backspace" if matches!(place.1, Column::Entry(1..)) && length == 0 => (0, -1),
             _ => return None,
         };
-        Some(Layout { list, values, leading })
+        event.prevent_default();
+        self.edit(|grid| grid.neighbor(place, down, right));
+        Some(())
     }
 }
 
-/// The fewest cells that a log is shown with.
-const ENTRIES_MIN: usize = 3;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Column {
-    Name,
-    Value(usize),
-    Entry(usize),
-    /// The variables that have no column of their own, as `NAME=VALUE`.
-    Other,
-    Down,
+struct Dialog {
+    element: NodeRef,
+    editor: Editor,
+    /// True if the reader has just tried to start, so that a problem should come into view.
+    has_tried: bool,
 }
 
-/// A cell, by its row and its column.
-type Place = (usize, Column);
-
-#[derive(Default)]
-struct Row {
-    name: String,
-    /// The name that the other set-up lines know the node by.
-    original: String,
-    values: [String; 3],
-    entries: Vec<String>,
-    other: String,
-    is_down: bool,
+enum Message {
+    Edited,
+    Start(bool),
 }
 
-impl Row {
-    fn named(name: &str) -> Row {
-        Row { name: name.to_string(), original: name.to_string(), ..Row::default() }
-    }
+impl Component for Dialog {
+    type Message = Message;
+    type Properties = Props;
 
-    fn is_blank(&self) -> bool {
-        let mut cells = self.values.iter().chain(&self.entries).chain([&self.other]);
-        cells.all(|cell| cell.trim().is_empty()) && !self.is_down
-    }
-
-    fn text(&self, column: Column) -> &str {
-        match column {
-            Column::Name => &self.name,
-            Column::Value(at) => &self.values[at],
-            Column::Entry(at) => self.entries.get(at).map_or("", String::as_str),
-            Column::Other => &self.other,
-            Column::Down => "",
+    fn create(ctx: &Context<Self>) -> Self {
+        let (grid, link) = (ctx.props().grid.clone(), ctx.link().clone());
+        resume_grid(&mut grid.borrow_mut());
+        let awaited = Rc::new(Cell::new(Some(grid.borrow().first_cell(0))));
+        Dialog {
+            element: NodeRef::default(),
+            editor: Editor { grid, awaited, link },
+            has_tried: false,
         }
     }
 
-    fn set(&mut self, column: Column, text: &str) {
-        let text = text.to_string();
-        match column {
-            Column::Name => self.name = text,
-            Column::Value(at) => self.values[at] = text,
-            Column::Entry(at) => {
-                self.entries.resize(self.entries.len().max(at + 1), String::new());
-                self.entries[at] = text;
-                while self.entries.pop_if(|last| last.is_empty()).is_some() {}
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let Props { grid, start, .. } = ctx.props();
+        match message {
+            Message::Edited => grid.borrow_mut().check_again(),
+            Message::Start(edits_text) => {
+                self.has_tried = grid.borrow_mut().open().is_none();
+                if !self.has_tried {
+                    // From here on, the state is saved as a run.
+                    forget_grid(&grid.borrow());
+                    start.emit(edits_text);
+                }
             }
-            Column::Other => self.other = text,
-            Column::Down => self.is_down = text == "on",
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (grid, link, close) = (ctx.props().grid.borrow(), ctx.link(), &ctx.props().close);
+        let general = grid.problem.as_ref().filter(|it| it.row.is_none());
+        let add = self.editor.handler(|editor, _: MouseEvent| {
+            editor.edit(|grid| grid.add_row().map(|row| grid.first_cell(row)))
+        });
+        let example = self.editor.handler(|editor, _: MouseEvent| {
+            editor.edit(|grid| {
+                grid.fill_in_example();
+                Some(grid.first_cell(0))
+            })
+        });
+        let trim = self.editor.handler(|editor, _: MouseEvent| {
+            editor.edit(|grid| {
+                grid.remove_spare_rows();
+                Some(grid.first_cell(0))
+            })
+        });
+        // The lab's shortcuts must not act on the cluster behind the dialog.
+        let onkeydown = |event: KeyboardEvent| event.stop_propagation();
+        html! {
+            <dialog class="state-grid" aria-labelledby="state-grid-title" ref={self.element.clone()} {onkeydown} onclose={close.reform(drop)}>
+                <div class="ph">
+                    <h2 id="state-grid-title">{ tr!("Starting state") }</h2>
+                    <span class="grow" />
+                    <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} onclick={close.reform(drop)}>{ icon(icon::CROSS) }</button>
+                </div>
+                <div class="state-body">
+                    <p>{ advice(&grid) }</p>
+                    <div class="state-rows">{ table(&self.editor, &grid) }</div>
+                    <div class="state-buttons">
+                        <button type="button" class="btn" disabled={!grid.has_room()} onclick={add}>{ tr!("Add node") }</button>
+                        <button type="button" class="btn quiet" hidden={!grid.is_blank()} onclick={example}>{ tr!("Fill in an example") }</button>
+                        <button type="button" class="btn quiet" hidden={!grid.has_spare_rows()} onclick={trim}>{ tr!("Remove empty nodes") }</button>
+                        <button type="button" class="btn quiet" hidden={!grid.is_draft()} onclick={&ctx.props().discard}>{ tr!("Discard draft") }</button>
+                    </div>
+                    <div role="alert">
+                        if let Some(problem) = general { <p class="state-problem">{ &problem.message }</p> }
+                        if !grid.unread.is_empty() {
+                            <p class="state-problem">
+                                { tr!("These pasted lines are not in the grid. Each line needs a name and a state, and there can be at most 9 nodes.") }
+                                <code>{ grid.unread.join("\n") }</code>
+                            </p>
+                        }
+                    </div>
+                </div>
+                <div class="state-buttons last">
+                    <button type="button" class="btn quiet" onclick={link.callback(|_| Message::Start(true))}>{ tr!("Edit as text") }</button>
+                    <button type="button" class="btn pri" onclick={link.callback(|_| Message::Start(false))}>{ tr!("Start from this state") }</button>
+                </div>
+            </dialog>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        if let Some(dialog) = self.element.get().filter(|_| is_first) {
+            let _ = property(&dialog, "showModal").unchecked_into::<Function>().call0(&dialog);
+        }
+        self.editor.move_focus();
+        if std::mem::take(&mut self.has_tried) {
+            browser::scroll_to(".state-problem");
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        // The rest of the page cannot take the focus while the dialog is modal.
+        if let Some(dialog) = self.element.get() {
+            let _ = property(&dialog, "close").unchecked_into::<Function>().call0(&dialog);
         }
     }
 }
 
-/// Why the grid does not describe a state.
-#[derive(Debug, PartialEq)]
-struct Problem {
-    /// The row that causes it, unless one of the other set-up lines does.
-    row: Option<usize>,
-    message: String,
+fn property(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
-#[derive(Default)]
-pub(super) struct Grid {
-    pub is_open: bool,
-    protocol: &'static str,
-    layout: Layout,
-    rows: Vec<Row>,
-    /// The words of the `cluster` line after the protocol, as they were when the grid was filled.
-    members: String,
-    /// The names that the rows had then.
-    originals: Vec<String>,
-    /// The set-up lines that the grid does not show, and the crashes of nodes without a row.
-    kept: Vec<Statement>,
-    /// True once the column [`Column::Other`] has been needed.
-    has_other: bool,
-    /// The scenario that the run's own state is written as. While it stays the same, so does what the reader has typed.
-    source: String,
-    problem: Option<Problem>,
-    /// The pasted lines that could not be read.
-    unread: Vec<String>,
-    /// True if the reader began the current row by typing its name, and will probably begin the next one so too.
-    types_names: bool,
+fn id((row, column): Place) -> String {
+    match column {
+        Column::Name => format!("state-{row}-name"),
+        Column::Value(at) => format!("state-{row}-value-{at}"),
+        Column::Entry(at) => format!("state-{row}-entry-{at}"),
+        Column::Other => format!("state-{row}-other"),
+        Column::Down => format!("state-{row}-down"),
+    }
 }
 
-impl Grid {
-    /// The columns from left to right. Every log has an empty cell after it.
-    fn columns(&self) -> Vec<Column> {
-        let Layout { list, values, leading } = self.layout;
-        let longest = self.rows.iter().map(|row| row.entries.len() + 1).max().unwrap_or(0);
-        let mut columns = vec![Column::Name];
-        columns.extend((0..leading).map(Column::Value));
-        columns.extend((0..list.map_or(0, |_| longest.max(ENTRIES_MIN))).map(Column::Entry));
-        columns.extend((leading..values.len()).map(Column::Value));
-        columns.extend(self.has_other.then_some(Column::Other));
-        columns.push(Column::Down);
-        columns
-    }
+fn advice(grid: &Grid) -> String {
+    tr!(
+        "{how} You can also paste lines such as \"{line}\". Leave a cell empty if the exercise does not give it.",
+        how = lookup(grid.layout.advice),
+        line = grid.layout.sample_line
+    )
+}
 
-    /// The cell of a row in which its state begins.
-    fn first_cell(&self, row: usize) -> Place {
-        (row, self.columns()[1])
+/// The heading of a column.
+fn heading(grid: &Grid, column: Column) -> String {
+    match column {
+        Column::Name => tr!("Node").to_string(),
+        Column::Value(at) => grid.layout.values[at].to_string(),
+        Column::Entry(at) => format!("{}[{}]", grid.layout.list.unwrap_or_default(), at + 1),
+        Column::Other => tr!("Other variables").to_string(),
+        Column::Down => tr!("Down").to_string(),
     }
+}
 
-    fn is_blank(&self) -> bool {
-        self.rows.iter().all(Row::is_blank)
-    }
-
-    /// True if Tab stops at a cell. It skips the empty cells after the end of a log, except for the first.
-    fn is_tab_stop(&self, (row, column): Place) -> bool {
-        !matches!(column, Column::Entry(at) if at > self.rows[row].entries.len())
-    }
-
-    /// Takes the new text of a cell, and returns the cell in which typing goes on. A space or a comma ends a name or an entry,
-    /// so a whole line such as `S1: 5 6 7` can be typed without Tab.
-    fn type_in(&mut self, (row, column): Place, text: &str) -> Place {
-        // The page can still show a row that has just been removed.
-        let Some(old) = self.rows.get(row).map(|it| it.text(column)) else { return (row, column) };
-        // A command can contain a comma, and one that came from quotes can contain a space.
-        let is_quoted = old.contains(' ');
-        let ends_cell = |sign: char| match column {
-            Column::Name => sign.is_whitespace() || sign == ':',
-            Column::Entry(_) if text.contains(['=', '(']) => sign.is_whitespace() && !is_quoted,
-            Column::Entry(_) => (sign.is_whitespace() || ",[]|".contains(sign)) && !is_quoted,
-            Column::Value(_) | Column::Other | Column::Down => false,
-        };
-        let (own, rest) = text.split_once(ends_cell).map_or((text, None), |it| (it.0, Some(it.1)));
-        self.types_names |= column == Column::Name;
-        let next = match column {
-            Column::Entry(at) if !own.is_empty() => (row, Column::Entry(at + 1)),
-            Column::Name => self.first_cell(row),
-            _ => (row, column),
-        };
-        // A separator that is typed over a selected cell does not erase it.
-        if !own.is_empty() || rest.is_none() {
-            let is_value = matches!(column, Column::Value(_));
-            self.rows[row].set(column, if is_value { own.trim_start() } else { own });
+fn table(editor: &Editor, grid: &Grid) -> Html {
+    let columns = grid.columns();
+    let head = |column: &Column| match column {
+        Column::Entry(at) => html! {
+            <th scope="col" class="state-entry">
+                if *at == 0 { <span>{ grid.layout.list.unwrap_or_default() }</span> }
+                { at + 1 }
+            </th>
+        },
+        _ => html! { <th scope="col">{ heading(grid, *column) }</th> },
+    };
+    let body = |at: usize| {
+        let problem = grid.problem.as_ref().filter(|it| it.row == Some(at));
+        let remove = editor.handler(move |editor, _: MouseEvent| {
+            editor.edit(|grid| {
+                grid.remove_row(at);
+                Some((at.min(grid.rows.len() - 1), Column::Down))
+            })
+        });
+        let label = tr!("Remove {name}", name = grid.rows[at].name);
+        let message = problem.map(|problem| html! {
+            <tr><td colspan={(columns.len() + 1).to_string()}><p class="state-problem" role="alert">{ &problem.message }</p></td></tr>
+        });
+        html! {
+            <tbody class={problem.map(|_| "state-wrong")}>
+                <tr>
+                    <>{ for columns.iter().map(|column| cell(editor, grid, (at, *column))) }</>
+                    <td>
+                        <button type="button" class="btn icon quiet" aria-label={label} disabled={grid.rows.len() == 1} onclick={remove}>{ icon(icon::CROSS) }</button>
+                    </td>
+                </tr>
+                { message.unwrap_or_default() }
+            </tbody>
         }
-        match rest.map(str::trim_start) {
-            None => (row, column),
-            Some("") => next,
-            Some(rest) => self.type_in(next, rest),
-        }
+    };
+    // Keys keep each field's element, and so its focus, when the number of rows or columns changes.
+    let keyed = |at: usize| html! { <key={at}>{ body(at) }</> };
+    html! {
+        <table>
+            <thead><tr>{ for columns.iter().map(head) }<td /></tr></thead>
+            <>{ for (0..grid.rows.len()).map(keyed) }</>
+        </table>
     }
+}
 
-    /// The cell that an arrow key leads to, or `None` at the edge of the grid.
-    fn neighbor(&self, (row, column): Place, down: isize, right: isize) -> Option<Place> {
-        let columns = self.columns();
-        let at = columns.iter().position(|it| *it == column)?.checked_add_signed(right)?;
-        Some((row.checked_add_signed(down).filter(|it| *it < self.rows.len())?, *columns.get(at)?))
-    }
-
-    /// The cell that Enter leads to, or `None` after the last row.
-    fn next_row(&mut self, row: usize) -> Option<Place> {
-        let types_names = std::mem::take(&mut self.types_names);
-        let next = if types_names { (row + 1, Column::Name) } else { self.first_cell(row + 1) };
-        (row + 1 < self.rows.len()).then_some(next)
-    }
-
-    fn has_room(&self) -> bool {
-        self.rows.len() < usize::from(NODES_MAX)
-    }
-
-    /// Adds a row whose name continues the names before it, and returns its position.
-    fn add_row(&mut self) -> Option<usize> {
-        let last = self.rows.last().map_or("", |row| row.name.trim());
-        let stem = last.trim_end_matches(|sign: char| sign.is_ascii_digit());
-        let name = |step: u8| match (last[stem.len()..].parse::<u16>(), last.as_bytes()) {
-            (Ok(number), _) => format!("{stem}{}", u32::from(number) + u32::from(step)),
-            (_, [letter @ (b'A'..=b'Q' | b'a'..=b'q')]) => char::from(letter + step).to_string(),
-            _ => format!("S{step}"),
-        };
-        let is_free = |name: &String| self.rows.iter().all(|row| row.name != *name);
-        let name = (1..=NODES_MAX).map(name).find(is_free).filter(|_| self.has_room())?;
-        self.rows.push(Row::named(&name));
-        Some(self.rows.len() - 1)
-    }
-
-    /// True if some rows are blank and others are not, as when an exercise has fewer nodes than the lab.
-    fn has_spare_rows(&self) -> bool {
-        self.rows.iter().any(Row::is_blank) && !self.is_blank()
-    }
-
-    fn remove_spare_rows(&mut self) {
-        if self.has_spare_rows() {
-            self.rows.retain(|row| !row.is_blank());
-        }
-    }
-
-    /// Removes a row, unless it is the only one.
-    fn remove_row(&mut self, row: usize) {
-        if self.rows.len() > 1 && row < self.rows.len() {
-            self.rows.remove(row);
-        }
+fn cell(editor: &Editor, grid: &Grid, place: Place) -> Html {
+    let (row, column) = (&grid.rows[place.0], place.1);
+    let (text, label) = (row.text(column), format!("{} {}", row.name, heading(grid, column)));
+    let oninput = editor.handler(move |editor, event: InputEvent| {
+        let field = dom_events::element(event.target());
+        let text = field.as_ref().map(dom_events::value).unwrap_or_default();
+        editor.edit(|grid| Some(grid.type_in(place, &text)).filter(|next| *next != place));
+    });
+    let onkeydown =
+        editor.handler(move |editor, event: KeyboardEvent| _ = editor.press(place, &event));
+    let onpaste = editor.handler(move |editor, event: Event| {
+        let data = property(&event, "clipboardData").unchecked_into::<DataTransfer>();
+        let text = data.get_data("text").unwrap_or_default();
+        editor.edit(|grid| grid.paste(place, &text).inspect(|_| event.prevent_default()));
+    });
+    let class = match column {
+        Column::Name => Some("state-name"),
+        Column::Entry(_) => Some("state-entry"),
+        Column::Value(_) | Column::Other | Column::Down => None,
+    };
+    html! {
+        <td key={id(place)} {class} data-text={text.to_string()}>
+            if column == Column::Down {
+                <label><input id={id(place)} type="checkbox" checked={row.is_down} aria-label={label} {oninput} {onkeydown} /></label>
+            } else {
+                <input id={id(place)} value={text.to_string()} aria-label={label}
+                    class={text.is_empty().then_some("state-empty")} tabindex={(!grid.is_tab_stop(place)).then_some("-1")}
+                    autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="next" {oninput} {onkeydown} {onpaste} />
+            }
+        </td>
     }
 }

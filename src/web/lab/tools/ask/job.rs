@@ -1,9 +1,9 @@
 //! The search of "Can this happen?" as a worker's job.
 
-use super::asking;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker::{Job, News, Supervised, run_slices};
 use crate::web::lab::live::LiveLab;
+use crate::web::lab::state::ask::commands;
 use quorarium_core::find::reach::{Query, Reach, Report};
 use quorarium_core::language::tr;
 use std::cell::RefCell;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use yew::Callback;
 
 impl Job for Query {
-    const WORKER: &str = "explorer";
+    const WORKER: &str = "ask";
     type Report = Report;
 
     async fn run(self, tell: &dyn Fn(Report) -> bool, pauses: bool) {
@@ -34,6 +34,8 @@ impl Job for Query {
 
 /// A running search, and the reports that the lab has not read yet.
 pub struct Searching {
+    /// The number of the search.
+    number: u32,
     job: Supervised<Query>,
     inbox: Rc<RefCell<Vec<News<Report>>>>,
 }
@@ -45,22 +47,27 @@ impl Searching {
 }
 
 /// Runs the panel's commands, and starts, follows or ends the job of the latest search.
-pub fn update(LiveLab { state, handle, appearance, .. }: &mut LiveLab) {
+pub fn update(
+    LiveLab { state, handle, appearance, .. }: &mut LiveLab,
+    searching: &mut Option<Searching>,
+) {
     let mut reports = Vec::new();
-    if let Some(Searching { job, inbox }) = &mut state.explorer.job {
+    if let Some(Searching { job, inbox, .. }) = searching {
         reports.extend(inbox.take().into_iter().filter_map(|news| job.hear(news)));
         reports.extend(job.has_crashed.then(|| Report::failed(tr!("The search crashed.").into())));
     }
-    if !state.explorer.is_stale {
+    if !state.ask.is_stale {
         reports.into_iter().for_each(|report| state.hear_report(report));
     }
-    asking::update(state);
+
+    commands::update(state);
     appearance.emphasis = state.answer_emphasis();
-    let explorer = &mut state.explorer;
-    let query = explorer.asking.query.take();
-    if !explorer.asking.is_running() {
-        explorer.job = None;
-    } else if let Some(query) = query {
+
+    let number = state.ask.count;
+    let running = state.ask.search.as_ref().filter(|it| it.is_running);
+    searching.take_if(|it| running.is_none() || it.number != number);
+
+    if let Some(search) = running.filter(|_| searching.is_none()) {
         let inbox = Rc::<RefCell<Vec<_>>>::default();
         let outbox = Rc::clone(&inbox);
         let lab = handle.clone();
@@ -68,6 +75,7 @@ pub fn update(LiveLab { state, handle, appearance, .. }: &mut LiveLab) {
             outbox.borrow_mut().push(news);
             lab.redraw();
         });
-        explorer.job = Some(Searching { job: Supervised::start(query, hear), inbox });
+        let job = Supervised::start(search.query.clone(), hear);
+        *searching = Some(Searching { number, job, inbox });
     }
 }

@@ -1,15 +1,15 @@
 //! Draws a question as a sentence with menus. Each option names the whole question that choosing it leads to.
 
-use super::question::{Question, Subject};
-use super::topics::Topics;
+use quorarium_core::ask::question::{Question, Subject};
+use quorarium_core::ask::topics::Topics;
 use quorarium_core::language::tr;
 use yew::prelude::*;
 
 pub fn view(question: Option<&Question>, topics: &Topics) -> Html {
-    let chosen = question.map(|it| it.id(topics.family)).unwrap_or_default();
+    let chosen = question.map(|it| it.id(topics)).unwrap_or_default();
     let menu = |name: &'static str, label: &'static str, options: Vec<(Question, String)>| {
         let option = |(question, words): (Question, String)| {
-            let id = question.id(topics.family);
+            let id = question.id(topics);
             // A menu that the reader has used ignores the attribute `selected`, but not a new option that has it.
             html! { <option key={format!("{id} {}", id == chosen)} selected={id == chosen} value={id.clone()}>{ words }</option> }
         };
@@ -68,7 +68,7 @@ fn subjects(question: Option<&Question>, topics: &Topics) -> Vec<(Question, Stri
 fn predicates(question: &Question, topics: &Topics) -> Vec<(Question, String)> {
     let option = |predicate| {
         let question = Question { predicate, ..question.clone() };
-        let words = question.predicate_words(topics.family);
+        let words = question.predicate_words(topics);
         (question, words)
     };
     question.subject.predicates(topics).into_iter().map(option).collect()

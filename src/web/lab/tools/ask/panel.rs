@@ -1,12 +1,13 @@
 //! Draws the "Can this happen?" panel: the fields for a question, its bounds and its answer.
 
-use super::asking::Command;
-use super::{answer, menus, saving};
+use super::job::Searching;
+use super::{answer, grid, menus, saving};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::worker;
 use crate::web::dom_events;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::ask::commands::Command;
 use crate::web::lab::tools::frame::SidePanel;
 use crate::web::player::Handle;
 use crate::web::widgets::buttons::close_button;
@@ -21,29 +22,32 @@ use yew::prelude::*;
 /// The entry points of this lazily loaded chunk.
 #[derive(Clone, Copy)]
 pub struct Code {
-    pub update: fn(&mut LiveLab),
-    pub view: fn(&LabState, &Handle<LiveLab>) -> Html,
+    pub update: fn(&mut LiveLab, &mut Option<Searching>),
+    pub view: fn(&LabState, Option<&Searching>, &Handle<LiveLab>) -> Html,
     /// Runs a search in a worker.
     pub work: fn(),
 }
 
-const STYLE: &str = style_sheets!("side-panel.css", "explorer.css", "state-grid.css");
+const STYLE: &str = style_sheets!("side-panel.css", "ask.css", "state-grid.css");
 
-lazy!(CODE: Code, explorer_after_scenarios, STYLE, Code { update: saving::update, view, work: worker::work::<Query> });
+lazy!(CODE: Code, ask_after_scenarios, STYLE, Code { update: saving::update, view, work: worker::work::<Query> });
 
-fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
-    let (asking, list) = (&state.explorer.asking, NodeRef::default());
+fn view(state: &LabState, searching: Option<&Searching>, lab: &Handle<LiveLab>) -> Html {
+    let ask = &state.ask;
+    let list = NodeRef::default();
+    let warning = searching.and_then(Searching::warning);
+
     // A new answer scrolls into view, and so does the current step while the reader moves through a schedule.
-    let (follows, position) = match asking.shown_answer() {
+    let (follows, position) = match ask.shown_answer() {
         Some(shown) if shown.end.step != state.run.step() => (".now", state.run.step()),
-        _ => (".gist", u64::MAX - 2 * u64::from(asking.count) - u64::from(asking.is_running())),
+        _ => (".gist", u64::MAX - 2 * u64::from(ask.count) - u64::from(ask.is_running())),
     };
-    let answered = asking.search.as_ref().filter(|it| !it.is_running);
+    let answered = ask.search.as_ref().filter(|it| !it.is_running);
     let spoken = answered.map(|it| format!("{} {}. {}", it.title, it.headline(), it.explanation()));
     let has_examples =
-        asking.search.is_none() && asking.draft.doubt.is_none() && !asking.examples.is_empty();
+        ask.search.is_none() && ask.draft.doubt.is_none() && !ask.examples.is_empty();
     html! {
-        <SidePanel name="explorer" label={tr!("Can this happen?")} first="#question" list={list.clone()} {follows} {position}>
+        <SidePanel name="ask-panel" label={tr!("Can this happen?")} first="#question" list={list.clone()} {follows} {position}>
             <div class="tabs">
                 <h2>{ tr!("Can this happen?") }</h2>
                 <span class="grow" />
@@ -52,13 +56,13 @@ fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
             { impossible_start(state) }
             <div class="questions" ref={list}>
                 { words(state, lab) }
-                { menus::view(asking.draft.question.as_ref(), &asking.topics) }
+                { menus::view(ask.draft.question.as_ref(), &ask.topics) }
                 { condition(state, lab) }
                 { bounds(state) }
-                <div>{ for asking.search.iter().map(|it| answer::view(state, it)) }</div>
+                <div>{ for ask.search.iter().map(|it| answer::view(state, it, warning)) }</div>
                 if has_examples {
                     <h3>{ tr!("Common questions") }</h3>
-                    { answer::offers(&asking.examples, &asking.topics) }
+                    { answer::offers(&ask.examples, &ask.topics) }
                 }
                 <p class="given">
                     { tr!("Working on an exercise?") }{ " " }
@@ -66,7 +70,7 @@ fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
                 </p>
             </div>
             <p class="sr" role="status">{ spoken.unwrap_or_default() }</p>
-            { super::grid::view::view(state, lab) }
+            { grid::view(state, lab) }
         </SidePanel>
     }
 }
@@ -80,51 +84,51 @@ fn impossible_start(state: &LabState) -> Html {
 
 /// The field for a question in the reader's own words, and the questions that they may mean.
 fn words(state: &LabState, lab: &Handle<LiveLab>) -> Html {
-    let asking = &state.explorer.asking;
+    let ask = &state.ask;
     let oninput = lab.dispatch().reform(|event: InputEvent| {
         let field = dom_events::element(event.target());
         Command::Words(field.as_ref().map(dom_events::value).unwrap_or_default()).into()
     });
-    let doubt = asking.draft.doubt.as_ref();
+    let doubt = ask.draft.doubt.as_ref();
     html! {
         <form data-do={Command::Search}>
-            <input id="question" class="field" value={asking.draft.words.clone()} {oninput} maxlength="1000"
+            <input id="question" class="field" value={ask.draft.words.clone()} {oninput} maxlength="1000"
                 aria-label={tr!("Ask in your own words")} placeholder={tr!("Ask in your own words, or choose below")}
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="search" aria-describedby="doubt" />
             <div class="doubt">
                 <p id="doubt" role="alert">{ doubt.map(|it| it.note.clone()).unwrap_or_default() }</p>
-                { answer::offers(doubt.map_or(&[], |it| &it.offers), &asking.topics) }
+                { answer::offers(doubt.map_or(&[], |it| &it.offers), &ask.topics) }
             </div>
         </form>
     }
 }
 
 fn condition(state: &LabState, lab: &Handle<LiveLab>) -> Html {
-    let asking = &state.explorer.asking;
-    let is_running = asking.is_running();
+    let ask = &state.ask;
+    let is_running = ask.is_running();
     // One button both starts and stops, so that it keeps the focus. Enter in a field always starts a search.
     let (action, command) =
         if is_running { (tr!("Stop"), Command::Stop) } else { (tr!("Search"), Command::Search) };
-    let label = match asking.draft.condition.is_empty() {
+    let label = match ask.draft.condition.is_empty() {
         true => tr!("Or type a condition"),
         false => tr!("Condition"),
     };
     html! {
         <div class="condition">
             <span aria-hidden="true">{ label }</span>
-            <ConditionEditor id="condition" label={tr!("Condition")} text={asking.draft.condition.clone()}
-                set_up={state.run.session().set_up().to_string()} values={asking.values.clone()}
+            <ConditionEditor id="condition" label={tr!("Condition")} text={ask.draft.condition.clone()}
+                set_up={state.run.session().set_up().to_string()} values={ask.values.clone()}
                 on_change={lab.dispatch().reform(|text| Command::Type(text).into())}
                 on_submit={lab.dispatch().reform(|()| Command::Search.into())} />
             <button type="button" class={classes!("btn", (!is_running).then_some("pri"))} data-do={command}>{ action }</button>
-            <p id="condition-error" role="alert">{ asking.draft.error.clone().unwrap_or_default() }</p>
+            <p id="condition-error" role="alert">{ ask.draft.error.clone().unwrap_or_default() }</p>
         </div>
     }
 }
 
 fn bounds(state: &LabState) -> Html {
-    let (asking, world) = (&state.explorer.asking, state.search_world());
-    let bounds = asking.bounds();
+    let (ask, world) = (&state.ask, state.search_world());
+    let bounds = ask.bounds();
     let (workload, here) = (world.protocol().profile().workload, state.run.step());
     let field = |(index, kind): (usize, Kind)| {
         let option = |value: u8| {
@@ -142,7 +146,7 @@ fn bounds(state: &LabState) -> Html {
         }
     };
     let step = world.steps();
-    let start = match asking.search.as_ref().is_some_and(|it| it.from.at.step != step) {
+    let start = match ask.search.as_ref().is_some_and(|it| it.from.at.step != step) {
         true => tr!("The next search starts at step {step}.", step),
         false => tr!("Starts at step {step}.", step),
     };
@@ -151,7 +155,7 @@ fn bounds(state: &LabState) -> Html {
             <p>
                 { start }{ " " }{ bounds.sentences(workload) }{ " " }
                 <span>
-                    <button type="button" class="inline" aria-expanded={asking.edits_bounds.to_string()} data-do={Command::EditBounds}>
+                    <button type="button" class="inline" aria-expanded={ask.edits_bounds.to_string()} data-do={Command::EditBounds}>
                         { tr!("Edit bounds") }
                     </button>
                     if world.steps() != here {
@@ -159,7 +163,7 @@ fn bounds(state: &LabState) -> Html {
                     }
                 </span>
             </p>
-            if asking.edits_bounds {
+            if ask.edits_bounds {
                 <div class="fields" role="group" aria-label={tr!("Edit bounds")}>{ for kinds(workload).into_iter().enumerate().map(field) }</div>
                 <p>{ assumptions(world, bounds, false) }</p>
             }

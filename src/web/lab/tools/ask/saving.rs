@@ -1,24 +1,39 @@
-//! Keeps the question, and a run that starts from the grid, in the browser's storage.
+//! Keeps the question, the grid, and a run that starts from the grid in the browser's storage.
 
-use super::asking::Command;
-use super::job;
+use super::job::{self, Searching};
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::live::links::save_edit;
+use crate::web::lab::state::ask::commands::Command;
 use crate::web::storage::saved_work;
+use quorarium_core::ask::grid::Grid;
+use quorarium_core::link::Query;
 
 /// Updates the panel. It begins with the protocol's saved question, and saves every change.
-pub fn update(lab: &mut LiveLab) {
+pub fn update(lab: &mut LiveLab, searching: &mut Option<Searching>) {
     let form = format!("question/{}", lab.state.run.session().protocol());
-    let explorer = &mut lab.state.explorer;
-    if !std::mem::replace(&mut explorer.is_resumed, true) {
-        explorer.queue.insert(0, Command::Resume(saved_work().form(&form)).to_string());
+    let ask = &mut lab.state.ask;
+    if !std::mem::replace(&mut ask.is_resumed, true) {
+        ask.queue.insert(0, Command::Resume(saved_work().form(&form)).to_string());
     }
 
-    job::update(lab);
+    job::update(lab, searching);
 
-    let asking = &mut lab.state.explorer.asking;
-    if std::mem::take(&mut asking.is_unsaved) {
-        saved_work().save_form(&form, &asking.draft.record(&asking.topics).to_string());
+    let ask = &mut lab.state.ask;
+    if std::mem::take(&mut ask.is_unsaved) {
+        saved_work().save_form(&form, &ask.draft.record(&ask.topics).to_string());
     }
     save_edit(&mut lab.state, &lab.handle);
+}
+
+pub fn save_grid(grid: &Grid) {
+    saved_work().save_form(&grid.form(), &grid.record().to_string());
+}
+
+pub fn forget_grid(grid: &Grid) {
+    saved_work().save_form(&grid.form(), "");
+}
+
+/// Fills the grid with what was last typed over the same starting state.
+pub fn resume_grid(grid: &mut Grid) {
+    grid.resume(&Query::parse(&saved_work().form(&grid.form())));
 }

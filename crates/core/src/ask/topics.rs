@@ -1,10 +1,13 @@
 //! What a question can be about in one state: its nodes, its log entries, its values and its invariants.
 
-use quorarium_core::find::reach::Bounds;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::value::Value;
-use quorarium_core::sim::explore::VALUES;
-use quorarium_core::sim::world::World;
+use crate::catalog::find_protocol;
+use crate::find::reach::Bounds;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::questions::{Proposals, Questions};
+use crate::protocol::value::Value;
+use crate::protocols::questions;
+use crate::sim::explore::VALUES;
+use crate::sim::world::World;
 
 /// Questions can name the entries at this many indexes, from the end of each log.
 const INDEXES_MAX: usize = 100;
@@ -12,26 +15,18 @@ const INDEXES_MAX: usize = 100;
 /// The menu and the questions about all entries cover this many, from the end of the log.
 const LISTED_MAX: usize = 16;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Family {
-    Raft,
-    Paxos,
-    MultiPaxos,
-    Zab,
-    #[default]
-    Other,
-}
+/// The facts that the protocol of a world declares. A service has those of a layer above its
+/// protocol, and starts from the same kind of state.
+pub(super) fn declared(world: &World) -> Questions {
+    let name = world.protocol().profile().name;
+    let of_service = || {
+        let below = questions(find_protocol(name)?.on?)?;
+        let mut service = below.for_layer_above();
+        service.grid = below.grid;
+        Some(service)
+    };
 
-impl Family {
-    pub fn of(world: &World) -> Family {
-        match world.protocol().profile().name {
-            "raft" => Family::Raft,
-            "paxos" => Family::Paxos,
-            "multi-paxos" => Family::MultiPaxos,
-            "zab" => Family::Zab,
-            _ => Family::Other,
-        }
-    }
+    questions(name).copied().or_else(of_service).unwrap_or_default()
 }
 
 /// An entry of a log.
@@ -49,20 +44,22 @@ impl Entry {
         self.number.split('.').next()?.parse().ok()
     }
 
-    /// What distinguishes it from other entries at its index. A Multi-Paxos leader proposes the same command again under a
-    /// new ballot.
-    pub fn identity(&self, family: Family) -> &str {
-        if family == Family::MultiPaxos { &self.command } else { &self.number }
+    /// What distinguishes it from other entries at its index. In a log of slots, a leader proposes
+    /// the same command again under a new ballot.
+    pub fn identity(&self, protocol: &Questions) -> &str {
+        if protocol.has_slots() { &self.command } else { &self.number }
     }
 
-    pub fn is_in(&self, log: &[Entry], family: Family) -> bool {
-        log.iter().any(|it| it.index == self.index && it.identity(family) == self.identity(family))
+    pub fn is_in(&self, log: &[Entry], protocol: &Questions) -> bool {
+        log.iter()
+            .any(|it| it.index == self.index && it.identity(protocol) == self.identity(protocol))
     }
 }
 
 #[derive(Default)]
 pub struct Topics {
-    pub family: Family,
+    /// What the protocol declares.
+    pub protocol: Questions,
     pub nodes: Vec<String>,
     /// The nodes that lead.
     pub leaders: Vec<String>,
@@ -81,25 +78,31 @@ pub struct Topics {
 
 impl Topics {
     pub fn of(world: &World) -> Topics {
-        let (cluster, family) = (world.cluster(), Family::of(world));
-        let logs: Vec<_> = cluster.nodes().map(|node| log(world, node)).collect();
+        let cluster = world.cluster();
+        let protocol = declared(world);
+
+        let logs: Vec<_> = cluster.nodes().map(|node| log(world, &protocol, node)).collect();
         let newest = cluster.nodes().rev().max_by_key(|node| {
-            let (led, last) = (led_term(world, *node), logs[node.index()].last());
+            let led = led_term(world, *node);
+            let last = logs[node.index()].last();
             (led.max(last.and_then(Entry::term)), led.is_some(), last.map(|it| it.index))
         });
         let newest = newest.map_or(0, NodeId::index);
+
         let mut entries: Vec<Entry> = Vec::new();
         for entry in logs.get(newest).into_iter().chain(&logs).flatten() {
-            if !entry.is_in(&entries, family) {
+            if !entry.is_in(&entries, &protocol) {
                 let place = entries.partition_point(|it| it.index <= entry.index);
                 entries.insert(place, entry.clone());
             }
         }
-        let values = values(world);
-        let is_new = family == Family::Paxos && !values.iter().any(|it| it == VALUES[0]);
+
+        let values = protocol.proposals.map(|it| values(world, it)).unwrap_or_default();
+        let is_new = protocol.proposals.is_some() && !values.iter().any(|it| it == VALUES[0]);
         let leaders = cluster.nodes().filter(|node| led_term(world, *node).is_some());
+
         Topics {
-            family,
+            protocol,
             nodes: cluster.names().to_vec(),
             leaders: leaders.map(|node| cluster.name(node).to_string()).collect(),
             logs,
@@ -125,13 +128,13 @@ impl Topics {
     /// The nodes that have an entry.
     pub fn holders(&self, entry: &Entry) -> impl Iterator<Item = &String> {
         let logs = self.nodes.iter().zip(&self.logs);
-        logs.filter(|(_, log)| entry.is_in(log, self.family)).map(|(name, _)| name)
+        logs.filter(|(_, log)| entry.is_in(log, &self.protocol)).map(|(name, _)| name)
     }
 
     /// A node that has an entry, preferably the one with the most up-to-date log.
     pub fn owner(&self, entry: &Entry) -> Option<usize> {
         let mut nodes = [self.newest].into_iter().chain(0..self.logs.len());
-        nodes.find(|it| entry.is_in(&self.logs[*it], self.family))
+        nodes.find(|it| entry.is_in(&self.logs[*it], &self.protocol))
     }
 
     /// The name of each entry's owner, or nothing if one log has them all.
@@ -153,22 +156,27 @@ impl Topics {
 }
 
 /// The term, epoch or round in which a node leads.
-pub fn led_term(world: &World, node: NodeId) -> Option<u64> {
+pub(super) fn led_term(world: &World, node: NodeId) -> Option<u64> {
     world.status(node).filter(|it| it.leads).map(|it| it.epoch.number)
 }
 
-pub fn number(world: &World, node: NodeId, variable: &str) -> u64 {
+pub(super) fn number(world: &World, node: NodeId, variable: &str) -> u64 {
     match world.variable(node, variable) {
         Some(Value::Number(number)) => number.unsigned_abs(),
         _ => 0,
     }
 }
 
+/// The last index that a node's snapshot covers, or 0.
+pub(super) fn snapshot_index(world: &World, protocol: &Questions, node: NodeId) -> u64 {
+    protocol.snapshot_index.map_or(0, |variable| number(world, node, variable))
+}
+
 /// The last entries of a node's log, without its gaps.
-pub fn log(world: &World, node: NodeId) -> Vec<Entry> {
-    let variable = world.variable(node, "log").or_else(|| world.variable(node, "history"));
+pub(super) fn log(world: &World, protocol: &Questions, node: NodeId) -> Vec<Entry> {
+    let variable = world.variable(node, protocol.log_variable);
     let Some(Value::List(items)) = variable else { return Vec::new() };
-    let indexes = number(world, node, "snapshotIndex") + 1..;
+    let indexes = snapshot_index(world, protocol, node) + 1..;
     let entry = |(index, item): (u64, &Value)| {
         let text = item.to_string();
         let (number, command) = text.split_once(':').unwrap_or((&text, ""));
@@ -178,11 +186,11 @@ pub fn log(world: &World, node: NodeId) -> Vec<Entry> {
     last.map(entry).filter(|it| it.term().is_some()).collect()
 }
 
-fn values(world: &World) -> Vec<String> {
+fn values(world: &World, proposals: Proposals) -> Vec<String> {
     let of = |name| world.cluster().nodes().filter_map(move |node| world.variable(node, name));
     let accepted =
-        of("accepted").filter_map(|it| Some(it.to_string().split_once(':')?.1.to_string()));
-    let own = of("own").filter(|it| *it != Value::None).map(|it| it.to_string());
+        of(proposals.accepted).filter_map(|it| Some(it.to_string().split_once(':')?.1.to_string()));
+    let own = of(proposals.own).filter(|it| *it != Value::None).map(|it| it.to_string());
     let mut values: Vec<String> = own.chain(accepted).collect();
     values.sort();
     values.dedup();
@@ -191,7 +199,7 @@ fn values(world: &World) -> Vec<String> {
 
 /// Rewrites pairs that begin with a number, such as the zxid `(1, 2)` or the proposal `(1, X)`, with a sign between their
 /// two parts.
-pub fn join_pairs(text: &str, sign: char) -> String {
+pub(super) fn join_pairs(text: &str, sign: char) -> String {
     let join = |piece: &str| {
         let (pair, rest) = piece.split_once(')')?;
         let (number, other) = pair.split_once(',')?;

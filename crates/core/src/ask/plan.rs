@@ -1,12 +1,18 @@
 //! What the search looks for to answer a question: conditions that the reader could also have typed, and bounds that leave
 //! room for a Yes.
 
+use super::draft::sentence;
 use super::question::{Predicate, Question, Subject};
-use super::topics::{Entry, Family, Topics, led_term, number};
-use quorarium_core::find::reach::Bounds;
-use quorarium_core::find::reach::bounds::{MOST, quorum};
-use quorarium_core::scenario::condition::Literal;
-use quorarium_core::sim::world::World;
+use super::topics::{Entry, Topics, led_term, number, snapshot_index};
+use crate::find::reach::Bounds;
+use crate::find::reach::bounds::{MOST, quorum};
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::questions::{Commit, Proposals, Questions};
+use crate::scenario::condition::{Condition, Literal};
+use crate::scenario::vocabulary::NEXT_LEADER;
+use crate::session::Session;
+use crate::sim::world::World;
 
 pub struct Plan {
     /// The condition for each node, entry or value that the question is about.
@@ -31,14 +37,15 @@ impl Plan {
                 // Only the most up-to-date log can be safe to apply, but any log can lose entries.
                 let others = topics.logs.iter().flatten().filter(|it| topics.is_listed(it));
                 for entry in others.filter(|_| *predicate != Predicate::SafeToApply) {
-                    entries.extend((!entry.is_in(&entries, topics.family)).then(|| entry.clone()));
+                    entries
+                        .extend((!entry.is_in(&entries, &topics.protocol)).then(|| entry.clone()));
                 }
                 entries.into_iter().map(Subject::Entry).collect()
             }
             Subject::WhichValues => topics.all_values().cloned().map(Subject::Value).collect(),
             subject => vec![subject.clone()],
         };
-        let planner = Planner { topics, world, quorum: quorum(world) };
+        let planner = Planner::new(topics, world);
         let each = subjects.iter().map(|it| planner.bounds(it, predicate).values());
         let widest = each.reduce(|a, b| std::array::from_fn(|index| a[index].max(b[index])));
         let bounds = Bounds::of(widest.unwrap_or_default());
@@ -55,7 +62,7 @@ impl Plan {
 
     /// The plan for a typed condition. It gets the bounds of the question that has the same condition, if there is one.
     pub fn of_condition(text: &str, topics: &Topics, world: &World) -> Plan {
-        let planner = Planner { topics, world, quorum: quorum(world) };
+        let planner = Planner::new(topics, world);
         let mut questions = Question::all(topics).into_iter().filter(|it| !it.is_list());
         let same =
             questions.find(|it| planner.condition(&it.subject, &it.predicate) == text.trim());
@@ -68,22 +75,54 @@ impl Plan {
             repairs: false,
         }
     }
+
+    /// Checks that a search can look for the conditions, or says why not.
+    pub fn check(&self, session: &Session) -> Result<(), String> {
+        if self.goals.iter().all(|(_, condition)| condition.trim().is_empty()) {
+            return Err(tr!("Choose a question, or type a condition.").into());
+        }
+
+        for (_, condition) in &self.goals {
+            session.read_goal(condition).map_err(|error| sentence(error, condition))?;
+        }
+        Ok(())
+    }
+}
+
+/// The bounds for several conditions in one search. They are those of an election if every condition
+/// reads who wins it.
+pub fn bounds_of_conditions(conditions: &[Condition], world: &World) -> Bounds {
+    match conditions.iter().all(|it| it.reads_global(NEXT_LEADER)) {
+        true => Bounds::of_election(world, 0),
+        false => Bounds::usual(world),
+    }
 }
 
 struct Planner<'a> {
+    protocol: &'a Questions,
     topics: &'a Topics,
     world: &'a World,
     quorum: u8,
 }
 
-impl Planner<'_> {
+impl<'a> Planner<'a> {
+    fn new(topics: &'a Topics, world: &'a World) -> Planner<'a> {
+        Planner { protocol: &topics.protocol, topics, world, quorum: quorum(world) }
+    }
+
+    /// The condition for a question. It is empty if the protocol does not offer that question.
     fn condition(&self, subject: &Subject, predicate: &Predicate) -> String {
-        let family = self.topics.family;
+        self.try_condition(subject, predicate).unwrap_or_default()
+    }
+
+    fn try_condition(&self, subject: &Subject, predicate: &Predicate) -> Option<String> {
+        let protocol = self.protocol;
         let violated = |invariant: &str| format!("not holds(\"{invariant}\")");
-        match (subject, predicate) {
+
+        Some(match (subject, predicate) {
             (Subject::Node(name), Predicate::WinNext) => format!("nextLeader = {name}"),
             (Subject::Node(name), Predicate::EverLead) => format!("{name}.role = leader"),
-            (Subject::Node(name), Predicate::VoteFor(candidate)) => self.vote(name, candidate),
+            (Subject::Node(name), Predicate::VoteFor(candidate)) => self.vote(name, candidate)?,
             (Subject::Node(name), _) => format!("{name}.role != leader and {name}.up"),
             (Subject::AnyNode, _) => "nextLeader != none".into(),
             (Subject::Entry(entry), Predicate::Overwritten) => {
@@ -91,66 +130,82 @@ impl Planner<'_> {
                 let each = holders.map(|name| self.lacks(&format!("{name}."), entry));
                 each.collect::<Vec<_>>().join(" or ")
             }
-            (Subject::Entry(entry), Predicate::Committed) => self.committed(entry),
+            (Subject::Entry(entry), Predicate::Committed) => self.committed(entry)?,
             (Subject::Entry(entry), _) => self.lost(entry),
             (Subject::NewEntry, _) => {
+                let commit_index = protocol.commit_index()?;
                 let last = self.topics.newest_entries().last().map(|it| it.index);
                 let nodes = self.world.cluster().nodes();
-                let known = nodes.map(|it| number(self.world, it, "commitIndex")).max();
-                format!("count(commitIndex > {}) > 0", last.max(known).unwrap_or_default())
+                let known = nodes.map(|it| number(self.world, it, commit_index)).max();
+                format!("count({commit_index} > {}) > 0", last.max(known).unwrap_or_default())
             }
-            (Subject::Value(value), _) => format!("chosen = {}", literal(value)),
-            (Subject::Proposer, _) => "count(value != none and value != own) > 0".into(),
+            (Subject::Value(value), _) => {
+                format!("{} = {}", protocol.proposals?.chosen, literal(value))
+            }
+            (Subject::Proposer, _) => {
+                let Proposals { own, proposed, .. } = protocol.proposals?;
+                format!("count({proposed} != none and {proposed} != {own}) > 0")
+            }
             (_, Predicate::LeadAtOnce) => "count(role = leader) >= 2".into(),
             (_, Predicate::SplitVote) => {
-                let (term, least) = (self.fresh_term().0, self.splitters());
-                format!("count(role = candidate and currentTerm = {term}) >= {least}")
+                let in_term = format!("{} = {}", self.term_variable(), self.fresh_term().0);
+                format!("count(role = candidate and {in_term}) >= {}", self.splitters())
             }
             (Subject::Invariant(None), _) => "not safe".into(),
             (Subject::Invariant(Some(name)), _) => violated(name),
-            // The second part follows from the first, and tells the search how far away a violation is.
-            (_, Predicate::LeadSameTerm) if family == Family::Zab => {
-                violated("One Leader an Epoch")
-                    + " and count(role = leader and phase != discovery) > 0"
+            (_, Predicate::LeadSameTerm) => {
+                let violation = violated(protocol.election?.one_leader?);
+                match protocol.synchronization() {
+                    // The second part follows from the first, and tells the search how far away a
+                    // violation is.
+                    Some(it) => {
+                        format!("{violation} and count(role = leader and {}) > 0", it.has_term)
+                    }
+                    None => violation,
+                }
             }
-            _ => violated(match (family, predicate) {
-                (Family::Raft, Predicate::LeadSameTerm) => "Election Safety",
-                (Family::Raft, Predicate::Lost) => "Leader Completeness",
-                (Family::Raft, _) => "State Machine Safety",
-                (Family::Zab, Predicate::Lost) => "Initial History Complete",
-                (Family::MultiPaxos, Predicate::ApplyDifferent) => "Executed Prefix",
-                (Family::Paxos, _) => "Stability",
-                _ => "Agreement",
-            }),
-        }
+            (Subject::TwoValues, _) => violated(protocol.one_value?),
+            (_, Predicate::Lost) => violated(protocol.replication?.keeps_committed),
+            _ => violated(protocol.replication?.applies_same),
+        })
+    }
+
+    fn term_variable(&self) -> &'static str {
+        self.protocol.election.map_or("", |it| it.term)
+    }
+
+    fn term(&self, node: NodeId) -> u64 {
+        number(self.world, node, self.term_variable())
     }
 
     /// A vote that was cast in an earlier election does not count.
-    fn vote(&self, voter: &str, candidate: &str) -> String {
+    fn vote(&self, voter: &str, candidate: &str) -> Option<String> {
+        let vote = self.protocol.vote()?;
         let node = self.world.cluster().node(voter).unwrap_or_default();
-        let voted_for = self.world.variable(node, "votedFor").map(|it| it.to_string());
-        let term = number(self.world, node, "currentTerm");
+        let voted_for = self.world.variable(node, vote).map(|it| it.to_string());
+
         let later = match voted_for.as_deref() == Some(candidate) {
-            true => format!(" and {voter}.currentTerm > {term}"),
+            true => format!(" and {voter}.{} > {}", self.term_variable(), self.term(node)),
             false => String::new(),
         };
-        format!("{voter}.votedFor = {candidate}{later} and nextLeader = none")
+        Some(format!("{voter}.{vote} = {candidate}{later} and nextLeader = none"))
     }
 
     /// The condition that a log does not have an entry. `owner` ends in a dot, or is empty inside `count`.
     fn lacks(&self, owner: &str, entry: &Entry) -> String {
         let Entry { index, number: term, command } = entry;
-        match self.topics.family {
-            Family::MultiPaxos => {
-                let command = Literal { text: format!(":{command}"), quoted: true };
-                format!("not {owner}log[{index}] contains {command}")
-            }
-            Family::Zab => format!("{owner}history.terms[{index}] != {term}"),
+        let log = self.protocol.log_variable;
+
+        if self.protocol.has_slots() {
+            let command = Literal { text: format!(":{command}"), quoted: true };
+            return format!("not {owner}{log}[{index}] contains {command}");
+        }
+
+        let differs = format!("{owner}{log}.terms[{index}] != {term}");
+        match self.protocol.snapshot_index.filter(|_| self.has_snapshots()) {
             // A compacted entry is not lost.
-            _ if self.has_snapshots() => {
-                format!("{owner}log.terms[{index}] != {term} and {owner}snapshotIndex < {index}")
-            }
-            _ => format!("{owner}log.terms[{index}] != {term}"),
+            Some(compacted) => format!("{differs} and {owner}{compacted} < {index}"),
+            None => differs,
         }
     }
 
@@ -160,31 +215,33 @@ impl Planner<'_> {
         let led =
             self.world.cluster().node(&nodes[*newest]).and_then(|it| led_term(self.world, it));
         let last = self.topics.newest_entries().last().and_then(Entry::term);
-        let (term, lacks) = (led.max(last).unwrap_or_default(), self.lacks("", entry));
-        // A ZAB leader can still adopt the history of a follower, until it has synchronized a quorum.
-        let is_current = match self.topics.family {
-            Family::Zab => format!("phase = broadcast and currentEpoch >= {term}"),
-            _ => format!("currentTerm >= {term}"),
-        };
-        format!("count(role = leader and {is_current} and {lacks}) > 0")
+        let is_current =
+            format!("{} >= {}", self.term_variable(), led.max(last).unwrap_or_default());
+
+        // A leader that is still synchronizing may yet adopt the entry.
+        let is_done = self.protocol.synchronization().map(|it| format!("{} and ", it.is_done));
+        let is_done = is_done.unwrap_or_default();
+        format!("count(role = leader and {is_done}{is_current} and {}) > 0", self.lacks("", entry))
     }
 
-    fn committed(&self, Entry { index, number: term, command }: &Entry) -> String {
-        let knows = match self.topics.family {
-            Family::MultiPaxos => format!("decided[{index}] = {}", literal(command)),
-            Family::Zab => format!("lastCommitted >= {term} and history.terms[{index}] = {term}"),
-            _ => format!("commitIndex >= {index} and log.terms[{index}] = {term}"),
+    fn committed(&self, Entry { index, number: term, command }: &Entry) -> Option<String> {
+        let has_entry = format!("{}.terms[{index}] = {term}", self.protocol.log_variable);
+        let knows = match self.protocol.replication?.commit {
+            Commit::UpToIndex(variable) => format!("{variable} >= {index} and {has_entry}"),
+            Commit::UpToNumber(variable) => format!("{variable} >= {term} and {has_entry}"),
+            Commit::EachSlot(variable) => format!("{variable}[{index}] = {}", literal(command)),
         };
-        format!("count({knows}) > 0")
+
+        Some(format!("count({knows}) > 0"))
     }
 
     /// The first term in which enough nodes can be candidates, and the number of terms until then.
     fn fresh_term(&self) -> (u64, u8) {
-        let (world, nodes) = (self.world, || self.world.cluster().nodes());
-        let latest = nodes().map(|it| number(world, it, "currentTerm")).max().unwrap_or_default();
-        let ready = nodes().filter(|it| {
-            number(world, *it, "currentTerm") == latest && led_term(world, *it).is_none()
-        });
+        let nodes = || self.world.cluster().nodes();
+        let latest = nodes().map(|it| self.term(it)).max().unwrap_or_default();
+        let ready =
+            nodes().filter(|it| self.term(*it) == latest && led_term(self.world, *it).is_none());
+
         let ahead = if ready.count() >= self.splitters().into() { 1 } else { 2 };
         (latest + u64::from(ahead), ahead)
     }
@@ -204,7 +261,7 @@ impl Planner<'_> {
     fn has_snapshots(&self) -> bool {
         let mut nodes = self.world.cluster().nodes();
         self.is_changed("snapshot-after")
-            || nodes.any(|it| number(self.world, it, "snapshotIndex") > 0)
+            || nodes.any(|it| snapshot_index(self.world, self.protocol, it) > 0)
     }
 
     /// The number of steps in which one node sends a message to a quorum and receives the replies.
@@ -224,26 +281,31 @@ impl Planner<'_> {
 
     /// The bounds in which a new leader can also start its work.
     fn takeover(&self, more: u8) -> Bounds {
-        if self.topics.family != Family::Zab {
+        let Some(synchronization) = self.protocol.synchronization() else {
             return self.election(more);
-        }
-        // Each ZAB server ends its election with a timeout, and three more rounds establish the leader. The crash of the old
-        // leader is the quickest way to start an election.
+        };
+
+        // Each node ends its election with a timeout, and further rounds establish the leader. The
+        // crash of the old leader is the quickest way to start an election.
+        let steps = more + synchronization.rounds * self.round();
         let crashes = u8::from(!self.topics.leaders.is_empty());
-        Bounds { timeouts: self.quorum + 1, crashes, ..self.election(more + 4 * self.round()) }
+        Bounds { timeouts: self.quorum + 1, crashes, ..self.election(steps) }
     }
 
     fn bounds(&self, subject: &Subject, predicate: &Predicate) -> Bounds {
-        let (family, round) = (self.topics.family, self.round());
+        let Questions { election, replication, .. } = self.protocol;
+        let has_favorite = election.is_some_and(|it| it.has_favorite);
+        let round = self.round();
         let has_leader = u8::from(!self.topics.leaders.is_empty());
         // Without a no-op, a new leader appends an entry only for a client.
         let requests = u8::from(self.is_changed("no-op"));
+
         let bounds = match (subject, predicate) {
-            // ZAB's election prefers the same server every time, so another one may need a crash to win.
+            // If the election has a favorite, another node may need a crash to win.
             (_, Predicate::WinNext | Predicate::VoteFor(_) | Predicate::StepDown) => {
-                Bounds { crashes: u8::from(family == Family::Zab), ..self.election(0) }
+                Bounds { crashes: u8::from(has_favorite), ..self.election(0) }
             }
-            (_, Predicate::EverLead | Predicate::LeadAtOnce) if family == Family::Zab => Bounds {
+            (_, Predicate::EverLead | Predicate::LeadAtOnce) if has_favorite => Bounds {
                 steps: MOST[0],
                 timeouts: 2 * self.quorum + 1,
                 crashes: 1,
@@ -255,25 +317,21 @@ impl Planner<'_> {
                 Bounds { steps, heartbeats: both.heartbeats.max(has_leader), ..both }
             }
             (_, Predicate::SplitVote) => {
-                let (least, ahead) = (self.splitters(), self.fresh_term().1);
+                let least = self.splitters();
+                let (_, ahead) = self.fresh_term();
                 let pre_votes = if self.is_changed("pre-vote") { least * round } else { 0 };
                 let one = self.election(least + pre_votes);
                 Bounds { timeouts: least + 2 * (ahead - 1) + one.timeouts - 2, ..one }
             }
             (Subject::Entry(entry), Predicate::Overwritten) => {
                 let (heartbeats, requests) = self.to_overwrite(entry, requests);
-                // The holder may have to reject a Raft leader's first entries, or to join an established ZAB leader.
                 let is_everywhere = self.topics.holders(entry).count() == self.topics.nodes.len();
-                let repair = match family {
-                    _ if is_everywhere => 0,
-                    Family::Raft => 2,
-                    Family::Zab => 8,
-                    _ => 0,
-                };
+                let repair = replication.filter(|_| !is_everywhere).map_or(0, |it| it.repair_steps);
                 Bounds { heartbeats, requests, ..self.takeover(repair + requests) }
             }
             (Subject::Entry(_) | Subject::NewEntry, Predicate::Committed) => {
-                let requests = if family == Family::Raft { requests.max(has_leader) } else { 0 };
+                let needs_own_entry = replication.is_some_and(|it| it.commits_only_own_term);
+                let requests = if needs_own_entry { requests.max(has_leader) } else { 0 };
                 Bounds { heartbeats: has_leader, requests, ..self.takeover(2 * round + requests) }
             }
             (Subject::Entry(_), _) => self.takeover(0),
@@ -285,13 +343,14 @@ impl Planner<'_> {
 
     /// The heartbeats and the client writes that a leader without an entry needs to put another one at its index.
     fn to_overwrite(&self, entry: &Entry, requests: u8) -> (u8, u8) {
-        let Topics { family, nodes, logs, leaders, .. } = self.topics;
-        let lacking = || nodes.iter().zip(logs).filter(|(_, log)| !entry.is_in(log, *family));
+        let Topics { nodes, logs, leaders, .. } = self.topics;
+        let lacking = || nodes.iter().zip(logs).filter(|(_, log)| !entry.is_in(log, self.protocol));
         let is_led = u8::from(lacking().any(|(name, _)| leaders.contains(name)));
-        if *family != Family::MultiPaxos {
+        if !self.protocol.has_slots() {
             return (is_led, requests.max(is_led));
         }
-        // A Multi-Paxos leader fills the slots in order.
+
+        // The leader fills the slots in order.
         let longest = lacking().map(|(_, log)| log.last().map_or(0, |it| it.index)).max();
         let missing = longest.map_or(0, |last| entry.index.saturating_sub(last));
         (0, missing.min(MOST[3].into()) as u8)
@@ -307,13 +366,15 @@ impl Planner<'_> {
     /// Two proposals or two elections show most violations.
     fn of_violation(&self, subject: &Subject, predicate: &Predicate) -> Bounds {
         let usual = Bounds::usual(self.world);
-        match (self.topics.family, subject, predicate) {
-            (_, Subject::Invariant(None), _) => Bounds { crashes: 1, ..usual },
-            (Family::Paxos, ..) => Bounds { steps: 6 * self.quorum + 2, ..usual },
-            (_, _, Predicate::LeadSameTerm) => self.election(0),
-            (Family::MultiPaxos | Family::Zab, ..) => {
-                Bounds { timeouts: 2, heartbeats: 0, ..usual }
+        let announces_commits = self.protocol.replication.is_some_and(|it| it.announces_commits);
+
+        match (subject, predicate) {
+            (Subject::Invariant(None), _) => Bounds { crashes: 1, ..usual },
+            _ if self.protocol.proposals.is_some() => {
+                Bounds { steps: 6 * self.quorum + 2, ..usual }
             }
+            (_, Predicate::LeadSameTerm) => self.election(0),
+            _ if announces_commits => Bounds { timeouts: 2, heartbeats: 0, ..usual },
             _ => usual,
         }
     }

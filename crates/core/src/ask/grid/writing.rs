@@ -1,16 +1,16 @@
 //! Writes the grid as a scenario, and finds the row that an error is about.
 
 use super::{Grid, Layout, Problem, Row};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::numbered_name;
-use quorarium_core::protocol::given::HOLES;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::scenario::phrase::GivenValue;
-use quorarium_core::scenario::statement::{self, Statement};
-use quorarium_core::scenario::word::{Word, check_name};
-use quorarium_core::session::Session;
-use quorarium_core::session::open::open_scenario;
+use crate::language::tr;
+use crate::protocol::cluster::numbered_name;
+use crate::protocol::given::HOLES;
+use crate::protocol::headline::capitalised;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::phrase::GivenValue;
+use crate::scenario::statement::{self, Statement};
+use crate::scenario::word::{Word, check_name};
+use crate::session::Session;
+use crate::session::open::open_scenario;
 
 /// The words of a statement that name nodes.
 pub(super) fn nodes(statement: &mut Statement) -> Vec<&mut Word> {
@@ -29,7 +29,8 @@ impl Row {
     /// Its `given` line, unless it states nothing.
     fn given(&self, layout: Layout) -> Option<String> {
         let cells = layout.values.iter().zip(&self.values).filter(|it| !it.1.trim().is_empty());
-        let mut pairs: Vec<String> = cells.map(|(name, text)| pair(name, text.trim())).collect();
+        let mut pairs: Vec<String> =
+            cells.map(|(name, text)| pair(name, text.trim(), layout)).collect();
         if let Some(list) = layout.list.filter(|_| !self.entries.is_empty()) {
             let entries = self.entries.iter().map(|it| if it.is_empty() { "-" } else { it });
             let mut entries: Vec<Word> = entries.map(Word::new).collect();
@@ -43,10 +44,10 @@ impl Row {
 }
 
 /// `NAME=VALUE`, in which an accepted proposal may have been typed as `10 X` or `(10, X)`.
-fn pair(name: &str, text: &str) -> String {
+fn pair(name: &str, text: &str, layout: Layout) -> String {
     let parts = text.split([' ', ',', ':', '(', ')']).filter(|part| !part.is_empty());
     let text = match parts.collect::<Vec<_>>()[..] {
-        [number, value] if name == "accepted" => format!("{number}:{value}"),
+        [number, value] if layout.proposal == Some(name) => format!("{number}:{value}"),
         _ => text.to_string(),
     };
     format!("{name}={}", Word::new(text).shown())
@@ -54,7 +55,7 @@ fn pair(name: &str, text: &str) -> String {
 
 impl Grid {
     /// The scenario, and for each of its lines the row that it comes from.
-    pub(super) fn scenario(&self) -> (String, Vec<Option<usize>>) {
+    pub fn scenario(&self) -> (String, Vec<Option<usize>>) {
         let mut lines = vec![(self.cluster_line(), None)];
         let kept = self.kept.iter().filter_map(|statement| self.renamed(statement));
         let (crashes, set_up): (Vec<_>, Vec<_>) =
@@ -69,12 +70,12 @@ impl Grid {
         lines.into_iter().map(|(line, row)| (line + "\n", row)).unzip()
     }
 
-    /// Where nodes have separate roles, the rows are the acceptors.
+    /// Where nodes have separate roles, the rows have one of them.
     fn cluster_line(&self) -> String {
         let names: Vec<String> = self.rows.iter().map(Row::node).collect();
-        let role = |role: &str| match role.starts_with("acceptors=") {
-            true => format!("acceptors={}", names.join(",")),
-            false => role.to_string(),
+        let role = |word: &str| match word.split_once('=') {
+            Some((role, _)) if self.role == Some(role) => format!("{role}={}", names.join(",")),
+            _ => word.to_string(),
         };
         let members = match self.members.contains('=') {
             true => self.members.split(' ').map(role).collect(),
@@ -94,7 +95,7 @@ impl Grid {
     }
 
     /// Opens the state as a session. If that fails, the grid shows why.
-    pub(super) fn open(&mut self) -> Option<Session> {
+    pub fn open(&mut self) -> Option<Session> {
         let (session, problem) = match self.check_names().and_then(|()| self.try_open()) {
             Ok(session) => (Some(session), None),
             Err(problem) => (None, Some(problem)),
@@ -104,7 +105,7 @@ impl Grid {
     }
 
     /// Brings a problem up to date after an edit. A half-typed state is often impossible, so no edit causes the first one.
-    pub(super) fn check_again(&mut self) {
+    pub fn check_again(&mut self) {
         if self.problem.is_some() {
             self.open();
         }

@@ -1,13 +1,15 @@
 //! The question that the reader is putting together, from words, menus or a condition.
 
+use super::plan::Plan;
 use super::question::Question;
 use super::topics::Topics;
 use super::words::{self, Doubt, Reading};
-use quorarium_core::find::reach::Bounds;
-use quorarium_core::link::Query;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::scenario::condition::{Condition, Expr};
-use quorarium_core::scenario::diagnostic::Diagnostic;
+use crate::find::reach::Bounds;
+use crate::link::Query;
+use crate::protocol::headline::capitalised;
+use crate::scenario::condition::{Condition, Expr};
+use crate::scenario::diagnostic::Diagnostic;
+use crate::sim::world::World;
 
 #[derive(Default)]
 pub struct Draft {
@@ -63,7 +65,15 @@ impl Draft {
 
     /// The name of the question in an address, or else the condition.
     pub fn id(&self, topics: &Topics) -> String {
-        self.question.as_ref().map_or(self.condition.clone(), |it| it.id(topics.family))
+        self.question.as_ref().map_or(self.condition.clone(), |it| it.id(topics))
+    }
+
+    /// The conditions and the bounds that suit it.
+    pub fn plan(&self, topics: &Topics, world: &World) -> Plan {
+        match &self.question {
+            Some(question) => Plan::of(question, topics, world),
+            None => Plan::of_condition(&self.condition, topics, world),
+        }
     }
 
     /// What the reader has typed and chosen, for [`Draft::resume`].
@@ -130,7 +140,7 @@ fn is_prose(text: &str) -> bool {
 }
 
 /// An error as a sentence, which begins with a capital letter unless it begins by quoting the condition.
-pub fn sentence(error: Diagnostic, condition: &str) -> String {
+pub(super) fn sentence(error: Diagnostic, condition: &str) -> String {
     let sentence = error.on_line(0).sentence();
     let is_gap = |it: char| !it.is_alphanumeric();
     let first = sentence.split(is_gap).next();

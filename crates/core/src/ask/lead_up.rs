@@ -1,15 +1,16 @@
 //! Sums up what had to happen in a run before its condition became true: elections, crashes, lost entries and adopted values.
 
-use super::topics::{Entry, Family, led_term, log, number};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::protocol::invariant::title;
-use quorarium_core::protocol::value::Value;
-use quorarium_core::scenario::parse::{first_word, parse_statement};
-use quorarium_core::session::Session;
-use quorarium_core::sim::world::World;
-use quorarium_core::wording::and_list;
+use super::topics::{Entry, declared, led_term, log, snapshot_index};
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::headline::capitalised;
+use crate::protocol::invariant::title;
+use crate::protocol::questions::{Proposals, Questions};
+use crate::protocol::value::Value;
+use crate::scenario::parse::{first_word, parse_statement};
+use crate::session::Session;
+use crate::sim::world::World;
+use crate::wording::and_list;
 
 /// One thing that happens.
 struct Clause {
@@ -30,11 +31,13 @@ impl Clause {
 
 /// Performs the statements of a run, and returns its summary, which is empty if nothing notable happens.
 pub fn of(session: &mut Session, lines: &[String]) -> String {
-    let (mut clauses, known) = (Vec::new(), session.world().breaches().len());
+    let protocol = declared(session.world());
+    let known = session.world().breaches().len();
+
+    let mut clauses = Vec::new();
     for line in lines {
-        let (before, Ok(statement)) = (session.world().clone(), parse_statement(line)) else {
-            continue;
-        };
+        let Ok(statement) = parse_statement(line) else { continue };
+        let before = session.world().clone();
         session.perform_regardless(&statement);
         match &*first_word(line).0 {
             "heal" => clauses.push(Clause::new(tr!("the network"), tr!("heals"))),
@@ -42,10 +45,11 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
             _ => {}
         }
         for node in before.cluster().nodes() {
-            clauses.extend(of_process(&before, session.world(), node));
-            clauses.extend(of_log(&before, session.world(), node));
+            clauses.extend(of_process(&before, session.world(), &protocol, node));
+            clauses.extend(of_log(&before, session.world(), &protocol, node));
         }
     }
+
     let violation = session.world().breaches()[known..].last().map(|it| {
         tr!(
             "This violates {invariant}: {because}",
@@ -57,60 +61,85 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
 }
 
 /// What happened to a node in one step, apart from its log.
-fn of_process(before: &World, after: &World, node: NodeId) -> Option<Clause> {
-    let (name, family) = (after.cluster().name(node), Family::of(after));
+fn of_process(before: &World, after: &World, protocol: &Questions, node: NodeId) -> Option<Clause> {
+    let does = match (before.host(node).process.is_some(), after.host(node).process.is_some()) {
+        (true, false) => tr!("goes down"),
+        (false, true) => tr!("restarts"),
+        _ if before.host(node).paused && !after.host(node).paused => tr!("resumes"),
+        _ => {
+            return match protocol.proposals {
+                Some(proposals) => of_proposal(before, after, proposals, node),
+                None => of_election(before, after, protocol, node),
+            };
+        }
+    };
+
+    Some(Clause::new(after.cluster().name(node), does))
+}
+
+/// The value that a node proposed or adopted in one step. The first node also reports a choice.
+fn of_proposal(before: &World, after: &World, names: Proposals, node: NodeId) -> Option<Clause> {
+    let name = after.cluster().name(node);
     let changed = |variable| {
         let value = after.variable(node, variable);
         value
             .filter(|it| *it != Value::None && Some(it) != before.variable(node, variable).as_ref())
     };
-    let does = match (before.host(node).process.is_some(), after.host(node).process.is_some()) {
-        (true, false) => tr!("goes down").into(),
-        (false, true) => tr!("restarts").into(),
-        _ if before.host(node).paused && !after.host(node).paused => tr!("resumes").into(),
-        _ if family == Family::Paxos => match (changed("own"), changed("value")) {
-            (Some(value), _) => tr!("starts a proposal for {value}", value),
-            (_, Some(value)) if Some(&value) != after.variable(node, "own").as_ref() => {
-                tr!("adopts {value} from a Promise", value)
-            }
-            _ if node.index() == 0 && before.global("chosen") != after.global("chosen") => {
-                return Some(Clause::new(
-                    tr!("a quorum"),
-                    tr!("accepts {value}", value = after.global("chosen")?),
-                ));
-            }
-            _ => return None,
-        },
-        _ => {
-            // A ZAB server that has won its election is leading before it is established.
-            let won = |world: &World| world.status(node).filter(|it| it.role.starts_with("lead"));
-            let term = won(after).filter(|_| won(before).is_none())?.epoch.number;
-            let does = match family {
-                Family::Raft => tr!("is elected in term {term}", term),
-                _ => tr!("is elected").into(),
-            };
-            return Some(Clause { elects: true, ..Clause::new(name, does) });
+
+    match (changed(names.own), changed(names.proposed)) {
+        (Some(value), _) => Some(Clause::new(name, tr!("starts a proposal for {value}", value))),
+        (_, Some(value)) if Some(&value) != after.variable(node, names.own).as_ref() => {
+            Some(Clause::new(name, tr!("adopts {value} from a Promise", value)))
         }
+        _ if node.index() == 0 && before.global(names.chosen) != after.global(names.chosen) => {
+            let value = after.global(names.chosen)?;
+            Some(Clause::new(tr!("a quorum"), tr!("accepts {value}", value)))
+        }
+        _ => None,
+    }
+}
+
+/// The election that a node won in one step.
+fn of_election(
+    before: &World,
+    after: &World,
+    protocol: &Questions,
+    node: NodeId,
+) -> Option<Clause> {
+    let won =
+        |world: &World| world.status(node).filter(|it| protocol.elected_roles.contains(&it.role));
+    let term = won(after).filter(|_| won(before).is_none())?.epoch.number;
+
+    let does = match protocol.vote() {
+        Some(_) => tr!("is elected in term {term}", term),
+        None => tr!("is elected").into(),
     };
-    Some(Clause::new(name, does))
+    Some(Clause { elects: true, ..Clause::new(after.cluster().name(node), does) })
 }
 
 /// The entries that a node lost or received in one step.
-fn of_log(before: &World, after: &World, node: NodeId) -> Option<Clause> {
-    let (cluster, family) = (after.cluster(), Family::of(after));
-    let (name, old, new) = (cluster.name(node), log(before, node), log(after, node));
+fn of_log(before: &World, after: &World, protocol: &Questions, node: NodeId) -> Option<Clause> {
+    let cluster = after.cluster();
+    let name = cluster.name(node);
+    let old = log(before, protocol, node);
+    let new = log(after, protocol, node);
+
     // Only the end of a long log is read, and a snapshot covers its beginning.
-    let start = new.first().map_or(0, |it| it.index).max(number(after, node, "snapshotIndex") + 1);
+    let start = new.first().map_or(0, |it| it.index).max(snapshot_index(after, protocol, node) + 1);
     let lost: Vec<&Entry> =
-        old.iter().filter(|it| it.index >= start && !it.is_in(&new, family)).collect();
+        old.iter().filter(|it| it.index >= start && !it.is_in(&new, protocol)).collect();
+
+    // A follower that is being synchronized may not have the epoch of its leader yet.
     let epoch = after.status(node).map(|it| it.epoch);
     let mut leaders = cluster.nodes().filter(|it| *it != node && led_term(after, *it).is_some());
     let leader = leaders.clone().find(|it| after.status(*it).map(|it| it.epoch) == epoch);
-    let leader =
-        leader.or_else(|| leaders.next().filter(|_| family == Family::Zab && epoch.is_some()));
+    let leader = leader.or_else(|| {
+        leaders.next().filter(|_| protocol.synchronization().is_some() && epoch.is_some())
+    });
     let leader = leader.map(|it| cluster.name(it));
+
     let (Some(first), Some(last)) = (lost.first(), lost.last()) else {
-        let has_grown = new.iter().any(|it| !it.is_in(&old, family));
+        let has_grown = new.iter().any(|it| !it.is_in(&old, protocol));
         let clause =
             Clause::new(leader.filter(|_| has_grown)?, tr!("replicates its log to {name}", name));
         return Some(Clause { helps: Some(name.into()), ..clause });

@@ -1,9 +1,9 @@
-//! From typed and pasted cells to the lab's run, and back.
+//! From typed and pasted cells to a run, and back.
 
 use super::{Column, Grid, Place};
-use crate::web::lab::state::LabState;
-use quorarium_core::presets::PRESETS;
-use quorarium_core::session::open::open_scenario;
+use crate::link::Query;
+use crate::presets::PRESETS;
+use crate::session::open::open_scenario;
 
 fn grid(text: &str) -> Grid {
     Grid::of(&open_scenario(text).unwrap().session).unwrap()
@@ -93,8 +93,7 @@ fn pasted_lines_become_the_rows_and_none_is_dropped_silently() {
 fn the_start_of_every_built_in_scenario_passes_through_the_grid_unchanged() {
     let mut compared = 0;
     for preset in PRESETS.iter().filter(|it| it.text.contains("\ngiven ")) {
-        let Ok(set_up) =
-            crate::web::lab::state::open_session(preset.text).map(|it| it.set_up().to_string())
+        let Ok(set_up) = open_scenario(preset.text).map(|it| it.session.set_up().to_string())
         else {
             continue;
         };
@@ -158,36 +157,23 @@ fn a_problem_is_shown_at_its_row_until_it_is_fixed() {
 }
 
 #[test]
-fn the_lab_starts_from_the_grid_and_keeps_what_was_typed() {
-    let mut lab = LabState::new(open_scenario("cluster paxos 3\nseed 7").unwrap().session);
-    let shared = lab.explorer.grid.clone();
-    lab.open_grid();
-    shared.borrow_mut().type_in((0, Column::Value(1)), "(10, X)");
-    shared.borrow_mut().type_in((1, Column::Value(0)), "ten");
-    lab.start_from_grid(false);
-    assert!(shared.borrow().is_open && !lab.run.session().set_up().contains("given"));
-    shared.borrow_mut().is_open = false;
+fn a_record_brings_back_cells_that_form_no_state() {
+    let mut typed = grid("cluster paxos 3\nseed 7");
+    typed.type_in((0, Column::Value(1)), "(10, X");
+    typed.type_in((2, Column::Down), "on");
+    typed.add_row();
 
-    lab.open_grid();
-    shared.borrow_mut().type_in((1, Column::Value(0)), "10");
-    shared.borrow_mut().type_in((2, Column::Down), "on");
-    lab.start_from_grid(false);
-    let scenario = lab.run.session().to_scenario();
-    assert!(
-        scenario.ends_with("seed 7\ngiven A1 accepted=10:X\ngiven A2 promised=10\ncrash A3\n"),
-        "{scenario}"
-    );
-    lab.open_grid();
-    assert_eq!(shared.borrow().rows[0].values[1], "(10, X)");
+    let mut resumed = grid("cluster paxos 3\nseed 7");
+    assert!(resumed.form() == typed.form() && !resumed.is_draft());
+    resumed.resume(&Query::parse(&typed.record().to_string()));
 
-    lab.stash_and_open(open_scenario("cluster zab 3\nB: 1.1").unwrap().session);
-    lab.open_grid();
-    assert_eq!(shared.borrow().rows[1].entries, ["1.1"]);
+    assert!(resumed.is_draft());
+    assert_eq!(resumed.scenario(), typed.scenario());
 }
 
 #[test]
 fn every_example_is_a_possible_state() {
-    for protocol in ["raft", "etcd", "paxos", "multi-paxos", "zab"] {
+    for protocol in ["raft", "etcd", "paxos", "multi-paxos", "zab", "zookeeper"] {
         let mut grid = grid(&format!("cluster {protocol} 5\nseed 3"));
         grid.fill_in_example();
         assert!(text(&mut grid).contains("S1 S2 S3; seed 3; given S1 "), "{protocol}");

@@ -28,7 +28,7 @@ fn a_question_is_typed_answered_linked_and_stopped() {
         page.keys("nextLeader = S9" + Key::Enter).await?;
         page.sees("#condition-error", "S9").await?;
         page.keys(Key::Backspace + "2").await?;
-        page.press_labeled(".explorer button", "Search").await?;
+        page.press_labeled(".ask-panel button", "Search").await?;
         page.sees(".answer", "Yes, in 4 steps").await?;
         page.sees(".schedule .now", "S2 becomes the leader").await?;
         page.press(".schedule li:nth-child(3) button").await?;
@@ -46,16 +46,16 @@ fn a_question_is_typed_answered_linked_and_stopped() {
         page.sees(".answer", "Yes, in 4 steps").await?;
         page.sees(".schedule .now", "S3 grants its vote").await?;
         assert_eq!(page.step().await?, 3, "the link's step wins over the end of the answer");
-        page.press(".explorer [name=subject]").await?;
+        page.press(".ask-panel [name=subject]").await?;
         page.keys("Who" + Key::Enter).await?;
-        page.press_labeled(".explorer button", "Search").await?;
+        page.press_labeled(".ask-panel button", "Search").await?;
         page.sees(".answer h3", "S1 and S2").await?;
         page.press_button("Edit bounds").await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
 
         // This search would take far longer than the test waits.
         page.open("#/lab/zab?ask=not%20safe&bounds=40.9.9.9.9.0").await?;
-        page.press_labeled(".explorer button", "Stop").await?;
+        page.press_labeled(".ask-panel button", "Stop").await?;
         page.sees(".answer", "Not finished").await
     });
 }

@@ -1,9 +1,9 @@
 //! Words as students type them, and the questions that they find.
 
 use super::{Reading, read};
-use crate::web::lab::state::open_session;
-use crate::web::lab::tools::ask::question::Question;
-use crate::web::lab::tools::ask::topics::Topics;
+use crate::ask::question::Question;
+use crate::ask::topics::Topics;
+use crate::session::open::open_scenario;
 
 const RAFT: &str = "cluster raft S1 S2 S3
 given S1 log=[1:x=1 2:y=1 3:z=1] role=leader
@@ -17,13 +17,13 @@ const MULTI_PAXOS: &str =
 const ZAB: &str = "cluster zab 3\ngiven A history=[1.1:x=1 1.2:y=1]\ngiven B history=[1.1:x=1]\n";
 
 fn topics(scenario: &str) -> Topics {
-    Topics::of(open_session(scenario).unwrap().world())
+    Topics::of(open_scenario(scenario).unwrap().session.world())
 }
 
 /// Each line has some words, and after `=>` the name of their question, or after `=?` the names of the first offers.
 fn check(scenario: &str, cases: &str) {
     let topics = topics(scenario);
-    let id = |it: &Question| it.id(topics.family);
+    let id = |it: &Question| it.id(&topics);
     let mut wrong = Vec::new();
     for case in cases.lines().map(str::trim) {
         let (words, expected) = case.rsplit_once(" =").unwrap();
@@ -228,10 +228,7 @@ fn every_sentence_and_every_name_finds_its_own_question() {
     for scenario in [RAFT, LETTERS, PAXOS, MULTI_PAXOS, ZAB, "cluster register 3\n"] {
         let topics = topics(scenario);
         for question in Question::all(&topics) {
-            assert_eq!(
-                Question::named(&question.id(topics.family), &topics),
-                Some(question.clone())
-            );
+            assert_eq!(Question::named(&question.id(&topics), &topics), Some(question.clone()));
             let (sentence, expected) = (question.sentence(&topics), Reading::Exact(question));
             wrong.extend((read(&sentence, &topics) != expected).then_some(sentence));
         }

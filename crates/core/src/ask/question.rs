@@ -1,9 +1,10 @@
-//! The questions that the panel offers. Each is a sentence with a subject and a predicate, which the reader picks from menus.
+//! The questions about a state. Each is a sentence with a subject and a predicate, which the reader picks from menus.
 
-use super::topics::{Entry, Family, Topics};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::invariant::title;
-use quorarium_core::wording::and_list;
+use super::topics::{Entry, Topics};
+use crate::language::tr;
+use crate::protocol::domain::Numbering;
+use crate::protocol::invariant::title;
+use crate::wording::and_list;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Subject {
@@ -72,32 +73,45 @@ impl Subject {
 
     /// What can be asked about it.
     pub fn predicates(&self, topics: &Topics) -> Vec<Predicate> {
-        use Family::{MultiPaxos, Paxos, Raft, Zab};
         use Predicate::*;
-        let family = topics.family;
-        match (self, family) {
-            (Subject::Who | Subject::Node(_), Raft | MultiPaxos | Zab) => {
+
+        let protocol = &topics.protocol;
+        let elects = protocol.election.is_some();
+        let votes = protocol.vote().is_some();
+        let replicates = protocol.replication.is_some();
+        let has_commit_index = protocol.commit_index().is_some();
+
+        match self {
+            Subject::Who | Subject::Node(_) if elects => {
                 let is_other = |name: &&String| !matches!(self, Subject::Node(it) if it == *name);
-                let candidates = topics.nodes.iter().filter(is_other).filter(|_| family == Raft);
+                let candidates = topics.nodes.iter().filter(is_other).filter(|_| votes);
                 let leads = matches!(self, Subject::Node(it) if topics.leaders.contains(it));
                 let all = [WinNext, EverLead].into_iter().chain(leads.then_some(StepDown));
                 all.chain(candidates.cloned().map(VoteFor)).collect()
             }
-            (Subject::AnyNode, Raft | MultiPaxos | Zab) => vec![WinNext],
-            (Subject::TwoNodes, Raft) => vec![LeadSameTerm, LeadAtOnce, SplitVote, ApplyDifferent],
-            (Subject::TwoNodes, Zab) => vec![LeadSameTerm, LeadAtOnce, ApplyDifferent],
-            (Subject::TwoNodes, MultiPaxos) => vec![LeadAtOnce, ApplyDifferent],
-            (Subject::WhichEntries, Raft) => vec![SafeToApply, Lost],
-            (Subject::WhichEntries, Zab) => vec![Lost],
-            (Subject::WhichEntries, MultiPaxos) => vec![Overwritten],
-            (Subject::Entry(_), Raft | Zab) => vec![Overwritten, Lost, Committed],
-            (Subject::Entry(_), MultiPaxos) => vec![Overwritten, Committed],
-            (Subject::CommittedEntry, Raft | MultiPaxos | Zab) => vec![Lost],
-            (Subject::NewEntry, Raft) => vec![Committed],
-            (Subject::WhichValues | Subject::Value(_), Paxos) => vec![Chosen],
-            (Subject::TwoValues, Paxos | MultiPaxos) => vec![Chosen],
-            (Subject::Proposer, Paxos) => vec![Adopt],
-            (Subject::Invariant(_), _) => vec![Violated],
+            Subject::AnyNode if elects => vec![WinNext],
+            Subject::TwoNodes => {
+                let all = [
+                    protocol.election.and_then(|it| it.one_leader).map(|_| LeadSameTerm),
+                    elects.then_some(LeadAtOnce),
+                    votes.then_some(SplitVote),
+                    replicates.then_some(ApplyDifferent),
+                ];
+                all.into_iter().flatten().collect()
+            }
+            // A leader that lacks the command of a slot may still adopt it, so it is not lost.
+            Subject::WhichEntries if protocol.has_slots() => vec![Overwritten],
+            Subject::Entry(_) if protocol.has_slots() => vec![Overwritten, Committed],
+            Subject::WhichEntries if has_commit_index => vec![SafeToApply, Lost],
+            Subject::WhichEntries | Subject::CommittedEntry if replicates => vec![Lost],
+            Subject::Entry(_) if replicates => vec![Overwritten, Lost, Committed],
+            Subject::NewEntry if has_commit_index => vec![Committed],
+            Subject::WhichValues | Subject::Value(_) if protocol.proposals.is_some() => {
+                vec![Chosen]
+            }
+            Subject::TwoValues if protocol.one_value.is_some() => vec![Chosen],
+            Subject::Proposer if protocol.proposals.is_some() => vec![Adopt],
+            Subject::Invariant(_) => vec![Violated],
             _ => Vec::new(),
         }
     }
@@ -127,13 +141,16 @@ impl Subject {
             Subject::TwoNodes => tr!("Can two nodes").into(),
             Subject::WhichEntries => tr!("Which entries").into(),
             Subject::Entry(entry) => {
-                let (index, which) = (entry.index, entry.identity(topics.family));
-                match (topics.family, topics.has_rival(entry)) {
-                    (Family::Raft, false) => tr!("Can entry {index}", index),
-                    (Family::Raft, true) => {
+                let index = entry.index;
+                let which = entry.identity(&topics.protocol);
+                match (topics.protocol.numbering(), topics.has_rival(entry)) {
+                    (Some(Numbering::Term), false) => tr!("Can entry {index}", index),
+                    (Some(Numbering::Term), true) => {
                         tr!("Can entry {index} from term {term}", index, term = which)
                     }
-                    (Family::Zab, _) => tr!("Can entry {index} (zxid {zxid})", index, zxid = which),
+                    (Some(Numbering::Zxid), _) => {
+                        tr!("Can entry {index} (zxid {zxid})", index, zxid = which)
+                    }
                     _ => tr!("Can {command} in slot {index}", command = which, index),
                 }
             }
@@ -188,14 +205,17 @@ impl Question {
     }
 
     /// The part of the sentence after the subject.
-    pub fn predicate_words(&self, family: Family) -> String {
+    pub fn predicate_words(&self, topics: &Topics) -> String {
         let is_plural = self.subject == Subject::WhichEntries;
+        let has_slots = topics.protocol.has_slots();
+        let has_epochs = topics.protocol.numbering() == Some(Numbering::Zxid);
+
         match &self.predicate {
             Predicate::WinNext => tr!("win the next election"),
             Predicate::EverLead => tr!("ever become leader"),
             Predicate::VoteFor(name) => return tr!("vote for {name} in the next election", name),
             Predicate::StepDown => tr!("step down"),
-            Predicate::LeadSameTerm if family == Family::Zab => tr!("be leader in the same epoch"),
+            Predicate::LeadSameTerm if has_epochs => tr!("be leader in the same epoch"),
             Predicate::LeadSameTerm => tr!("be leader in the same term"),
             Predicate::LeadAtOnce => tr!("be leader at the same time"),
             Predicate::SplitVote => tr!("split the vote"),
@@ -204,8 +224,8 @@ impl Question {
             Predicate::Overwritten => tr!("be overwritten"),
             Predicate::Lost if is_plural => tr!("can be lost"),
             Predicate::Lost => tr!("be lost"),
-            Predicate::Committed if family != Family::MultiPaxos => tr!("be committed"),
-            Predicate::Chosen if family == Family::MultiPaxos => tr!("be chosen for one slot"),
+            Predicate::Committed if !has_slots => tr!("be committed"),
+            Predicate::Chosen if has_slots => tr!("be chosen for one slot"),
             Predicate::Committed | Predicate::Chosen => tr!("be chosen"),
             Predicate::SafeToApply => tr!("are safe to apply"),
             Predicate::Adopt => tr!("adopt a value other than its own"),
@@ -224,8 +244,8 @@ impl Question {
     }
 
     pub fn sentence(&self, topics: &Topics) -> String {
-        let (subject, predicate) =
-            (self.subject.words(topics), self.predicate_words(topics.family));
+        let subject = self.subject.words(topics);
+        let predicate = self.predicate_words(topics);
         match self.premise() {
             Some(premise) => tr!("{subject} {predicate} {premise}?", subject, predicate, premise),
             None => tr!("{subject} {predicate}?", subject, predicate),
@@ -233,7 +253,7 @@ impl Question {
     }
 
     /// Its name in an address, such as `next-leader`, `overwritten:3:2` or `ever-leader:S1~S2`. Links depend on these names.
-    pub fn id(&self, family: Family) -> String {
+    pub fn id(&self, topics: &Topics) -> String {
         let predicate = match &self.predicate {
             Predicate::WinNext => "next-leader",
             Predicate::EverLead => "ever-leader",
@@ -254,7 +274,9 @@ impl Question {
         let subject = match &self.subject {
             Subject::Node(name) | Subject::Value(name) => &format!(":{name}"),
             Subject::Invariant(Some(name)) => &format!(":{name}"),
-            Subject::Entry(entry) => &format!(":{}:{}", entry.index, entry.identity(family)),
+            Subject::Entry(entry) => {
+                &format!(":{}:{}", entry.index, entry.identity(&topics.protocol))
+            }
             Subject::AnyNode => "-any",
             Subject::CommittedEntry => "-committed",
             Subject::NewEntry => "-new",
@@ -268,7 +290,7 @@ impl Question {
     /// The question about this state that has a name.
     pub fn named(id: &str, topics: &Topics) -> Option<Question> {
         Question::all(topics).into_iter().find_map(|question| {
-            let mut names = id.strip_prefix(&question.id(topics.family))?.split('~');
+            let mut names = id.strip_prefix(&question.id(topics))?.split('~');
             names.next().filter(|it| it.is_empty())?;
             let down = names.map(|name| topics.nodes.iter().find(|it| *it == name).cloned());
             Some(Question { down: down.collect::<Option<_>>()?, ..question })

@@ -1,18 +1,15 @@
 //! Questions and answers, from the panel's commands to the lab's branches and its address.
 
-use super::asking::{Command, update};
-use super::draft::sentence;
-use super::plan::Plan;
-use super::question::Question;
-use super::search::Search;
-use super::topics::Family;
+use super::commands::{Command, update};
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::ask::grid::Column;
+use quorarium_core::ask::search::Search;
 use quorarium_core::find::reach::{Answer, Reach, Report};
 use quorarium_core::link::Link;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::render::target::Target;
-use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::session::open::open_scenario;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.
 const THREE: &str = "cluster raft S1 S2 S3
@@ -35,18 +32,15 @@ fn send(lab: &mut LabState, command: Command) {
 }
 
 /// Runs the search that is waiting for a worker, and returns its last report without telling the lab.
-fn work(lab: &mut LabState) -> Report {
-    let query = lab.explorer.asking.query.take();
-    let mut reach =
-        Reach::new(&query.unwrap_or_else(|| panic!("{:?}", lab.explorer.asking.draft.error)))
-            .unwrap();
+fn work(lab: &LabState) -> Report {
+    let mut reach = Reach::new(&search(lab).query).unwrap();
     while reach.step().ending.is_none() {}
     reach.report
 }
 
 /// Finishes the search, and returns its headline.
 fn finish(lab: &mut LabState) -> String {
-    while lab.explorer.asking.is_running() {
+    while lab.ask.is_running() {
         let report = work(lab);
         lab.hear_report(report);
         update(lab);
@@ -64,7 +58,7 @@ fn pick(lab: &mut LabState, id: &str) {
 }
 
 fn search(lab: &LabState) -> &Search {
-    lab.explorer.asking.search.as_ref().unwrap()
+    lab.ask.search.as_ref().unwrap_or_else(|| panic!("{:?}", lab.ask.draft.error))
 }
 
 fn lead_up(lab: &LabState) -> &str {
@@ -82,7 +76,7 @@ fn a_yes_opens_a_branch_and_the_next_question_is_about_the_same_state() {
     ask(&mut lab, "leader = S2");
     assert_eq!(finish(&mut lab), "Yes, in 4 steps");
     assert!(holds(&lab, "leader = S2") && lab.run.shown.branch() == "leader = S2");
-    assert_eq!(lab.explorer.asking.shown.as_ref().unwrap().steps.len(), 4);
+    assert_eq!(lab.ask.shown.as_ref().unwrap().steps.len(), 4);
     send(&mut lab, Command::Replay(0));
     assert!(lab.run.step() == 0 && lab.playback.is_playing);
 
@@ -90,8 +84,8 @@ fn a_yes_opens_a_branch_and_the_next_question_is_about_the_same_state() {
     assert_eq!(finish(&mut lab), "No, within these bounds");
     assert_eq!((lab.run.shown.branch(), lab.run.step()), ("main", 0));
     // S3 can win once another leader has brought its log up to date.
-    let ever = search(&lab).follow_up().unwrap();
-    pick(&mut lab, &ever.id(Family::Raft));
+    let ever = search(&lab).follow_up().unwrap().id(&lab.ask.topics);
+    pick(&mut lab, &ever);
     assert_eq!(finish(&mut lab), "Yes, in 9 steps");
 
     // The same schedule does not get a second branch.
@@ -108,7 +102,7 @@ fn a_stopped_search_ignores_a_late_no() {
     for stop in [Command::Stop, Command::Close] {
         let mut lab = lab(THREE);
         pick(&mut lab, "next-leader:S3");
-        let report = work(&mut lab);
+        let report = work(&lab);
         assert_eq!(report.answer(0), Answer::No);
         send(&mut lab, stop);
         lab.hear_report(report);
@@ -120,21 +114,9 @@ fn a_stopped_search_ignores_a_late_no() {
 fn a_mistake_keeps_the_text_and_starts_no_search() {
     let mut lab = lab(THREE);
     ask(&mut lab, " leader = S22 ");
-    let asking = &lab.explorer.asking;
-    assert!(asking.draft.error.as_ref().unwrap().contains("did you mean \"S2\"?"));
-    assert!(asking.draft.condition == " leader = S22 " && asking.query.is_none());
-}
-
-#[test]
-fn an_error_is_capitalized_unless_it_starts_with_a_word_of_the_condition() {
-    for (message, expected) in [
-        ("unknown node \"Z\"", "Unknown node \"Z\"."),
-        ("unexpected \"=\"", "Unexpected \"=\"."),
-        ("role can never hold that", "role can never hold that."),
-        ("count() cannot be nested", "count() cannot be nested."),
-    ] {
-        assert_eq!(sentence(Diagnostic::invalid(message), "count(role = Z) = = 1"), expected);
-    }
+    let state = &lab.ask;
+    assert!(state.draft.error.as_ref().unwrap().contains("did you mean \"S2\"?"));
+    assert!(state.draft.condition == " leader = S22 " && state.search.is_none());
 }
 
 #[test]
@@ -145,30 +127,12 @@ fn the_address_asks_the_same_question_again() {
     send(&mut first, Command::SetBound(1, 0));
     ask(&mut first, "leader = S3");
     assert_eq!(finish(&mut first), "Yes, in 2 steps");
-    assert_eq!(first.explorer.address, "&ask=leader%20%3D%20S3&bounds=10.0.1.1.0.0&start=1");
+    assert_eq!(first.ask.address, "&ask=leader%20%3D%20S3&bounds=10.0.1.1.0.0&start=1");
     let mut second = lab(&first.link().1.unwrap());
-    send(&mut second, Command::Link(first.explorer.address.clone()));
+    send(&mut second, Command::Link(first.ask.address.clone()));
     assert_eq!(finish(&mut second), "Yes, in 2 steps");
     assert_eq!(second.run.shown.fingerprint, first.run.shown.fingerprint);
     assert_eq!(second.run.shown.branches.len(), 2);
-}
-
-#[test]
-fn every_question_about_every_example_is_valid_and_not_yet_true() {
-    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
-        let mut lab = lab(&format!("cluster {protocol} 5\n"));
-        send(&mut lab, Command::Given);
-        lab.explorer.grid.borrow_mut().fill_in_example();
-        lab.start_from_grid(false);
-        update(&mut lab);
-        assert!(lab.run.session().set_up().contains("given S1 "), "{protocol}");
-        let (topics, world) = (&lab.explorer.asking.topics, lab.run.session().world());
-        let all = Question::all(topics);
-        assert!(all.len() >= 4, "{protocol}");
-        for (_, condition) in all.iter().flat_map(|it| Plan::of(it, topics, world).goals) {
-            assert!(!holds(&lab, &condition), "{condition}");
-        }
-    }
 }
 
 /// Question 2 of the Raft quiz in appendix A.1 of Ongaro's dissertation.
@@ -210,18 +174,18 @@ const ACCEPTED: &str =
 fn words_fill_the_menus_and_the_condition() {
     let mut lab = lab(LECTURE);
     send(&mut lab, Command::Words("can server 2 be elected next".into()));
-    assert_eq!(lab.explorer.asking.draft.condition, "nextLeader = S2");
+    assert_eq!(lab.ask.draft.condition, "nextLeader = S2");
     send(&mut lab, Command::Search);
     assert_eq!(finish(&mut lab), "Yes, in 3 steps");
     assert_eq!(search(&lab).title, "Can S2 win the next election?");
 
     // Either field takes both words and conditions.
     ask(&mut lab, "S1 is leader");
-    let asking = &lab.explorer.asking;
-    assert!(asking.query.is_none() && asking.draft.doubt.as_ref().unwrap().offers.len() == 2);
+    let state = &lab.ask;
+    assert!(state.search.is_none() && state.draft.doubt.as_ref().unwrap().offers.len() == 2);
     send(&mut lab, Command::Words("S1.term > S2.term".into()));
     send(&mut lab, Command::Search);
-    assert!(lab.explorer.asking.draft.error.as_ref().unwrap().contains("\"currentTerm\""));
+    assert!(lab.ask.draft.error.as_ref().unwrap().contains("\"currentTerm\""));
 }
 
 #[test]
@@ -230,12 +194,12 @@ fn an_answer_and_a_late_report_disappear_when_the_question_changes() {
     for change in [Command::Words("t".into()), Command::Type("x".into()), choose] {
         let mut lab = lab(LECTURE);
         pick(&mut lab, "next-leader:S1");
-        let report = work(&mut lab);
+        let report = work(&lab);
         lab.hear_report(report.clone());
         send(&mut lab, change);
         lab.hear_report(report);
-        assert!(lab.explorer.asking.search.is_none());
-        assert_eq!(lab.explorer.address, "&ask=");
+        assert!(lab.ask.search.is_none());
+        assert_eq!(lab.ask.address, "&ask=");
     }
 }
 
@@ -266,7 +230,7 @@ fn the_address_of_a_question_reopens_its_sentence() {
     pick(&mut first, "next-leader:S3~S2");
     assert_eq!(finish(&mut first), "Yes, in 5 steps");
     let mut second = lab(&first.link().1.unwrap());
-    send(&mut second, Command::Link(first.explorer.address.clone()));
+    send(&mut second, Command::Link(first.ask.address.clone()));
     assert_eq!(finish(&mut second), "Yes, in 5 steps");
     assert_eq!(search(&second).title, "Can S3 win the next election if S2 stays down?");
     assert_eq!(second.run.shown.fingerprint, first.run.shown.fingerprint);
@@ -277,11 +241,11 @@ fn deeper_bounds_belong_to_one_question() {
     let mut lab = lab(LECTURE);
     pick(&mut lab, "vote-for:S1:S2");
     assert_eq!(finish(&mut lab), "No, within these bounds");
-    let usual = search(&lab).bounds;
+    let usual = search(&lab).query.bounds;
     send(&mut lab, Command::Deeper);
-    assert_eq!(search(&lab).bounds.steps, usual.steps + 2);
+    assert_eq!(search(&lab).query.bounds.steps, usual.steps + 2);
     pick(&mut lab, "vote-for:S2:S1");
-    assert_eq!(search(&lab).bounds, usual);
+    assert_eq!(search(&lab).query.bounds, usual);
 }
 
 #[test]
@@ -318,32 +282,46 @@ fn the_bounds_of_a_question_leave_room_for_its_plain_answer() {
 }
 
 #[test]
-fn a_condition_with_a_constant_result_is_rejected_with_the_reason() {
-    let session =
-        quorarium_core::session::open::open_scenario("cluster raft S1 S2 S3").unwrap().session;
-    for (condition, says) in [
-        ("S1.log[0] = 1", "indexes start at 1"),
-        ("S1.log[0] != 1", "indexes start at 1"),
-        ("committed contains y=2", "no client sends y=2"),
-    ] {
-        assert!(session.read_goal(condition).unwrap_err().message.contains(says), "{condition}");
-    }
-    assert!(session.read_goal("committed contains x=2 or S1.state[x] = 1").is_ok());
-}
-
-#[test]
 fn a_saved_question_comes_back_with_its_words_and_its_bounds() {
     let mut first = lab(THREE);
     send(&mut first, Command::Words("can S2 win the next election".into()));
     send(&mut first, Command::SetBound(0, 7));
-    let asking = &first.explorer.asking;
-    assert!(asking.is_unsaved);
+    let state = &first.ask;
+    assert!(state.is_unsaved);
 
     let mut second = lab(THREE);
-    send(&mut second, Command::Resume(asking.draft.record(&asking.topics).to_string()));
+    send(&mut second, Command::Resume(state.draft.record(&state.topics).to_string()));
 
-    let resumed = &second.explorer.asking;
+    let resumed = &second.ask;
     assert_eq!(resumed.draft.words, "can S2 win the next election");
     assert_eq!(resumed.draft.id(&resumed.topics), "next-leader:S2");
     assert_eq!(resumed.bounds().steps, 7);
+}
+
+#[test]
+fn the_lab_starts_from_the_grid_and_keeps_what_was_typed() {
+    let mut lab = LabState::new(open_scenario("cluster paxos 3\nseed 7").unwrap().session);
+    let shared = lab.ask.grid.clone();
+    lab.open_grid();
+    shared.borrow_mut().type_in((0, Column::Value(1)), "(10, X)");
+    shared.borrow_mut().type_in((1, Column::Value(0)), "ten");
+    lab.start_from_grid(false);
+    assert!(shared.borrow().is_open && !lab.run.session().set_up().contains("given"));
+    shared.borrow_mut().is_open = false;
+
+    lab.open_grid();
+    shared.borrow_mut().type_in((1, Column::Value(0)), "10");
+    shared.borrow_mut().type_in((2, Column::Down), "on");
+    lab.start_from_grid(false);
+    let scenario = lab.run.session().to_scenario();
+    assert!(
+        scenario.ends_with("seed 7\ngiven A1 accepted=10:X\ngiven A2 promised=10\ncrash A3\n"),
+        "{scenario}"
+    );
+    lab.open_grid();
+    assert_eq!(shared.borrow().rows[0].text(Column::Value(1)), "(10, X)");
+
+    lab.stash_and_open(open_scenario("cluster zab 3\nB: 1.1").unwrap().session);
+    lab.open_grid();
+    assert_eq!(shared.borrow().rows[1].text(Column::Entry(0)), "1.1");
 }

@@ -1,8 +1,9 @@
 //! Turns typed words into tokens. Synonyms get the same key, and so do the spellings of a node, an entry or a value.
 
-use crate::web::lab::tools::ask::topics::{Family, Topics, join_pairs};
-use quorarium_core::protocol::invariant::title;
-use quorarium_core::scenario::word::distance;
+use crate::ask::topics::{Topics, join_pairs};
+use crate::protocol::domain::Numbering;
+use crate::protocol::invariant::title;
+use crate::scenario::word::distance;
 
 /// Each line has a key, and then the words that stand for it. Words without a key do not change a question.
 const LEXICON: &str = "
@@ -147,7 +148,7 @@ pub fn of(text: &str, topics: &Topics) -> Vec<Token> {
 /// The words without their punctuation. Hyphens separate words, except in a name.
 fn split(text: &str, topics: &Topics) -> Vec<String> {
     let text = text.replace('’', "'").replace('←', "=");
-    let text = if topics.family == Family::Zab { join_pairs(&text, '.') } else { text };
+    let text = if has_zxids(topics) { join_pairs(&text, '.') } else { text };
     let words = text.split(|it: char| it.is_whitespace() || ",;?!()[]#\"“”`".contains(it));
     let is_name = |word: &str| {
         let mut names = topics.nodes.iter().chain(&topics.values);
@@ -156,6 +157,10 @@ fn split(text: &str, topics: &Topics) -> Vec<String> {
     let words = words.map(|it| it.trim_matches(['.', ':', '\'']));
     let parts = words.flat_map(|word| word.split(move |it| it == '-' && !is_name(word)));
     parts.filter(|it| !it.is_empty()).map(String::from).collect()
+}
+
+fn has_zxids(topics: &Topics) -> bool {
+    topics.protocol.numbering() == Some(Numbering::Zxid)
 }
 
 /// The length and the key of the invariant that these words begin with.
@@ -229,15 +234,9 @@ fn key(typed: &str, words: &[String], at: usize, last: Option<&Token>, topics: &
     if let Some(entry) = entries.find(|it| it.command.eq_ignore_ascii_case(word)) {
         return format!("command:{}", entry.command);
     }
-    let is_protocol = match topics.family {
-        Family::Raft => word == "raft",
-        Family::Paxos | Family::MultiPaxos => matches!(word, "paxos" | "multi" | "basic"),
-        Family::Zab => matches!(word, "zab" | "zookeeper"),
-        Family::Other => false,
-    };
     match concept(word) {
-        _ if is_protocol => String::new(),
-        _ if topics.family == Family::Zab && topics.entries.iter().any(|it| it.number == word) => {
+        _ if topics.protocol.names.contains(&word) => String::new(),
+        _ if has_zxids(topics) && topics.entries.iter().any(|it| it.number == word) => {
             format!("zxid:{word}")
         }
         Some(key) if word != "a" => key.into(),

@@ -1,39 +1,34 @@
-//! Keeps the cells in the browser's storage as they are typed, whether or not they form a state.
+//! Writes and reads the cells as they are typed, whether or not they form a state.
 
 use super::{Grid, Row};
-use crate::web::storage::saved_work;
-use quorarium_core::link::Query;
-use quorarium_core::protocol::digest::Digest;
-use quorarium_core::scenario::parse::parse_line;
+use crate::link::Query;
+use crate::protocol::digest::Digest;
+use crate::scenario::parse::parse_line;
 
 impl Grid {
     /// Each starting state has its own form, so that opening another scenario overwrites nothing.
-    fn form(&self) -> String {
+    pub fn form(&self) -> String {
         format!("grid/{:x}", Digest::of(self.source.as_str()))
     }
 
     /// True if the cells differ from the state that the run starts from.
-    pub(super) fn is_draft(&self) -> bool {
+    pub fn is_draft(&self) -> bool {
         self.scenario().0 != self.source
     }
 
-    pub(super) fn save(&self) {
+    /// The cells, for [`Grid::resume`].
+    pub fn record(&self) -> Query {
         let mut record = Query::default();
         record.push("members", &self.members);
         self.originals.iter().for_each(|name| record.push("original", name));
         self.kept.iter().for_each(|line| record.push("kept", &line.to_string()));
         self.rows.iter().for_each(|row| record.push("row", &row.record().to_string()));
 
-        saved_work().save_form(&self.form(), &record.to_string());
-    }
-
-    pub(super) fn forget_saved(&self) {
-        saved_work().save_form(&self.form(), "");
+        record
     }
 
     /// Fills the grid with what was last typed over the same starting state.
-    pub(super) fn resume(&mut self) {
-        let record = Query::parse(&saved_work().form(&self.form()));
+    pub fn resume(&mut self, record: &Query) {
         let Some(members) = record.parsed("members") else { return };
 
         self.members = members;

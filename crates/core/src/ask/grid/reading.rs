@@ -1,28 +1,30 @@
 //! Fills the grid from a scenario, or from pasted lines.
 
 use super::{Column, Grid, Layout, Place, Row};
-use crate::web::lab::tools::ask::topics::join_pairs;
-use quorarium_core::scenario::parse::{parse, parse_line};
-use quorarium_core::scenario::phrase::{GivenValue, NodeVerb};
-use quorarium_core::scenario::statement::{self, Statement};
-use quorarium_core::scenario::word::Word;
-use quorarium_core::session::Session;
-use quorarium_core::session::setup::meant_variables;
+use crate::ask::topics::{declared, join_pairs};
+use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::phrase::{GivenValue, NodeVerb};
+use crate::scenario::statement::{self, Statement};
+use crate::scenario::word::Word;
+use crate::session::Session;
+use crate::session::setup::meant_variables;
 
 impl Grid {
     /// The state that a run starts from, or `None` if its protocol has no grid.
-    pub(super) fn of(session: &Session) -> Option<Grid> {
+    pub fn of(session: &Session) -> Option<Grid> {
         Grid::of_text(session, &session.to_script(None))
     }
 
     /// Reads the set-up of a session's text, and the crashes that directly follow it.
     fn of_text(session: &Session, text: &str) -> Option<Grid> {
-        let (protocol, cluster) = (session.protocol(), session.world().cluster());
+        let cluster = session.world().cluster();
+        let mut roles = session.world().protocol().profile().member_roles.iter();
         let votes = |node: &_| cluster.role(*node).is_none_or(|role| role.sized);
         let names = cluster.founders().iter().filter(votes).map(|node| cluster.name(node));
         let mut grid = Grid {
-            protocol,
-            layout: Layout::of(protocol)?,
+            protocol: session.protocol(),
+            role: roles.find(|it| it.sized && !it.is_combined).map(|it| it.plural),
+            layout: declared(session.world()).grid?,
             rows: names.clone().map(Row::named).collect(),
             originals: names.map(String::from).collect(),
             members: cluster.members(),
@@ -71,7 +73,7 @@ impl Grid {
 
     /// Takes text that is pasted into a cell, and returns the cell to go on in. Returns `None` for text that belongs in that
     /// one row, and is simply typed.
-    pub(super) fn paste(&mut self, (first, column): Place, text: &str) -> Option<Place> {
+    pub fn paste(&mut self, (first, column): Place, text: &str) -> Option<Place> {
         let lines: Vec<&str> = text.lines().map(str::trim).filter(|it| !it.is_empty()).collect();
         let is_typed = |line: &str| {
             column == Column::Other || !line.contains([' ', '\t']) || read(line).is_none()
@@ -84,7 +86,7 @@ impl Grid {
             return Some(self.first_cell(0));
         }
         let (was_blank, mut named) = (self.is_blank(), Vec::new());
-        let sign = if self.protocol == "zab" { '.' } else { ':' };
+        let sign = self.layout.pair_sign;
         let all: Vec<_> = lines.iter().map(|line| read(&join_pairs(line, sign))).collect();
         let names: Vec<&str> = all.iter().flatten().flatten().filter_map(node_of).collect();
         let mut next = first;
@@ -127,8 +129,13 @@ impl Grid {
         Some(row)
     }
 
+    /// Fills a blank grid with a small state that shows the protocol's notation.
+    pub fn fill_in_example(&mut self) {
+        self.adopt(&format!("cluster {} 1 2 3\n{}", self.protocol, self.layout.example));
+    }
+
     /// Takes the nodes and the state of a whole scenario of the same protocol. Returns false if the text is not one.
-    pub(super) fn adopt(&mut self, text: &str) -> bool {
+    fn adopt(&mut self, text: &str) -> bool {
         let session = parse(text).ok().and_then(|scenario| Session::open(&scenario).ok());
         let new = session.and_then(|session| Grid::of_text(&session, text));
         let Some(mut new) = new.filter(|new| new.protocol == self.protocol) else { return false };

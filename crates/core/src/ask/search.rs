@@ -1,20 +1,22 @@
-//! One search as the panel knows it, and the words for its answer.
+//! One search for a question, and the words for its answer.
 
+use super::draft::Draft;
 use super::lead_up;
+use super::plan::Plan;
 use super::question::{Predicate, Question, Subject};
-use quorarium_core::find::reach::{Answer, Bounds, Ending, Report};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::scenario::parse::parse_statement;
-use quorarium_core::session::Session;
-use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
-use quorarium_core::session::open::open_scenario;
-use quorarium_core::wording::and_list;
+use super::topics::Topics;
+use crate::find::reach::bounds::assumptions;
+use crate::find::reach::{Answer, Bounds, Ending, Query, Report};
+use crate::language::tr;
+use crate::protocol::headline::capitalised;
+use crate::protocol::value::grouped;
+use crate::scenario::parse::parse_statement;
+use crate::session::Session;
+use crate::session::bookmark::{Bookmark, BranchPoint};
+use crate::session::open::open_scenario;
+use crate::wording::and_list;
 
 pub struct Search {
-    /// Counts the searches of a lab.
-    pub number: u32,
     /// The question, unless a condition was typed.
     pub question: Option<Question>,
     /// The question as a sentence, or else the condition.
@@ -24,17 +26,18 @@ pub struct Search {
     /// Each condition, after the node, entry or value that it is about.
     pub goals: Vec<(Subject, String)>,
     /// For entries from several logs, the node that has each of them.
-    pub owners: Vec<String>,
-    pub bounds: Bounds,
+    owners: Vec<String>,
+    /// What the model checker is asked, and within which bounds.
+    pub query: Query,
     /// The bounds with which the search goes on after a No.
-    pub wider: Option<Bounds>,
+    wider: Option<Bounds>,
     /// The bounds and the other assumptions, in words.
     pub scope: String,
     /// What the question means in this state, if the sentence alone could mislead.
     pub meaning: String,
     /// Where it starts.
     pub from: BranchPoint,
-    pub start: Start,
+    start: Start,
     pub report: Report,
     /// For each condition that has a schedule, what happens in it.
     pub lead_ups: Vec<Option<String>>,
@@ -42,16 +45,16 @@ pub struct Search {
 }
 
 /// The run up to the start of a search, and the statements that bring about the question's premise.
-pub struct Start {
-    pub scenario: String,
+struct Start {
+    scenario: String,
     premise: Vec<String>,
     /// The number of steps that those statements take.
     steps: u64,
 }
 
 impl Start {
-    /// Also returns the scenario from whose end the worker searches, and its fingerprint.
-    pub fn new(session: &Session, down: &[String]) -> Result<(Start, String, u64), String> {
+    /// Also returns the scenario from whose end the search starts, and its fingerprint.
+    fn new(session: &Session, down: &[String]) -> Result<(Start, String, u64), String> {
         let mut start = Start { scenario: session.to_scenario(), premise: Vec::new(), steps: 0 };
         if down.is_empty() {
             let scenario = start.scenario.clone();
@@ -85,6 +88,42 @@ pub struct Row {
 }
 
 impl Search {
+    /// Prepares the search for a draft, from the current step of a session.
+    pub fn new(
+        session: &Session,
+        topics: &Topics,
+        draft: &Draft,
+        plan: Plan,
+    ) -> Result<Search, String> {
+        let Plan { goals, bounds: suited, wider, repairs } = plan;
+        let bounds = draft.bounds.unwrap_or(suited);
+        let question = draft.question.as_ref();
+
+        let down = question.map_or(&[][..], |it| &it.down);
+        let (start, scenario, fingerprint) = Start::new(session, down)?;
+        let conditions = goals.iter().map(|(_, condition)| condition.clone()).collect();
+
+        let world = session.world();
+        let limits = bounds.sentences(world.protocol().profile().workload);
+
+        Ok(Search {
+            question: question.cloned(),
+            title: question.map_or(draft.condition.clone(), |it| it.sentence(topics)),
+            id: draft.id(topics),
+            owners: topics.owners(goals.iter().filter_map(|(subject, _)| subject.entry())),
+            goals,
+            query: Query { scenario, fingerprint, conditions, bounds, repairs },
+            wider: wider.filter(|_| bounds == suited && !draft.has_own_bounds),
+            scope: format!("{limits} {}", assumptions(world, bounds, repairs)),
+            meaning: question.map(|it| meaning(it, topics, bounds)).unwrap_or_default(),
+            from: BranchPoint::of(session),
+            start,
+            report: Report::default(),
+            lead_ups: Vec::new(),
+            is_running: true,
+        })
+    }
+
     pub fn place(&self) -> Bookmark {
         Bookmark { branch: self.from.branch.clone(), step: self.from.at.step }
     }
@@ -93,7 +132,7 @@ impl Search {
         self.question.as_ref().is_some_and(Question::is_list)
     }
 
-    /// Takes a report of the worker, and sums up its new schedules.
+    /// Takes a report of the model checker, and sums up its new schedules.
     pub fn hear(&mut self, mut report: Report) {
         self.lead_ups.resize(self.goals.len(), None);
         let mut copy = None;
@@ -120,6 +159,11 @@ impl Search {
         !self.answered(|it| it == Answer::No).is_empty()
     }
 
+    /// The bounds with which the question should be asked again, because this No says too little.
+    pub fn wider_bounds(&self) -> Option<Bounds> {
+        self.wider.filter(|_| self.says_no())
+    }
+
     /// The question to try after a No about the next election.
     pub fn follow_up(&self) -> Option<Question> {
         let question = self.question.clone().filter(|it| it.subject != Subject::AnyNode)?;
@@ -133,7 +177,7 @@ impl Search {
     }
 
     /// Names the nodes, entries or values of some conditions.
-    fn names(&self, conditions: &[usize]) -> String {
+    pub fn names(&self, conditions: &[usize]) -> String {
         let index = |at: &usize| self.goals[*at].0.entry().map(|it| it.index);
         let is_next = |a: &usize, b: &usize| {
             index(a).zip(index(b)).is_some_and(|(a, b)| a + 1 == b)
@@ -266,4 +310,35 @@ impl Search {
 
 fn is_yes(answer: Answer) -> bool {
     matches!(answer, Answer::Yes(_) | Answer::AlreadyTrue)
+}
+
+/// Explains what the search takes a question to mean, where the sentence leaves that open.
+fn meaning(question: &Question, topics: &Topics, bounds: Bounds) -> String {
+    if let (Subject::WhichValues, Some(name)) = (&question.subject, &topics.new_value) {
+        return tr!("The value {name} stands for any value that has not been proposed yet.", name);
+    }
+    let is_led = topics.leaders.iter().any(|it| !question.down.contains(it));
+    let meaning = match (&question.subject, &question.predicate) {
+        (_, Predicate::WinNext | Predicate::VoteFor(_))
+            if is_led && bounds.heartbeats == 0 && topics.protocol.vote().is_some() =>
+        {
+            tr!(
+                "This assumes that the current leader sends no further entries before that election."
+            )
+        }
+        (_, Predicate::SafeToApply) => tr!(
+            "An entry is safe to apply only if every future leader has it, so the search tries to elect a leader without it."
+        ),
+        (Subject::Entry(_) | Subject::WhichEntries, Predicate::Lost) => {
+            tr!("An entry is lost if a leader does not have it, because that leader overwrites it.")
+        }
+        (_, Predicate::LeadAtOnce) => {
+            tr!("This includes a stale leader that has not yet heard of its successor.")
+        }
+        _ => "",
+    };
+    match topics.nodes.get(topics.newest).filter(|_| question.predicate == Predicate::SafeToApply) {
+        Some(name) => format!("{} {meaning}", tr!("These are the entries in {name}'s log.", name)),
+        None => meaning.into(),
+    }
 }

@@ -1,9 +1,9 @@
 //! Opens the run behind a Yes as a branch of the lab.
 
-use super::question::{Predicate, Subject};
-use super::search::Search;
-use super::topics::{Family, Topics};
 use crate::web::lab::state::LabState;
+use quorarium_core::ask::question::{Predicate, Subject};
+use quorarium_core::ask::search::Search;
+use quorarium_core::ask::topics::Topics;
 use quorarium_core::find::reach::{Answer, Schedule};
 use quorarium_core::language::tr;
 use quorarium_core::render::emphasis::Emphasis;
@@ -39,24 +39,24 @@ impl LabState {
         let is_here = |it: &Shown| {
             (&*it.end.branch, it.end.step) == (self.run.shown.branch(), self.run.shown.last_step)
         };
-        self.explorer.asking.shown.as_ref().is_some_and(is_here)
+        self.ask.shown.as_ref().is_some_and(is_here)
     }
 
     /// Where the next search starts, if that is not the current step. While an answer is shown, the next question is about
     /// the same state as the last one.
     pub(super) fn earlier_start(&self) -> Option<(Bookmark, &World)> {
-        let goes_back = self.is_on_answer() && !self.explorer.asking.starts_here;
+        let goes_back = self.is_on_answer() && !self.ask.starts_here;
         self.run.session().fork().filter(|_| goes_back)
     }
 
     /// The state from which the next search starts.
-    pub(super) fn search_world(&self) -> &World {
+    pub(crate) fn search_world(&self) -> &World {
         self.earlier_start().map_or(self.run.session().world(), |(_, world)| world)
     }
 
     /// What the picture emphasizes while it shows an answer.
-    pub(super) fn answer_emphasis(&self) -> Emphasis {
-        let shown = self.explorer.asking.shown.as_ref();
+    pub(crate) fn answer_emphasis(&self) -> Emphasis {
+        let shown = self.ask.shown.as_ref();
         let shown = shown.filter(|_| self.view_options.is_exploring && self.is_on_answer());
         shown.map(|it| it.emphasis.clone()).unwrap_or_default()
     }
@@ -79,7 +79,7 @@ impl LabState {
         let last = self.run.shown.last_step;
         let end = self.run.session_mut().at_step(last, Session::fingerprint);
 
-        let mut schedules = self.explorer.asking.search.iter().flat_map(|it| &it.report.schedules);
+        let mut schedules = self.ask.search.iter().flat_map(|it| &it.report.schedules);
         let condition =
             schedules.position(|it| it.as_ref().is_some_and(|it| it.fingerprint == end));
         if condition.and_then(|it| self.show(it)).is_some() {
@@ -89,10 +89,11 @@ impl LabState {
 
     /// Goes to the end of the schedule for a condition, and returns the step at which it starts.
     pub(super) fn show(&mut self, condition: usize) -> Option<u64> {
-        let asking = &self.explorer.asking;
-        let search = asking.search.as_ref()?;
+        let ask = &self.ask;
+        let search = ask.search.as_ref()?;
         let Answer::Yes(schedule) = search.report.answer(condition) else { return None };
-        let (number, start) = (search.number, search.from.at.step);
+        let number = ask.count;
+        let start = search.from.at.step;
         let (subject, name) = (search.goals[condition].0.clone(), branch_name(search, condition));
         let predicate = search.question.as_ref().map(|it| it.predicate.clone());
         let opened = open_schedule(self.run.session_mut(), &search.from, schedule, &name);
@@ -109,9 +110,9 @@ impl LabState {
             (line.event.step, says.to_string(), why.to_string())
         });
         let (steps, emphasis) = (steps.collect(), emphasis(predicate.as_ref(), &topics));
-        let asking = &mut self.explorer.asking;
-        asking.shown = Some(Shown { search: number, condition, end, steps, emphasis });
-        asking.starts_here = false;
+        let ask = &mut self.ask;
+        ask.shown = Some(Shown { search: number, condition, end, steps, emphasis });
+        ask.starts_here = false;
         Some(start)
     }
 }
@@ -133,13 +134,13 @@ fn cell(subject: &Subject, topics: &Topics) -> Option<Target> {
     Some(Target::Cell(topics.owner(entry)?, entry.index))
 }
 
-/// The last terms and the lengths of the logs decide a Raft election, so its picture counts votes, and shows whole logs
-/// without their commands.
+/// The last terms and the lengths of the logs decide who gets a vote, so the picture of such an
+/// election counts votes, and shows whole logs without their commands.
 fn emphasis(predicate: Option<&Predicate>, topics: &Topics) -> Emphasis {
     use Predicate::{EverLead, Lost, SafeToApply, VoteFor, WinNext};
     let is_election =
         matches!(predicate, Some(WinNext | EverLead | VoteFor(_) | Lost | SafeToApply));
-    if !is_election || topics.family != Family::Raft {
+    if !is_election || topics.protocol.vote().is_none() {
         return Emphasis::default();
     }
     let mut emphasis = Emphasis::parse("votes", &[]).unwrap_or_default();

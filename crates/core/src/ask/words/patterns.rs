@@ -1,7 +1,7 @@
 //! The words with which people ask each question, as keys of tokens.
 
-use crate::web::lab::tools::ask::question::{Predicate, Question, Subject};
-use crate::web::lab::tools::ask::topics::{Entry, Family, Topics};
+use crate::ask::question::{Predicate, Question, Subject};
+use crate::ask::topics::{Entry, Topics};
 
 /// One way to ask a question.
 pub struct Pattern {
@@ -32,7 +32,7 @@ pub fn of(question: &Question, topics: &Topics) -> Vec<Pattern> {
         let allows = [keys(allows, ' '), described.clone(), vec!["can".into()]].concat();
         Pattern { needs, allows, is_exact }
     };
-    texts(question, topics.family).iter().map(|it| pattern(it)).collect()
+    texts(question, topics).iter().map(|it| pattern(it)).collect()
 }
 
 /// The keys of which one has to name a subject, and the keys that can describe it.
@@ -68,7 +68,7 @@ fn of_entry(entry: &Entry, topics: &Topics) -> (Vec<String>, Vec<String>) {
 }
 
 /// Each text has the groups that a pattern needs, and after a slash the keys that it allows. A tilde marks an inexact one.
-fn texts(Question { subject, predicate, .. }: &Question, family: Family) -> Vec<String> {
+fn texts(Question { subject, predicate, .. }: &Question, topics: &Topics) -> Vec<String> {
     let texts: &[&str] = match (subject, predicate) {
         (Subject::AnyNode, _) => &["elected|win leader|any|node / new next election get ever"],
         (_, Predicate::WinNext) => &[
@@ -100,7 +100,7 @@ fn texts(Question { subject, predicate, .. }: &Question, family: Family) -> Vec<
         }
         (_, Predicate::SafeToApply) => &["safe|apply / committed fact", "~ committed"],
         (Subject::WhichEntries, _) => &["lost|overwritten / get ever"],
-        (Subject::Entry(_), Predicate::Overwritten) if family == Family::MultiPaxos => {
+        (Subject::Entry(_), Predicate::Overwritten) if topics.protocol.has_slots() => {
             &["overwritten|lost|change / get ever", "~ safe|fact|sure safe|chosen|committed"]
         }
         (_, Predicate::Overwritten) => &["overwritten|change / get ever"],

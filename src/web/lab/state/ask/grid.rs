@@ -1,20 +1,20 @@
 //! Opens the grid on the lab's run, and starts a new run from it.
 
-use super::Grid;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::Origin;
 use crate::web::lab::state::story::StoryTab;
+use quorarium_core::ask::grid::Grid;
 use quorarium_core::language::tr;
 
 impl LabState {
     /// Opens the grid, with what the reader last typed unless the run starts from another state by now. A protocol without a
     /// grid gets the text editor.
-    pub(in crate::web::lab::tools::ask) fn open_grid(&mut self) {
+    pub(crate) fn open_grid(&mut self) {
         self.pause();
         let Some(fresh) = Grid::of(self.run.session()) else {
             return self.show_story(StoryTab::Text);
         };
-        let mut grid = self.explorer.grid.borrow_mut();
+        let mut grid = self.ask.grid.borrow_mut();
         if grid.source != fresh.source {
             *grid = fresh;
         }
@@ -22,8 +22,8 @@ impl LabState {
     }
 
     /// Replaces the run with one that starts from the grid, unless the grid has a problem. The old run can be restored.
-    pub(in crate::web::lab::tools::ask) fn start_from_grid(&mut self, edits_text: bool) {
-        let shared = self.explorer.grid.clone();
+    pub(crate) fn start_from_grid(&mut self, edits_text: bool) {
+        let shared = self.ask.grid.clone();
         let mut grid = shared.borrow_mut();
         let Some(session) = grid.open() else { return };
         let mut text = grid.scenario().0;
@@ -44,18 +44,5 @@ impl LabState {
         if edits_text {
             self.show_story(StoryTab::Text);
         }
-    }
-}
-
-impl Grid {
-    /// Fills a blank grid with a small state that shows the protocol's notation.
-    pub(in crate::web::lab::tools::ask) fn fill_in_example(&mut self) {
-        let state = match self.protocol {
-            "paxos" => "1: promised=12 accepted=10:X\n2: promised=12 accepted=11:Y\n3: promised=11",
-            "multi-paxos" => "1: 1:x=1 1:y=1\n2: 1:x=1 promised=2\n3: promised=2",
-            "zab" => "1: lastZxid=1.3\n2: lastZxid=1.2\n3: lastZxid=1.1",
-            _ => "1: 1 2 3\n2: 1 2\n3: 1 currentTerm=3 votedFor=S1",
-        };
-        self.adopt(&format!("cluster {} 1 2 3\n{state}", self.protocol));
     }
 }

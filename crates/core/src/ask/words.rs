@@ -9,10 +9,10 @@ mod tests;
 mod tokens;
 
 use super::question::{Predicate, Question, Subject};
-use super::topics::{Family, Topics};
+use super::topics::Topics;
+use crate::language::tr;
+use crate::wording::and_list;
 use patterns::Pattern;
-use quorarium_core::language::tr;
-use quorarium_core::wording::and_list;
 use tokens::{Token, has};
 
 /// The maximum number of questions that are offered.
@@ -68,7 +68,7 @@ pub fn read(text: &str, topics: &Topics) -> Reading {
     let offer = |Fit { mut question, .. }: Fit| {
         // A node that stays down keeps its entry, although the cluster has lost it.
         if question.predicate == Predicate::Overwritten && !down.is_empty() {
-            if topics.family == Family::MultiPaxos {
+            if topics.protocol.has_slots() {
                 return question;
             }
             question.predicate = Predicate::Lost;
@@ -199,11 +199,11 @@ fn note(tokens: &[Token], fits: &[Fit], has_premise: bool, topics: &Topics) -> S
     };
     let reason = if let Some(name) = tokens.iter().find(|it| it.key == "name") {
         let name = &name.typed;
-        match topics.family {
-            Family::Paxos => {
+        match topics.protocol.proposals {
+            Some(_) => {
                 tr!("No node has proposed or accepted “{name}”.", name)
             }
-            _ => {
+            None => {
                 let nodes = and_list(&topics.nodes);
                 tr!("No node or entry is called “{name}”. The nodes are {nodes}.", name, nodes)
             }

@@ -1,0 +1,82 @@
+//! The state of "Can this happen?", in which the reader asks the model checker whether a condition
+//! can become true.
+//!
+//! The lab itself uses only the queue, the address and `is_stale`. Only the panel calls the code in
+//! these modules, so that it is downloaded with the panel.
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod commands;
+mod grid;
+pub(crate) mod showing;
+#[cfg(test)]
+mod tests;
+
+use quorarium_core::ask::draft::Draft;
+use quorarium_core::ask::grid::Grid;
+use quorarium_core::ask::question::Question;
+use quorarium_core::ask::search::Search;
+use quorarium_core::ask::topics::Topics;
+use quorarium_core::assist::values::Values;
+use quorarium_core::find::reach::Bounds;
+use quorarium_core::session::bookmark::Bookmark;
+use showing::Shown;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The grid, which the lab keeps while it is closed, and which its dialog edits without redrawing
+/// the lab.
+pub(crate) type SharedGrid = Rc<RefCell<Grid>>;
+
+#[derive(Default)]
+pub(crate) struct Ask {
+    /// The commands that wait for the panel's code.
+    pub queue: Vec<String>,
+    /// The parameters that the panel adds to the lab's address, each after a `&`.
+    pub address: String,
+    /// True if another run has replaced the one that the answers are about.
+    pub is_stale: bool,
+    pub draft: Draft,
+    /// True once the saved question has been read.
+    pub is_resumed: bool,
+    /// True from a change of the draft until it has been saved.
+    pub is_unsaved: bool,
+    /// The bounds that suit the draft.
+    suited: Bounds,
+    pub edits_bounds: bool,
+    /// What questions can be about.
+    pub topics: Topics,
+    /// The questions that are suggested.
+    pub examples: Vec<Question>,
+    /// The values that completion shows.
+    pub values: Rc<Values>,
+    /// The fingerprint of the state that those three are about.
+    fingerprint: Option<u64>,
+    /// The search for the draft. It goes away as soon as the draft changes.
+    pub search: Option<Search>,
+    /// The number of searches so far, which identifies the latest one.
+    pub count: u32,
+    shown: Option<Shown>,
+    starts_here: bool,
+    /// The step of an answer that a link has opened, at which the lab stays during the search.
+    linked: Option<Bookmark>,
+    pub grid: SharedGrid,
+}
+
+impl Ask {
+    pub fn bounds(&self) -> Bounds {
+        self.draft.bounds.unwrap_or(self.suited)
+    }
+
+    pub fn is_running(&self) -> bool {
+        self.search.as_ref().is_some_and(|it| it.is_running)
+    }
+
+    /// The schedule that is shown, if it belongs to the search.
+    pub fn shown_answer(&self) -> Option<&Shown> {
+        self.shown.as_ref().filter(|it| self.search.is_some() && it.search == self.count)
+    }
+
+    fn stop(&mut self) {
+        self.search.iter_mut().for_each(|it| it.is_running = false);
+    }
+}

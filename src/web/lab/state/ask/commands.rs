@@ -1,0 +1,308 @@
+//! The commands of the panel: changing the question, starting and stopping its search, and keeping it in the address.
+
+use crate::web::action::Commands;
+use crate::web::action::commands::commands;
+use crate::web::lab::state::LabState;
+use quorarium_core::ask::draft::Draft;
+use quorarium_core::ask::plan::Plan;
+use quorarium_core::ask::question::Question;
+use quorarium_core::ask::search::Search;
+use quorarium_core::ask::topics::Topics;
+use quorarium_core::assist::values::Values;
+use quorarium_core::find::reach::{Bounds, Ending, Report};
+use quorarium_core::link;
+use quorarium_core::session::bookmark::Bookmark;
+use std::rc::Rc;
+
+commands! {
+    pub(crate) enum Command: "explore" {
+        Open = "open",
+        Close = "close",
+        /// The text of the field for words has changed.
+        Words(text: String) = "words",
+        /// The text of the condition has changed.
+        Type(text: String) = "type",
+        /// Puts the question with this name into the menus.
+        Choose(id: String) = "choose",
+        /// Asks the question with this name.
+        Ask(id: String) = "ask",
+        Search = "search",
+        Stop = "stop",
+        /// Shows or hides the fields of the bounds.
+        EditBounds = "bounds",
+        SetBound(index: usize, value: u8) = "bound",
+        /// Repeats the search with wider bounds.
+        Deeper = "deeper",
+        /// Repeats a search that has failed or stalled.
+        Retry = "retry",
+        /// Opens the schedule for one condition of the search.
+        Show(condition: usize) = "show",
+        /// Plays that schedule from its beginning.
+        Replay(condition: usize) = "replay",
+        /// Goes to a step of the schedule that is shown.
+        Visit(step: u64) = "visit",
+        /// Starts the next search at the current step, even if that is part of an answer.
+        StartHere = "here",
+        /// Opens the grid for the starting state.
+        Given = "given",
+        /// Asks the question in the parameters of an address.
+        Link(parameters: String) = "link",
+        /// Puts a saved question into the fields.
+        Resume(record: String) = "resume",
+    }
+}
+
+/// Runs the queued commands, and brings the menus and the address up to date.
+pub(crate) fn update(state: &mut LabState) {
+    if std::mem::take(&mut state.ask.is_stale) {
+        let ask = &mut state.ask;
+        ask.search = None;
+        ask.shown = None;
+        ask.fingerprint = None;
+
+        let draft = &mut ask.draft;
+        (draft.error, draft.doubt) = (None, None);
+        draft.bounds.take_if(|_| !draft.has_own_bounds);
+    }
+    // A question in a link waits for the link's run.
+    if state.sharing.is_opening {
+        return;
+    }
+    for words in std::mem::take(&mut state.ask.queue) {
+        if let Some(command) = Command::read(&words) {
+            state.read_topics();
+            state.run_ask_command(command);
+        }
+    }
+    if !state.view_options.is_exploring {
+        state.ask.stop();
+        return state.ask.address.clear();
+    }
+    // The topics read whole logs, so during playback they wait for a pause.
+    if !state.playback.is_playing || state.ask.fingerprint.is_none() {
+        state.read_topics();
+    }
+    state.ask.address = format!("&{}", state.question_parameters());
+}
+
+impl LabState {
+    fn run_ask_command(&mut self, command: Command) {
+        let ask = &mut self.ask;
+        match command {
+            Command::Open => {
+                let options = &mut self.view_options;
+                (options.is_exploring, options.story) = (true, None);
+                (options.panel, options.sheet) = (None, None);
+            }
+            Command::Close => self.view_options.is_exploring = false,
+            Command::Words(text) => self.redraft(|draft, topics| draft.type_words(&text, topics)),
+            Command::Type(text) => self.redraft(|draft, _| draft.type_condition(&text)),
+            Command::Choose(id) => self.choose(&id),
+            Command::Ask(id) => {
+                self.choose(&id);
+                self.ask_draft();
+            }
+            Command::Search => self.ask_draft(),
+            Command::Stop => ask.stop(),
+            Command::EditBounds => ask.edits_bounds ^= true,
+            Command::SetBound(index, value) => {
+                let mut values = ask.bounds().values();
+                values.get_mut(index).into_iter().for_each(|it| *it = value);
+                (ask.draft.bounds, ask.draft.has_own_bounds) = (Some(Bounds::of(values)), true);
+                ask.is_unsaved = true;
+            }
+            Command::Deeper => {
+                let Some(search) = &ask.search else { return };
+                let bounds =
+                    search.query.bounds.deeper(search.report.ending == Some(Ending::Exhausted));
+                self.search_again(bounds);
+            }
+            Command::Retry => {
+                let Some(bounds) = ask.search.as_ref().map(|it| it.query.bounds) else { return };
+                self.search_again(bounds);
+            }
+            Command::Show(condition) => _ = self.show(condition),
+            Command::Replay(condition) => {
+                if let Some(start) = self.show(condition) {
+                    self.playback.seek(&mut self.run, start);
+                    self.playback.toggle(&mut self.run);
+                }
+            }
+            Command::Visit(step) => {
+                let Some(condition) = ask.shown_answer().map(|it| it.condition) else { return };
+                if self.show(condition).is_some() {
+                    self.playback.seek(&mut self.run, step);
+                }
+            }
+            Command::StartHere => (ask.starts_here, ask.search) = (true, None),
+            Command::Given => self.open_grid(),
+            Command::Link(parameters) => self.follow_question(link::Query::parse(&parameters)),
+            Command::Resume(record) => {
+                ask.draft.resume(&link::Query::parse(&record), &ask.topics);
+                self.plan();
+            }
+        }
+    }
+
+    fn choose(&mut self, id: &str) {
+        self.redraft(|draft, topics| draft.choose(Question::named(id, topics)));
+    }
+
+    /// Changes the question, which ends its search and takes its answer away.
+    fn redraft(&mut self, change: impl FnOnce(&mut Draft, &Topics)) {
+        let ask = &mut self.ask;
+        change(&mut ask.draft, &ask.topics);
+        ask.is_unsaved = true;
+        ask.search = None;
+        self.plan();
+    }
+
+    /// Reads what questions can be about, if the next search would start from another state than before.
+    fn read_topics(&mut self) {
+        let world = self.search_world();
+        let fingerprint = Some(world.fingerprint());
+        if self.ask.fingerprint == fingerprint {
+            return;
+        }
+
+        let topics = Topics::of(world);
+        let values = Values::of(self.run.session().facts());
+        let ask = &mut self.ask;
+        let draft = &mut ask.draft;
+        let is_valid = |it: &Question| Question::named(&it.id(&topics), &topics).is_some();
+        let is_blank = draft.words.is_empty() && draft.condition.is_empty();
+        if ask.search.is_none() && draft.question.as_ref().map_or(is_blank, |it| !is_valid(it)) {
+            draft.choose(Question::first(&topics));
+        }
+        (ask.examples, ask.values) = (Question::examples(&topics), Rc::new(values));
+        (ask.topics, ask.fingerprint) = (topics, fingerprint);
+        self.plan();
+    }
+
+    /// Works out the conditions and the bounds of the draft, and shows them.
+    fn plan(&mut self) -> Plan {
+        let plan = self.ask.draft.plan(&self.ask.topics, self.search_world());
+
+        let ask = &mut self.ask;
+        if ask.draft.question.as_ref().is_some_and(|it| !it.is_list()) {
+            ask.draft.condition = plan.goals[0].1.clone();
+        }
+        ask.suited = plan.bounds;
+        plan
+    }
+
+    /// Starts a search for the draft, or shows why there can be none.
+    fn ask_draft(&mut self) {
+        self.pause();
+        self.read_topics();
+        let ask = &mut self.ask;
+        ask.search = None;
+        ask.linked = None;
+        if ask.draft.settle(&ask.topics) {
+            let plan = self.plan();
+            self.ask.draft.error = self.start_search(plan).err();
+        }
+    }
+
+    fn start_search(&mut self, plan: Plan) -> Result<(), String> {
+        plan.check(self.run.session())?;
+
+        if self.earlier_start().map(|(start, _)| start).is_some_and(|start| !self.go(&start)) {
+            return Ok(());
+        }
+
+        let ask = &mut self.ask;
+        ask.search = Some(Search::new(self.run.session(), &ask.topics, &ask.draft, plan)?);
+        ask.count += 1;
+        ask.shown = None;
+        Ok(())
+    }
+
+    /// Repeats the search from the same state, with other bounds.
+    fn search_again(&mut self, bounds: Bounds) {
+        let ask = &mut self.ask;
+        let Some(place) = ask.search.as_ref().map(Search::place) else { return };
+        (ask.draft.bounds, ask.starts_here) = (Some(bounds), true);
+        if self.go(&place) {
+            self.ask_draft();
+        }
+    }
+
+    /// Takes a report of the running search. A schedule is opened at once, unless the reader has moved on.
+    pub(crate) fn hear_report(&mut self, report: Report) {
+        let Some(search) = self.ask.search.as_mut().filter(|it| it.is_running) else {
+            return;
+        };
+        search.hear(report);
+        if let Some(bounds) = search.wider_bounds() {
+            let linked = self.linked_place();
+            self.search_again(bounds);
+            return self.stay_at(linked);
+        }
+        if !search.is_running && self.ask.linked == Some(self.run.place()) {
+            return self.show_current_branch();
+        }
+        let is_done = !search.is_running && !search.is_list();
+        if is_done && search.place() == self.run.place() && !self.playback.is_playing {
+            // With a new entry in the browser's history, Back would ask the question again and return here.
+            self.sharing.address.stay_in_entry();
+            self.show(0);
+        }
+    }
+
+    /// The step that a link has opened, unless the reader has left it.
+    fn linked_place(&self) -> Option<Bookmark> {
+        self.ask.linked.clone().filter(|it| *it == self.run.place())
+    }
+
+    /// Returns to a link's step after its search has been started from an earlier one.
+    fn stay_at(&mut self, linked: Option<Bookmark>) {
+        self.ask.linked = linked.filter(|place| self.go(place));
+    }
+
+    /// The address parameters that ask the question again. They include it only where it would be about the same state.
+    fn question_parameters(&self) -> link::Query {
+        let ask = &self.ask;
+        let is_answered =
+            (self.is_on_answer() && ask.shown_answer().is_some()) || self.linked_place().is_some();
+        let search = ask.search.as_ref().filter(|it| is_answered || it.place() == self.run.place());
+
+        let mut query = link::Query::default();
+        query.push("ask", search.map_or("", |it| &it.id));
+        if let Some(search) = search {
+            query.push("bounds", &search.query.bounds.print());
+            if is_answered {
+                query.push("start", &search.from.at.step.to_string());
+            }
+        }
+        query
+    }
+
+    fn follow_question(&mut self, mut query: link::Query) {
+        self.view_options.is_exploring = true;
+        let text = query.take_value("ask", |it| Some(it.to_string())).unwrap_or_default();
+        if text.is_empty() {
+            return;
+        }
+        // Without `start`, the link's step is where the search starts, and not a step of its answer.
+        let start = query.parsed::<u64>("start");
+        let linked = start.and(query.get("k")).map(|_| self.run.place());
+        if let Some(step) = start {
+            let fork =
+                self.run.session().fork().map(|(start, _)| start).filter(|it| it.step == step);
+            self.sharing.address.stay_in_entry();
+            self.go(&fork.unwrap_or(Bookmark { step, ..self.run.place() }));
+        }
+        self.read_topics();
+        self.redraft(|draft, topics| match Question::named(&text, topics) {
+            // After a reload, the reader's own words stay.
+            _ if draft.id(topics) == text => {}
+            Some(question) => draft.choose(Some(question)),
+            None => draft.type_condition(&text),
+        });
+        let draft = &mut self.ask.draft;
+        (draft.bounds, draft.has_own_bounds) = (query.take_value("bounds", Bounds::parse), false);
+        self.ask_draft();
+        self.stay_at(linked);
+    }
+}
