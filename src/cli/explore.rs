@@ -33,9 +33,12 @@ const SMALL_MAX: usize = 700_000;
 pub struct Arguments {
     /// A scenario file or the name of a built-in scenario. The search starts from its final state, and checks its `always` and `never` lines as well as the invariants.
     file: PathBuf,
-    /// Search only for this condition, as "Can this happen?" does, and with its default bounds. This is much faster than checking everything. Can be repeated.
-    #[arg(long, value_name = "CONDITION", conflicts_with_all = ["syncs", "coarse", "no_symmetry", "invariant"])]
+    /// Answer one question of "Can this happen?" instead of checking everything, which is much faster. Give its name in links, such as next-leader, be-lost or ever-leader:B, or else a condition. A named question has the lab's default bounds, and an unknown name lists the questions. Can be repeated.
+    #[arg(long, value_name = "QUESTION", conflicts_with_all = ["syncs", "coarse", "no_symmetry", "invariant"])]
     ask: Vec<String>,
+    /// Print one JSON object for each --ask.
+    #[arg(long, requires = "ask", conflicts_with_all = ["out", "syncs", "coarse", "no_symmetry", "invariant"])]
+    json: bool,
     /// The maximum number of steps in a schedule.
     #[arg(long)]
     depth: Option<usize>,
@@ -81,12 +84,12 @@ struct Most {
     /// The maximum number of heartbeats in a schedule.
     #[arg(long)]
     heartbeats: Option<u8>,
-    /// The maximum number of crashes in a schedule.
-    #[arg(long, default_value_t = 0)]
-    crashes: u8,
-    /// The maximum number of duplicated messages in a schedule.
-    #[arg(long, default_value_t = 0)]
-    duplicates: u8,
+    /// The maximum number of crashes in a schedule. The default is 0, unless a named question needs one.
+    #[arg(long)]
+    crashes: Option<u8>,
+    /// The maximum number of duplicated messages in a schedule. The default is 0, unless a named question needs one.
+    #[arg(long)]
+    duplicates: Option<u8>,
 }
 
 impl Arguments {
@@ -135,7 +138,13 @@ impl Arguments {
         let Most { timeouts, heartbeats, requests, crashes, duplicates } = self.most;
         Ok(Question {
             harms,
-            bounds: Bounds { timeouts, heartbeats, requests, crashes: Some(crashes), duplicates },
+            bounds: Bounds {
+                timeouts,
+                heartbeats,
+                requests,
+                crashes: crashes.or(Some(0)),
+                duplicates: duplicates.unwrap_or(0),
+            },
             has_syncs: self.syncs,
             is_coarse: self.coarse,
             ignores_symmetry: self.no_symmetry,

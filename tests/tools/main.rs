@@ -10,6 +10,7 @@ mod program;
 #[path = "../support/serving.rs"]
 mod serving;
 
+mod ask;
 mod class_lists;
 mod cli;
 mod deprecated;

@@ -1,8 +1,12 @@
 //! Questions and answers, from the panel's commands to the lab's branches and its address.
 
+#[path = "../../../../../tests/support/answers.rs"]
+mod answers;
+
 use super::commands::{Command, update};
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::ask::grid::Column;
 use quorarium_core::ask::search::Search;
 use quorarium_core::find::reach::{Answer, Reach, Report};
@@ -163,12 +167,17 @@ fn a_partition_or_a_pause_does_not_make_an_entry_safe() {
     }
 }
 
-/// The logs from lecture 6 of MIT's course, in which S1 cannot be the next leader.
-const LECTURE: &str =
-    "cluster raft S1 S2 S3\ngiven S1 log=[5 6 7]\ngiven S2 log=[5 8]\ngiven S3 log=[5 8]\n";
+#[test]
+fn a_question_gets_the_answer_and_the_bounds_of_the_command_line() {
+    for (scenario, name, headline, bounds) in ANSWERS {
+        let mut lab = lab(scenario);
+        pick(&mut lab, name);
+        let found = finish(&mut lab);
 
-const ACCEPTED: &str =
-    "cluster paxos 3\ngiven A1 accepted=1.P1:X\ngiven A2 accepted=2.P2:Y\ngiven A3 promised=2.P2\n";
+        assert!(found.starts_with(headline), "{name}: {found}");
+        assert_eq!(search(&lab).query.bounds.print(), bounds, "{name}");
+    }
+}
 
 #[test]
 fn words_fill_the_menus_and_the_condition() {
@@ -205,7 +214,6 @@ fn an_answer_and_a_late_report_disappear_when_the_question_changes() {
 
 #[test]
 fn a_yes_says_what_had_to_happen_first() {
-    let forgetful = "cluster raft 3\nrule off raft.persist-vote\n";
     for (text, id, says) in [
         (
             LECTURE,
@@ -215,7 +223,7 @@ fn a_yes_says_what_had_to_happen_first() {
         (THREE, "ever-leader:S3", "and replicates its log to S3. Then S3 is elected"),
         (ACCEPTED, "be-chosen:X", "adopts X from a Promise. Then a quorum accepts X."),
         ("cluster zab 3\ngiven A history=[1.1:x=1]\n", "next-leader:A", "A is elected."),
-        (forgetful, "leaders-in-one-term", "goes down and restarts"),
+        (FORGETFUL, "leaders-in-one-term", "goes down and restarts"),
     ] {
         let mut lab = lab(text);
         pick(&mut lab, id);
