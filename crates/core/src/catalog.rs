@@ -49,6 +49,7 @@ macro_rules! service {
                 })
             },
         )
+        .with_facts(&<$service>::PROFILE)
     }};
 }
 
@@ -87,6 +88,13 @@ pub fn own_rules(protocol: &dyn AnyProtocol) -> Vec<&'static Rule> {
         owner.is_some_and(|it| it.name != *name) && !is_custom(name)
     };
     rules.iter().copied().filter(|rule| !is_borrowed(rule)).collect()
+}
+
+/// The profile of the protocol or the service with this name. Any other name, and one whose code is
+/// not here, gets a profile that declares nothing.
+pub(crate) fn profile_of(name: &str) -> &'static Profile {
+    let protocol = find_protocol(name).and_then(ProtocolEntry::protocol);
+    protocol.map_or(&Profile::PLAIN, |it| it.profile())
 }
 
 /// The protocol or the service with this name. It also finds the protocols for a learner's own code, which are not listed.

@@ -12,6 +12,7 @@ pub mod cluster;
 pub mod code;
 pub mod command;
 pub mod consequence;
+mod defaults;
 #[doc(hidden)]
 pub mod deferred;
 pub mod design_choice;
@@ -24,6 +25,7 @@ pub mod given;
 pub mod headline;
 pub mod inspect;
 pub mod invariant;
+pub mod leadership;
 pub mod lies;
 #[doc(hidden)]
 pub mod list;
@@ -44,10 +46,13 @@ pub mod snapshot;
 pub mod sort;
 pub mod theory;
 pub mod time;
+pub mod timers;
 pub(crate) mod tracking;
 #[doc(hidden)]
 pub mod transaction;
 pub mod value;
+pub mod variables;
+pub mod words;
 
 pub use crate::deprecated::protocol::*;
 
@@ -274,13 +279,6 @@ pub struct NodeStatus {
     pub epoch: Epoch,
     /// True if it leads.
     pub leads: bool,
-}
-
-impl NodeStatus {
-    /// True if it has won an election. A ZAB server leads only later, once it has synchronized a quorum.
-    pub(crate) fn is_elected(self) -> bool {
-        self.leads || self.role == "leading"
-    }
 }
 
 /// A message, as everything outside the protocol sees it.

@@ -33,7 +33,8 @@ pub use crate::deprecated::protocols::*;
 
 use crate::protocol::about::About;
 use crate::protocol::erased::{AnyProtocol, Erased};
-use crate::protocol::profile::Workload;
+use crate::protocol::lies::Field;
+use crate::protocol::profile::{Picture, Profile, Workload};
 use crate::protocol::questions::Questions;
 use crate::protocol::theory::Theory;
 use crate::protocol::{Message, Protocol};
@@ -53,6 +54,8 @@ pub struct ProtocolEntry {
     /// The protocol that it runs on, if it is a service.
     pub on: Option<&'static str>,
     lab_size: u8,
+    picture: Picture,
+    has_components: bool,
     /// Its code, if that is part of the program.
     built_in: Option<&'static dyn AnyProtocol>,
     /// Its code, once it is fetched.
@@ -92,6 +95,8 @@ impl ProtocolEntry {
             leads: true,
             on,
             lab_size: 5,
+            picture: Picture::Ring,
+            has_components: false,
             built_in,
             fetched: OnceLock::new(),
             fetch,
@@ -113,10 +118,32 @@ impl ProtocolEntry {
             leads: true,
             on: None,
             lab_size: 5,
+            picture: Picture::Ring,
+            has_components: false,
             built_in: None,
             fetched,
             fetch,
         }
+    }
+
+    /// The same entry with those facts of a profile that are needed before its code is here.
+    #[doc(hidden)]
+    pub const fn with_facts(mut self, profile: &Profile) -> Self {
+        self.picture = profile.picture();
+        self.has_components = !profile.components.is_empty();
+        self
+    }
+
+    /// The picture in its lab.
+    #[doc(hidden)]
+    pub fn picture(&self) -> Picture {
+        self.picture
+    }
+
+    /// True if Kubernetes can run on it.
+    #[doc(hidden)]
+    pub fn has_components(&self) -> bool {
+        self.has_components
     }
 
     /// The size of a new lab's cluster.
@@ -167,7 +194,9 @@ macro_rules! registry {
                 name: $protocol::PROFILE.name,
                 title: $protocol::PROFILE.title,
                 description: $protocol::PROFILE.description,
-                leads: $protocol::PROFILE.roles.len() > 1,
+                leads: $protocol::PROFILE.is_led(),
+                picture: $protocol::PROFILE.picture(),
+                has_components: !$protocol::PROFILE.components.is_empty(),
                 on: None,
                 lab_size: lab_size::<$protocol>(),
                 built_in: if cfg!(feature = "split") { None } else { Some(Erased::<$protocol>::PROTOCOL) },
@@ -195,6 +224,10 @@ macro_rules! registry {
         #[doc(hidden)]
         pub const MESSAGE_KINDS: &[&[&str]] =
             &[$(<<$module::$protocol as Protocol>::Message as Message>::KINDS),*];
+
+        /// The fields that a Byzantine node can change, in all protocols.
+        #[doc(hidden)]
+        pub const CHANGEABLE_FIELDS: &[&[Field]] = &[$($module::$protocol::CHANGEABLE_FIELDS),*];
 
         /// What a search needs of the protocol with this name.
         pub fn theory(name: &str) -> Option<Theory> {

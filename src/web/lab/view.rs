@@ -32,7 +32,6 @@ pub(super) mod status;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod timeline;
 #[cfg(target_arch = "wasm32")]
-mod timer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;
 #[cfg(target_arch = "wasm32")]

@@ -18,8 +18,8 @@ pub enum Needs {
     Cluster,
     /// Such a cluster whose clients read and write.
     Clients,
-    /// Such a cluster that runs Raft.
-    Raft,
+    /// Such a cluster whose membership, leadership and snapshots an operator controls.
+    Operator,
     /// Such a cluster with a console.
     Service,
     /// A lab on its own page.

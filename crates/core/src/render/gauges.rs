@@ -9,6 +9,7 @@ use super::table::has_logs;
 use super::{Anchor, Form, Length, Point, Shape, values};
 use crate::language::tr;
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 
 /// The height of a bar, the width of a letter, and the space between a bar and its label.
@@ -18,9 +19,6 @@ const SPACE: i32 = 60;
 
 /// The height that a label needs between two rows.
 const LINE: i32 = 130;
-
-/// The messages that start ZooKeeper's three ways to synchronize a follower.
-const SYNC_KINDS: [&str; 3] = ["DIFF", "TRUNC", "SNAP"];
 
 /// A label, with a bar if it is about time.
 struct Gauge {
@@ -98,8 +96,8 @@ fn line(
     all
 }
 
-fn timer<'s>(node: &'s NodeScene, name: &str) -> Option<&'s TimerScene> {
-    node.timers.iter().find(|timer| timer.name == name)
+fn timer(node: &NodeScene, kind: TimerKind) -> Option<&TimerScene> {
+    node.timers.iter().find(|timer| timer.kind == kind)
 }
 
 fn thousandths(part: u64, whole: u64) -> u64 {
@@ -109,7 +107,7 @@ fn thousandths(part: u64, whole: u64) -> u64 {
 /// A leader's lease, as a bar that runs out.
 fn lease(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     let view = node.view.as_ref().filter(|view| view.uses_lease)?;
-    let (label, filled) = match timer(node, "lease") {
+    let (label, filled) = match timer(node, TimerKind::Lease) {
         Some(timer) => {
             let left = time_left(node, timer, clock);
             (tr!("lease: {ms} ms", ms = left.div_ceil(1_000)), thousandths(left, timer.length.0))
@@ -121,8 +119,8 @@ fn lease(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
 
 /// The election timeout that a node picked. All bars have the same scale, so the shortest one runs out first.
 fn timeout(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
-    let own = timer(node, "election").filter(|_| scene.extras.timeouts)?;
-    let all = scene.nodes.iter().filter_map(|node| timer(node, "election"));
+    let own = timer(node, TimerKind::Election).filter(|_| scene.extras.timeouts)?;
+    let all = scene.nodes.iter().filter_map(|node| timer(node, TimerKind::Election));
     let all: Vec<u64> = all.map(|timer| timer.length.0).collect();
     let longest = *all.iter().max()?;
     // Whole milliseconds would hide the differences if all timeouts are short or nearly equal.
@@ -153,10 +151,11 @@ fn synchronization(scene: &Scene, index: usize) -> Option<Gauge> {
     let mut kinds: Vec<&str> = incoming.map(|message| message.kind).collect();
     kinds.dedup();
     let reported = scene.messages.iter().filter(|message| message.from == me).find_map(|message| {
-        let (_, zxid) = message.fields.iter().find(|(name, _)| *name == "lastZxid")?;
-        Some(format!("{}: lastZxid {zxid}", message.kind))
+        let field = scene.message_kinds.progress_field?;
+        let (_, progress) = message.fields.iter().find(|(name, _)| *name == field)?;
+        Some(format!("{}: {field} {progress}", message.kind))
     });
-    let label = if kinds.iter().any(|kind| SYNC_KINDS.contains(kind)) {
+    let label = if kinds.iter().any(|kind| scene.message_kinds.synchronizing.contains(kind)) {
         tr!("awaits {messages}", messages = kinds.join(", "))
     } else if let Some(reported) = reported {
         reported

@@ -10,6 +10,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 use crate::session::scene::{NodeScene, Scene, TimerScene};
 
 /// How a node is highlighted.
@@ -411,7 +412,8 @@ fn status(node: &NodeScene, scene: &Scene, clock: Micros, fit: usize) -> (&'stat
 /// The timer after which a node gives up waiting for others. A leader's timers and heartbeats are not such timeouts.
 pub(super) fn timeout(node: &NodeScene) -> Option<&TimerScene> {
     let view = node.view.as_ref().filter(|_| !node.paused && node.program.is_none())?;
-    let timers = node.timers.iter().filter(|it| !it.is_extension && it.name != "heartbeat");
+    let timers =
+        node.timers.iter().filter(|it| !it.is_extension && it.kind != TimerKind::Heartbeat);
     timers.min_by_key(|timer| timer.due).filter(|_| view.glyph != Glyph::Hexagon)
 }
 
@@ -462,7 +464,7 @@ pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
         }
         // A node with a member role shows its state in its card or phase instead.
         _ if node.part.is_some() || node.program.is_some() => String::new(),
-        _ if !vocabulary.has_log() => String::new(),
+        _ if !node.has_log => String::new(),
         Some(last) => tr!(
             "last entry has {epoch} {number} and {place} {index}",
             epoch,

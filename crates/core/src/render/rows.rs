@@ -40,7 +40,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let logs = Logs { scene, layout, seen, font, columns, right };
     let mut all = lines(scene, layout);
     all.extend(tally::of_ring(scene, layout, seen.before));
-    all.extend(scene.vocabulary.has_log().then(|| logs.head()));
+    all.extend(scene.has_log.then(|| logs.head()));
     all.extend(values::shapes(scene, seen.before, layout, right));
     let stop = logs.stop();
     all.extend((0..scene.nodes.len()).map(|place| logs.row(place, stop)));
@@ -121,7 +121,7 @@ fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
 /// Describes all logs as text.
 pub fn describe(scene: &Scene) -> String {
     let decided = lookup(scene.vocabulary.decided);
-    let has_log = scene.vocabulary.has_log();
+    let has_log = scene.has_log;
     let words = |node: &NodeScene| {
         let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
         let committed = log.iter().filter(|cell| cell.committed).count();

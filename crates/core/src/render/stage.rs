@@ -15,8 +15,9 @@ use super::timeline::Lane;
 use super::{Form, Frame, Point, Shape, figures, links};
 use crate::language::tr;
 use crate::protocol::headline::in_words;
+use crate::protocol::profile::Picture;
 use crate::protocol::time::Micros;
-use crate::session::scene::{NodeScene, Scene};
+use crate::session::scene::Scene;
 use crate::session::traffic::Trip;
 
 /// The view options of the stage.
@@ -65,12 +66,12 @@ pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {
         return fetched::stage(scene);
     }
-    match scene.nodes.iter().any(|node| node.part.is_some()) {
-        true if scene.has_transaction() => fetched::transaction(),
-        true => fetched::ballots(),
-        false if scene.nodes.iter().any(NodeScene::signs) => fetched::certificates(),
-        false if scene.members.is_some() => &MEMBERS,
-        false => &RING,
+    match scene.picture {
+        Picture::Transaction | Picture::ReplicatedTransaction => fetched::transaction(),
+        Picture::Ballots => fetched::ballots(),
+        Picture::Certificates => fetched::certificates(),
+        _ if scene.members.is_some() => &MEMBERS,
+        _ => &RING,
     }
 }
 

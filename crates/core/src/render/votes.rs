@@ -11,12 +11,14 @@ use crate::session::scene::{NodeScene, Scene};
 const LETTER: i32 = 72;
 const HEIGHT: i32 = 170;
 
-/// The candidate in a Raft node's `votedFor`, as long as the election of that term is open.
+/// The candidate in a node's recorded vote, as long as the election of that term is open.
 fn voted_for(scene: &Scene, node: &NodeScene) -> Option<usize> {
-    let is_candidate = |it: &NodeScene| it.view.as_ref().is_some_and(|it| it.role == "candidate");
+    let votes = scene.leadership.votes?;
+    let is_candidate =
+        |it: &NodeScene| it.view.as_ref().is_some_and(|it| it.role == votes.candidate);
     let candidates = scene.nodes.iter().enumerate().filter(|(_, it)| is_candidate(it));
     let term = latest_view(node)?.epoch;
-    let vote = node.variables.iter().find(|variable| variable.name == "votedFor")?;
+    let vote = node.variables.iter().find(|variable| variable.name == votes.variable)?;
     let mut chosen = candidates.filter(|(_, it)| Value::from_text(&it.name) == vote.value);
     let (place, candidate) = chosen.next()?;
     let mut views = scene.nodes.iter().filter_map(|it| it.view.as_ref());

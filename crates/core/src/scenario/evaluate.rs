@@ -8,8 +8,10 @@ use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_vari
 use super::word::worded;
 use crate::protocol::deferred::Deferred;
 use crate::protocol::domain::Domain;
+use crate::protocol::profile::Profile;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
+use crate::protocol::variables::Variables;
 use crate::text::closing_quotes;
 use std::borrow::Cow;
 
@@ -63,6 +65,11 @@ pub trait Facts {
     #[doc(hidden)]
     fn message_meant(&self, _word: &str) -> Option<&'static str> {
         None
+    }
+    /// The variables that have a meaning outside the protocol.
+    #[doc(hidden)]
+    fn variables(&self) -> &Variables {
+        Profile::PLAIN.variables()
     }
     /// A node's variable, or without a node a global, reduced to the part that is wanted, with the index of its first element.
     /// This takes constant time however long the run is. Returns `None` if the whole value has to be read.
@@ -203,7 +210,9 @@ impl<'f> Evaluator<'f> {
                     return self.holds(&standard);
                 }
                 let with = self.read(right, Some(left));
-                let has_numbers = values::is_numbered(left) || values::is_numbered(right);
+                let numbered = self.facts.variables().numbered;
+                let has_numbers =
+                    values::is_numbered(left, numbered) || values::is_numbered(right, numbered);
                 let compare = |from: &ExprValue, l: &Value, with: &ExprValue| {
                     self.decide(with, &mut |r| {
                         // Within a single word, `contains` looks for a substring.

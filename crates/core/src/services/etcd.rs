@@ -34,6 +34,7 @@ mod membership;
 mod message;
 mod mutex;
 pub mod parse;
+pub(super) mod profile;
 mod recovery;
 mod rules;
 mod server;
@@ -43,14 +44,13 @@ mod watchers;
 mod watches;
 
 use super::contract::{self, Call, Headline, Nodes, Service};
-use super::recipe::resource::{self, FENCING, Resource};
-use super::recipe::{self, Kind, WORK, observer};
+use super::recipe::resource::{self, Resource};
+use super::recipe::{self, Kind, observer};
 use crate::language::tr;
 use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
 use crate::protocol::consequence::Consequence;
-use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{AnyMessage, AnyNode};
 use crate::protocol::inspect::Inspect;
@@ -206,33 +206,7 @@ impl Etcd {
 }
 
 impl Service for Etcd {
-    const PROFILE: Profile = Profile {
-        name: "etcd",
-        title: "etcd",
-        description: "A key-value store built on Raft, with revisions, leases and watches. Kubernetes stores all its state in etcd.",
-        options: &[&REQUEST_TIMEOUT, &STRICT_RECONFIG_CHECK, &FENCING, &WORK],
-        domains: &[
-            ("server", Domain::Node),
-            ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
-            ("holder", Domain::Node),
-            ("holders", Domain::Nodes),
-            ("branch", Domain::Word(&["then", "else"])),
-            ("nodes", Domain::Word(&["Ready", "Unknown"])),
-        ],
-        stances: design_choices::DESIGN_CHOICES,
-        programs: &[&CLIENT, &RESOURCE],
-        components: kubernetes::COMPONENTS,
-        runs_with: &[
-            ("pre-vote", "on"),
-            ("check-quorum", "on"),
-            ("reads", "read-index"),
-            ("no-op", "on"),
-            ("config-on", "apply"),
-        ],
-        needs: &["reads", "no-op"],
-        later_defaults: &[("config-on", "apply"), ("strict-reconfig-check", "on")],
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = profile::PROFILE;
     const ABOUT: About = about::ABOUT;
     const ON: &'static str = "raft";
     const RULES: &'static [&'static [&'static Rule]] =

@@ -25,6 +25,7 @@ use crate::protocol::service::{AnyService, Payload};
 use crate::protocol::snapshot::Record;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
+use crate::protocol::variables::Variables;
 use crate::protocol::{Message, NodeStatus, Timer};
 use crate::protocols::all_protocols;
 use std::any::Any;
@@ -76,6 +77,11 @@ impl<S: Service> Layer<S> {
             for rule in lower.rules {
                 if S::WITHOUT.contains(&rule.id) { without.push(*rule) } else { rules.push(rule) }
             }
+            let variables = Variables {
+                contents: [own.variables().contents, lower.variables().contents].concat().leak(),
+                global_contents: own.variables().global_contents,
+                ..*lower.variables()
+            };
             let profile = Profile {
                 name: own.name,
                 title: own.title,
@@ -91,6 +97,10 @@ impl<S: Service> Layer<S> {
                 options: [own.options, lower.options].concat().leak(),
                 extensions: Vec::from_iter(lower.majority_extensions()).leak(),
                 domains: [own.domains, lower.domains].concat().leak(),
+                timers: [lower.timers, own.timers].concat().leak(),
+                variables: Some(variables),
+                picture: own.picture.or(lower.picture),
+                words: own.words,
                 ..*lower
             };
             let kinds = [below.messages(), S::Message::KINDS].concat();

@@ -28,6 +28,7 @@ mod invariants;
 mod message;
 pub(super) mod parse;
 mod past;
+pub(super) mod profile;
 mod recipe;
 mod rules;
 mod server;
@@ -40,15 +41,14 @@ pub(crate) mod zkcli;
 mod znodes;
 
 use super::contract::{self, Headline, Nodes, Service};
-use super::recipe::resource::{self, FENCING, Resource};
-use super::recipe::{self as recipes, WORK, observer};
+use super::recipe::resource::{self, Resource};
+use super::recipe::{self as recipes, observer};
 use super::words::Parsed;
 use crate::language::tr;
 use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
 use crate::protocol::consequence::Consequence;
-use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::invariant::Invariant;
@@ -145,36 +145,7 @@ impl ZooKeeper {
 }
 
 impl Service for ZooKeeper {
-    const PROFILE: Profile = Profile {
-        name: "zookeeper",
-        title: "ZooKeeper",
-        description: "A tree of znodes with sessions and watches, built on ZAB and used for locks, leader election and service discovery.",
-        options: &[&SESSION_TIMEOUT, &TICK, &FENCING, &WORK],
-        domains: &[
-            ("server", Domain::Node),
-            ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
-            ("holder", Domain::Node),
-            ("holders", Domain::Nodes),
-            (
-                "session",
-                Domain::Word(&["connecting", "connected", "disconnected", "expired", "closed"]),
-            ),
-            ("sessions", Domain::Clients),
-            ("connections", Domain::Nodes),
-        ],
-        stances: design_choices::DESIGN_CHOICES,
-        programs: &[&CLIENT, &RESOURCE],
-        runs_with: &[
-            ("mode", "zookeeper"),
-            ("election", "fle"),
-            ("reads", "local"),
-            ("client-network", "on"),
-            ("counter-limit", "4294967295"),
-        ],
-        needs: &["mode", "election", "reads", "client-network"],
-        logs_results: true,
-        ..Profile::PLAIN
-    };
+    const PROFILE: Profile = profile::PROFILE;
     const ABOUT: About = about::ABOUT;
     const ON: &'static str = "zab";
     const RULES: &'static [&'static [&'static Rule]] =

@@ -1,7 +1,7 @@
 //! The clients' history up to the present step: their calls, which of them can be checked, and what the check finds.
 
 use super::Session;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::command::{CallId, Operation, Reply, written};
 use crate::protocol::profile::Guarantee;
 use crate::services::etcd::command::Keys;
@@ -29,8 +29,10 @@ pub struct ClientHistory {
     redirected: Vec<CallId>,
     /// The first key whose reads and writes are not checked, because something else may also change it.
     pub(crate) unchecked_key: Option<String>,
-    /// The names of the protocol or service, in scenarios and in prose.
-    system: (&'static str, &'static str),
+    /// The name of the protocol or service in prose.
+    system: &'static str,
+    /// The system's own sentence about reads that may be stale.
+    stale_reads: Option<&'static str>,
 }
 
 /// Why no order explains a reply.
@@ -72,7 +74,8 @@ impl ClientHistory {
     pub fn of(session: &Session) -> ClientHistory {
         let (world, profile) = (session.world(), session.world().protocol().profile());
         let mut history = ClientHistory::new(session.calls());
-        history.system = (profile.name, profile.title);
+        history.system = profile.title;
+        history.stale_reads = profile.words.stale_reads;
         history.redirected = world.clients().redirects().map(|(call, _)| call).collect();
         let mut unchecked = changed_outside(session);
         for (index, call) in history.checked.iter_mut().enumerate() {
@@ -147,9 +150,9 @@ impl ClientHistory {
     /// A sentence that excuses this read, if the system allows it to be stale.
     pub(crate) fn excuse(&self, call: usize) -> Option<String> {
         self.relaxed.binary_search(&call).ok()?;
-        Some(match self.system {
-            ("etcd", _) => tr!("etcd allows serializable reads to be stale.").to_string(),
-            (_, system) => tr!("{system} allows reads to be stale.", system),
+        Some(match self.stale_reads {
+            Some(sentence) => lookup(sentence).to_string(),
+            None => tr!("{system} allows reads to be stale.", system = self.system),
         })
     }
 

@@ -280,7 +280,7 @@ fn explain_read(world: &World, stale: &StaleRead) -> (String, String, &'static s
         ),
     };
     // Services and the register without quorums do not claim that these reads are linearizable.
-    let is_leaderless = world.protocol().profile().roles.len() == 1;
+    let is_leaderless = world.protocol().profile().is_leaderless();
     let is_local = world.cluster().has_programs()
         || (is_leaderless && !world.cluster().quorums().are_read_and_write());
     let why = match is_local {

@@ -1,11 +1,12 @@
 //! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
 
 use super::decided::cell_at;
-use super::partition::{QuorumSize, quorum_size};
+use super::partition::QuorumSize;
 use super::scene::{NodeScene, Scene};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::protocols::quorum::majority;
 use crate::sim::history::Palette;
 use crate::sim::local::Local;
 use crate::sim::network::Body;
@@ -68,16 +69,13 @@ pub struct Omitted {
     pub commands: bool,
 }
 
-/// The replies that elect a leader, and those that Multi-Paxos and ZAB send for an entry.
-const ELECTING: [&str; 2] = ["RequestVoteReply", "Promise"];
-const ACKNOWLEDGING: [&str; 2] = ["Accepted", "ACK"];
-
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a
 /// quorum, so from then on its protocol counts the other nodes' disks.
 fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Count {
+    let messages = world.protocol().profile().messages();
     let kinds = match count.kind {
-        CountKind::Votes | CountKind::Promises => ELECTING,
-        _ if count.entry.is_some() && count.unheard.is_empty() => ACKNOWLEDGING,
+        CountKind::Votes | CountKind::Promises => messages.electing,
+        _ if count.entry.is_some() && count.unheard.is_empty() => messages.acknowledging,
         _ => return count,
     };
     let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_ref());
@@ -146,7 +144,7 @@ impl Extras {
             return Count { known, unheard: NodeSet::EMPTY, owner: None, ..count };
         }
         let owner = count.owner.or(count.hub).or(world.leader());
-        received(Count { owner, ..count }, world, nodes, quorum_size(&[]))
+        received(Count { owner, ..count }, world, nodes, majority)
     }
 
     /// The count that says most about what is going on. A pending read comes before the headline's count, and a new

@@ -12,6 +12,7 @@ use crate::protocol::profile::{Profile, Workload};
 use crate::protocol::recovery::DURABILITY;
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
+use crate::protocol::variables::Variables;
 use crate::scenario::condition::Condition;
 use crate::scenario::evaluate::{Facts, Wanted};
 use crate::scenario::vocabulary::{HEARD, NEXT_LEADER, ROLE_ALIASES, TIMER};
@@ -164,10 +165,16 @@ impl<T: Observed> Facts for T {
 
     /// The indexes of a log stay as they are when a snapshot takes the place of its beginning.
     fn first_index(&self, node: usize, name: &str) -> u64 {
-        match (name, self.variable(node, "snapshotIndex")) {
-            ("log", Some(Value::Number(covered))) => covered.unsigned_abs() + 1,
+        let compacted = self.world().protocol().profile().variables().compacted;
+        let covered = compacted.filter(|(log, _)| *log == name);
+        match covered.and_then(|(_, last)| self.variable(node, last)) {
+            Some(Value::Number(covered)) => covered.unsigned_abs() + 1,
             _ => 1,
         }
+    }
+
+    fn variables(&self) -> &Variables {
+        self.world().protocol().profile().variables()
     }
 
     fn variable_names(&self) -> Vec<String> {
@@ -234,13 +241,7 @@ impl<T: Observed> Facts for T {
                 }
                 Domain::Word(roles)
             }
-            "leader"
-                if roles(protocol.profile())
-                    .iter()
-                    .any(|it| ["leader", "primary"].contains(it)) =>
-            {
-                Domain::Node
-            }
+            "leader" if protocol.profile().leadership().has_leader => Domain::Node,
             "leader" => Domain::Word(Vec::new()),
             "violated" => Domain::Word(invariants()),
             "broken" => Domain::Words(invariants()),

@@ -4,6 +4,7 @@ use super::Session;
 use super::scene::{CodeKind, NodeScene, Scene};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::inspect::{Glyph, NodeView};
+use crate::protocol::leadership::Leadership;
 use crate::protocol::profile::Workload;
 use crate::protocols::quorum::majority;
 use crate::sim::action::Action;
@@ -43,9 +44,10 @@ fn groups(members: NodeSet, cuts: &[(usize, usize)]) -> Vec<NodeSet> {
 /// A function from the size of a group to the size of its quorum.
 pub(crate) type QuorumSize = fn(usize) -> usize;
 
-/// The quorum size while these rules are off. Without Raft's majority rule, half of a group is enough.
-pub(crate) fn quorum_size(rules_off: &[&str]) -> QuorumSize {
-    if rules_off.contains(&"raft.majority") { |size| (size / 2).max(1) } else { majority }
+/// The quorum size while these rules are off. Without the majority rule, half of a group is enough.
+pub(crate) fn quorum_size(leadership: &Leadership, rules_off: &[&str]) -> QuorumSize {
+    let is_off = leadership.majority_rule.is_some_and(|rule| rules_off.contains(&rule));
+    if is_off { |size| (size / 2).max(1) } else { majority }
 }
 
 /// True if the nodes include a quorum of every group.
@@ -56,7 +58,8 @@ pub fn is_quorum(nodes: NodeSet, voters: &[NodeSet], needed: impl Fn(usize) -> u
 impl Scene {
     /// The number of nodes that a group of this size needs for a quorum of this kind.
     pub(crate) fn quorum_of(&self, kind: QuorumKind, size: usize) -> usize {
-        self.quorums.size_or(kind, size, quorum_size(&self.consequences.rules_off)(size))
+        let usual = quorum_size(&self.leadership, &self.consequences.rules_off);
+        self.quorums.size_or(kind, size, usual(size))
     }
 
     /// True if the nodes include a quorum of this kind in every group.

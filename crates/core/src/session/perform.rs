@@ -9,6 +9,7 @@ use super::wait::Wait;
 use super::{Session, branch_name, lie, recovery, resolve, setup, tell};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
+use crate::protocol::timers::TimerKind;
 use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -349,7 +350,8 @@ impl Session {
             // Nodes with different member roles have different timers.
             None if self.world().cluster().role(node).is_some() => {
                 let is_set = |index: &usize| self.world().host(node).timers[*index].is_some();
-                (0..timers.len()).filter(|index| timers[*index] != "heartbeat").find(is_set)
+                let waits = |index: &usize| self.world().timer_kind(*index) != TimerKind::Heartbeat;
+                (0..timers.len()).filter(waits).find(is_set)
             }
             None => Some(0),
             Some(timer) => timers.iter().position(|known| *known == timer.text),

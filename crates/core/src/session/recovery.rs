@@ -9,6 +9,9 @@ use crate::scenario::word::Word;
 use crate::sim::action::{Action, BackupAction, DiskAction};
 use crate::sim::world::World;
 
+/// The word that `corrupt` accepts for a log, whatever the protocol calls it.
+const LOG: &str = "log";
+
 /// The action for a statement.
 pub(super) fn action(world: &World, statement: &DiskStatement) -> Result<Action, Diagnostic> {
     let named = |word| node(world.cluster(), word);
@@ -94,8 +97,9 @@ fn first_lost(
     let whole_log = Action::Disk(DiskAction::Corrupt { node, from: first });
     world.check(&whole_log).map_err(Diagnostic::impossible)?;
     let name = world.cluster().name(node);
-    let own = if world.variable(node, "history").is_some() { "history" } else { "log" };
-    let log = world.variable(node, own).filter(|_| [own, "log"].contains(&&*variable.text));
+    let logs = world.protocol().profile().variables().logs;
+    let own = logs.iter().copied().find(|it| world.variable(node, it).is_some()).unwrap_or(LOG);
+    let log = world.variable(node, own).filter(|_| [own, LOG].contains(&&*variable.text));
     let Some(log @ Value::List(entries)) = &log else {
         return Err(variable.error(format!("`corrupt` can only shorten {name}'s {own}")));
     };

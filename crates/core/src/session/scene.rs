@@ -14,11 +14,13 @@ use crate::protocol::headline::Count;
 use crate::protocol::inspect::{
     BallotRow, Glyph, MemberGroup, MembersView, NodeView, PhaseView, Vocabulary,
 };
+use crate::protocol::leadership::Leadership;
 use crate::protocol::options::OptionValue;
-use crate::protocol::profile::Workload;
+use crate::protocol::profile::{Messages, Picture, Workload};
 use crate::protocol::quorum_sizes::QuorumSizes;
 use crate::protocol::service::{Payload, Program};
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 use crate::protocol::value::Value;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
@@ -40,6 +42,18 @@ pub struct Scene {
     pub roles: &'static [(Glyph, &'static str)],
     /// Whether work arrives as client requests or as proposals.
     pub workload: Workload,
+    /// Who directs the work.
+    #[doc(hidden)]
+    pub leadership: Leadership,
+    /// False if a node keeps only the latest version of each key.
+    #[doc(hidden)]
+    pub has_log: bool,
+    /// The kinds of messages that have a meaning in the picture.
+    #[doc(hidden)]
+    pub message_kinds: Messages,
+    /// The picture that the protocol asks for.
+    #[doc(hidden)]
+    pub picture: Picture,
     /// The sizes of the cluster's quorums.
     pub quorums: QuorumSizes,
     /// The step.
@@ -230,6 +244,9 @@ pub struct NodeScene {
     pub up: bool,
     /// True if its process is paused.
     pub paused: bool,
+    /// False if it keeps only the latest version of each key.
+    #[doc(hidden)]
+    pub has_log: bool,
     /// True if all its writes have been fsynced.
     pub synced: bool,
     /// The start and the end of the fsync in progress.
@@ -274,6 +291,12 @@ pub struct TimerScene {
     pub is_extension: bool,
     /// Its name in scenarios.
     pub name: &'static str,
+    /// Its purpose.
+    #[doc(hidden)]
+    pub kind: TimerKind,
+    /// The English label of the button that fires it, if it has its own.
+    #[doc(hidden)]
+    pub label: Option<&'static str>,
     /// The time when it fires.
     pub due: Micros,
     /// The duration that was picked for it.
@@ -427,7 +450,9 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
     let consequences = Consequences::of(world);
-    let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
+    let profile = world.protocol().profile();
+    let leadership = profile.leadership();
+    let extras = Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off));
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
     let extras = Extras { index, headline_template: says, older_ballots, palette, ..extras };
@@ -435,10 +460,14 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     Scene {
         count: extras.default_count(count, &nodes).filter(|_| !consequences.holds_headline),
         consequences,
-        vocabulary: world.protocol().profile().vocabulary,
+        vocabulary: profile.vocabulary,
         service: world.service_view(),
-        roles: world.protocol().profile().roles,
-        workload: world.protocol().profile().workload,
+        roles: profile.roles,
+        workload: profile.workload,
+        leadership,
+        has_log: profile.has_log(),
+        message_kinds: *profile.messages(),
+        picture: profile.picture(),
         quorums: world.cluster().quorums(),
         step: world.steps(),
         now: world.now(),
@@ -450,7 +479,7 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
         requests: world.clients().iter().map(|(_, client)| client.sequence).sum(),
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
-        code: world.has_code().then(|| match world.protocol().profile().name {
+        code: world.has_code().then(|| match profile.name {
             crate::custom::ANY => CodeKind::AnyProtocol,
             _ => CodeKind::Raft,
         }),
@@ -480,9 +509,16 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
     let host = world.host(node);
     let timers = host.timers.iter().enumerate().filter_map(|(place, pending)| {
         let (timer, pending) = (world.protocol().timer(place), pending.as_ref()?);
-        let (name, is_extension) = (timer.name, timer.is_extension);
-        let (due, length, longest) = (pending.due, pending.length, pending.longest);
-        Some(TimerScene { is_extension, name, due, length, longest })
+        let spec = world.protocol().profile().timer(timer.name);
+        Some(TimerScene {
+            is_extension: timer.is_extension,
+            name: timer.name,
+            kind: spec.kind,
+            label: spec.label,
+            due: pending.due,
+            length: pending.length,
+            longest: pending.longest,
+        })
     });
     let region = world.locals().region(node).map(|it| it.title().to_string());
     let disk = world.locals().disk(node).map(|it| tr!("disk: {time}", time = it.in_millis()));
@@ -495,6 +531,7 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
         program: world.cluster().program(node),
         up: host.process.is_some(),
         paused: host.paused,
+        has_log: world.protocol().profile().has_log(),
         synced: host.disk.is_synced(),
         fsync: host.disk.syncing.as_ref().map(|sync| (sync.began, sync.due)),
         clock: host.clock,

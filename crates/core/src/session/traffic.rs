@@ -11,6 +11,7 @@ use super::Session;
 use super::scene::{MessageScene, Scene, message_scene};
 use super::watching::{self, TRAVEL_MS};
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 use crate::sim::event::EventKind;
 use crate::sim::network::{LATENCY, Packet};
 use crate::sim::world::World;
@@ -23,9 +24,6 @@ const WAIT_MAX: u64 = 1_050_000;
 
 /// An idle period of at least this length is long enough to watch the timers run.
 const VISIBLE_GAP: Micros = Micros::from_millis(10);
-
-/// The name of the leader's heartbeat timer, which is the same in every protocol.
-pub const HEARTBEAT: &str = "heartbeat";
 
 /// How fast the run is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -230,18 +228,20 @@ fn find<'p>(packets: &'p [Packet], trip: &Trip) -> Option<&'p Packet> {
 fn is_healthy(world: &World) -> bool {
     let timers = |node| {
         let pending = world.host(node).timers.iter().enumerate();
-        pending.filter_map(|(place, it)| Some((world.protocol().timer(place), it.as_ref()?)))
+        pending.filter_map(|(place, it)| Some((place, it.as_ref()?)))
     };
     let leader = world.leader().filter(|it| world.host(*it).is_awake());
-    let heartbeat = leader.and_then(|it| timers(it).find(|(timer, _)| timer.name == HEARTBEAT));
+    let is_heartbeat = |place| world.timer_kind(place) == TimerKind::Heartbeat;
+    let heartbeat = leader.and_then(|it| timers(it).find(|(place, _)| is_heartbeat(*place)));
     let Some((_, heartbeat)) = heartbeat else { return false };
     let follows = |node: &_| {
         world.host(*node).is_awake() && world.status(*node).is_some_and(|status| !status.leads)
     };
     let mut waiting = world.cluster().nodes().filter(follows).flat_map(timers);
-    let has_missed_one = waiting.any(|(timer, pending)| {
+    let has_missed_one = waiting.any(|(place, pending)| {
         let waited = pending.length.saturating_sub(pending.due.saturating_sub(world.now()));
-        !timer.is_extension && waited.0 > heartbeat.length.0.saturating_mul(3) / 2
+        !world.protocol().timer(place).is_extension
+            && waited.0 > heartbeat.length.0.saturating_mul(3) / 2
     });
     !has_missed_one && !world.cluster().has_programs()
 }

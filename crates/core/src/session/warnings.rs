@@ -18,6 +18,7 @@ use super::Session;
 use super::fleet::FleetSession;
 use super::rejections::Requests;
 use crate::fleet::descriptor::RangeId;
+use crate::protocol::profile::Profile;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::evaluate::{Facts, has_variable};
@@ -25,6 +26,7 @@ use crate::scenario::parse::parse;
 use crate::scenario::phrase::{CheckVerb, MULTI_RAFT};
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::unquoted;
+use crate::services::dialect::Dialect;
 use crate::{catalog, custom};
 use inputs::Inputs;
 use overlaps::Overlaps;
@@ -54,6 +56,9 @@ pub(crate) struct Linter<'a> {
     facts: &'a dyn Facts,
     /// The name of the protocol or the service.
     system: &'a str,
+    profile: &'static Profile,
+    /// The forms of keys, replies and events, if the system is a service.
+    dialect: Option<&'static Dialect>,
     inputs: &'a Inputs,
     names: Vec<String>,
     globals: Vec<String>,
@@ -69,7 +74,17 @@ impl<'a> Linter<'a> {
             inputs.added.iter().filter(|name| !names.contains(name)).cloned().collect();
         names.extend(added);
         let (globals, variables) = (facts.global_names(), facts.variable_names());
-        Linter { facts, system, inputs, names, globals, variables, seen: None }
+        Linter {
+            facts,
+            system,
+            profile: catalog::profile_of(system),
+            dialect: Dialect::of(system),
+            inputs,
+            names,
+            globals,
+            variables,
+            seen: None,
+        }
     }
 
     /// The warning about a statement, if there is one.

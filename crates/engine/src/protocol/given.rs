@@ -8,9 +8,6 @@ use super::erased::AnyStable;
 #[doc(hidden)]
 pub const HOLES: [&str; 3] = ["_", "-", "?"];
 
-/// The variables that may be stated although they are not on a disk.
-const VOLATILE: [&str; 2] = ["role", "commitIndex"];
-
 /// The state that a run starts from.
 #[derive(Clone, Debug)]
 pub struct GivenState {
@@ -42,11 +39,6 @@ impl Stated {
     /// True if a node's variable was stated.
     pub fn has(&self, node: NodeId, variable: &str) -> bool {
         self.values.iter().any(|(known, name, _)| *known == node && name == variable)
-    }
-
-    /// True if one of a node's volatile variables was stated.
-    pub(crate) fn has_volatile(&self, node: NodeId) -> bool {
-        VOLATILE.iter().any(|variable| self.has(node, variable))
     }
 
     /// The stated value of a variable that holds a single word.

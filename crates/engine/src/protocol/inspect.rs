@@ -237,12 +237,6 @@ pub struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// False if a node keeps only the latest version of each key, so that the position of a cell means nothing.
-    #[doc(hidden)]
-    pub fn has_log(&self) -> bool {
-        self.place != "version"
-    }
-
     /// The epoch of the node at index `place`. Ballots of the same round are distinguished by their proposers.
     pub fn epoch_of(&self, number: u16, place: u8) -> Epoch {
         let has_proposer = number > 0 && self.letter.is_empty();

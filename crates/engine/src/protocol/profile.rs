@@ -1,15 +1,24 @@
 //! A protocol's static description: its names, rules, options, requirements and guarantee.
 
+use super::NodeStatus;
 use super::cluster::MemberRole;
+use super::defaults;
 use super::design_choice::DesignChoice;
 use super::domain::Domain;
 use super::inspect::{Glyph, Vocabulary};
+use super::leadership::{Direction, Leadership};
 use super::options::{OptionKind, OptionSpec};
 use super::quorum_sizes::READ_QUORUM;
 use super::rule::Rule;
 use super::service::Program;
+use super::timers::TimerSpec;
+use super::variables::Variables;
+use super::words::Words;
 
 /// A protocol's profile. `..Profile::PLAIN` fills in what most protocols have in common.
+///
+/// A fact that is `None` is guessed from the names of the protocol's roles, variables and messages.
+/// Read such a field through the method of the same name.
 #[derive(Clone, Copy, Debug)]
 pub struct Profile {
     /// The protocol's name in scenarios and links.
@@ -66,6 +75,20 @@ pub struct Profile {
     /// Defaults that were introduced after a release. Fingerprints leave them out, so that an older link still matches if
     /// its run is the same.
     pub later_defaults: &'static [(&'static str, &'static str)],
+    /// Who directs the work.
+    pub leadership: Option<Leadership>,
+    /// False if a node keeps only the latest version of each key, so that a cell's position means nothing.
+    pub has_log: Option<bool>,
+    /// The purposes of its timers. That of a timer that is not listed is guessed from its name.
+    pub timers: &'static [TimerSpec],
+    /// The variables that have a meaning outside the protocol.
+    pub variables: Option<Variables>,
+    /// The messages that have a meaning in the picture.
+    pub messages: Option<Messages>,
+    /// The picture in its lab.
+    pub picture: Option<Picture>,
+    /// Its own wording of the sentences and labels that every lab has.
+    pub words: Words,
 }
 
 impl Profile {
@@ -83,11 +106,6 @@ impl Profile {
 
     pub(super) fn has_read_and_write_quorums(&self) -> bool {
         self.all_options().any(|option| *option == READ_QUORUM)
-    }
-
-    /// True if several candidates can compete for the same epoch, which is why a node has to remember its vote.
-    pub(super) fn shares_epochs(&self) -> bool {
-        self.domains.iter().any(|(variable, _)| *variable == "votedFor")
     }
 
     /// The options of its extensions without the quorum sizes, for a system that is built on it and counts majorities.
@@ -123,7 +141,115 @@ impl Profile {
         runs_with: &[],
         needs: &[],
         later_defaults: &[],
+        leadership: None,
+        has_log: None,
+        timers: &[],
+        variables: None,
+        messages: None,
+        picture: None,
+        words: Words::USUAL,
     };
+}
+
+/// The facts that a protocol may leave undeclared.
+impl Profile {
+    /// Who directs the work.
+    pub fn leadership(&self) -> Leadership {
+        self.leadership.unwrap_or_else(|| defaults::leadership(self))
+    }
+
+    const fn direction(&self) -> Direction {
+        match &self.leadership {
+            Some(leadership) => leadership.direction,
+            None => defaults::direction(self),
+        }
+    }
+
+    /// True if it is known that some nodes direct the others.
+    #[doc(hidden)]
+    pub const fn is_led(&self) -> bool {
+        matches!(self.direction(), Direction::Led)
+    }
+
+    /// True if it is known that all nodes are alike.
+    #[doc(hidden)]
+    pub const fn is_leaderless(&self) -> bool {
+        matches!(self.direction(), Direction::Leaderless)
+    }
+
+    /// True if a node with this status has won an election, even if it does not lead yet.
+    pub(crate) fn is_elected(&self, status: NodeStatus) -> bool {
+        let elected = self.leadership.as_ref().map_or(defaults::ELECTED_ROLE, |it| it.elected_role);
+        status.leads || elected == Some(status.role)
+    }
+
+    /// False if a node keeps only the latest version of each key.
+    pub fn has_log(&self) -> bool {
+        self.has_log.unwrap_or_else(|| defaults::has_log(self))
+    }
+
+    /// The purpose of the timer with this name.
+    pub fn timer(&self, name: &'static str) -> TimerSpec {
+        let declared = self.timers.iter().find(|timer| timer.name == name);
+        declared.copied().unwrap_or_else(|| defaults::timer(name))
+    }
+
+    /// The variables that have a meaning outside the protocol.
+    pub fn variables(&self) -> &Variables {
+        self.variables.as_ref().unwrap_or(&defaults::VARIABLES)
+    }
+
+    /// The messages that have a meaning in the picture.
+    pub fn messages(&self) -> &Messages {
+        self.messages.as_ref().unwrap_or(&defaults::MESSAGES)
+    }
+
+    /// The picture in its lab.
+    pub const fn picture(&self) -> Picture {
+        match self.picture {
+            Some(picture) => picture,
+            None => defaults::picture(self),
+        }
+    }
+}
+
+/// The kinds of messages that have a meaning in the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Messages {
+    /// The replies that elect a leader. While one is in flight, the picture does not count it.
+    pub electing: &'static [&'static str],
+    /// The same for replies that acknowledge an entry, if the leader forgets who has sent them.
+    pub acknowledging: &'static [&'static str],
+    /// The messages that start to synchronize a follower, which its row then lists.
+    pub synchronizing: &'static [&'static str],
+    /// The field in which a follower reports the end of its log, which its row then shows.
+    pub progress_field: Option<&'static str>,
+}
+
+impl Messages {
+    /// No message has a special meaning.
+    pub const NONE: Messages =
+        Messages { electing: &[], acknowledging: &[], synchronizing: &[], progress_field: None };
+}
+
+/// The picture in a lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Picture {
+    /// The nodes in a ring, with their logs.
+    Ring,
+    /// Proposers, acceptors and learners, with a table of ballots.
+    Ballots,
+    /// A coordinator and its participants.
+    Transaction,
+    /// The same with a coordinator that is a group of nodes.
+    ReplicatedTransaction,
+    /// The ring, with the certificates that each node collects.
+    Certificates,
+    /// A key-value store with its clients and their locks.
+    Store,
+    /// A tree of znodes with the clients' recipes.
+    Recipes,
 }
 
 /// The transport of messages.

@@ -133,7 +133,7 @@ impl QuorumSizes {
             election,
             commit,
             voters,
-            shares_epochs: profile.shares_epochs(),
+            shares_epochs: profile.leadership().shares_epochs,
             are_read_and_write,
         }
     }

@@ -4,6 +4,7 @@ use super::network::Endpoint;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::Citation;
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 
 /// The kinds of events, by their names in `--json`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,6 +139,9 @@ pub struct Event {
     pub message: Option<MessageLabel>,
     /// The timer that fired, by name.
     pub timer: Option<&'static str>,
+    /// The purpose of that timer.
+    #[doc(hidden)]
+    pub timer_kind: Option<TimerKind>,
     /// Its cause, whoever chose its instant.
     pub cause: Cause,
     /// True if it was done by hand: an action, or a message or timer that was chosen.

@@ -50,7 +50,7 @@ const PATIENCE: Micros = Micros::from_millis(2_000);
 
 /// True if a protocol has a leader that takes key-value commands.
 pub fn suits(profile: &Profile) -> bool {
-    profile.workload == Workload::Requests && profile.roles.len() > 1 && profile.programs.is_empty()
+    profile.workload == Workload::Requests && profile.is_led() && profile.programs.is_empty()
 }
 
 /// The meter's reading when a client sent its command.

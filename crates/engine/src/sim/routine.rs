@@ -3,9 +3,6 @@
 
 use super::event::{Cause, Event, EventKind};
 
-/// The timers that only keep leadership, sessions and leases alive, by name.
-const TIMERS: [&str; 6] = ["heartbeat", "connection", "check-quorum", "lease", "ping", "renew"];
-
 /// The recent steps that were routine.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Routine {
@@ -22,8 +19,8 @@ pub struct Routine {
 impl Routine {
     /// Classifies a step. `is_idle` is true if a service has only background activity, which may include writes.
     pub fn note(&mut self, event: &Event, is_idle: bool) {
-        let is_in_chain = match (event.timer, event.cause) {
-            (Some(timer), _) => TIMERS.contains(&timer),
+        let is_in_chain = match (event.timer_kind, event.cause) {
+            (Some(kind), _) => kind.is_routine(),
             (None, Cause::Step(cause)) => match event.step.saturating_sub(cause + 1) {
                 _ if matches!(event.kind, EventKind::Request | EventKind::Retry) => false,
                 back @ ..64 => (self.chains >> back) & 1 == 1,

@@ -11,7 +11,7 @@ use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
-use quorarium_core::catalog::is_custom;
+use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::language::tr;
 use quorarium_core::link::route::KUBERNETES;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
@@ -52,8 +52,8 @@ pub struct Ready {
 fn open(lab: &mut LiveLab, wanted: Wanted) {
     let loading = match wanted {
         Wanted::Link(protocol, mut query) => {
-            let set_up = match query.take_value(KUBERNETES, |_| (protocol == "etcd").then_some(()))
-            {
+            let has_components = find_protocol(protocol).is_some_and(|it| it.has_components());
+            let set_up = match query.take_value(KUBERNETES, |_| has_components.then_some(())) {
                 Some(()) => KUBERNETES_LAB.to_string(),
                 None => fresh_text(protocol, SEED, &[]),
             };

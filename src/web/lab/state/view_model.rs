@@ -3,9 +3,9 @@
 use quorarium_core::language::{msg, tr};
 use quorarium_core::protocol::fact::fill;
 use quorarium_core::protocol::invariant;
+use quorarium_core::protocol::timers::TimerKind;
 use quorarium_core::session::explanation::Explanation;
 use quorarium_core::session::scene::{BranchSummary, Scene};
-use quorarium_core::session::traffic::HEARTBEAT;
 use quorarium_core::session::{InvariantStatus, Session};
 use quorarium_core::sim::event::Cause;
 use quorarium_core::sim::trace::TraceLine;
@@ -148,8 +148,8 @@ impl TraceCache {
 
     fn add_told(&mut self, trace: Rc<TraceLine>) {
         let event = &trace.event;
-        let of_heartbeat = match (event.timer, event.cause) {
-            (Some(timer), _) => timer == HEARTBEAT,
+        let of_heartbeat = match (event.timer_kind, event.cause) {
+            (Some(kind), _) => kind == TimerKind::Heartbeat,
             (None, Cause::Step(step)) => self.is_quiet(step),
             (None, Cause::You) => false,
         };

@@ -41,7 +41,9 @@ pub fn is_possible(action: &Action, page: &dyn Playable) -> bool {
         Needs::Clients => {
             session.is_some_and(|it| it.world().protocol().profile().workload == Workload::Requests)
         }
-        Needs::Raft => entry.is_some_and(|it| it.on.unwrap_or(it.name) == "raft"),
+        Needs::Operator => {
+            session.is_some_and(|it| it.world().protocol().profile().is_administered)
+        }
         Needs::Service => is_service,
         Needs::Lab => page.has_story(),
         Needs::Checker => {

@@ -173,7 +173,7 @@ pub static ACTIONS: &[Action] = &[
         title: msg!("Add a node to the running cluster"),
         how: msg!("Click the leader, and then More and Add."),
         phrases: "add a node, add a member, grow the cluster, promote a learner",
-        needs: Needs::Raft,
+        needs: Needs::Operator,
         does: "open {leader}",
         control: ".target [data-do^='do add']",
         ..IN_A_LAB
@@ -183,7 +183,7 @@ pub static ACTIONS: &[Action] = &[
         how: msg!("Click the node, and then More and Remove."),
         phrases: "remove a member, delete a node, shrink the cluster, get rid of a node, kick out a node, take a node out of \
             the cluster",
-        needs: Needs::Raft,
+        needs: Needs::Operator,
         does: "open {follower}",
         control: ".target [data-do^='do remove']",
         ..IN_A_LAB
@@ -193,7 +193,7 @@ pub static ACTIONS: &[Action] = &[
         how: msg!("Click a follower, and then More and Make leader."),
         phrases: "transfer leadership, change the leader, choose the leader myself, switch the leader, let another node \
             lead, hand over leadership, pick a different leader",
-        needs: Needs::Raft,
+        needs: Needs::Operator,
         does: "open {follower}",
         control: ".target [data-do^='do transfer']",
         ..IN_A_LAB
@@ -202,7 +202,7 @@ pub static ACTIONS: &[Action] = &[
         title: msg!("Take a snapshot"),
         how: msg!("Click the node, and then More and Take snapshot."),
         phrases: "compact the log, create a snapshot",
-        needs: Needs::Raft,
+        needs: Needs::Operator,
         does: "open {leader}",
         control: ".target [data-do^='do snapshot']",
         ..IN_A_LAB
@@ -213,7 +213,7 @@ pub static ACTIONS: &[Action] = &[
             "Click a node, and then More and Save backup. After that, Restore backup is in the same place."
         ),
         phrases: "back up a node, make a backup, restore a backup",
-        needs: Needs::Raft,
+        needs: Needs::Operator,
         does: "open {leader}",
         control: ".target [data-do^='do backup']",
         ..IN_A_LAB

@@ -107,7 +107,10 @@ impl Bounds {
 /// The size of the larger of the election quorum and the commit quorum.
 pub fn quorum(world: &World) -> u8 {
     let nodes = || world.cluster().nodes();
-    let acceptors = nodes().filter(|node| world.variable(*node, "promised").is_some()).count();
+    let proposals = world.protocol().profile().variables().proposals;
+    let is_acceptor =
+        |node| proposals.is_some_and(|it| world.variable(node, it.promised).is_some());
+    let acceptors = nodes().filter(|node| is_acceptor(*node)).count();
     let voters = if acceptors > 0 { acceptors } else { nodes().count() };
     let sizes = world.cluster().quorums();
     sizes.election(voters).max(sizes.commit(voters)) as u8
@@ -145,7 +148,7 @@ pub fn assumptions(world: &World, bounds: Bounds, repairs: bool) -> String {
         false => tr!("Messages can be delayed, reordered or lost."),
     };
     let requests = match world.protocol().profile().workload {
-        Workload::Requests if world.protocol().profile().roles.len() == 1 => {
+        Workload::Requests if world.protocol().profile().is_leaderless() => {
             tr!("A client write sets x at any node.").to_string()
         }
         Workload::Requests => tr!("A client write sets x at a leader.").to_string(),

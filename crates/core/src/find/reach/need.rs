@@ -96,12 +96,13 @@ impl Needs<'_> {
         if !is_word || value == "none" || sources(&start, condition) != [Source::History] {
             return None;
         }
+        let accepted = start.protocol().profile().variables().proposals?.accepted;
         let ending = format!(":{value}");
         let nodes = start.cluster().nodes();
         let test = move |world: &World| {
             let mut up = world.cluster().nodes().filter(|node| world.status(*node).is_some());
             up.any(|node| {
-                let [before, now] = [&start, world].map(|it| it.variable(node, "accepted"));
+                let [before, now] = [&start, world].map(|it| it.variable(node, accepted));
                 now != before
                     && now.is_some_and(|it| {
                         it != Value::None && it.to_string().ends_with(&ending) == is_wanted

@@ -2,6 +2,7 @@
 
 use super::{Key, SWATCH, Sample, swatch};
 use crate::language::{lookup, tr};
+use crate::protocol::timers::TimerKind;
 use crate::render::count::phase;
 use crate::render::layout::{Beside, Layout, letters};
 use crate::render::rows::{DISK, memory_tag};
@@ -113,7 +114,8 @@ fn add_others(scene: &Scene, layout: &Layout, drawn: &[Shape], key: &mut Key) {
         let arc = |class, share| {
             Shape::new(class, class, middle, Form::Arc { radius: Length(60), share })
         };
-        let words = if timer.name == "election" { tr!("election timer") } else { tr!("timeout") };
+        let words =
+            if timer.kind == TimerKind::Election { tr!("election timer") } else { tr!("timeout") };
         let sample = Sample::Own(vec![arc("spent", 1_000), arc("left", 700)], 160);
         key.add_as("wait", sample, words.to_string());
     }

@@ -134,7 +134,7 @@ fn shows_ends(scene: &Scene, columns: &[Column]) -> bool {
 
 fn end_in_different_terms(scene: &Scene) -> bool {
     let mut pairs = last_entries(scene).zip(last_entries(scene).skip(1));
-    scene.vocabulary.has_log() && pairs.any(|(one, next)| one.epoch != next.epoch)
+    scene.has_log && pairs.any(|(one, next)| one.epoch != next.epoch)
 }
 
 fn in_font(

@@ -88,7 +88,7 @@ impl Slot {
         // Speech control matches the visible words, so they come first, followed by any text that did not fit.
         let whole = if seen == command { String::new() } else { format!(", {command}") };
         let (number, command, node) = (&cell.number, seen + &whole, &node.name);
-        let words = match vocabulary.has_log() {
+        let words = match scene.has_log {
             true => tr!(
                 "{number} {command}, {place} {index} on {node}, {epoch} {number}",
                 number,

@@ -1,7 +1,8 @@
 //! The stages that the page downloads in the same file as their protocol or service.
 
 use super::Stage;
-use crate::language::tr;
+use crate::catalog::profile_of;
+use crate::language::lookup;
 use crate::protocol::deferred::Deferred;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::ballots::BALLOTS;
@@ -10,8 +11,6 @@ use crate::render::etcd::{ETCD, ETCD_BESIDE_CONSOLE};
 use crate::render::recipes::RECIPES;
 use crate::render::ring::RING;
 use crate::render::transaction::TRANSACTION;
-use crate::services::contract::Service;
-use crate::services::zookeeper::ZooKeeper;
 use crate::session::scene::Scene;
 
 static BALLOTS_STAGE: Deferred<&Stage> = Deferred::new(&BALLOTS);
@@ -23,21 +22,13 @@ static ETCD_CONSOLE_STAGE: Deferred<&Stage> = Deferred::new(&ETCD_BESIDE_CONSOLE
 
 /// Says where a client of this protocol or service sends a request if the user names no node.
 pub fn default_server(name: &str) -> &'static str {
-    if name == ZooKeeper::PROFILE.name { tr!("the client's server") } else { tr!("the leader") }
+    lookup(profile_of(name).words.default_server)
 }
 
 /// Fetches the code of a protocol or a service, together with the code that draws it.
 pub async fn fetch(entry: &ProtocolEntry) -> Result<(), Missing> {
     #[cfg(feature = "split")]
-    match entry.name {
-        "paxos" => chunks::ballots().await?,
-        "two-phase-commit" => chunks::transaction().await?,
-        "two-phase-commit-raft" => chunks::transaction_over_raft().await?,
-        "pbft" => chunks::certificates().await?,
-        "etcd" => chunks::etcd_stages().await?,
-        "zookeeper" => chunks::zookeeper_stages().await?,
-        _ => {}
-    }
+    chunks::fetch(entry.picture()).await?;
     entry.fetch().await
 }
 
@@ -74,6 +65,20 @@ pub fn beside_console(scene: &Scene) -> &'static Stage {
 #[cfg(feature = "split")]
 mod chunks {
     use super::*;
+    use crate::protocol::profile::Picture;
+
+    /// Fetches the file that holds the code of a picture.
+    pub async fn fetch(picture: Picture) -> Result<(), Missing> {
+        match picture {
+            Picture::Ballots => ballots().await,
+            Picture::Transaction => transaction().await,
+            Picture::ReplicatedTransaction => transaction_over_raft().await,
+            Picture::Certificates => certificates().await,
+            Picture::Store => etcd_stages().await,
+            Picture::Recipes => zookeeper_stages().await,
+            _ => Ok(()),
+        }
+    }
 
     #[wasm_split_helpers::wasm_split(paxos, fallible)]
     pub fn ballots() -> Result<(), Missing> {

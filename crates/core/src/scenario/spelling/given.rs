@@ -3,6 +3,8 @@
 use super::{lists, piece, respelled};
 use crate::protocol::cluster::numbered_name;
 use crate::protocol::given::HOLES;
+use crate::protocol::lies::Form;
+use crate::protocols::CHANGEABLE_FIELDS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::token::{Token, TokenKind, TokenReader};
 use crate::scenario::vocabulary::NULLS;
@@ -12,8 +14,15 @@ use crate::scenario::word::{Word, check_name, is_like_a_node};
 const ACCEPTED: [[&str; 3]; 2] =
     [["na", "acceptedproposal", "maxvbal"], ["va", "acceptedvalue", "maxval"]];
 
-/// The fields of `change` that hold a command. A line is read before its protocol is known.
-const COMMAND_FIELDS: [&str; 3] = ["command", "request", "prepared"];
+/// True for a field of `change` that holds a command. A line is read before its protocol is known,
+/// so the fields of all protocols count.
+fn holds_command(name: &str) -> bool {
+    let mut fields = CHANGEABLE_FIELDS.iter().copied().flatten();
+    fields.any(|field| {
+        matches!(field.form, Form::Command | Form::CommandOrNone)
+            && folded(field.name) == folded(name)
+    })
+}
 
 /// A variable's name without its case and its separators.
 pub(crate) fn folded(name: &str) -> String {
@@ -61,7 +70,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
 /// The words of a `change` from its field on. A command is spelled as it is in a given log.
 pub(super) fn changed_field(words: Vec<Token>) -> Vec<Token> {
     let standard = |text: &str| match text.split_once('=') {
-        Some((name, command)) if COMMAND_FIELDS.contains(&&*folded(name)) => {
+        Some((name, command)) if holds_command(name) => {
             format!("{name}={}", lists::value(command))
         }
         _ => text.to_string(),

@@ -9,6 +9,7 @@ use crate::fleet::{Fleet, store_name};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::domain::Domain;
 use crate::protocol::value::Value;
+use crate::protocol::variables::{Contents, Variables};
 use crate::scenario::evaluate::Facts;
 use crate::scenario::word::unknown;
 use crate::session::facts::{LINEARIZE_BUDGET, domain, is_linearizable, roles, unknown_among};
@@ -36,7 +37,18 @@ fn replica(fleet: &Fleet, range: RangeId, node: NodeId) -> Value {
     all.into_iter().map(|(name, value)| (name.to_string(), value)).collect()
 }
 
+/// The variables of stores and of their replicas.
+static VARIABLES: Variables = Variables {
+    numbered: &["log"],
+    contents: &[("replicas", Contents::Number), ("electionTimeout", Contents::Duration)],
+    ..Variables::NONE
+};
+
 impl Facts for Fleet {
+    fn variables(&self) -> &Variables {
+        &VARIABLES
+    }
+
     fn names(&self) -> Vec<String> {
         self.all_stores().iter().map(store_name).collect()
     }

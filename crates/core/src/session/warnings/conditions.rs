@@ -6,6 +6,7 @@ use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Literal, Operator};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::{Quantifier, has_variable};
+use crate::scenario::vocabulary::ROLE_ALIASES;
 use crate::scenario::vocabulary::has_own_words;
 
 /// The globals that always have a value.
@@ -23,9 +24,6 @@ const ALWAYS_SET: [&str; 12] = [
     "sent",
     "delivered",
 ];
-
-/// The variables that have a value even while their node is down.
-const DURABLE: [&str; 6] = ["up", "log", "history", "currentTerm", "acceptedEpoch", "currentEpoch"];
 
 /// One side of a comparison.
 enum Side<'c> {
@@ -213,7 +211,8 @@ impl Linter<'_> {
                         return Err(only_up(quantifier(*owner)));
                     }
                     Owner::Node(_) | Owner::Several(_) | Owner::Counted => {
-                        is_whole && !self.has_code() && DURABLE.contains(&name)
+                        let durable = self.facts.variables().always_set;
+                        is_whole && !self.has_code() && (name == "up" || durable.contains(&name))
                     }
                     Owner::Leader | Owner::Field(_) | Owner::Replica => false,
                 }
@@ -265,13 +264,20 @@ impl Linter<'_> {
             (Owner::Leader, "up") if value == "false" => {
                 Err("a node that is down is not the leader: write leader = none".to_string())
             }
-            (Owner::Leader, "role")
-                if ["follower", "following", "candidate", "looking"].contains(&value) =>
-            {
+            (Owner::Leader, "role") if self.is_other_role(value) => {
                 Err("`leader` is whichever node leads now: name the node instead".to_string())
             }
             _ => Ok(()),
         }
+    }
+
+    /// True for a role that the leader never has, or for an alias of one.
+    fn is_other_role(&self, word: &str) -> bool {
+        let is_meant = |role: &&str| {
+            *role == word
+                || ROLE_ALIASES.iter().any(|it| *it == (role, word) || *it == (word, role))
+        };
+        self.profile.leadership().other_roles.iter().any(is_meant)
     }
 
     /// Checks that some node has all variables that a count compares.

@@ -5,6 +5,7 @@ use crate::custom;
 use crate::fleet::descriptor::RangeId;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::value::Value;
+use crate::protocol::variables::Contents;
 use crate::scenario::condition::{Path, PathSegment};
 use crate::scenario::evaluate::{Quantifier, has_variable};
 use crate::scenario::section::SectionKind;
@@ -297,7 +298,8 @@ impl Linter<'_> {
         }
     }
 
-    /// The shape of a whole variable. One that has neither a row here nor a domain has the kind of its present value.
+    /// The shape of a whole variable. One that neither the simulator nor the protocol describes has the
+    /// kind of its present value.
     fn variable(&self, Reading { owner, variable, .. }: Reading) -> Shape {
         let (name, is_global) = (&*variable.name, owner == Owner::Global);
         let is_built_in = is_global
@@ -306,38 +308,54 @@ impl Linter<'_> {
             || (self.system == custom::RAFT && matches!(name, "role" | "votedFor" | "log"));
         match name {
             _ if self.has_code() && !is_built_in => Shape::Own,
-            "state" | "stored" => map(Key::Written, Shape::Value),
-            "register" => map(Key::Written, Shape::Command(false)),
-            "keys" | "znodes" | "leases" => map(Key::Written, Shape::Any),
-            "replicas" | "pods" | "running" if is_global => map(Key::Named, Shape::Number),
-            "nodes" => map(Key::Node, self.of_domain(name).unwrap_or(Shape::Any)),
+            "state" => map(Key::Written, Shape::Value),
             "timer" => map(Key::Any, Shape::Duration),
             "sent" | "delivered" => map(Key::Any, Shape::Number),
             "committed" => list(Shape::Command(false)),
             "decided" => list(Shape::Command(true)),
-            "chosen" | "own" | "value" | "learned" => Shape::Command(true),
-            "reported" => Shape::Entry(Numbering::Ballot),
+            "chosen" => Shape::Command(true),
             "heard" | "reply" if matches!(owner, Owner::Field(_)) => Shape::Reply,
             "heard" if matches!(owner, Owner::Node(client) if client != KUBECTL) => {
                 Shape::ServiceReply
             }
-            "events" => list(Shape::Event),
-            "holder" => Shape::Client,
-            "holders" | "connections" => list(Shape::Client),
-            "server" => Shape::Node,
-            "compacted" | "compactRevision" | "cache" | "nextSlot" | "throughput" => Shape::Number,
-            "latency" | "electionTimeout" => Shape::Duration,
-            // These have another kind on each role or owner, or hold any text.
-            "accepts" | "heard" | "asked" | "token" | "knows" | "running" | "watches" => Shape::Any,
-            "replicas" if !matches!(owner, Owner::Field(_)) => Shape::Number,
-            _ => self.of_domain(name).unwrap_or_else(|| match self.sample(owner, name) {
-                Some(Value::Bool(_)) => Shape::Truth,
-                Some(Value::Number(_)) => Shape::Number,
-                Some(Value::Duration(_)) => Shape::Duration,
-                Some(Value::List(_)) => list(Shape::Any),
-                _ => Shape::Any,
+            "heard" => Shape::Any,
+            "throughput" => Shape::Number,
+            "latency" => Shape::Duration,
+            _ => self.declared(owner, name).or_else(|| self.of_domain(name)).unwrap_or_else(|| {
+                match self.sample(owner, name) {
+                    Some(Value::Bool(_)) => Shape::Truth,
+                    Some(Value::Number(_)) => Shape::Number,
+                    Some(Value::Duration(_)) => Shape::Duration,
+                    Some(Value::List(_)) => list(Shape::Any),
+                    _ => Shape::Any,
+                }
             }),
         }
+    }
+
+    /// The shape that the protocol declares for a variable. It declares none for a client's or a
+    /// range's field.
+    fn declared(&self, owner: Owner, name: &str) -> Option<Shape> {
+        if matches!(owner, Owner::Field(_)) {
+            return None;
+        }
+
+        Some(match self.facts.variables().contents_of(name, owner == Owner::Global)? {
+            Contents::Number => Shape::Number,
+            Contents::Duration => Shape::Duration,
+            Contents::Node => Shape::Node,
+            Contents::Client => Shape::Client,
+            Contents::Clients => list(Shape::Client),
+            Contents::Command => Shape::Command(true),
+            Contents::Proposal => Shape::Entry(Numbering::Ballot),
+            Contents::Events => list(Shape::Event),
+            Contents::ValuesByKey => map(Key::Written, Shape::Value),
+            Contents::CommandsByKey => map(Key::Written, Shape::Command(false)),
+            Contents::RecordsByKey => map(Key::Written, Shape::Any),
+            Contents::CountsByName => map(Key::Named, Shape::Number),
+            Contents::DomainByNode => map(Key::Node, self.of_domain(name).unwrap_or(Shape::Any)),
+            _ => Shape::Any,
+        })
     }
 
     fn of_domain(&self, name: &str) -> Option<Shape> {
@@ -403,6 +421,7 @@ impl Linter<'_> {
         tests_absence: bool,
     ) -> Result<(), String> {
         let inputs = self.inputs;
+        let has_paths = self.dialect.is_some_and(|it| it.has_paths);
         match key {
             Key::Peer if owner == Owner::Node(index) => {
                 Err("a leader keeps this only for the other members".to_string())
@@ -411,13 +430,13 @@ impl Linter<'_> {
             Key::Node if !self.is_node(index) => {
                 Err(format!("no node is called {index}{}", did_you_mean(index, &self.names)))
             }
-            Key::Written if self.system == "zookeeper" && !index.starts_with('/') => {
+            Key::Written if has_paths && !index.starts_with('/') => {
                 Err(format!("a path starts with a slash: write [/{index}]"))
             }
             Key::Written | Key::Named if !inputs.has_other_commands && !self.has_code() => {
                 let known = if self.has_service() { &inputs.words } else { &inputs.keys };
-                // On ZooKeeper, `x=1` sets /x.
-                let short = index.strip_prefix('/').filter(|_| self.system == "zookeeper");
+                // If keys are paths, `x=1` sets /x.
+                let short = index.strip_prefix('/').filter(|_| has_paths);
                 if known.contains(index)
                     || short.is_some_and(|it| it.is_empty() || known.contains(it))
                 {

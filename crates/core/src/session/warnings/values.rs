@@ -3,6 +3,7 @@
 use super::Linter;
 use super::shape::Shape;
 use crate::protocol::domain::Numbering;
+use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::scenario::condition::Literal;
@@ -10,14 +11,9 @@ use crate::scenario::section::SectionKind;
 use crate::scenario::spelling::command::assignment;
 use crate::scenario::spelling::quantity;
 use crate::scenario::word::did_you_mean;
-use crate::services::{etcd, zookeeper};
 
 /// Words that people use for the reply to a successful write.
 const SUCCESS: [&str; 6] = ["done", "ok", "success", "ack", "committed", "true"];
-
-/// The beginnings of the events of etcd, and of those of ZooKeeper.
-const ETCD_EVENTS: [&str; 2] = ["PUT:", "DELETE:"];
-const ZOOKEEPER_EVENTS: [&str; 4] = ["created:", "changed:", "deleted:", "children:"];
 
 fn require(is_possible: bool, why_not: impl FnOnce() -> String) -> Result<(), String> {
     if is_possible { Ok(()) } else { Err(why_not()) }
@@ -110,11 +106,12 @@ impl Linter<'_> {
         }
     }
 
-    /// Checks an element of the list that a client of etcd has received.
+    /// Checks an element of the list that a client of a service has received.
     pub(super) fn check_found_key(&self, literal: &Literal) -> Result<(), String> {
-        let is_pair = self.system == "etcd" && literal.text.contains('=');
+        let is_pair = self.dialect.is_some_and(|it| it.has_revisions) && literal.text.contains('=');
         require(!is_pair || has_revision(&literal.text), || {
-            format!("etcd returns each key with its revision: write {literal}@REVISION")
+            let service = self.profile.title;
+            format!("{service} returns each key with its revision: write {literal}@REVISION")
         })
     }
 
@@ -129,7 +126,8 @@ impl Linter<'_> {
             (Numbering::Term | Numbering::Ballot, None) => is_count(text),
             (Numbering::Zxid, Some((epoch, counter))) => is_count(epoch) && is_count(counter),
             (Numbering::Ballot, Some((round, node))) => {
-                let proposes = self.system != "paxos" || self.may_have(node, "n");
+                let number = self.profile.variables().proposals.and_then(|it| it.number);
+                let proposes = number.is_none_or(|number| self.may_have(node, number));
                 require(proposes, || {
                     format!("{node} is not a proposer, so no ballot has its name")
                 })?;
@@ -142,8 +140,8 @@ impl Linter<'_> {
 
     /// True if the text shows every command and value that the run can have.
     fn knows_all_data(&self) -> bool {
-        // The transaction of two-phase commit writes keys that no line mentions.
-        let has_own_writes = self.system.starts_with("two-phase-commit");
+        // A transaction writes keys that no line mentions.
+        let has_own_writes = matches!(self.profile.workload, Workload::Transaction(_));
         !self.inputs.has_other_commands
             && !self.inputs.makes_up_keys
             && !self.has_code()
@@ -156,7 +154,8 @@ impl Linter<'_> {
             commands.contains(text) || assignment(text).is_some_and(|it| commands.contains(&it))
         };
         let is_internal = text == "noop" || text.starts_with("config(");
-        if is_internal && self.system != "paxos" {
+        // A proposer can propose any word.
+        if is_internal && !matches!(self.profile.workload, Workload::Proposals(_)) {
             return require(can_be_internal, || {
                 "no-ops and configurations are not among these commands: look in a log".to_string()
             });
@@ -215,18 +214,12 @@ impl Linter<'_> {
     }
 
     fn check_service_reply(&self, literal: &Literal) -> Result<(), String> {
-        let (text, is_etcd) = (&*literal.text, self.system == "etcd");
-        let (mut known, successes) = match is_etcd {
-            true => (
-                etcd::command::Error::ALL.map(|it| it.text().to_string()).to_vec(),
-                ["ok", "watching"],
-            ),
-            false => {
-                (zookeeper::command::Error::ALL.map(|it| it.text()).to_vec(), ["ok", "exists"])
-            }
-        };
-        known.extend(successes.map(String::from));
-        let is_data = !is_etcd && (text.starts_with('/') || self.is_written(text));
+        let Some(dialect) = self.dialect else { return Ok(()) };
+        let text = &*literal.text;
+        let mut known = (dialect.errors)();
+        known.extend(dialect.successes.iter().map(|it| it.to_string()));
+
+        let is_data = !dialect.has_revisions && (text.starts_with('/') || self.is_written(text));
         if is_data
             || known.iter().any(|it| it == text)
             || text.starts_with("deleted ")
@@ -237,7 +230,7 @@ impl Linter<'_> {
         require(!is_success(text), || "the reply to a write is `ok`".to_string())?;
         let meant = did_you_mean(text, &known);
         require(meant.is_empty(), || format!("no reply is {literal}{meant}"))?;
-        match is_etcd {
+        match dialect.has_revisions {
             // Every other error has several words.
             true => require(text.contains(' '), || {
                 "a reply is `ok`, an error, or a list of keys such as [/a=1@2]".to_string()
@@ -248,15 +241,11 @@ impl Linter<'_> {
     }
 
     fn check_event(&self, text: &str) -> Result<(), String> {
-        let starts = |kinds: &[&str]| kinds.iter().any(|kind| text.starts_with(kind));
-        match self.system {
-            "etcd" => require(starts(&ETCD_EVENTS) && has_revision(text), || {
-                "an event has the form PUT:KEY=VALUE@REVISION or DELETE:KEY@REVISION".to_string()
-            }),
-            _ => require(starts(&ZOOKEEPER_EVENTS) && text.contains(":/"), || {
-                format!("an event has one of the forms {}PATH", ZOOKEEPER_EVENTS.join("PATH, "))
-            }),
-        }
+        let Some(dialect) = self.dialect else { return Ok(()) };
+        let is_event = dialect.event_kinds.iter().any(|kind| text.starts_with(kind))
+            && (!dialect.has_revisions || has_revision(text))
+            && (!dialect.has_paths || text.contains(":/"));
+        require(is_event, || format!("an event has {}", dialect.event_form))
     }
 
     /// A plain word can get into a variable only from the code, from a command or from the name of a node.

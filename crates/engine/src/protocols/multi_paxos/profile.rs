@@ -5,8 +5,11 @@ use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Profile, Transport};
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
+use crate::protocol::timers::TimerSpec;
+use crate::protocol::variables::{Contents, Variables};
 
 pub(super) const PROFILE: Profile = Profile {
     name: "multi-paxos",
@@ -35,5 +38,21 @@ pub(super) const PROFILE: Profile = Profile {
         ("promises", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::Ring),
+    leadership: Some(Leadership { other_roles: &["follower", "candidate"], ..Leadership::LEADER }),
+    timers: &[TimerSpec::ELECTION, TimerSpec::HEARTBEAT],
+    variables: Some(Variables {
+        logs: &["log"],
+        always_set: &["log"],
+        numbered: &["log", "ballot", "promised"],
+        contents: &[("nextSlot", Contents::Number)],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages {
+        electing: &["Promise"],
+        acknowledging: &["Accepted"],
+        ..Messages::NONE
+    }),
     ..Profile::PLAIN
 };

@@ -6,8 +6,11 @@ use super::options::OPTIONS;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Profile, Transport, Workload};
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Messages, Picture, Profile, Transport, Workload};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
+use crate::protocol::timers::TimerSpec;
+use crate::protocol::variables::{Contents, ProposalVariables, Variables};
 
 pub(super) const PROFILE: Profile = Profile {
     name: "paxos",
@@ -38,5 +41,32 @@ pub(super) const PROFILE: Profile = Profile {
         ("accepts", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::Ballots),
+    leadership: Some(Leadership::FIXED_ROLES),
+    timers: &[TimerSpec::timeout("retry")],
+    variables: Some(Variables {
+        numbered: &["n", "promised", "accepted", "reported"],
+        proposals: Some(ProposalVariables {
+            number: Some("n"),
+            promised: "promised",
+            accepted: "accepted",
+            learned: "learned",
+        }),
+        contents: &[
+            ("own", Contents::Command),
+            ("value", Contents::Command),
+            ("learned", Contents::Command),
+            ("reported", Contents::Proposal),
+            // A proposer and a learner each have a variable of this name.
+            ("accepts", Contents::Anything),
+        ],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages {
+        electing: &["Promise"],
+        acknowledging: &["Accepted"],
+        ..Messages::NONE
+    }),
     ..Profile::PLAIN
 };

@@ -5,8 +5,12 @@ use super::options::{CHECKPOINT_INTERVAL, STATUS_INTERVAL, VIEW_CHANGE_TIMEOUT};
 use super::rules::RULES;
 use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::Profile;
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Messages, Picture, Profile};
 use crate::protocol::refusals::Refusals;
+use crate::protocol::timers::TimerSpec;
+use crate::protocol::variables::Variables;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "pbft",
@@ -25,6 +29,15 @@ pub(super) const PROFILE: Profile = Profile {
     options: &[&VIEW_CHANGE_TIMEOUT, &CHECKPOINT_INTERVAL, &STATUS_INTERVAL],
     stances: DESIGN_CHOICES,
     runs_with: &[("client-network", "on"), ("client-retry", "200ms")],
+    has_log: Some(true),
+    picture: Some(Picture::Certificates),
+    leadership: Some(Leadership { other_roles: &["backup", "changing"], ..Leadership::LEADER }),
+    timers: &[
+        TimerSpec::timeout("view-change"),
+        TimerSpec::timeout("status").labeled(msg!("Send status")),
+    ],
+    variables: Some(Variables::NONE),
+    messages: Some(Messages::NONE),
     ..Profile::PLAIN
 };
 

@@ -5,9 +5,13 @@ use super::node::*;
 use super::rules::RULES;
 use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::Profile;
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Messages, Picture, Profile};
 use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
+use crate::protocol::timers::TimerSpec;
+use crate::protocol::variables::{Contents, Variables};
+use crate::translation::msg;
 
 const NO_RETRIES: &str =
     "a retried write would get a second timestamp, and so could take effect twice";
@@ -28,6 +32,15 @@ pub(super) const PROFILE: Profile = Profile {
     rules: RULES,
     options: &[&READ_QUORUM, &WRITE_QUORUM, &RESEND_AFTER],
     stances: DESIGN_CHOICES,
+    has_log: Some(false),
+    picture: Some(Picture::Ring),
+    leadership: Some(Leadership::LEADERLESS),
+    timers: &[TimerSpec::timeout("resend").labeled(msg!("Resend now"))],
+    variables: Some(Variables {
+        contents: &[("stored", Contents::ValuesByKey)],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages::NONE),
     ..Profile::PLAIN
 };
 

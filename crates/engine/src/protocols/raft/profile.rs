@@ -5,7 +5,11 @@ use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Profile, Transport};
+use crate::protocol::leadership::{Leadership, Votes};
+use crate::protocol::profile::{Messages, Picture, Profile, Transport};
+use crate::protocol::timers::{TimerKind, TimerSpec};
+use crate::protocol::variables::{Contents, Variables};
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "raft",
@@ -41,5 +45,34 @@ pub(super) const PROFILE: Profile = Profile {
         ("matchIndex", Domain::ByNode),
     ],
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::Ring),
+    leadership: Some(Leadership {
+        other_roles: &["follower", "candidate"],
+        shares_epochs: true,
+        votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
+        majority_rule: Some(MAJORITY.id),
+        ..Leadership::LEADER
+    }),
+    timers: &[
+        TimerSpec::ELECTION,
+        TimerSpec::HEARTBEAT,
+        TimerSpec::new("check-quorum", TimerKind::KeepAlive).labeled(msg!("Run CheckQuorum")),
+        TimerSpec::new("lease", TimerKind::Lease).labeled(msg!("Expire lease")),
+        TimerSpec::timeout("transfer"),
+        TimerSpec::timeout("catch-up"),
+        TimerSpec::timeout("snapshot"),
+        TimerSpec::timeout("retire").labeled(msg!("Step down")),
+    ],
+    variables: Some(Variables {
+        logs: &["log"],
+        compacted: Some(("log", "snapshotIndex")),
+        always_set: &["log", "currentTerm"],
+        numbered: &["log"],
+        given_volatile: &["role", "commitIndex"],
+        contents: &[("electionTimeout", Contents::Duration)],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
     ..Profile::PLAIN
 };

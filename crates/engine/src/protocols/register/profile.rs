@@ -4,7 +4,9 @@ use super::design_choices::DESIGN_CHOICES;
 use super::rules::*;
 use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Guarantee, Profile, Transport};
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
+use crate::protocol::variables::{Contents, Variables};
 
 pub(super) const PROFILE: Profile = Profile {
     name: "register",
@@ -24,5 +26,13 @@ pub(super) const PROFILE: Profile = Profile {
     rules: RULES,
     options: &[],
     stances: DESIGN_CHOICES,
+    has_log: Some(false),
+    picture: Some(Picture::Ring),
+    leadership: Some(Leadership::LEADERLESS),
+    variables: Some(Variables {
+        contents: &[("register", Contents::CommandsByKey)],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages::NONE),
     ..Profile::PLAIN
 };

@@ -6,8 +6,12 @@ use super::inspect::DOMAINS;
 use super::options::*;
 use super::rules::RULES;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
+use crate::protocol::timers::TimerSpec;
+use crate::protocol::variables::Variables;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "two-phase-commit",
@@ -28,6 +32,17 @@ pub(super) const PROFILE: Profile = Profile {
     rules: RULES,
     options: &[&COOPERATIVE, &VOTE_TIMEOUT, &DECISION_TIMEOUT, &IDLE_TIMEOUT],
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::Transaction),
+    leadership: Some(Leadership::FIXED_ROLES),
+    timers: &[
+        TimerSpec::timeout("vote"),
+        TimerSpec::timeout("resend").labeled(msg!("Resend now")),
+        TimerSpec::timeout("decision"),
+        TimerSpec::timeout("idle"),
+    ],
+    variables: Some(Variables::NONE),
+    messages: Some(Messages::NONE),
     ..Profile::PLAIN
 };
 

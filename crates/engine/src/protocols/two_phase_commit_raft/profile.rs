@@ -6,12 +6,14 @@ use crate::protocol::Protocol;
 use crate::protocol::cluster::MemberRole;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::Glyph;
-use crate::protocol::profile::{Guarantee, Profile, Workload};
+use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
+use crate::protocol::timers::TimerSpec;
 use crate::protocols::raft::{self, Raft};
 use crate::protocols::two_phase_commit::host;
 use crate::protocols::two_phase_commit::inspect::DOMAINS;
 use crate::protocols::two_phase_commit::options::*;
+use crate::translation::msg;
 
 /// The size in a `cluster` line is that of the Raft group.
 pub(super) const COORDINATORS: MemberRole =
@@ -59,6 +61,19 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     extensions: raft::options::EXTENSIONS,
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::ReplicatedTransaction),
+    timers: &[
+        TimerSpec::ELECTION,
+        TimerSpec::HEARTBEAT,
+        TimerSpec::timeout("vote"),
+        TimerSpec::timeout("resend").labeled(msg!("Resend now")),
+        TimerSpec::timeout("decision"),
+        TimerSpec::timeout("idle"),
+    ],
+    leadership: Raft::PROFILE.leadership,
+    variables: Raft::PROFILE.variables,
+    messages: Raft::PROFILE.messages,
     ..Profile::PLAIN
 };
 

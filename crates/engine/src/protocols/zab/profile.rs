@@ -5,7 +5,11 @@ use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::profile::{Guarantee, Profile, Transport};
+use crate::protocol::leadership::Leadership;
+use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
+use crate::protocol::timers::{TimerKind, TimerSpec};
+use crate::protocol::variables::Variables;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "zab",
@@ -40,5 +44,31 @@ pub(super) const PROFILE: Profile = Profile {
         ("ackLeaders", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
+    has_log: Some(true),
+    picture: Some(Picture::Ring),
+    leadership: Some(Leadership {
+        // An elected server leads only once it has synchronized a quorum.
+        elected_role: Some("leading"),
+        other_roles: &["following", "looking"],
+        ..Leadership::LEADER
+    }),
+    timers: &[
+        TimerSpec::ELECTION,
+        TimerSpec::HEARTBEAT,
+        TimerSpec::new("connection", TimerKind::KeepAlive).labeled(msg!("Time out connection")),
+        TimerSpec::timeout("finalize").labeled(msg!("Finalize election")),
+    ],
+    variables: Some(Variables {
+        logs: &["history"],
+        always_set: &["history", "acceptedEpoch", "currentEpoch"],
+        numbered: &["history"],
+        ..Variables::NONE
+    }),
+    messages: Some(Messages {
+        acknowledging: &["ACK"],
+        synchronizing: &["DIFF", "TRUNC", "SNAP"],
+        progress_field: Some("lastZxid"),
+        ..Messages::NONE
+    }),
     ..Profile::PLAIN
 };

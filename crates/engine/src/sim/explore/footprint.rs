@@ -13,6 +13,7 @@ use super::node::Node;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::digest::Digest;
 use crate::protocol::inspect::{Inspect, Variable};
+use crate::sim::world::World;
 use std::hash::{Hash, Hasher};
 
 /// The global that holds the first node to be elected.
@@ -36,7 +37,8 @@ impl Footprint {
     }
 
     /// The digest of what it reads of a node.
-    pub(super) fn view(&self, node: &Node, cluster: &Cluster) -> u64 {
+    pub(super) fn view(&self, node: &Node, world: &World) -> u64 {
+        let cluster = world.cluster();
         let mut viewer = Viewer { footprint: self, cluster, digest: Digest::new() };
         match &node.process {
             _ if self.names.is_empty() => {}
@@ -49,7 +51,8 @@ impl Footprint {
         let status = node.process.as_ref().map(|process| process.status());
         let role = status.filter(|_| self.reads("role")).map(|it| it.role);
         let led = status.filter(|it| it.leads && self.reads("leader")).map(|it| it.epoch);
-        let is_elected = status.is_some_and(|it| it.is_elected() && self.reads(NEXT_LEADER));
+        let is_elected = self.reads(NEXT_LEADER)
+            && status.is_some_and(|it| world.protocol().profile().is_elected(it));
         let machine = self.reads("state").then_some(&node.machine);
         (node.me, status.is_some(), role, led, is_elected, machine).hash(&mut viewer.digest);
         viewer.digest.finish()

@@ -4,6 +4,7 @@ use super::bounds::Bounded;
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::Operation;
 use crate::protocol::profile::Workload;
+use crate::protocol::timers::TimerKind;
 use crate::protocol::transaction::COMMIT;
 use crate::sim::action::Action;
 use crate::sim::world::World;
@@ -83,12 +84,12 @@ pub fn is_asked(world: &World, node: NodeId, leads: bool) -> bool {
         Workload::Proposals(role) => world.cluster().with_role(role).any(|it| it == node),
         Workload::Transaction(_) if world.elects_coordinator() => leads,
         Workload::Transaction(_) => world.coordinators().contains(node),
-        Workload::Requests => leads || profile.roles.len() <= 1,
+        Workload::Requests => leads || !profile.is_led(),
     }
 }
 
 pub fn kind_of_timer(world: &World, timer: usize) -> Bounded {
-    if world.protocol().timer(timer).name == "heartbeat" {
+    if world.timer_kind(timer) == TimerKind::Heartbeat {
         Bounded::Heartbeat
     } else {
         Bounded::Timeout

@@ -157,23 +157,21 @@ impl Parts {
             return number;
         }
         let (node, digests) = (&twins[0], digests(&twins, |it| self.node_digest(it)));
-        let (status, view) = (
-            node.process.as_ref().map(|it| it.status()),
-            self.footprint.view(node, self.world.cluster()),
-        );
+        let (status, view) =
+            (node.process.as_ref().map(|it| it.status()), self.footprint.view(node, &self.world));
         self.tables.locals.push(Local {
             digests,
             node: node.me,
             is_up: status.is_some(),
             leads: status.is_some_and(|it| it.leads),
-            is_elected: status.is_some_and(|it| it.is_elected()),
+            is_elected: status.is_some_and(|it| self.world.protocol().profile().is_elected(it)),
             epoch: status.map(|it| it.epoch).unwrap_or_default(),
             timers: node.timers,
             view,
             observed: self
                 .behind_ghost
                 .as_ref()
-                .map(|it| Digest::of(&(view, it.view(node, self.world.cluster())))),
+                .map(|it| Digest::of(&(view, it.view(node, &self.world)))),
         });
         let number = self.nodes.len() as u32;
         self.numbers.put(digests[0], number);

@@ -251,7 +251,7 @@ impl RecoveryRun<'_, '_> {
             self.heal();
         }
         // A primary that may be faulty is replaced only once a client waits for it.
-        if self.world().protocol().profile().roles.len() == 1 || self.world().has_wary_clients() {
+        if self.world().protocol().profile().is_leaderless() || self.world().has_wary_clients() {
             return self.ask(NodeId::default());
         }
         match self.lasting_leader() {
@@ -357,16 +357,16 @@ impl RecoveryRun<'_, '_> {
             self.act(Action::Crash(*other));
         }
         // A node that knows the value already learns nothing from later messages, unless it forgets.
+        let learned = self.world().protocol().profile().variables().proposals?.learned;
         for node in self.nodes() {
-            let learned = self.world().variable(node, "learned");
-            if learned.is_some_and(|value| value != Value::None) {
+            if self.world().variable(node, learned).is_some_and(|value| value != Value::None) {
                 self.act(Action::Crash(node));
                 self.act(Action::Restart(node));
             }
         }
         let value = Operation::Word(PROBE_WRITE.0.to_string());
         self.act(Action::Propose { proposer: last, value, round: None });
-        self.expect_everywhere("learned", Missing::Decision)
+        self.expect_everywhere(learned, Missing::Decision)
     }
 }
 

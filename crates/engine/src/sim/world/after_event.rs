@@ -17,11 +17,12 @@ impl World {
             let host = &mut self.hosts[node.index()];
             let before = led_epoch(host.status);
             let status = host.process.as_ref().map(|process| process.status());
-            self.observer.routine.stands_out |= status != host.status;
-            let is_elected =
-                |status: Option<NodeStatus>| status.is_some_and(NodeStatus::is_elected);
-            if is_elected(status) && !is_elected(host.status) {
-                self.observer.elections.push((self.steps, node));
+            if status != host.status {
+                self.observer.routine.stands_out = true;
+                let is_elected = |status| self.protocol.profile().is_elected(status);
+                if status.is_some_and(is_elected) && !host.status.is_some_and(is_elected) {
+                    self.observer.elections.push((self.steps, node));
+                }
             }
             host.status = status;
             let now = led_epoch(host.status);

@@ -68,7 +68,7 @@ impl World {
     /// Checks a reply from a node that has applied `applied` commands.
     pub(super) fn note_reply(&mut self, call: CallId, reply: &Reply, applied: u64) {
         self.observer.routine.is_eventful = true;
-        let applied = (self.protocol.profile().roles.len() > 1).then_some(applied);
+        let applied = self.protocol.profile().is_led().then_some(applied);
         let record = &mut self.observer.consequences;
         if let Some(read) = record.reads.hear(call, reply, self.steps, applied) {
             record.notice(self.steps, Rc::new(Consequence::StaleRead(read)));

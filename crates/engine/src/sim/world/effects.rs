@@ -3,6 +3,7 @@
 use super::*;
 use crate::protocol::command::Origin;
 use crate::protocol::snapshot::SavedState;
+use crate::protocol::timers::TimerKind;
 use crate::translation::tr;
 
 impl World {
@@ -38,7 +39,9 @@ impl World {
 
     /// Passes the given state to the nodes that have a volatile variable in it.
     pub(super) fn give(&mut self, given: &Rc<GivenState>) {
-        for node in self.cluster().nodes().filter(|node| given.stated.has_volatile(*node)) {
+        let volatile = self.protocol.profile().variables().given_volatile;
+        let has_volatile = |node: &NodeId| volatile.iter().any(|it| given.stated.has(*node, it));
+        for node in self.cluster().nodes().filter(has_volatile) {
             self.scratch.inputs.push_back((node, Input::Given(Rc::clone(given))));
             self.run_inputs();
         }
@@ -188,7 +191,7 @@ impl World {
     /// so the reply does not wait for later writes. In a leaderless protocol, a node applies first and fsyncs afterward,
     /// and a learner's node may do the same.
     fn when_applied(&self) -> When {
-        let waits = self.protocol.profile().roles.len() <= 1 || self.has_code();
+        let waits = !self.protocol.profile().is_led() || self.has_code();
         if waits { When::AfterWrite } else { When::Now }
     }
 
@@ -269,7 +272,7 @@ impl World {
 
     fn set_timer(&mut self, node: NodeId, timer: usize, after: &std::ops::RangeInclusive<Micros>) {
         let (own, usual) = (self.locals.election_timeout(node), *after.end());
-        let after = own.filter(|_| self.protocol.timer(timer).name == "election").unwrap_or(after);
+        let after = own.filter(|_| self.timer_kind(timer) == TimerKind::Election).unwrap_or(after);
         let drawn = self.streams.length(Source::Timer(u16::from(node.0)), after);
         self.scheduled += 1;
         let host = &mut self.hosts[node.index()];

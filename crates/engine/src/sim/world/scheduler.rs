@@ -1,6 +1,7 @@
 //! Picks the next event and handles it.
 
 use super::*;
+use crate::protocol::timers::TimerKind;
 use crate::translation::{lookup, tr};
 
 /// The next thing that is due, in order of (time, number).
@@ -245,6 +246,12 @@ impl World {
         });
     }
 
+    /// The purpose of the timer at this position.
+    #[doc(hidden)]
+    pub fn timer_kind(&self, timer: usize) -> TimerKind {
+        self.protocol.profile().timer(self.protocol.timer(timer).name).kind
+    }
+
     /// A timer fires.
     pub(super) fn fire(&mut self, node: NodeId, timer: usize, by_hand: bool) -> Event {
         let pending = self.hosts[node.index()].timers[timer];
@@ -253,6 +260,7 @@ impl World {
         let mut event = self.begin(EventKind::Timer, Some(node), cause, by_hand);
         let name = self.protocol.timer(timer).name;
         event.timer = Some(name);
+        event.timer_kind = Some(self.protocol.profile().timer(name).kind);
         // Manual timers have no time at which they are due, and a learner mostly sees timers that a test has fired.
         let is_early = pending.is_none_or(|it| it.due > self.now) && !self.timers_manual();
         if by_hand && is_early && !self.has_code() {
@@ -339,6 +347,7 @@ impl World {
             node,
             message: None,
             timer: None,
+            timer_kind: None,
             cause,
             by_hand,
             citations: Vec::new(),

@@ -4,7 +4,7 @@ use super::LabState;
 use crate::web::crash::{self, Notes};
 use crate::web::lab::state::reader::{self, Reader};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::tr;
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Link, Source, TEXT_MAX, quotable};
 use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
@@ -171,7 +171,8 @@ impl LabState {
         let missed = go_to(&mut opened.session, text, link, start, opened.problems.is_empty());
         let differs =
             link.fingerprint.is_some() && !(missed.is_empty() && opened.problems.is_empty());
-        let correction = correction(opened.session.protocol()).filter(|_| differs);
+        let profile = opened.session.world().protocol().profile();
+        let correction = profile.words.corrections.filter(|_| differs).map(lookup);
         self.replace(opened.session);
         self.show_as_linked(link, own_branch);
         if matches!(text, ScenarioText::Packed(_) | ScenarioText::Saved(_)) {
@@ -253,19 +254,6 @@ fn as_older_link(text: &ScenarioText, link: &Link) -> Option<ScenarioText> {
     };
     let older = ScenarioText::Packed(with_literal_commands(text.words())?);
     (at_link(&older)? || at_link(text).is_none()).then_some(older)
-}
-
-/// What has been corrected in a system since links to it were first made. `docs/upgrading.md` has the details.
-fn correction(protocol: &str) -> Option<&'static str> {
-    match protocol {
-        "etcd" => Some(tr!(
-            "Older links may replay differently because Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems."
-        )),
-        "zookeeper" => Some(tr!(
-            "Older links may replay differently because the Kafka controller and service discovery now watch their znodes, as they do in the real systems."
-        )),
-        _ => None,
-    }
 }
 
 /// Goes to the link's position, or the nearest one in the run, and returns a sentence for each mismatch. `is_intact` is

@@ -7,6 +7,7 @@ use crate::web::lab::state::LabState;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::protocol::cluster::ClientId;
 use quorarium_core::protocol::time::Micros;
+use quorarium_core::protocol::timers::TimerKind;
 use quorarium_core::scenario::statement::RECIPE;
 use quorarium_core::services::recipe::Lock;
 use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
@@ -55,11 +56,12 @@ fn messages(scene: &Scene) -> Option<Suggestion> {
 fn time_out(scene: &Scene) -> Option<Suggestion> {
     let waits = scene.timers_manual && scene.messages.is_empty();
     let nodes = scene.nodes.iter().filter(|node| node.up && !node.paused && waits);
-    let timers = nodes
-        .flat_map(|node| node.timers.iter().map(move |timer| (timer.due, &node.name, timer.name)));
-    let (_, name, timer) = timers.min_by_key(|(due, ..)| *due)?;
-    let (verb, target) = match timer {
-        "heartbeat" => (tr!("Send"), tr!("{name}'s heartbeat", name)),
+    let timers = nodes.flat_map(|node| node.timers.iter().map(move |timer| (&node.name, timer)));
+    let (name, earliest) = timers.min_by_key(|(_, timer)| timer.due)?;
+    let timer = earliest.name;
+
+    let (verb, target) = match earliest.kind {
+        TimerKind::Heartbeat => (tr!("Send"), tr!("{name}'s heartbeat", name)),
         _ => (tr!("Trigger"), tr!("{name}'s {timer} timeout", name, timer = lookup(timer))),
     };
     Some(Suggestion::new(icons::BOLT, verb, target, format!("do timeout {name} {timer}")))

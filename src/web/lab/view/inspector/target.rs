@@ -2,7 +2,6 @@
 
 use super::variables::Variables;
 use crate::web::lab::state::LabState;
-use crate::web::lab::view::timer;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use quorarium_core::language::{lookup, tr};
@@ -178,7 +177,11 @@ fn own_actions(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     let mut acts = recipe(scene, place, node);
     let first_timer = acts.len();
     for (at, timer) in node.timers.iter().enumerate() {
-        let (label, key) = (timer::label(timer.name), (at == 0).then_some("T"));
+        let label = match timer.label {
+            Some(label) => lookup(label).to_string(),
+            None => tr!("Trigger {timer} timeout", timer = lookup(timer.name)),
+        };
+        let key = (at == 0).then_some("T");
         acts.push(act(icon::BOLT, label, key, format!("timeout {} {}", node.name, timer.name)));
     }
     if scene.accepts_requests(node) {

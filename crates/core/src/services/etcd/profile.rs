@@ -1,0 +1,99 @@
+//! What the simulator and the lab know about etcd without running it.
+
+use super::client::CLIENT;
+use super::command::Error;
+use super::{REQUEST_TIMEOUT, RESOURCE, STRICT_RECONFIG_CHECK, design_choices, kubernetes};
+use crate::language::msg;
+use crate::protocol::domain::Domain;
+use crate::protocol::profile::{Picture, Profile};
+use crate::protocol::timers::{TimerKind, TimerSpec};
+use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
+use crate::services::dialect::Dialect;
+use crate::services::recipe::WORK;
+use crate::services::recipe::resource::FENCING;
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "etcd",
+    title: "etcd",
+    description: "A key-value store built on Raft, with revisions, leases and watches. Kubernetes stores all its state in etcd.",
+    options: &[&REQUEST_TIMEOUT, &STRICT_RECONFIG_CHECK, &FENCING, &WORK],
+    domains: &[
+        ("server", Domain::Node),
+        ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
+        ("holder", Domain::Node),
+        ("holders", Domain::Nodes),
+        ("branch", Domain::Word(&["then", "else"])),
+        ("nodes", Domain::Word(&["Ready", "Unknown"])),
+    ],
+    stances: design_choices::DESIGN_CHOICES,
+    programs: &[&CLIENT, &RESOURCE],
+    components: kubernetes::COMPONENTS,
+    runs_with: &[
+        ("pre-vote", "on"),
+        ("check-quorum", "on"),
+        ("reads", "read-index"),
+        ("no-op", "on"),
+        ("config-on", "apply"),
+    ],
+    needs: &["reads", "no-op"],
+    later_defaults: &[("config-on", "apply"), ("strict-reconfig-check", "on")],
+    picture: Some(Picture::Store),
+    timers: &[
+        TimerSpec::timeout("request"),
+        TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),
+        TimerSpec::timeout("no-leader"),
+        TimerSpec::timeout("retry"),
+        TimerSpec::timeout("cache"),
+        TimerSpec::new("renew", TimerKind::KeepAlive).labeled(msg!("Renew lease")),
+        TimerSpec::timeout("deadline"),
+        TimerSpec::timeout("work").labeled(msg!("Finish work")),
+        TimerSpec::timeout("stop").labeled(msg!("Shut down")),
+        TimerSpec::timeout("resume").labeled(msg!("Resume watch")),
+    ],
+    variables: Some(VARIABLES),
+    words: WORDS,
+    ..Profile::PLAIN
+};
+
+const VARIABLES: Variables = Variables {
+    contents: &[
+        ("keys", Contents::RecordsByKey),
+        ("leases", Contents::RecordsByKey),
+        ("compacted", Contents::Number),
+        ("compactRevision", Contents::Number),
+        ("cache", Contents::Number),
+        ("nodes", Contents::DomainByNode),
+        ("server", Contents::Node),
+        ("events", Contents::Events),
+        ("holder", Contents::Client),
+        ("holders", Contents::Clients),
+        ("asked", Contents::Anything),
+        ("token", Contents::Anything),
+        ("running", Contents::Anything),
+    ],
+    global_contents: &[
+        ("replicas", Contents::CountsByName),
+        ("pods", Contents::CountsByName),
+        ("running", Contents::CountsByName),
+    ],
+    ..Variables::NONE
+};
+
+const WORDS: Words = Words {
+    stale_reads: Some(msg!("etcd allows serializable reads to be stale.")),
+    corrections: Some(msg!(
+        "Older links may replay differently because Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems."
+    )),
+    ..Words::USUAL
+};
+
+pub(crate) static DIALECT: Dialect = Dialect {
+    service: PROFILE.name,
+    has_paths: false,
+    has_revisions: true,
+    errors: || Error::ALL.map(|it| it.text().to_string()).to_vec(),
+    successes: &["ok", "watching"],
+    event_kinds: &["PUT:", "DELETE:"],
+    event_form: "the form PUT:KEY=VALUE@REVISION or DELETE:KEY@REVISION",
+};

@@ -1,0 +1,90 @@
+//! What the simulator and the lab know about ZooKeeper without running it.
+
+use super::client::CLIENT;
+use super::command::Error;
+use super::{RESOURCE, SESSION_TIMEOUT, TICK, design_choices};
+use crate::language::msg;
+use crate::protocol::domain::Domain;
+use crate::protocol::profile::{Picture, Profile};
+use crate::protocol::timers::{TimerKind, TimerSpec};
+use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
+use crate::services::dialect::Dialect;
+use crate::services::recipe::WORK;
+use crate::services::recipe::resource::FENCING;
+
+pub(super) const PROFILE: Profile = Profile {
+    name: "zookeeper",
+    title: "ZooKeeper",
+    description: "A tree of znodes with sessions and watches, built on ZAB and used for locks, leader election and service discovery.",
+    options: &[&SESSION_TIMEOUT, &TICK, &FENCING, &WORK],
+    domains: &[
+        ("server", Domain::Node),
+        ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
+        ("holder", Domain::Node),
+        ("holders", Domain::Nodes),
+        (
+            "session",
+            Domain::Word(&["connecting", "connected", "disconnected", "expired", "closed"]),
+        ),
+        ("sessions", Domain::Clients),
+        ("connections", Domain::Nodes),
+    ],
+    stances: design_choices::DESIGN_CHOICES,
+    programs: &[&CLIENT, &RESOURCE],
+    runs_with: &[
+        ("mode", "zookeeper"),
+        ("election", "fle"),
+        ("reads", "local"),
+        ("client-network", "on"),
+        ("counter-limit", "4294967295"),
+    ],
+    needs: &["mode", "election", "reads", "client-network"],
+    logs_results: true,
+    picture: Some(Picture::Recipes),
+    timers: &[
+        TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),
+        TimerSpec::new("ping", TimerKind::KeepAlive).labeled(msg!("Send ping")),
+        TimerSpec::timeout("silence").labeled(msg!("Time out connection")),
+        TimerSpec::timeout("connect").labeled(msg!("Try next server")),
+        TimerSpec::timeout("recipe").labeled(msg!("Restart recipe")),
+        TimerSpec::timeout("work").labeled(msg!("Finish work")),
+    ],
+    variables: Some(VARIABLES),
+    words: WORDS,
+    ..Profile::PLAIN
+};
+
+const VARIABLES: Variables = Variables {
+    contents: &[
+        ("znodes", Contents::RecordsByKey),
+        ("connections", Contents::Clients),
+        ("server", Contents::Node),
+        ("events", Contents::Events),
+        ("holder", Contents::Client),
+        ("holders", Contents::Clients),
+        ("asked", Contents::Anything),
+        ("token", Contents::Anything),
+        ("knows", Contents::Anything),
+        ("watches", Contents::Anything),
+    ],
+    ..Variables::NONE
+};
+
+const WORDS: Words = Words {
+    default_server: msg!("the client's server"),
+    corrections: Some(msg!(
+        "Older links may replay differently because the Kafka controller and service discovery now watch their znodes, as they do in the real systems."
+    )),
+    ..Words::USUAL
+};
+
+pub(crate) static DIALECT: Dialect = Dialect {
+    service: PROFILE.name,
+    has_paths: true,
+    has_revisions: false,
+    errors: || Error::ALL.map(|it| it.text()).to_vec(),
+    successes: &["ok", "exists"],
+    event_kinds: &["created:", "changed:", "deleted:", "children:"],
+    event_form: "one of the forms created:PATH, changed:PATH, deleted:PATH, children:PATH",
+};
