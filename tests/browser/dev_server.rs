@@ -170,7 +170,7 @@ async fn rust_and_titles_are_compiled(page: &Page, server: &mut Server) -> WebDr
     server.next_report();
     after_reload(page, &shows("Why replicas disagree")).await?;
     page.open("#/lab/raft?story=1").await?;
-    let report = server.edit("src/web/lab/story/panel.rs", "Add a stop here", "Stop right here");
+    let report = server.edit("src/web/lab/tools/story.rs", "Add a stop here", "Stop right here");
     assert!(report.contains("page-dev") && !report.contains("--profile serve"), "{report}");
     after_reload(page, &shows("Stop right here")).await
 }

@@ -31,12 +31,15 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("write-page", &["web/write", "web/widgets/editor/javascript"]),
     ("teach-page", &["web/teach"]),
     ("search-actions", &["web/search/actions"]),
-    ("speed-page", &["web/speed", "experiment"]),
+    ("speed-page", &["web/experiments", "experiment"]),
     ("course-page", &["handout/glossary"]),
     ("compare-page", &["web/compare", "compare"]),
     ("etcd", &["services/etcd", "render/etcd"]),
     ("zookeeper", &["services/zookeeper"]),
-    ("services-page", &["services", "render/recipes", "console", "web/lab/console"]),
+    (
+        "services-page",
+        &["services", "render/recipes", "console", "web/lab/state/console", "web/lab/view/console"],
+    ),
     ("simulation", &["crates/engine"]),
     ("interface", &[""]),
 ];
