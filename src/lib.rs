@@ -69,7 +69,9 @@
 //! ```
 #![forbid(unsafe_code)]
 
+#[cfg(any(feature = "early-pictures", not(feature = "generator")))]
 mod deprecated;
+#[cfg(any(feature = "early-pictures", not(feature = "generator")))]
 pub mod web;
 
 pub use quorarium_core::*;

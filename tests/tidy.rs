@@ -135,7 +135,7 @@ fn dependencies_point_one_way() {
     assert!(wrong.is_empty(), "a module may import only lower layers:\n{}", wrong.join("\n"));
 }
 
-/// The default tests do not compile the package `generator`, which is the command line without the web app.
+/// The default tests do not compile the feature `generator`, which builds the command line without the web app.
 #[test]
 fn only_the_early_pictures_use_the_web_app_on_the_command_line() {
     let uses_web_app = |source: &Source| source.code().any(|line| line.contains("web::"));

@@ -9,8 +9,13 @@ use anyhow::Result;
 use crate::compile;
 use crate::project::{Project, run};
 
-/// The package that builds the command line without the web app. Its binary has the same name.
-pub const PACKAGE: &str = "generator";
+/// The package of the command line. Its binary has the same name.
+pub const PACKAGE: &str = "quorarium";
+
+/// Cargo's arguments that leave out the web app. The profile has a folder of its own, so this
+/// program never replaces the one that the tests run.
+pub const WITHOUT_WEB_APP: [&str; 5] =
+    ["--profile", "serve", "--no-default-features", "--features", "quorarium/generator"];
 
 /// The variable that names a program which is already built. The tests set it, so that they compile the command line only once.
 pub const VARIABLE: &str = "QUORARIUM_GENERATOR";
@@ -28,23 +33,23 @@ impl Generator {
 
     /// Builds the program without the web app, unless [`VARIABLE`] names one. It can compile all the content.
     pub fn build(project: &Project) -> Result<Generator> {
-        Generator::of_package(project, PACKAGE)
+        Generator::compile(project, &WITHOUT_WEB_APP)
     }
 
     /// Builds the whole command line, unless [`VARIABLE`] names one. It also draws the link previews, and the early pictures,
     /// which show the web app's own first frames.
     pub fn build_for_release(project: &Project) -> Result<Generator> {
-        Generator::of_package(project, "quorarium")
+        Generator::compile(project, &[])
     }
 
-    fn of_package(project: &Project, package: &str) -> Result<Generator> {
+    fn compile(project: &Project, arguments: &[&str]) -> Result<Generator> {
         if let Some(program) = env::var_os(VARIABLE) {
             return Ok(Generator::new(project, program.into()));
         }
         let mut cargo = project.cargo();
-        cargo.args(["build", "-p", package, "--bin", package]);
+        cargo.args(["build", "-p", PACKAGE, "--bin", PACKAGE]).args(arguments);
         let built = compile::artifacts("the generator", cargo, &[])?;
-        Ok(Generator::new(project, built.executable(package)?))
+        Ok(Generator::new(project, built.executable(PACKAGE)?))
     }
 
     /// Writes the lessons into a folder as plain pages: all of them, or `only` one.
@@ -59,26 +64,5 @@ impl Generator {
         let mut command = Command::new(&self.program);
         command.current_dir(&self.root);
         command
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::collections::BTreeSet;
-
-    /// The default tests do not compile the package, so a missing dependency would first show in `cargo xtask serve`.
-    #[test]
-    fn the_generator_has_the_dependencies_of_the_command_line() {
-        let libraries = |package: &str| -> BTreeSet<String> {
-            let manifest = Project::find().unwrap().manifest_of(package).unwrap();
-            let all = manifest["dependencies"].as_array().unwrap().iter();
-            let native = all.filter(|it| it["target"] != "cfg(target_arch = \"wasm32\")");
-            let required = native.filter(|it| it["optional"] == false);
-            let foreign = required.filter(|it| it["kind"].is_null() && it["path"].is_null());
-            foreign.map(|it| it["name"].to_string()).collect()
-        };
-        assert!(libraries(PACKAGE).contains("\"clap\""));
-        assert_eq!(libraries(PACKAGE), libraries("quorarium"));
     }
 }

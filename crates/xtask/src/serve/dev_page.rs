@@ -14,7 +14,7 @@ use serde_json::{Map, Value};
 use super::jobs::{Job, Rust};
 use crate::compile::{self, Artifacts, Background};
 use crate::data::Data;
-use crate::generator::{Generator, PACKAGE as GENERATOR};
+use crate::generator::{Generator, PACKAGE as GENERATOR, WITHOUT_WEB_APP};
 use crate::npm_bundles::{self, Addresses};
 use crate::output::{
     Output, file_name, read, read_text, remove_folder, replace_folder, write_into,
@@ -230,8 +230,8 @@ impl Tools {
 /// The command that builds one of the two tools. It names both packages, so that the tools share their dependencies.
 fn tool_build(project: &Project, binary: &str) -> Command {
     let mut cargo = project.cargo();
-    cargo.args(["build", "-p", GENERATOR, "-p", "bindings", "--bin", binary, "--profile", "serve"]);
-    cargo.args(["--no-default-features", "--features", "generator/live"]);
+    cargo.args(["build", "-p", GENERATOR, "-p", "bindings", "--bin", binary]);
+    cargo.args(WITHOUT_WEB_APP).args(["--features", "quorarium/live"]);
     cargo
 }
 
