@@ -85,7 +85,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     screens.add("teach/worksheets", "Worksheets", &["teach"], &Vec::from_iter(protocols));
     screens.add("notes", "Notes", &["slides"], &[]);
     screens.add("multi-raft", "Multi-Raft", &["fleet", "raft"], &[]);
-    screens.add("speed", "Performance", &["speed", "raft", "experiments/list.bin"], &[]);
+    screens.add("speed", "Experiments", &["experiments", "raft", "experiments/list.bin"], &[]);
     screens.add("compare", "Compare", &["compare"], &[]);
     for comparison in COMPARISONS {
         let address = format!("compare/{}", comparison.name);

@@ -296,7 +296,7 @@ fn title(route: &Route) -> &'static str {
     match route {
         Route::Home => "Quorarium",
         Route::Compare { .. } => tr!("Compare"),
-        Route::Speed { .. } => tr!("Performance"),
+        Route::Speed { .. } => tr!("Experiments"),
         Route::Find { .. } => tr!("Find a bug"),
         Route::Fleet { .. } => "Multi-Raft",
         Route::Practice { .. } => tr!("Practice"),

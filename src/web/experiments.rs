@@ -1,4 +1,4 @@
-//! The Performance page: an overview of the experiments, or one experiment next to its text.
+//! The Experiments page: an overview of the experiments, or one experiment next to its text.
 
 mod figure;
 mod job;
@@ -15,11 +15,12 @@ use quorarium_core::live::style_sheets;
 use quorarium_core::session::Session;
 use yew::prelude::*;
 
-const STYLE: &str = style_sheets!("cards.css", "speed-pictures.css", "speed.css", "editor.css");
+const STYLE: &str =
+    style_sheets!("cards.css", "experiment-pictures.css", "experiments.css", "editor.css");
 
 /// The functions of the chunk.
 #[derive(Clone, Copy)]
-pub struct Speed {
+pub struct Experiments {
     /// Draws the page, from the name and the query in its address.
     pub page: fn(&Page, &str, &str) -> Html,
     /// Draws the plot of an experiment inside a lesson's text.
@@ -30,7 +31,7 @@ pub struct Speed {
     pub work: fn(),
 }
 
-lazy!(CODE: Speed, speed_after_scenarios, STYLE, Speed { page, figure, breakdown: strip::breakdown, work: worker::work::<job::Job> });
+lazy!(CODE: Experiments, experiments_after_scenarios, STYLE, Experiments { page, figure, breakdown: strip::breakdown, work: worker::work::<job::Job> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
     let name = name.to_string();

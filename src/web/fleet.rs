@@ -6,12 +6,12 @@
 mod address;
 mod clock;
 mod command;
+mod dialogs;
 mod gauge;
 mod layout;
 mod page;
 mod panel;
 mod runs;
-mod sheets;
 mod squares;
 mod views;
 

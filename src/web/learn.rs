@@ -33,7 +33,7 @@ use super::widgets::loader::{OUTDATED, Show, loader};
 use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::web::browser::lazy::{Loaded, lazy};
-use crate::web::experiments::{self, Speed};
+use crate::web::experiments::{self, Experiments};
 use course::List;
 use fleet::FleetLessons;
 use quorarium_core::catalog::find_protocol;
@@ -117,7 +117,7 @@ enum Needed {
 /// The code that a part runs on.
 enum Code {
     /// A protocol, and the code and styles of the latency breakdown if the part shows it.
-    Cluster(&'static ProtocolEntry, Option<Loaded<Speed>>),
+    Cluster(&'static ProtocolEntry, Option<Loaded<Experiments>>),
     Fleet(FleetLessons, &'static str),
 }
 
@@ -159,9 +159,9 @@ fn show(
                     styles.push(StyleSheet::new(style));
                     (pages.draw)(page, query, part)
                 }
-                Code::Cluster(entry, speed) => {
-                    styles.extend(speed.map(|it| StyleSheet::new(it.style)));
-                    lesson::page(page, query, part, entry.name, speed.map(|it| it.code))
+                Code::Cluster(entry, experiments) => {
+                    styles.extend(experiments.map(|it| StyleSheet::new(it.style)));
+                    lesson::page(page, query, part, entry.name, experiments.map(|it| it.code))
                 }
             }
         }
@@ -292,13 +292,13 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     let entry = protocol(lesson, part)?;
     stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
     if !lesson.has_fleet(part) {
-        let speed = match lesson.parts[part].shows_latency() {
+        let experiments = match lesson.parts[part].shows_latency() {
             true => {
-                Some((experiments::CODE.load)().await.map_err(|_| missing(tr!("Performance")))?)
+                Some((experiments::CODE.load)().await.map_err(|_| missing(tr!("Experiments")))?)
             }
             false => None,
         };
-        return Ok(Code::Cluster(entry, speed));
+        return Ok(Code::Cluster(entry, experiments));
     }
     let loaded = (fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
     Ok(Code::Fleet(loaded.code, loaded.style))

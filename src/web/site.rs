@@ -56,9 +56,9 @@ pub fn tools() -> Vec<Entry> {
         ),
         entry(
             "#/speed",
-            tr!("Performance"),
+            tr!("Experiments"),
             tr!("Measure latency and throughput, and compare them with what theory predicts."),
-            "speed, benchmark, experiment, plot, chart",
+            "performance, speed, benchmark, experiment, plot, chart",
         ),
         entry(
             "#/find",

@@ -35,7 +35,7 @@ fn extra_room(path: &str) -> Option<f64> {
     let services = catalog::entries().filter(|lab| lab.on.is_some());
     let services = services.map(|lab| (lab.name, SERVICE_ROOM));
 
-    let mut chunks = services.chain([("speed", SERVICE_ROOM), ("fleet", MULTI_RAFT_ROOM)]);
+    let mut chunks = services.chain([("experiments", SERVICE_ROOM), ("fleet", MULTI_RAFT_ROOM)]);
     chunks.find_map(|(name, room)| path.starts_with(&format!("later/{name}")).then_some(room))
 }
 

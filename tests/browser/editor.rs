@@ -1,4 +1,4 @@
-//! The editor of Compare, Performance, Multi-Raft and the lab: CodeMirror, its drafts, and the text area that stands in for it.
+//! The editor of Compare, Experiments, Multi-Raft and the lab: CodeMirror, its drafts, and the text area that stands in for it.
 
 use serde_json::json;
 use thirtyfour::prelude::*;

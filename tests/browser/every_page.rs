@@ -192,7 +192,7 @@ fn the_header_leads_from_any_page_to_any_other() {
         for (menu, entry, title) in [
             ("labs", "Multi-Paxos", "Multi-Paxos"),
             ("labs", "Compare", "Compare"),
-            ("labs", "Performance", "Performance"),
+            ("labs", "Experiments", "Experiments"),
             ("labs", "The adversary", "Find a bug"),
             ("practice", "Exam problems", "Practice"),
             ("teach", "Embed", "Embed"),

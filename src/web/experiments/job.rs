@@ -31,7 +31,7 @@ pub enum Report {
 }
 
 impl worker::Job for Job {
-    const WORKER: &str = "speed";
+    const WORKER: &str = "experiments";
     type Report = Report;
 
     async fn run(self, tell: &dyn Fn(Report) -> bool, pauses: bool) {

@@ -228,7 +228,7 @@ impl Playable for Experiments {
         match &self.text {
             Some(text) => self.one(text),
             None if self.is_loading || self.listed.is_empty() => {
-                html! { <h1 class="sr">{ tr!("Performance") }</h1> }
+                html! { <h1 class="sr">{ tr!("Experiments") }</h1> }
             }
             None => self.overview(),
         }
@@ -241,7 +241,7 @@ impl Playable for Experiments {
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
-        let title = crumb("#/speed".to_string(), tr!("Performance"), Html::default());
+        let title = crumb("#/speed".to_string(), tr!("Experiments"), Html::default());
         Some(Toolbar { title, ..Toolbar::default() })
     }
 

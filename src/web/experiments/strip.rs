@@ -56,7 +56,7 @@ pub fn breakdown(session: &Session) -> Option<[Html; 2]> {
 impl Figure {
     pub(super) fn strip_view(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
         let (Some(strip), Some(chosen)) = (&self.strip, self.chosen) else {
-            return html! { <h1 class="sr">{ tr!("Performance") }</h1> };
+            return html! { <h1 class="sr">{ tr!("Experiments") }</h1> };
         };
         let (link, (series, value)) = (ctx.link(), experiment.point_of(chosen));
         let width = self.strip_box.size.width;

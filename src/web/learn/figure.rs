@@ -1,6 +1,6 @@
 //! The figure that a part shows next to its picture: a diagram, or the latency breakdown of the last write.
 
-use crate::web::experiments::Speed;
+use crate::web::experiments::Experiments;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::svg::image;
 use quorarium_core::language::tr;
@@ -19,17 +19,17 @@ pub struct Figure {
 
 /// What a figure shows, and what it was last drawn for.
 enum Subject {
-    /// The breakdown's code, which belongs to the Performance page, and the position of the write's reply.
-    Latency(Speed, Option<Bookmark>),
+    /// The breakdown's code, which belongs to the Experiments page, and the position of the write's reply.
+    Latency(Experiments, Option<Bookmark>),
     /// A diagram, and the fingerprint of the state.
     Diagram(Diagram, Option<u64>),
 }
 
 impl Figure {
-    /// The figure of a part, if it has one. `speed` is set if the part shows the latency.
-    pub fn of(part: &Part, speed: Option<Speed>) -> Option<Figure> {
-        let subject = match speed {
-            Some(speed) => Subject::Latency(speed, None),
+    /// The figure of a part, if it has one. `experiments` is set if the part shows the latency.
+    pub fn of(part: &Part, experiments: Option<Experiments>) -> Option<Figure> {
+        let subject = match experiments {
+            Some(experiments) => Subject::Latency(experiments, None),
             None => Subject::Diagram(Diagram::named(part.diagram()?)?, None),
         };
         Some(Figure { subject, sizes: None })
@@ -48,12 +48,12 @@ impl Figure {
         match &mut self.subject {
             Subject::Latency(..) if state.playback.is_replaying() => {}
             // The breakdown is computed once per write, because that replays the write's steps.
-            Subject::Latency(speed, drawn) => {
+            Subject::Latency(experiments, drawn) => {
                 let replies = session.calls().into_iter().filter_map(|it| Some(it.answered?.0));
                 let reply =
                     replies.max().map(|step| Bookmark { branch: session.point().branch, step });
                 if *drawn != reply {
-                    self.sizes = reply.as_ref().and_then(|_| (speed.breakdown)(session));
+                    self.sizes = reply.as_ref().and_then(|_| (experiments.breakdown)(session));
                     *drawn = reply;
                 }
             }

@@ -8,7 +8,7 @@ use super::part::{LessonPart, ReaderState, button};
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::Lazy;
 use crate::web::browser::{self, location};
-use crate::web::experiments::Speed;
+use crate::web::experiments::Experiments;
 use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
@@ -45,7 +45,7 @@ pub fn page(
     query: &str,
     (lesson, source, at): PartOf,
     protocol: &str,
-    speed: Option<Speed>,
+    experiments: Option<Experiments>,
 ) -> Result<Html, String> {
     let here = Destination::Lesson(page.lesson_address(&source, at));
     let back =
@@ -72,7 +72,7 @@ pub fn page(
     Ok(player(page, query, move |remote, _| {
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = if part.hides(Detail::Count) { Beside::Logs } else { Beside::All };
-        let figure = Figure::of(&part.lesson.parts[at], speed);
+        let figure = Figure::of(&part.lesson.parts[at], experiments);
         Box::new(LabLesson { part, lab, figure, stops: Vec::new() })
     }))
 }

@@ -7,7 +7,7 @@ use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::flow::{Flow, MARGIN, MUTED, SMALL};
 
-const STYLE: &str = style_sheets!("speed-pictures.css");
+const STYLE: &str = style_sheets!("experiment-pictures.css");
 
 /// Draws the results so far under a title. `style` is a sheet from
 /// [`stylesheet`](crate::render::stylesheet::stylesheet).

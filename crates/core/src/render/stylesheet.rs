@@ -39,7 +39,7 @@ pub(crate) fn of_document(own: &str) -> String {
             "lesson-pictures.css",
             "diagram-pictures.css",
             "history-pictures.css",
-            "speed-pictures.css"
+            "experiment-pictures.css"
         ),
         own,
     ];

@@ -31,7 +31,7 @@ use litemap::LiteMap;
 use std::fmt::Write;
 
 /// The error of a line that asks for many runs.
-pub const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium measure`, or open it on the Performance page (#/speed)";
+pub const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium measure`, or open it on the Experiments page (#/speed)";
 
 /// The error of a line that needs many groups.
 pub const A_FLEET: &str = "this statement is for Multi-Raft scenarios (`cluster multi-raft`), which open on the Multi-Raft page (#/multi-raft)";

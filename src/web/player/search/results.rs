@@ -138,7 +138,7 @@ fn words(document: &Document) -> Html {
         Kind::Scenario => tr!("Scenario"),
         Kind::Lecture => tr!("Lecture"),
         Kind::Comparison => tr!("Compare"),
-        Kind::Experiment => tr!("Performance"),
+        Kind::Experiment => tr!("Experiments"),
         Kind::Problem => tr!("Practice"),
         Kind::Exercise => tr!("Write a node"),
         Kind::Rule => tr!("Find a bug"),

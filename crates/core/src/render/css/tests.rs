@@ -68,7 +68,7 @@ fn the_styles_of_pictures_stay_within_the_supported_subset() {
         "compare-pictures.css",
         "find-pictures.css",
         "practice-pictures.css",
-        "speed-pictures.css",
+        "experiment-pictures.css",
         "timeline-pictures.css"
     );
     let text = compact(&[&stylesheet(Theme::Auto), still::STYLE, fleet::STYLE, pages].concat());

@@ -1,4 +1,4 @@
-//! The sheets of the Multi-Raft page: scenarios, the editor, branches, invariants and help.
+//! The dialogs of the Multi-Raft page: scenarios, the editor, branches, invariants and help.
 
 use super::command::Command;
 use super::page::FleetPage;
