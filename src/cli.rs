@@ -37,7 +37,7 @@ mod png {
 
 use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;
-use quorarium_core::{hero, reference};
+use quorarium_core::{reference, start_cluster};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use strict::Strict;
@@ -198,7 +198,9 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::NewLesson(arguments) => lessons::create(&arguments),
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),
-        Command::FirstPicture => print(hero::first_picture().map_err(Failure::invalid)? + "\n"),
+        Command::FirstPicture => {
+            print(start_cluster::first_picture().map_err(Failure::invalid)? + "\n")
+        }
         #[cfg(feature = "early-pictures")]
         Command::EarlyPictures { page } => print(early_pictures::list(&page)?),
         Command::FirstScreens { page } => print(first_screens::list(&page)?),

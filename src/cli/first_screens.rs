@@ -7,13 +7,13 @@ use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::find::{ADVERSARY, undecided};
 use quorarium_core::handout::HANDOUTS;
-use quorarium_core::hero::HERO;
 use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::practice::families;
 use quorarium_core::presets;
 use quorarium_core::scenario::parse::parse;
+use quorarium_core::start_cluster::START_PROTOCOL;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 use std::fs;
@@ -71,7 +71,7 @@ fn interpreter(page: &Path) -> Option<String> {
 /// The list as JSON. `page` is the folder of the web app, which must already contain the compiled lessons.
 pub fn list(page: &Path) -> Result<String, Failure> {
     let mut screens = Screens::default();
-    screens.add("", "", &["home"], &chunks(HERO));
+    screens.add("", "", &["home"], &chunks(START_PROTOCOL));
     screens.add("learn", "Lessons", &["learn"], &[]);
     for handout in &HANDOUTS {
         let file = handout.file().filter(|file| page.join(file).is_file());

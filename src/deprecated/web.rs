@@ -24,6 +24,8 @@ pub mod root {
     #[deprecated(note = "use `quorarium::web::start_cluster`")]
     pub mod hero {
         pub use crate::web::start_cluster::*;
+
+        pub const HERO: &str = START_PROTOCOL;
     }
 
     /// The old table of chunks.

@@ -5,7 +5,7 @@ use super::browser::{StyleSheet, listen, location};
 use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
 use super::player::resume_address;
-use super::start_cluster::HERO;
+use super::start_cluster::START_PROTOCOL;
 use super::widgets::loader::reload_if_outdated;
 use super::widgets::shell::{failed, loading, lost};
 use super::{embed, home, lab, language, learn, present, studio, summaries, teach};
@@ -316,7 +316,7 @@ fn title(route: &Route) -> &'static str {
 /// The protocol whose code has to be there before a page is drawn.
 fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
-        Route::Home => find_protocol(HERO),
+        Route::Home => find_protocol(START_PROTOCOL),
         Route::Lab { protocol, .. } => find_protocol(protocol),
         _ => pages::protocol(route),
     }

@@ -28,25 +28,25 @@ const STYLE: &str = style_sheets!("start.css", "paths.css");
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 
 /// The page's cluster, which plays by itself.
-struct Hero(LiveLab);
+struct StartCluster(LiveLab);
 
-impl Hero {
-    fn open(remote: &Remote) -> Result<Hero, String> {
+impl StartCluster {
+    fn open(remote: &Remote) -> Result<StartCluster, String> {
         let mut state = start_cluster::open()?;
         state.view_options.can_present = false;
         state.playback.reduced_motion = browser::prefers_reduced_motion();
         let should_play = !state.playback.reduced_motion;
 
-        let mut hero = Hero(LiveLab::new(remote, state));
-        hero.0.appearance.beside = Beside::Writes;
+        let mut cluster = StartCluster(LiveLab::new(remote, state));
+        cluster.0.appearance.beside = Beside::Writes;
         if should_play {
-            hero.apply(UiAction::TogglePlay)?;
+            cluster.apply(UiAction::TogglePlay)?;
         }
-        Ok(hero)
+        Ok(cluster)
     }
 }
 
-impl Playable for Hero {
+impl Playable for StartCluster {
     built_around!(0);
 
     fn class(&self) -> String {
@@ -131,8 +131,8 @@ fn button(state: &LabState) -> Html {
 }
 
 fn page(page: &Page) -> Html {
-    let cluster = player(page, "", |remote, _| match Hero::open(remote) {
-        Ok(hero) => Box::new(hero),
+    let cluster = player(page, "", |remote, _| match StartCluster::open(remote) {
+        Ok(cluster) => Box::new(cluster),
         Err(problem) => bare(lost(&problem)),
     });
     html! {

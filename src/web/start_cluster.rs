@@ -1,14 +1,14 @@
-//! The start page's cluster: its requests and its caption. [`quorarium_core::hero`] has its initial state and its static picture.
+//! The start page's cluster: its requests and its caption. [`quorarium_core::start_cluster`] has its initial state and its static picture.
 
 use super::lab::state::LabState;
-use quorarium_core::hero;
 use quorarium_core::sim::event::EventKind;
+use quorarium_core::start_cluster;
 
-pub use quorarium_core::hero::{HERO, first_picture};
+pub use quorarium_core::start_cluster::{START_PROTOCOL, first_picture};
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
-    let mut state = LabState::new(hero::open()?);
+    let mut state = LabState::new(start_cluster::open()?);
     state.playback.cut_to(&mut state.run);
     Ok(state)
 }
@@ -17,7 +17,10 @@ pub fn open() -> Result<LabState, String> {
 pub fn send_request(state: &mut LabState) {
     let session = state.run.session();
     let is_at_the_end = session.position() == session.last_step();
-    if state.playback.is_playing && is_at_the_end && hero::request_if_due(state.run.session_mut()) {
+    if state.playback.is_playing
+        && is_at_the_end
+        && start_cluster::request_if_due(state.run.session_mut())
+    {
         state.run.refresh(true);
     }
 }

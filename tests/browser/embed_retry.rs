@@ -188,7 +188,7 @@ fn a_lost_chunk_can_be_retried() {
             ".panel",
         ),
         (
-            case("later/sheets-", "raft?k=20", Form::Iframe, 688),
+            case("later/dialogs-", "raft?k=20", Form::Iframe, 688),
             Some("[data-do=\"sheet partition\"]"),
             ".sheet",
         ),

@@ -28,8 +28,6 @@ pub mod experiment;
 pub mod find;
 #[doc(hidden)]
 pub mod handout;
-#[doc(hidden)]
-pub mod hero;
 pub mod language;
 pub mod lesson;
 pub mod link;
@@ -46,6 +44,8 @@ pub mod render;
 pub mod scenario;
 pub mod services;
 pub mod session;
+#[doc(hidden)]
+pub mod start_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod static_pages;

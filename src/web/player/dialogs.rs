@@ -26,7 +26,7 @@ impl Code {
     }
 }
 
-lazy!(CODE: Code, player_sheets, STYLE, Code(sheet));
+lazy!(CODE: Code, player_dialogs, STYLE, Code(sheet));
 
 const PLAYBACK_KEYS: &[(&str, &str)] = &[
     ("Space", msg!("play or pause")),

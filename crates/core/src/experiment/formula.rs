@@ -36,7 +36,7 @@ pub fn value(formula: &Word, world: &World, measure: Measure) -> Result<Option<f
         return Err(formula.error(format!("a formula can have at most {LENGTH_MAX} characters")));
     }
     let mut reader =
-        Reader { rest: &formula.text, end: formula.end(), variables: variables(world) };
+        FormulaParser { rest: &formula.text, end: formula.end(), variables: variables(world) };
     let (number, power) = reader.sum()?;
     if !reader.rest.is_empty() {
         return Err(reader.wanted("+, -, * or /"));
@@ -123,14 +123,14 @@ fn literal(text: &str) -> Option<Quantity> {
 }
 
 /// Evaluates a formula while parsing it.
-struct Reader<'a> {
+struct FormulaParser<'a> {
     rest: &'a str,
     /// The column just after the formula.
     end: u32,
     variables: Vec<(&'static str, Quantity)>,
 }
 
-impl Reader<'_> {
+impl FormulaParser<'_> {
     fn sum(&mut self) -> Result<Quantity, Diagnostic> {
         let (mut sum, power) = self.product()?;
         loop {

@@ -24,7 +24,7 @@ const RUNS_MAX: usize = 1_000_000;
 
 /// The state of the parser after the lines so far.
 #[derive(Default)]
-struct Reader {
+struct ExperimentParser {
     /// The names of the cluster's options.
     options: Vec<&'static str>,
     line: u32,
@@ -52,14 +52,14 @@ impl Experiment {
             .lines
             .retain(|line| !matches!(line.statement, None | Some(Statement::Experiment(..))));
         let options = Session::open(&scenario)?.options().iter().map(|(it, _)| it.name).collect();
-        let mut reader = Reader { options, ..Reader::default() };
+        let mut reader = ExperimentParser { options, ..ExperimentParser::default() };
         for (line, statement) in whole.statements() {
             reader.line = line;
             if let Statement::Experiment(verb, rest) = statement {
                 reader.read(*verb, rest).map_err(|error| error.on_line(line))?;
             }
         }
-        let Reader { line, mut values, seeds, measure, curves, mut series, .. } = reader;
+        let ExperimentParser { line, mut values, seeds, measure, curves, mut series, .. } = reader;
         let lacks = |what: &str| {
             Diagnostic::invalid(format!("an experiment needs a line such as `{what}`"))
                 .on_line(line)
@@ -118,7 +118,7 @@ impl Experiment {
     }
 }
 
-impl Reader {
+impl ExperimentParser {
     fn read(&mut self, verb: ExperimentVerb, rest: &Word) -> Result<(), Diagnostic> {
         let tokens = split_again(verb.word(), rest)?;
         let usage = match verb {

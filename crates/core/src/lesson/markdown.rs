@@ -66,7 +66,7 @@ pub(super) fn read(
     let events: Vec<_> =
         TextMergeWithOffset::new(events).map(|(event, span)| (event, line(span.start))).collect();
     let exercises = headings_of_exercises(&events);
-    let mut reader = Reader { events: events.into_iter().peekable(), braces, wrong };
+    let mut reader = MarkdownParser { events: events.into_iter().peekable(), braces, wrong };
     let (mut about, mut parts) = (Vec::new(), Vec::<RawPart>::new());
     while let Some((event, line)) = reader.events.next() {
         match event {
@@ -180,13 +180,13 @@ pub(super) fn text(text: &str, line: u32, braces: Braces, wrong: &mut Vec<Diagno
     }
 }
 
-struct Reader<'a, 'w> {
+struct MarkdownParser<'a, 'w> {
     events: Peekable<IntoIter<(Event<'a>, u32)>>,
     braces: Braces,
     wrong: &'w mut Vec<Diagnostic>,
 }
 
-impl Reader<'_, '_> {
+impl MarkdownParser<'_, '_> {
     fn complain(&mut self, line: u32, message: impl Into<String>) {
         self.wrong.push(Diagnostic::of_line(line, message));
     }

@@ -226,7 +226,7 @@ impl FromStr for Expr {
     fn from_str(text: &str) -> Result<Expr, Diagnostic> {
         let (tokens, _) = split(text)?;
         let mut words = TokenReader::new(&tokens, "VALUE, such as leader.currentTerm");
-        let term = Reader { words: &mut words, depth: 0, in_count: false }.term()?;
+        let term = ConditionParser { words: &mut words, depth: 0, in_count: false }.term()?;
         words.finish()?;
         Ok(term)
     }
@@ -256,7 +256,7 @@ impl Condition {
 
     /// Reads as much of a condition as there is.
     pub(super) fn read(words: &mut TokenReader) -> Result<Condition, Diagnostic> {
-        Reader { words, depth: 0, in_count: false }.either()
+        ConditionParser { words, depth: 0, in_count: false }.either()
     }
 }
 
@@ -269,13 +269,13 @@ pub(super) fn end_of_condition(words: &TokenReader) -> Result<(), Diagnostic> {
     Err(extra.word.error(format!("unexpected \"{text}\" after the condition{meant}")))
 }
 
-struct Reader<'r, 'a> {
+struct ConditionParser<'r, 'a> {
     words: &'r mut TokenReader<'a>,
     depth: usize,
     in_count: bool,
 }
 
-impl<'a> Reader<'_, 'a> {
+impl<'a> ConditionParser<'_, 'a> {
     /// `COND or COND`: the loosest, so it is read first.
     fn either(&mut self) -> Result<Condition, Diagnostic> {
         self.several("or", Condition::Or, |reader| {

@@ -34,7 +34,7 @@ pub(crate) struct Code {
     pub update: fn(&mut LabState, &Remote),
 }
 
-lazy!(CODE: Code, sheets_after_scenarios, "", Code { sheet, offer: share::offer, apply, update });
+lazy!(CODE: Code, dialogs_after_scenarios, "", Code { sheet, offer: share::offer, apply, update });
 
 /// The title and the body of a sheet.
 type Content = (&'static str, Html);

@@ -33,7 +33,7 @@ pub fn of(session: &Session, conditions: &[Condition]) -> Option<Footprint> {
     if takes_snapshots || names.iter().any(|name| name == "committed") {
         return None;
     }
-    let reader = Reader::new(session);
+    let reader = FootprintFinder::new(session);
     let each = conditions.iter().map(|condition| reader.witnesses(condition, true));
     let witnesses = each.collect::<Option<Vec<_>>>().and_then(|all| all.into_iter().max());
     Some(Footprint { names, witnesses })
@@ -42,7 +42,7 @@ pub fn of(session: &Session, conditions: &[Condition]) -> Option<Footprint> {
 /// For a comparison of a count with a number, how many nodes have to be counted for it to be true. It is `None` unless
 /// each node is counted by its own state alone.
 pub fn least_count(session: &Session, condition: &Condition) -> Option<usize> {
-    Reader::new(session).least_count(condition)
+    FootprintFinder::new(session).least_count(condition)
 }
 
 /// The invariants that the conditions depend on, and that still hold.
@@ -76,17 +76,17 @@ fn terms(condition: &Condition) -> Vec<Option<&Expr>> {
 }
 
 /// Counts the nodes whose states are enough to decide a condition.
-struct Reader<'a> {
+struct FootprintFinder<'a> {
     world: &'a World,
     variables: Vec<String>,
     /// True inside `count`, where a bare variable belongs to the node that is being counted.
     is_counting: bool,
 }
 
-impl Reader<'_> {
-    fn new(session: &Session) -> Reader<'_> {
+impl FootprintFinder<'_> {
+    fn new(session: &Session) -> FootprintFinder<'_> {
         let variables = session.facts().variable_names();
-        Reader { world: session.world(), variables, is_counting: false }
+        FootprintFinder { world: session.world(), variables, is_counting: false }
     }
 
     fn least_count(&self, condition: &Condition) -> Option<usize> {
@@ -104,7 +104,8 @@ impl Reader<'_> {
             Operator::AtLeast | Operator::Equal => number,
             _ => return None,
         };
-        let inside = Reader { variables: self.variables.clone(), is_counting: true, ..*self };
+        let inside =
+            FootprintFinder { variables: self.variables.clone(), is_counting: true, ..*self };
         (!self.is_counting && inside.witnesses(counted, true) == Some(0)).then_some(least)
     }
 

@@ -64,20 +64,20 @@ pub(in crate::lesson) fn resolve(
     course: &[Listed],
     is_broken: impl Fn(&str) -> bool,
 ) -> (Vec<LearningPath>, Vec<(usize, String)>) {
-    let mut reader = Reader { texts, course, is_broken: &is_broken, errors: Vec::new() };
+    let mut reader = PathParser { texts, course, is_broken: &is_broken, errors: Vec::new() };
     let paths = (0..texts.len()).map(|at| reader.path(&texts[at], &texts[..at])).collect();
     (paths, reader.errors)
 }
 
 /// What the paths can refer to, and the errors so far.
-struct Reader<'a> {
+struct PathParser<'a> {
     texts: &'a [PathText],
     course: &'a [Listed],
     is_broken: &'a dyn Fn(&str) -> bool,
     errors: Vec<(usize, String)>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> PathParser<'a> {
     fn complain<T>(&mut self, value: &Spanned<T>, message: impl Into<String>) {
         self.errors.push((value.span().start, message.into()));
     }

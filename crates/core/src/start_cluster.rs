@@ -12,7 +12,7 @@ use crate::session::reader::{SEED, fresh};
 use crate::session::scene::Scene;
 
 /// The protocol that the start page runs.
-pub const HERO: &str = "raft";
+pub const START_PROTOCOL: &str = "raft";
 
 /// How many writes the cluster runs before it is shown, and the maximum number of steps to spend on them.
 const WRITES: u64 = 6;
@@ -23,7 +23,7 @@ const REQUEST_INTERVAL: Micros = Micros::from_millis(120);
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<Session, String> {
-    let protocol = find_protocol(HERO).and_then(ProtocolEntry::protocol);
+    let protocol = find_protocol(START_PROTOCOL).and_then(ProtocolEntry::protocol);
     let mut session = fresh(protocol.ok_or("Raft has not been loaded.")?, SEED, &[])?;
     let has_write_in_flight = |scene: &Scene| {
         scene.requests > WRITES
