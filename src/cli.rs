@@ -10,7 +10,6 @@ mod first_screens;
 mod fleet;
 mod folder;
 mod grade;
-mod handouts;
 mod input;
 mod languages;
 mod lessons;
@@ -24,6 +23,7 @@ mod render;
 mod run;
 mod serve;
 mod strict;
+mod summaries;
 mod swarm;
 mod test;
 mod watch;
@@ -104,8 +104,8 @@ enum Command {
     #[command(hide = true)]
     CompileLanguages { folder: PathBuf, out: PathBuf },
     /// Build the summaries and the comparison table that the web app loads.
-    #[command(hide = true)]
-    CompileHandouts { folder: PathBuf, out: PathBuf },
+    #[command(hide = true, alias = "compile-handouts")]
+    CompileSummaries { folder: PathBuf, out: PathBuf },
     /// Write the manual as HTML pages, given the root of a checkout.
     #[command(hide = true)]
     CompileManual { checkout: PathBuf, out: PathBuf },
@@ -192,7 +192,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::CompileLanguages { folder, out } => {
             languages::compile(&folder, &out, limits).map(|()| 0)
         }
-        Command::CompileHandouts { folder, out } => handouts::compile(&folder, &out).map(|()| 0),
+        Command::CompileSummaries { folder, out } => summaries::compile(&folder, &out).map(|()| 0),
         Command::CompileManual { checkout, out } => manual::compile(&checkout, &out).map(|()| 0),
         Command::StaticPages(arguments) => lessons::pages::write(&arguments, limits),
         Command::NewLesson(arguments) => lessons::create(&arguments),

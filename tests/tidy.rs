@@ -26,7 +26,7 @@ const LAYERS: Layers = &[
     &["session"],
     &["render"],
     &["chunks.rs", "compare", "exercise", "experiment", "find", "practice"],
-    &["lesson", "link", "handout", "assist", "start_cluster.rs"],
+    &["lesson", "link", "summaries", "assist", "start_cluster.rs"],
     &["ask", "reference.rs", "static_pages"],
     &["web", "cli", "api", "deprecated", "main.rs", "lib.rs"],
 ];

@@ -6,7 +6,6 @@ use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::find::{ADVERSARY, undecided};
-use quorarium_core::handout::HANDOUTS;
 use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
@@ -14,6 +13,7 @@ use quorarium_core::practice::families;
 use quorarium_core::presets;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::start_cluster::START_PROTOCOL;
+use quorarium_core::summaries::REFERENCE_PAGES;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 use std::fs;
@@ -73,10 +73,10 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     let mut screens = Screens::default();
     screens.add("", "", &["home"], &chunks(START_PROTOCOL));
     screens.add("learn", "Lessons", &["learn"], &[]);
-    for handout in &HANDOUTS {
-        let file = handout.file().filter(|file| page.join(file).is_file());
-        let address = handout.address().replace("#/", "");
-        screens.add(&address, handout.title, &["handout"], file.as_slice());
+    for summary in &REFERENCE_PAGES {
+        let file = summary.file().filter(|file| page.join(file).is_file());
+        let address = summary.address().replace("#/", "");
+        screens.add(&address, summary.title, &["summaries"], file.as_slice());
     }
     screens.add("studio", "Embed", &["studio"], &[]);
     screens.add("teach", "Teach", &["teach"], &[]);

@@ -12,12 +12,12 @@ use super::{embed, home, lab, language, learn, present, studio, summaries, teach
 use gloo_events::EventListener;
 use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::chunks::fetch_scenarios;
-use quorarium_core::handout::{GLOSSARY, Handout};
 use quorarium_core::language::{is_translating, lookup, tr};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::link::route::{KUBERNETES, Route};
 use quorarium_core::protocols::{Missing, ProtocolEntry};
 use quorarium_core::render::stage;
+use quorarium_core::summaries::{GLOSSARY, ReferencePage};
 use yew::prelude::*;
 
 lazy!(NOTES: Draw, notes_window in slides, "", |_, _, _| present::notes_window::notes());
@@ -257,7 +257,7 @@ fn subjects(route: &Route) -> Option<Vec<&'static str>> {
         Route::Learn { .. } => &["course-page"],
         Route::Reference { name, .. } if name == GLOSSARY => &["course-page"],
         // No language file has this section, because these pages are built in English.
-        Route::Reference { .. } => &["handouts"],
+        Route::Reference { .. } => &["summaries"],
         Route::Compare { .. } => &["compare-page", "raft", "multi-paxos", "zab"],
         Route::Speed { .. } => &["speed-page"],
         Route::Find { .. } => &["find-page"],
@@ -302,7 +302,9 @@ fn title(route: &Route) -> &'static str {
         Route::Practice { .. } => tr!("Practice"),
         Route::Write { .. } => tr!("Write a node"),
         Route::Learn { .. } => tr!("Lessons"),
-        Route::Reference { name, .. } => Handout::named(name).map_or("", |it| lookup(it.title)),
+        Route::Reference { name, .. } => {
+            ReferencePage::named(name).map_or("", |it| lookup(it.title))
+        }
         Route::Studio { .. } => tr!("Embed"),
         Route::Teach { .. } => tr!("Teach"),
         Route::Notes => tr!("Notes"),

@@ -1,10 +1,10 @@
 //! The list of pages, from which the menus and the search are built, and the part of the manual that explains each page.
 
 use quorarium_core::catalog;
-use quorarium_core::handout::{HANDOUTS, Handout};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::ProtocolEntry;
+use quorarium_core::summaries::{REFERENCE_PAGES, ReferencePage};
 
 /// A link to a page.
 pub struct Entry {
@@ -86,9 +86,10 @@ fn entry(
 
 /// The summaries, the comparison table and the glossary.
 pub fn reference() -> Vec<Entry> {
-    let page =
-        |it: &Handout| entry(&it.address(), lookup(it.title), lookup(it.description), it.keywords);
-    HANDOUTS.iter().map(page).collect()
+    let page = |it: &ReferencePage| {
+        entry(&it.address(), lookup(it.title), lookup(it.description), it.keywords)
+    };
+    REFERENCE_PAGES.iter().map(page).collect()
 }
 
 /// The pages on which students test themselves.

@@ -7,40 +7,40 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::loader::{Show, loader};
 use super::widgets::shell::{failed, loading};
-use quorarium_core::handout::{Handout, OPENING, glossary};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::live::style_sheets;
+use quorarium_core::summaries::{OPENING, ReferencePage, glossary};
 use yew::prelude::*;
 
-const STYLE: &str = style_sheets!("handout.css");
+const STYLE: &str = style_sheets!("summaries.css");
 
-lazy!(CODE: Draw, handout, STYLE, page);
+lazy!(CODE: Draw, summaries, STYLE, page);
 
 /// Draws the page with this name, scrolled to a glossary term unless `term` is empty.
 fn page(page: &Page, name: &str, term: &str) -> Html {
-    let Some(handout) = Handout::named(name) else { return Html::default() };
+    let Some(summary) = ReferencePage::named(name) else { return Html::default() };
     let (key, page, term, title) =
-        (page.visit, page.clone(), term.to_string(), lookup(handout.title));
+        (page.visit, page.clone(), term.to_string(), lookup(summary.title));
     let failed = move |problem: &str, retry| {
         failed(&tr!("Couldn't load {title}", title), problem, retry, &[])
     };
     loader(key, loading(&tr!("Loading {title}…", title)), failed, move || {
         let (page, term) = (page.clone(), term.clone());
         async move {
-            let html = contents(handout).await;
+            let html = contents(summary).await;
             Box::new(move |_: &mut _| {
                 Ok(document(
                     &page,
-                    "handout-page",
-                    html! { <Contents tabs={handout.tabs()} html={html?} {term} /> },
+                    "reference-page",
+                    html! { <Contents tabs={summary.tabs()} html={html?} {term} /> },
                 ))
             }) as Show
         }
     })
 }
 
-async fn contents(handout: &Handout) -> Result<String, String> {
-    let Some(file) = handout.file() else { return Ok(glossary::html()) };
+async fn contents(summary: &ReferencePage) -> Result<String, String> {
+    let Some(file) = summary.file() else { return Ok(glossary::html()) };
     // Some hosts answer a request for a missing file with their start page.
     let html = Some(files::fetch_text(&deployment::content(&file)).await?)
         .filter(|html| html.starts_with(OPENING));
@@ -66,7 +66,7 @@ fn Contents(ContentsProps { tabs, html, term }: &ContentsProps) -> Html {
     });
     html! {
         <>
-            <div class="handout-bar">
+            <div class="reference-bar">
                 { Html::from_html_unchecked(tabs.clone()) }
                 <button type="button" class="btn" onclick={|_| drop(gloo_utils::window().print())}>{ tr!("Print") }</button>
             </div>

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use quorarium::handout::HANDOUTS;
 use quorarium::language::LANGUAGES;
 use quorarium::lesson::course::{ABOUT, lessons};
 use quorarium::lesson::{Block, Lesson};
+use quorarium::summaries::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -93,7 +93,8 @@ fn values_and_answers_come_from_the_run() {
 #[test]
 fn every_page_has_a_description_and_a_preview_of_the_recommended_size() {
     let folders = lessons().map(|entry| format!("learn/{}/", entry.id));
-    let folders = folders.chain(HANDOUTS.iter().map(|it| it.address().replace('#', "learn") + "/"));
+    let folders =
+        folders.chain(REFERENCE_PAGES.iter().map(|it| it.address().replace('#', "learn") + "/"));
     for folder in folders.chain([String::new(), "learn/".to_string()]) {
         let page = html(&folder);
         assert!(meta(&page, "description").len() > 50, "{folder}");
@@ -108,8 +109,8 @@ fn a_static_reference_page_differs_from_the_web_apps_only_in_its_links() {
     let without_links = |html: &str| -> String {
         html.split("href=\"").map(|it| it.split_once('"').map_or(it, |it| it.1)).collect()
     };
-    for (handout, file) in HANDOUTS.iter().filter_map(|it| Some((it, it.file()?))) {
-        let page = html(&format!("learn/reference/{}/", handout.name));
+    for (reference, file) in REFERENCE_PAGES.iter().filter_map(|it| Some((it, it.file()?))) {
+        let page = html(&format!("learn/reference/{}/", reference.name));
         let in_app = String::from_utf8(read(&file)).unwrap();
         assert!(without_links(&page).contains(&without_links(&in_app)), "{file}");
         let (_, article) = page.split_once("<main").unwrap();

@@ -11,7 +11,6 @@ mod generated;
 mod program;
 
 mod frozen;
-mod handouts;
 mod headlines;
 mod languages;
 mod lessons;
@@ -22,3 +21,4 @@ mod reference;
 mod rule_sources;
 mod rule_table;
 mod sentences;
+mod summaries;

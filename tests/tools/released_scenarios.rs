@@ -17,7 +17,7 @@ const EXERCISES: &str = "content/exercises";
 const PLAYED: [&str; 7] = [
     "content/experiments",
     "content/find",
-    "content/handouts",
+    "content/summaries",
     "content/scenarios",
     "tests/data/fleet",
     "tests/data/reported",

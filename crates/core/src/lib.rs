@@ -26,8 +26,6 @@ mod deprecated;
 pub mod exercise;
 pub mod experiment;
 pub mod find;
-#[doc(hidden)]
-pub mod handout;
 pub mod language;
 pub mod lesson;
 pub mod link;
@@ -49,6 +47,8 @@ pub mod start_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod static_pages;
+#[doc(hidden)]
+pub mod summaries;
 pub mod text;
 
 pub use crate::deprecated::root::*;

@@ -5,7 +5,6 @@
 
 mod exercises;
 mod frame;
-mod handout;
 mod index;
 mod lesson;
 mod manual;
@@ -14,13 +13,14 @@ mod preview;
 mod prose;
 mod slider;
 mod steps;
+mod summaries;
 
-pub use frame::{handout_style, style};
-pub use handout::handout;
+pub use frame::{reference_style, style};
 pub use index::index;
 pub use lesson::lesson;
 pub use manual::manual;
 pub use preview::previews;
+pub use summaries::reference;
 
 /// A file's path and its text.
 pub type File = (String, String);

@@ -21,7 +21,7 @@ pub enum Data {
     Scenarios,
     Experiments,
     Languages,
-    Handouts,
+    Summaries,
     Reference,
     Manual,
     Sources,
@@ -34,7 +34,7 @@ impl Data {
         Data::Scenarios,
         Data::Experiments,
         Data::Languages,
-        Data::Handouts,
+        Data::Summaries,
         Data::Reference,
         Data::Manual,
         Data::Sources,
@@ -66,8 +66,8 @@ impl Data {
             Data::Languages => filled(page, "languages", |out| {
                 generate(&["compile-languages", "content/languages"], out)
             }),
-            Data::Handouts => filled(page, "handouts", |out| {
-                generate(&["compile-handouts", "content/handouts"], out)
+            Data::Summaries => filled(page, "summaries", |out| {
+                generate(&["compile-summaries", "content/summaries"], out)
             }),
             Data::Reference => write_reference(generator, page),
             Data::Manual => filled(page, MANUAL, |out| generate(&["compile-manual", "."], out)),

@@ -2,7 +2,7 @@
 
 use super::files::Lessons;
 use crate::cli::input::Limits;
-use crate::cli::{Failure, handouts, languages, png};
+use crate::cli::{Failure, languages, png, summaries};
 use quorarium_core::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::player::PlayError;
@@ -20,8 +20,8 @@ pub struct Arguments {
     /// The output folder.
     out: PathBuf,
     /// The folder from which the reference pages are built.
-    #[arg(long, default_value = "content/handouts")]
-    handouts: PathBuf,
+    #[arg(long, alias = "handouts", default_value = "content/summaries")]
+    summaries: PathBuf,
     /// Write only what the page in this folder of the output needs, such as `quorums` or `reference`.
     #[arg(long, value_name = "NAME")]
     only: Option<String>,
@@ -31,11 +31,11 @@ pub struct Arguments {
 pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let course = Lessons::read_valid(std::slice::from_ref(&arguments.lessons), limits)?.collection;
     let is_wanted = |folder: &str| arguments.only.as_ref().is_none_or(|only| only == folder);
-    let has_handouts = is_wanted("reference") || is_wanted("glossary");
-    let handouts = if has_handouts { handouts::all(&arguments.handouts)? } else { Vec::new() };
-    let handouts = handouts.iter().map(|(page, html)| static_pages::handout(page, html));
-    let shared = [static_pages::style(), static_pages::handout_style(), static_pages::index()];
-    for (name, text) in shared.into_iter().chain(handouts) {
+    let has_summaries = is_wanted("reference") || is_wanted("glossary");
+    let summaries = if has_summaries { summaries::all(&arguments.summaries)? } else { Vec::new() };
+    let summaries = summaries.iter().map(|(page, html)| static_pages::reference(page, html));
+    let shared = [static_pages::style(), static_pages::reference_style(), static_pages::index()];
+    for (name, text) in shared.into_iter().chain(summaries) {
         save(&arguments.out.join(name), text.as_bytes())?;
     }
     // A thread keeps the language that was installed in it, so every lesson gets a thread of its own.

@@ -7,7 +7,6 @@ use super::paths;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::player::header::{Toolbar, labeled};
 use crate::web::widgets::icon;
-use quorarium_core::handout::Handout;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::progress::Progress;
@@ -15,6 +14,7 @@ use quorarium_core::lesson::{Block, Detail, Part as Page};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::protocol::options::{OptionSpec, OptionValue};
 use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::summaries::ReferencePage;
 use yew::prelude::*;
 
 /// The state of the run that the lesson's text depends on.
@@ -127,7 +127,7 @@ impl LessonPart {
                 <section class="keep" aria-label={tr!("Summary")}>
                     <h2>{ tr!("Summary") }</h2>
                     <ol>{ for lines.iter().map(|line| html! { <li>{ self.text(at, line, act) }</li> }) }</ol>
-                    { self.handout() }
+                    { self.reference() }
                 </section>
             },
             ShownBlock::Plain(Block::Shows(shown)) => html! {
@@ -158,9 +158,9 @@ impl LessonPart {
     }
 
     /// Draws the link to the reference page for the lesson's protocol.
-    fn handout(&self) -> Html {
+    fn reference(&self) -> Html {
         let is_ours = matches!(self.source, LessonSource::Ours(_));
-        let Some(page) = Handout::after_lesson(&self.lesson.id).filter(|_| is_ours) else {
+        let Some(page) = ReferencePage::after_lesson(&self.lesson.id).filter(|_| is_ours) else {
             return Html::default();
         };
         html! {

@@ -5,12 +5,12 @@ use super::paths::{self, is_done};
 use super::storage;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::handout::{HANDOUTS, Handout, REFERENCE};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::{ABOUT, COURSE, CoursePart, Listed, Outline, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::link::lesson_source::{LessonSource, along};
+use quorarium_core::summaries::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -106,7 +106,7 @@ fn items(
 }
 
 /// Draws the links to some reference pages.
-fn handouts<'a>(pages: impl Iterator<Item = &'a Handout>) -> Html {
+fn summaries<'a>(pages: impl Iterator<Item = &'a ReferencePage>) -> Html {
     let links: Vec<Html> = pages
         .map(|it| html! { <a class="btn" href={it.address()}>{ lookup(it.title) }</a> })
         .collect();
@@ -114,7 +114,7 @@ fn handouts<'a>(pages: impl Iterator<Item = &'a Handout>) -> Html {
         if !links.is_empty() {
             <section aria-labelledby="reference">
                 <h2 id="reference">{ lookup(REFERENCE) }</h2>
-                <div class="handouts">{ for links }</div>
+                <div class="reference-links">{ for links }</div>
             </section>
         }
     }
@@ -177,7 +177,7 @@ pub fn List() -> Html {
                 <p class="length">{ paths::length(all.len(), minutes(&all)) }</p>
             </div>
             { path_cards(&OURS, &LearningPath::built_in(), &progress) }
-            { handouts(HANDOUTS.iter()) }
+            { summaries(REFERENCE_PAGES.iter()) }
             { for COURSE.iter().map(part) }
             <section aria-labelledby="progress">
                 <h2 id="progress">{ tr!("Your progress") }</h2>
@@ -252,11 +252,11 @@ pub fn path(course: &LessonSource, path: &LearningPath, is_at_end: bool) -> Html
         |lesson: &Listed| ours.iter().find(|it| it.id == lesson.id).unwrap_or(lesson).clone();
     let all: Vec<Listed> = path.lessons.iter().map(with_about).collect();
     let done = all.iter().filter(|it| is_done(it, &progress)).count();
-    let follows = |page: &&Handout| {
+    let follows = |page: &&ReferencePage| {
         is_ours
             && all
                 .iter()
-                .filter_map(|it| Handout::after_lesson(&it.id))
+                .filter_map(|it| ReferencePage::after_lesson(&it.id))
                 .any(|it| it.name == page.name)
     };
     let about =
@@ -273,7 +273,7 @@ pub fn path(course: &LessonSource, path: &LearningPath, is_at_end: bool) -> Html
     let ending = html! {
         <>
             { ending(course, &path.guide, is_at_end || done == all.len()) }
-            { handouts(HANDOUTS.iter().filter(follows)) }
+            { summaries(REFERENCE_PAGES.iter().filter(follows)) }
         </>
     };
     let body = if is_at_end { [ending, lessons] } else { [lessons, ending] };

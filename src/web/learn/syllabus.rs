@@ -5,10 +5,10 @@ use super::paths::{self, is_done};
 use super::storage;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::handout::{HANDOUTS, Handout};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, Listed, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
+use quorarium_core::summaries::{REFERENCE_PAGES, ReferencePage};
 use yew::prelude::*;
 
 /// Draws the lessons by group. On a phone, the groups start collapsed.
@@ -42,7 +42,7 @@ pub fn syllabus() -> Html {
             </details>
         }
     };
-    let handout = |page: &Handout| html! { <a class="aside" href={page.address()}>{ lookup(page.title) }</a> };
+    let reference = |page: &ReferencePage| html! { <a class="aside" href={page.address()}>{ lookup(page.title) }</a> };
     let total = minutes(&course);
     let says = match done {
         0 => tr!(
@@ -60,7 +60,7 @@ pub fn syllabus() -> Html {
             </div>
             { paths::cards(&OURS, &LearningPath::built_in(), &progress, false) }
             <div class="groups">{ for COURSE.iter().map(group) }</div>
-            <div class="handouts">{ for HANDOUTS.iter().map(handout) }</div>
+            <div class="reference-links">{ for REFERENCE_PAGES.iter().map(reference) }</div>
         </>
     }
 }

@@ -6,9 +6,9 @@ use crate::web::language;
 use crate::web::site::{self, Entry};
 use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::handout::REFERENCE;
 use quorarium_core::language::{LANGUAGES, lookup, tr};
 use quorarium_core::link::route::Route;
+use quorarium_core::summaries::REFERENCE;
 use yew::prelude::*;
 
 /// What the page offers to a teacher.

@@ -8,7 +8,6 @@ use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment;
 use quorarium_core::find::listed_rules;
-use quorarium_core::handout::glossary;
 use quorarium_core::language::{in_english, msg};
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
@@ -16,6 +15,7 @@ use quorarium_core::link::lesson_source::along;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::fleet;
+use quorarium_core::summaries::glossary;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

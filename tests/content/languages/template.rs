@@ -32,7 +32,7 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("teach-page", &["web/teach"]),
     ("search-actions", &["web/search/actions"]),
     ("speed-page", &["web/experiments", "experiment"]),
-    ("course-page", &["handout/glossary"]),
+    ("course-page", &["summaries/glossary"]),
     ("compare-page", &["web/compare", "compare"]),
     ("etcd", &["services/etcd", "render/etcd"]),
     ("zookeeper", &["services/zookeeper"]),

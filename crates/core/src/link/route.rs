@@ -7,8 +7,8 @@ pub use repair::repaired;
 
 use super::quotable;
 use crate::catalog::find_protocol;
-use crate::handout::{GLOSSARY, Handout};
 use crate::language::tr;
+use crate::summaries::{GLOSSARY, ReferencePage};
 
 /// The name of the Kubernetes lab. Its route is that of the etcd lab, with a parameter of this name.
 #[doc(hidden)]
@@ -127,7 +127,7 @@ impl Route {
             [GLOSSARY] | [GLOSSARY, _] => {
                 Route::Reference { name: GLOSSARY.to_string(), term: parts[1..].join("/") }
             }
-            ["reference", name] if Handout::named(name).is_some() => {
+            ["reference", name] if ReferencePage::named(name).is_some() => {
                 Route::Reference { name: name.to_string(), term: String::new() }
             }
             ["notes"] => Route::Notes,

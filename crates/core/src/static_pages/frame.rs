@@ -7,7 +7,7 @@ use crate::render::stylesheet;
 use crate::text::escaped;
 
 pub const STYLE: &str = "style.css";
-pub const HANDOUT_STYLE: &str = "reference.css";
+pub const REFERENCE_STYLE: &str = "reference.css";
 
 /// The style sheet of the lessons. It is not inline, because a host's content security policy may forbid inline styles.
 pub fn style() -> File {
@@ -15,8 +15,8 @@ pub fn style() -> File {
 }
 
 /// The style sheet of the reference pages: that of the header, and the one that they have in the web app.
-pub fn handout_style() -> File {
-    sheet(HANDOUT_STYLE, style_sheets!("static-header.css", "handout.css"))
+pub fn reference_style() -> File {
+    sheet(REFERENCE_STYLE, style_sheets!("static-header.css", "summaries.css"))
 }
 
 fn sheet(name: &str, own: &str) -> File {

@@ -1,12 +1,12 @@
 //! The page that lists all lessons.
 
 use super::frame::{Address, Page, STYLE};
-use super::{File, handout, preview};
-use crate::handout::{HANDOUTS, Handout, REFERENCE};
+use super::{File, preview, summaries};
 use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, lessons};
 use crate::lesson::path::LearningPath;
 use crate::link::lesson_source::along;
+use crate::summaries::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::text::escaped;
 
 /// The list of lessons, by chapter.
@@ -23,7 +23,7 @@ pub fn index() -> File {
          <p class=\"go\"><a class=\"btn pri lg\" href=\"{}\">Open the live course</a></p>\n",
         address.in_app("#/learn")
     );
-    main += &(paths(address) + &handouts(address));
+    main += &(paths(address) + &summaries(address));
     let mut abouts = (1..).zip(ABOUT);
     for chapter in COURSE {
         let (title, says) = (escaped(chapter.title), escaped(chapter.says));
@@ -74,14 +74,14 @@ fn paths(address: &Address) -> String {
     html + "</section>\n"
 }
 
-fn handouts(address: &Address) -> String {
-    let link = |page: &Handout| {
+fn summaries(address: &Address) -> String {
+    let link = |page: &ReferencePage| {
         format!(
             "<a class=\"btn\" href=\"{}\">{}</a>",
-            address.of_lesson(&handout::id(page)),
+            address.of_lesson(&summaries::id(page)),
             page.title
         )
     };
-    let links: String = HANDOUTS.iter().map(link).collect();
-    format!("<section><h2>{REFERENCE}</h2><p class=\"handouts\">{links}</p></section>\n")
+    let links: String = REFERENCE_PAGES.iter().map(link).collect();
+    format!("<section><h2>{REFERENCE}</h2><p class=\"reference-links\">{links}</p></section>\n")
 }

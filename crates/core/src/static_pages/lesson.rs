@@ -4,8 +4,7 @@ use super::exercises::Exercises;
 use super::frame::{Address, Page, STYLE};
 use super::prose::{Writer, term_id};
 use super::steps::{self, Step, is_drawn};
-use super::{File, handout, preview, slider};
-use crate::handout::Handout;
+use super::{File, preview, slider, summaries};
 use crate::language::{ENGLISH, LANGUAGES, lookup, tr};
 use crate::lesson::Block;
 use crate::lesson::compile::Source;
@@ -13,6 +12,7 @@ use crate::lesson::course::{self, headword};
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
 use crate::session::sources::source_name;
+use crate::summaries::ReferencePage;
 use crate::text::escaped;
 use std::rc::Rc;
 
@@ -146,9 +146,9 @@ impl Body<'_> {
                 );
             }
         }
-        if let Some(page) = Handout::after_lesson(&self.writer.lesson.id) {
+        if let Some(page) = ReferencePage::after_lesson(&self.writer.lesson.id) {
             let (address, title) =
-                (self.writer.address.of_lesson(&handout::id(page)), lookup(page.title));
+                (self.writer.address.of_lesson(&summaries::id(page)), lookup(page.title));
             html +=
                 &format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{title}</a></p>\n");
         }

@@ -222,7 +222,7 @@ mod tests {
             ("exercises/e.lesson", ""),
             ("experiments/list.bin", ""),
             ("languages/de.bin", ""),
-            ("handouts/raft.txt", ""),
+            ("summaries/raft.txt", ""),
             ("scenarios/p.s.scenario", ""),
         ] {
             let path = dist.join(name);

@@ -24,7 +24,7 @@ pub const LATER: [&str; 8] = [
     "exercises/",
     "experiments/",
     "languages/",
-    "handouts/",
+    "summaries/",
 ];
 
 /// The name of the folder of the pictures that labs and lessons show while the program is downloading. The name of the script

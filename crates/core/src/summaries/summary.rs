@@ -3,7 +3,7 @@
 
 use super::built::Built;
 use super::steps::{Evidence, Runs};
-use super::{Handout, article};
+use super::{ReferencePage, article};
 use crate::catalog::find_protocol;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::invariant;
@@ -76,11 +76,11 @@ pub(super) fn rule(protocol: &dyn AnyProtocol, name: &str) -> Result<&'static Ru
 }
 
 pub(super) fn build(
-    handout: &Handout,
+    summary: &ReferencePage,
     outline: &Outline,
     runs: &mut Runs,
 ) -> Result<Built, String> {
-    let protocol = protocol(handout.name)?;
+    let protocol = protocol(summary.name)?;
     let omitted: Vec<String> = outline.omitted.iter().flat_map(|it| it.names.clone()).collect();
     let mut writer = Writer { protocol, outline, omitted: &omitted, runs, links: Vec::new() };
     let sections = outline.section.iter().map(|section| writer.section(section));
@@ -95,7 +95,7 @@ pub(super) fn build(
         "{} <span class=\"on-screen\">Select any line to see it happen in a live cluster.</span>",
         escaped(protocol.profile().description)
     );
-    let html = article("one-page", handout.title, &introduction, &body);
+    let html = article("one-page", summary.title, &introduction, &body);
     Ok(Built { html, links: writer.links, omitted })
 }
 

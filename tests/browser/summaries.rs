@@ -1,7 +1,7 @@
 //! The reference pages on a screen and on paper, and following a path through the course.
 
 use base64::prelude::*;
-use quorarium::handout::HANDOUTS;
+use quorarium::summaries::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -31,16 +31,16 @@ fn a_summary_and_the_comparison_each_print_on_one_sheet() {
     browser.run(async |page| {
         page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
         let is_legible =
-            "document.fonts.status === 'loaded' && [...document.querySelectorAll('.handout a')]
+            "document.fonts.status === 'loaded' && [...document.querySelectorAll('.reference a')]
             .every(it => parseFloat(getComputedStyle(it).fontSize) >= 8 * 96 / 72 - 0.01)";
-        for handout in HANDOUTS.iter().filter(|it| it.file().is_some()) {
-            page.open(&handout.address()).await?;
-            page.query(By::Css(".handout a")).first().await?;
+        for reference in REFERENCE_PAGES.iter().filter(|it| it.file().is_some()) {
+            page.open(&reference.address()).await?;
+            page.query(By::Css(".reference a")).first().await?;
             page.until("text of 8 pt", is_legible).await?;
-            assert_eq!(page.sheets().await?, [1, 1], "{}", handout.name);
+            assert_eq!(page.sheets().await?, [1, 1], "{}", reference.name);
         }
         page.goto(format!("{}learn/reference/raft/", page.base())).await?;
-        page.query(By::Css(".handout a")).first().await?;
+        page.query(By::Css(".reference a")).first().await?;
         page.until("text of 8 pt", is_legible).await?;
         assert_eq!(page.sheets().await?, [1, 1], "the static page");
         Ok(())
@@ -70,10 +70,10 @@ fn a_reader_follows_a_path_to_its_ending_a_summary_a_run_and_a_term() {
         page.press_labeled(".ending a", "Raft and Paxos in one evening").await?;
         page.sees("h1", "Raft and Paxos in one evening").await?;
 
-        page.press_labeled(".handouts a", "Raft summary").await?;
-        page.sees(".handout h1", "Raft summary").await?;
+        page.press_labeled(".reference-links a", "Raft summary").await?;
+        page.sees(".reference h1", "Raft summary").await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
-        page.press_labeled(".handout a", "by counting replicas").await?;
+        page.press_labeled(".reference a", "by counting replicas").await?;
         page.sees("main", "Figure 8").await?;
         page.press(".top .back").await?;
 

@@ -1,20 +1,20 @@
 //! A reference page. It has the same HTML as in the web app, but links to other static pages where they exist.
 
-use super::frame::{Address, HANDOUT_STYLE, Page};
+use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
-use crate::handout::Handout;
 use crate::language::ENGLISH;
 use crate::link::route::Route;
+use crate::summaries::ReferencePage;
 
 /// The folder of a reference page, in place of a lesson's id.
-pub(super) fn id(handout: &Handout) -> String {
-    handout.address().replace("#/", "")
+pub(super) fn id(summary: &ReferencePage) -> String {
+    summary.address().replace("#/", "")
 }
 
 /// The page for the HTML of a reference page.
-pub fn handout(handout: &Handout, html: &str) -> File {
-    let address = &Address { id: &id(handout), lang: ENGLISH };
-    let main = format!("<div class=\"handout-bar\">{}</div>\n{html}", handout.tabs());
+pub fn reference(summary: &ReferencePage, html: &str) -> File {
+    let address = &Address { id: &id(summary), lang: ENGLISH };
+    let main = format!("<div class=\"reference-bar\">{}</div>\n{html}", summary.tabs());
     let mut pieces = main.split("href=\"");
     let mut main = pieces.next().unwrap_or_default().to_string();
     for (link, rest) in pieces.filter_map(|piece| piece.split_once('"')) {
@@ -22,10 +22,10 @@ pub fn handout(handout: &Handout, html: &str) -> File {
     }
     let page = Page {
         address,
-        title: handout.title,
-        description: &format!("{}. {}", handout.title, handout.description),
+        title: summary.title,
+        description: &format!("{}. {}", summary.title, summary.description),
         preview: preview::OF_SITE,
-        style: HANDOUT_STYLE,
+        style: REFERENCE_STYLE,
         languages: &[],
         main: &main,
     };

@@ -2,7 +2,7 @@
 //!
 //! Each page is one piece of HTML whose links are addresses of the web app. The web app inserts it as it is, and the static
 //! page only adjusts its links, so the two cannot differ. The summaries and the comparison are built from
-//! `content/handouts/` by running scenarios, so the web app downloads them as files.
+//! `content/summaries/` by running scenarios, so the web app downloads them as files.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod built;
@@ -24,7 +24,7 @@ use crate::text::escaped;
 
 /// A reference page.
 #[derive(Debug)]
-pub struct Handout {
+pub struct ReferencePage {
     /// Its name in addresses. A summary has the name of its protocol.
     pub name: &'static str,
     /// Its label among the other reference pages.
@@ -43,8 +43,8 @@ pub const GLOSSARY: &str = "glossary";
 const ON_ONE_PAGE: &str = msg!("State, messages, rules and guarantees on one page.");
 
 /// All reference pages.
-pub static HANDOUTS: [Handout; 10] = [
-    Handout {
+pub static REFERENCE_PAGES: [ReferencePage; 10] = [
+    ReferencePage {
         name: "paxos",
         label: "Basic Paxos",
         title: msg!("Basic Paxos summary"),
@@ -52,7 +52,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "Paxos cheat sheet, Paxos algorithm, exam, print",
         lessons: &["paxos-"],
     },
-    Handout {
+    ReferencePage {
         name: "multi-paxos",
         label: "Multi-Paxos",
         title: msg!("Multi-Paxos summary"),
@@ -60,7 +60,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "Multi-Paxos cheat sheet, Multi-Paxos algorithm, exam, print",
         lessons: &["mp-", "flexible-quorums"],
     },
-    Handout {
+    ReferencePage {
         name: "raft",
         label: "Raft",
         title: msg!("Raft summary"),
@@ -68,7 +68,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "Raft cheat sheet, Raft algorithm, Figure 2, exam, print",
         lessons: &["raft-", "members-", "partial-partitions"],
     },
-    Handout {
+    ReferencePage {
         name: "zab",
         label: "ZAB",
         title: msg!("ZAB summary"),
@@ -76,7 +76,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "ZAB cheat sheet, ZAB algorithm, exam, print",
         lessons: &["zab-"],
     },
-    Handout {
+    ReferencePage {
         name: "quorum-register",
         label: msg!("Quorum register"),
         title: msg!("Quorum register summary"),
@@ -84,7 +84,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "ABD cheat sheet, ABD algorithm, exam, print",
         lessons: &["quorum-register"],
     },
-    Handout {
+    ReferencePage {
         name: "two-phase-commit",
         label: msg!("Two-phase commit"),
         title: msg!("Two-phase commit summary"),
@@ -92,7 +92,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "2PC cheat sheet, 2PC algorithm, exam, print",
         lessons: &["two-phase-commit"],
     },
-    Handout {
+    ReferencePage {
         name: "two-phase-commit-raft",
         label: msg!("2PC over Raft"),
         title: msg!("Two-phase commit over Raft summary"),
@@ -100,7 +100,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "2PC over consensus cheat sheet, exam, print",
         lessons: &["two-phase-commit-raft"],
     },
-    Handout {
+    ReferencePage {
         name: "pbft",
         label: "PBFT",
         title: msg!("PBFT summary"),
@@ -108,7 +108,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "PBFT cheat sheet, PBFT algorithm, Byzantine fault tolerance, exam, print",
         lessons: &["pbft-"],
     },
-    Handout {
+    ReferencePage {
         name: COMPARISON,
         label: msg!("Comparison table"),
         title: msg!("Comparison table"),
@@ -116,7 +116,7 @@ pub static HANDOUTS: [Handout; 10] = [
         keywords: "term ballot epoch, differences between the protocols, exam, print",
         lessons: &["three-answers"],
     },
-    Handout {
+    ReferencePage {
         name: GLOSSARY,
         label: msg!("Glossary"),
         title: msg!("Glossary"),
@@ -126,16 +126,16 @@ pub static HANDOUTS: [Handout; 10] = [
     },
 ];
 
-impl Handout {
+impl ReferencePage {
     /// The page with this name.
-    pub fn named(name: &str) -> Option<&'static Handout> {
-        HANDOUTS.iter().find(|it| it.name == name)
+    pub fn named(name: &str) -> Option<&'static ReferencePage> {
+        REFERENCE_PAGES.iter().find(|it| it.name == name)
     }
 
     /// The page that a built-in lesson links to at its end. A page with the lesson's own name takes precedence.
-    pub fn after_lesson(id: &str) -> Option<&'static Handout> {
-        let follows = |it: &&Handout| it.lessons.iter().any(|start| id.starts_with(start));
-        Handout::named(id).filter(follows).or_else(|| HANDOUTS.iter().find(follows))
+    pub fn after_lesson(id: &str) -> Option<&'static ReferencePage> {
+        let follows = |it: &&ReferencePage| it.lessons.iter().any(|start| id.starts_with(start));
+        ReferencePage::named(id).filter(follows).or_else(|| REFERENCE_PAGES.iter().find(follows))
     }
 
     /// Its address in the web app.
@@ -148,17 +148,17 @@ impl Handout {
 
     /// The file that holds its HTML, relative to the web app. The glossary has none, because the web app translates it.
     pub fn file(&self) -> Option<String> {
-        (self.name != GLOSSARY).then(|| format!("handouts/{}.txt", self.name))
+        (self.name != GLOSSARY).then(|| format!("summaries/{}.txt", self.name))
     }
 
     /// The links to all reference pages, as HTML.
     pub fn tabs(&self) -> String {
-        let tab = |other: &Handout| {
+        let tab = |other: &ReferencePage| {
             let current = if other.name == self.name { " aria-current=\"page\"" } else { "" };
             format!("<a href=\"{}\"{current}>{}</a>", other.address(), escaped(lookup(other.label)))
         };
-        let tabs: String = HANDOUTS.iter().map(tab).collect();
-        format!("<nav class=\"handout-tabs\" aria-label=\"{}\">{tabs}</nav>", lookup(REFERENCE))
+        let tabs: String = REFERENCE_PAGES.iter().map(tab).collect();
+        format!("<nav class=\"reference-tabs\" aria-label=\"{}\">{tabs}</nav>", lookup(REFERENCE))
     }
 }
 
@@ -166,12 +166,12 @@ impl Handout {
 pub const REFERENCE: &str = msg!("Reference");
 
 /// The start of every page's HTML.
-pub const OPENING: &str = "<article class=\"handout ";
+pub const OPENING: &str = "<article class=\"reference ";
 
 /// A page's HTML. `introduction` and `body` are HTML too.
 fn article(class: &str, title: &str, introduction: &str, body: &str) -> String {
     format!(
-        "{OPENING}{class}\"><div class=\"handout-title\"><h1>{}</h1>\n<p>{introduction}</p></div>\n{body}</article>\n",
+        "{OPENING}{class}\"><div class=\"reference-title\"><h1>{}</h1>\n<p>{introduction}</p></div>\n{body}</article>\n",
         escaped(title)
     )
 }

@@ -1,6 +1,6 @@
 //! Finds the step that shows a line of a reference page, by running scenarios.
 
-use super::Handout;
+use super::ReferencePage;
 use crate::lesson::collection::File;
 use crate::link::{Link, Source};
 use crate::presets;
@@ -119,12 +119,12 @@ pub(super) struct Found {
 /// The scenarios that a page links to. Each is run once, when it is first needed.
 pub(super) struct Runs<'a> {
     files: &'a [File],
-    page: &'a Handout,
+    page: &'a ReferencePage,
     played: BTreeMap<String, Run>,
 }
 
 impl<'a> Runs<'a> {
-    pub fn new(files: &'a [File], page: &'a Handout) -> Runs<'a> {
+    pub fn new(files: &'a [File], page: &'a ReferencePage) -> Runs<'a> {
         Runs { files, page, played: BTreeMap::new() }
     }
 

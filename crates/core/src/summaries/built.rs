@@ -1,7 +1,7 @@
-//! Builds a reference page from the files in `content/handouts/`.
+//! Builds a reference page from the files in `content/summaries/`.
 
 use super::steps::{Evidence, Runs};
-use super::{COMPARISON, GLOSSARY, Handout, comparison, glossary, summary};
+use super::{COMPARISON, GLOSSARY, ReferencePage, comparison, glossary, summary};
 use crate::lesson::collection::File;
 use serde::de::DeserializeOwned;
 
@@ -16,13 +16,13 @@ pub struct Built {
     pub omitted: Vec<String>,
 }
 
-/// Builds a page. `files` are those of `content/handouts/`, with their names as their paths.
-pub fn build(handout: &Handout, files: &[File]) -> Result<Built, String> {
-    let (name, runs) = (format!("{}.toml", handout.name), &mut Runs::new(files, handout));
-    let built = match handout.name {
+/// Builds a page. `files` are those of `content/summaries/`, with their names as their paths.
+pub fn build(summary: &ReferencePage, files: &[File]) -> Result<Built, String> {
+    let (name, runs) = (format!("{}.toml", summary.name), &mut Runs::new(files, summary));
+    let built = match summary.name {
         GLOSSARY => Ok(Built { html: glossary::html(), ..Built::default() }),
         COMPARISON => read(&name, files).and_then(|table| comparison::build(&table, runs)),
-        _ => read(&name, files).and_then(|outline| summary::build(handout, &outline, runs)),
+        _ => read(&name, files).and_then(|outline| summary::build(summary, &outline, runs)),
     };
     built.map_err(|error| format!("{name}: {error}"))
 }

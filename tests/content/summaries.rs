@@ -1,7 +1,6 @@
 //! The reference pages cover their protocols, and every link opens a step that shows what its line says.
 
 use quorarium::catalog::{find_protocol, own_rules};
-use quorarium::handout::{Built, Evidence, HANDOUTS, Handout, build};
 use quorarium::lesson::collection::File;
 use quorarium::lesson::course::{TERMS, lessons};
 use quorarium::link::route::Route;
@@ -9,6 +8,7 @@ use quorarium::link::{Link, Source};
 use quorarium::presets;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
+use quorarium::summaries::{Built, Evidence, REFERENCE_PAGES, ReferencePage, build};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::LazyLock;
@@ -18,12 +18,12 @@ fn files() -> Vec<File> {
         path: entry.file_name().into_string().unwrap(),
         text: fs::read_to_string(entry.path()).unwrap(),
     };
-    fs::read_dir("content/handouts").unwrap().map(|entry| file(entry.unwrap())).collect()
+    fs::read_dir("content/summaries").unwrap().map(|entry| file(entry.unwrap())).collect()
 }
 
 static PAGES: LazyLock<BTreeMap<&str, Built>> = LazyLock::new(|| {
     let files = files();
-    HANDOUTS.iter().map(|it| (it.name, build(it, &files).unwrap())).collect()
+    REFERENCE_PAGES.iter().map(|it| (it.name, build(it, &files).unwrap())).collect()
 });
 
 /// The scenario and the step that an address opens in a lab.
@@ -124,8 +124,8 @@ fn a_summary_lists_everything_that_it_does_not_omit_by_name() {
             page.omitted.iter().filter(|it| !it.contains('.')).cloned().collect();
         let (all, known) = (names(name), &listed | &omitted);
         let none = BTreeSet::new();
-        assert_eq!(&all - &known, none, "add these to content/handouts/{name}.toml");
-        assert_eq!(&known - &all, none, "remove these from content/handouts/{name}.toml");
+        assert_eq!(&all - &known, none, "add these to content/summaries/{name}.toml");
+        assert_eq!(&known - &all, none, "remove these from content/summaries/{name}.toml");
         assert_eq!(&listed & &omitted, none, "{name}.toml both lists and omits these");
     }
 }
@@ -137,7 +137,7 @@ fn a_lesson_links_to_the_summary_of_its_own_protocol() {
         ("two-phase-commit-blocking", "two-phase-commit"),
         ("two-phase-commit-raft", "two-phase-commit-raft"),
     ] {
-        assert_eq!(Handout::after_lesson(lesson).unwrap().name, page);
+        assert_eq!(ReferencePage::after_lesson(lesson).unwrap().name, page);
     }
 }
 
@@ -153,7 +153,7 @@ fn a_name_that_disappears_fails_the_build() {
     ] {
         let mut files = files();
         files.iter_mut().for_each(|file| file.text = file.text.replace(old, new));
-        let error = build(Handout::named(page).unwrap(), &files).unwrap_err();
+        let error = build(ReferencePage::named(page).unwrap(), &files).unwrap_err();
         assert!(error.starts_with(&format!("{page}.toml: ")) && error.contains("gone"), "{error}");
     }
 }
