@@ -26,7 +26,8 @@ const LAYERS: Layers = &[
     &["session"],
     &["render"],
     &["chunks.rs", "compare", "exercise", "experiment", "find", "practice"],
-    &["lesson", "link", "summaries", "assist", "start_cluster.rs"],
+    &["lesson", "link", "assist", "start_cluster.rs", "reference_pages.rs"],
+    &["summaries"],
     &["ask", "reference.rs", "static_pages"],
     &["web", "cli", "api", "deprecated", "main.rs", "lib.rs"],
 ];

@@ -1,4 +1,4 @@
-//! Writes down the course, the lectures and the languages in `OUT_DIR`, so that the page knows them
+//! Writes down the course, the scenarios and the languages in `OUT_DIR`, so that the page knows them
 //! without fetching a list. For the command line, it adds the experiments. It also minifies the
 //! style sheets.
 //!
@@ -6,6 +6,9 @@
 //! decide whether an edit needs a Rust build.
 //!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
+
+#[path = "build/content_lists.rs"]
+mod content_lists;
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -15,24 +18,10 @@ const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
 const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
-const SCENARIOS: &str = "content/scenarios";
 const STYLES: &str = "static";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
 const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
-
-/// The protocol and the name of each lecture in `content/scenarios/`, in the order of the course.
-const LECTURES: &[(&str, &str)] = &[
-    ("quorum-register", "lecture"),
-    ("paxos", "lecture"),
-    ("multi-paxos", "lecture"),
-    ("raft", "lecture-elections"),
-    ("raft", "lecture-replication"),
-    ("zab", "lecture"),
-    ("two-phase-commit", "lecture"),
-    ("two-phase-commit-raft", "lecture"),
-    ("pbft", "lecture"),
-];
 
 fn main() {
     println!("cargo::rustc-env=QUORARIUM_FILES={}", root().display());
@@ -101,7 +90,7 @@ fn main() {
     write("lists/experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
-    write_lectures();
+    content_lists::write_all();
     write("lists/languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -202,37 +191,6 @@ fn write_exercises() {
     write("exercise_files.rs", &format!("&{files:?}"));
     let tests = texts(&folder.join("tests"), &["", "rules/", "stories/"]);
     write("exercise_tests.rs", &format!("&{tests:?}"));
-}
-
-/// Writes the lectures with their texts, and the cards by which pages list them.
-fn write_lectures() {
-    let mut presets = String::new();
-    let mut cards = String::new();
-    for (protocol, name) in LECTURES {
-        let path = watched(&format!("{SCENARIOS}/{protocol}/{name}.scenario"));
-        let text =
-            fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        let _ =
-            write!(presets, "Preset {{ protocol: {protocol:?}, name: {name:?}, text: {text:?} }},");
-
-        let title = statements(&text, "title ").next().unwrap_or_default();
-        let about = statements(&text, "note ").next().unwrap_or_default();
-        let questions = statements(&text, "question ").count();
-        let stops = statements(&text, "note ").count() + questions;
-        let _ = write!(
-            cards,
-            "LectureCard {{ protocol: {protocol:?}, name: {name:?}, title: {title:?}, \
-             about: {about:?}, stops: {stops}, questions: {questions} }},"
-        );
-    }
-
-    write("lectures.rs", &format!("&[{presets}]"));
-    write("lists/lecture_cards.rs", &format!("&[{cards}]"));
-}
-
-/// The rest of each line of a scenario that starts with a keyword.
-fn statements<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = &'a str> {
-    text.lines().filter_map(move |line| line.trim().strip_prefix(keyword))
 }
 
 /// The path and the text of each file in some folders below a root.

@@ -11,9 +11,9 @@ use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::practice::families;
 use quorarium_core::presets;
+use quorarium_core::reference_pages::REFERENCE_PAGES;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::start_cluster::START_PROTOCOL;
-use quorarium_core::summaries::REFERENCE_PAGES;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 use std::fs;
@@ -73,7 +73,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     let mut screens = Screens::default();
     screens.add("", "", &["home"], &chunks(START_PROTOCOL));
     screens.add("learn", "Lessons", &["learn"], &[]);
-    for summary in &REFERENCE_PAGES {
+    for summary in REFERENCE_PAGES {
         let file = summary.file().filter(|file| page.join(file).is_file());
         let address = summary.address().replace("#/", "");
         screens.add(&address, summary.title, &["summaries"], file.as_slice());

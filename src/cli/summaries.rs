@@ -2,7 +2,8 @@
 
 use super::{Failure, folder};
 use quorarium_core::lesson::collection::File;
-use quorarium_core::summaries::{REFERENCE_PAGES, ReferencePage, build};
+use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
+use quorarium_core::summaries::build;
 use std::fs;
 use std::path::Path;
 

@@ -16,8 +16,8 @@ use quorarium_core::language::{is_translating, lookup, tr};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::link::route::{KUBERNETES, Route};
 use quorarium_core::protocols::{Missing, ProtocolEntry};
+use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_core::render::stage;
-use quorarium_core::summaries::{GLOSSARY, ReferencePage};
 use yew::prelude::*;
 
 lazy!(NOTES: Draw, notes_window in slides, "", |_, _, _| present::notes_window::notes());

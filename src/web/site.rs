@@ -4,7 +4,7 @@ use quorarium_core::catalog;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::ProtocolEntry;
-use quorarium_core::summaries::{REFERENCE_PAGES, ReferencePage};
+use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
 
 /// A link to a page.
 pub struct Entry {

@@ -5,7 +5,7 @@ use std::fs;
 use quorarium::language::LANGUAGES;
 use quorarium::lesson::course::{ABOUT, lessons};
 use quorarium::lesson::{Block, Lesson};
-use quorarium::summaries::REFERENCE_PAGES;
+use quorarium::reference_pages::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

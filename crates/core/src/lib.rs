@@ -37,6 +37,8 @@ pub mod presets;
 mod random;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
+#[doc(hidden)]
+pub mod reference_pages;
 pub mod render;
 #[warn(missing_docs)]
 pub mod scenario;

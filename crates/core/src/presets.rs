@@ -1,4 +1,4 @@
-//! The named scenarios, compiled in: accidents shown step by step, each proved by its own expectations.
+//! The built-in scenarios, which `build.rs` lists. Each is checked by its own expectations.
 //!
 //! What a lab starts with knows only their [`names`], and fetches the [`file()`] of the one that it opens: the texts of all would
 //! be a twenty-fifth of its download.
@@ -23,47 +23,17 @@ pub struct Preset {
     pub text: &'static str,
 }
 
-macro_rules! presets {
-    ($($protocol:literal: $($name:literal)*;)*) => {
-        /// All of them, in the order in which they are best looked at.
-        pub static PRESETS: &[Preset] = &[$($(Preset {
-            protocol: $protocol,
-            name: $name,
-            text: include_str!(concat!(env!("QUORARIUM_FILES"), "/content/scenarios/", $protocol, "/", $name, ".scenario")),
-        },)*)*];
-    };
-}
+/// The listed scenarios of all labs, in the order of the indexes in `content/scenarios/`.
+pub static PRESETS: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/presets.rs"));
 
-pub(crate) use presets;
-
-presets! {
-    "raft": "half-done-write" "split-vote" "isolated-leader" "figure-7" "figure-8" "slow-disk" "pause" "one-way-cut"
-        "partial-partition" "new-member-overload" "split-3-and-1" "split-2-and-2" "quorum-lost-by-adding" "misconfigured-member" "learner"
-        "early-promotion" "five-at-once" "joint-consensus" "removed-server" "flexible-quorums" "unsafe-quorums"
-        "quiz-safe-to-apply" "quiz-possible-logs" "lying-leader";
-    "paxos": "chosen-by-three" "dueling-proposers" "lying-acceptor";
-    "multi-paxos": "gaps" "primary-order" "flexible-quorums" "unsafe-quorums";
-    "zab": "new-epoch" "truncate" "late-read";
-    "register": "two-writers";
-    "quorum-register": "stale-read" "double-booking" "unsafe-quorums" "quorum-lost";
-    "two-phase-commit": "one-no-vote" "blocked" "recovery" "cooperative-termination" "slow-disk";
-    "two-phase-commit-raft": "failover" "quorum-lost" "participant-down";
-    "pbft": "normal-case" "crashed-primary" "catching-up" "quorum-lost" "equivocation" "lying-new-primary" "two-liars"
-        "three-replicas";
-    "etcd": "kubectl-apply" "control-plane-lost" "silent-node" "two-controllers" "keys-and-leases" "lock";
-    "zookeeper": "five-clients" "herd" "paused-holder" "readers" "kafka-controller" "service-discovery" "configuration"
-        "quorum-lost";
-}
-
-mod unlisted {
-    use super::Preset;
-
-    presets! { "paxos": "duel"; }
-}
+/// The protocol, the English heading and the scenarios of each topic.
+#[doc(hidden)]
+pub static TOPICS: &[(&str, &str, &[&str])] =
+    include!(concat!(env!("OUT_DIR"), "/lists/scenario_topics.rs"));
 
 /// The scenarios that newer ones have replaced. No list offers them, but their names still open the same runs.
 #[doc(hidden)]
-pub static UNLISTED: &[Preset] = unlisted::PRESETS;
+pub static UNLISTED: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/unlisted.rs"));
 
 static NAMES: [(&str, &str); PRESETS.len()] = without_texts(PRESETS);
 static UNLISTED_NAMES: [(&str, &str); UNLISTED.len()] = without_texts(UNLISTED);

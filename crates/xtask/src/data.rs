@@ -120,11 +120,18 @@ fn write_sources(project: &Project, folder: &Path) -> Result<()> {
 fn write_scenarios(project: &Project, folder: &Path) -> Result<()> {
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
         let lab = module.replace('_', "-");
-        let entries = fs::read_dir(project.root.join("content/scenarios").join(&lab));
+        let source = project.root.join("content/scenarios").join(&lab);
+        if !source.exists() {
+            continue;
+        }
+
+        let entries = fs::read_dir(source);
         for entry in entries.with_context(|| format!("could not list content/scenarios/{lab}"))? {
             let entry = entry?;
             let name = format!("{lab}.{}", entry.file_name().display());
-            write_into(folder, &name, &fs::read(entry.path())?)?;
+            if name.ends_with(".scenario") {
+                write_into(folder, &name, &fs::read(entry.path())?)?;
+            }
         }
     }
     Ok(())

@@ -13,8 +13,8 @@ use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::{Block, Detail, Part as Page};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::protocol::options::{OptionSpec, OptionValue};
+use quorarium_core::reference_pages::ReferencePage;
 use quorarium_core::scenario::evaluate::Facts;
-use quorarium_core::summaries::ReferencePage;
 use yew::prelude::*;
 
 /// The state of the run that the lesson's text depends on.

@@ -10,7 +10,7 @@ use quorarium_core::lesson::course::{ABOUT, COURSE, CoursePart, Listed, Outline,
 use quorarium_core::lesson::path::{LearningPath, minutes};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::link::lesson_source::{LessonSource, along};
-use quorarium_core::summaries::{REFERENCE, REFERENCE_PAGES, ReferencePage};
+use quorarium_core::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -8,7 +8,7 @@ use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, Listed, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
-use quorarium_core::summaries::{REFERENCE_PAGES, ReferencePage};
+use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
 use yew::prelude::*;
 
 /// Draws the lessons by group. On a phone, the groups start collapsed.

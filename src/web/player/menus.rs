@@ -8,7 +8,7 @@ use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{LANGUAGES, lookup, tr};
 use quorarium_core::link::route::Route;
-use quorarium_core::summaries::REFERENCE;
+use quorarium_core::reference_pages::REFERENCE;
 use yew::prelude::*;
 
 /// What the page offers to a teacher.

@@ -6,9 +6,10 @@ use quorarium::find::Case;
 use quorarium::fleet::options::Options;
 use quorarium::lesson::course::{ABOUT, COURSE, TERMS, lessons};
 use quorarium::lesson::path::LearningPath;
-use quorarium::presets::{PRESETS, UNLISTED};
+use quorarium::presets::{PRESETS, TOPICS, UNLISTED};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::{Rule, Switch};
+use quorarium::reference_pages::REFERENCE_PAGES;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::AnnotationKind;
 use quorarium::session::fleet::presets as fleet_presets;
@@ -189,6 +190,13 @@ fn add_content(sections: &mut Sections) {
     sections.add("titles", COURSE.iter().flat_map(|part| [part.title, part.says]));
     sections.add("titles", catalog::entries().flat_map(|entry| [entry.title, entry.description]));
     sections.add("titles", lessons().map(|it| it.title));
+    // The name of a protocol or a system is not translated.
+    let is_name =
+        |text: &&str| *text == "Kubernetes" || catalog::entries().any(|it| it.title == *text);
+    sections
+        .add("interface", TOPICS.iter().map(|(_, heading, _)| *heading).filter(|it| !is_name(it)));
+    let pages = REFERENCE_PAGES.iter().flat_map(|page| [page.label, page.title]);
+    sections.add("interface", pages.filter(|it| !is_name(it)));
     crate::lessons::COURSE.paths.iter().for_each(|path| add_path(sections, path));
     sections.add("course-page", ABOUT);
     sections.add("course-page", TERMS.iter().flat_map(|(name, definition)| [*name, *definition]));

@@ -66,7 +66,7 @@ fn stored_counterexamples_fail() {
     let files = folders.flat_map(|folder| fs::read_dir(folder.unwrap().path()).unwrap()).count();
     assert_eq!(
         stored, files,
-        "a file in content/find is not listed in crates/core/src/find/stored.rs"
+        "a file in content/find is not named after a safety rule of its protocol"
     );
 }
 

@@ -11,20 +11,9 @@ pub struct ComparisonPreset {
     pub text: &'static str,
 }
 
-macro_rules! comparisons {
-    ($($name:literal)*) => {
-        /// All built-in comparisons, in the recommended order.
-        pub static COMPARISONS: &[ComparisonPreset] = &[$(ComparisonPreset {
-            name: $name,
-            text: include_str!(concat!(env!("QUORARIUM_FILES"), "/content/scenarios/compare/", $name, ".scenario")),
-        },)*];
-    };
-}
-
-comparisons! {
-    "half-finished-write" "one-command" "lost-leader" "cut-off-leader" "order-kept" "old-entry" "commit-crash"
-    "byzantine-cost"
-}
+/// All built-in comparisons, in the recommended order.
+pub static COMPARISONS: &[ComparisonPreset] =
+    include!(concat!(env!("OUT_DIR"), "/lists/comparisons.rs"));
 
 /// The comparison with this name.
 pub fn find_comparison(name: &str) -> Option<&'static ComparisonPreset> {

@@ -8,7 +8,7 @@ pub use repair::repaired;
 use super::quotable;
 use crate::catalog::find_protocol;
 use crate::language::tr;
-use crate::summaries::{GLOSSARY, ReferencePage};
+use crate::reference_pages::{GLOSSARY, ReferencePage};
 
 /// The name of the Kubernetes lab. Its route is that of the etcd lab, with a parameter of this name.
 #[doc(hidden)]

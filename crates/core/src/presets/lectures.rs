@@ -24,7 +24,7 @@ pub struct LectureCard {
 
 /// The lectures with their texts, in the order of the course. Code in the web app should use
 /// [`LECTURE_CARDS`] instead.
-pub static LECTURES: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lectures.rs"));
+pub static LECTURES: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/lectures.rs"));
 
 /// The cards of the [`LECTURES`], in the same order.
 pub static LECTURE_CARDS: &[LectureCard] =

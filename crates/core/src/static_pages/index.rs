@@ -6,7 +6,7 @@ use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, lessons};
 use crate::lesson::path::LearningPath;
 use crate::link::lesson_source::along;
-use crate::summaries::{REFERENCE, REFERENCE_PAGES, ReferencePage};
+use crate::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::text::escaped;
 
 /// The list of lessons, by chapter.

@@ -11,8 +11,8 @@ use crate::lesson::compile::Source;
 use crate::lesson::course::{self, headword};
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
+use crate::reference_pages::ReferencePage;
 use crate::session::sources::source_name;
-use crate::summaries::ReferencePage;
 use crate::text::escaped;
 use std::rc::Rc;
 

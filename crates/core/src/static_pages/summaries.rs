@@ -4,7 +4,7 @@ use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
 use crate::language::ENGLISH;
 use crate::link::route::Route;
-use crate::summaries::ReferencePage;
+use crate::reference_pages::ReferencePage;
 
 /// The folder of a reference page, in place of a lesson's id.
 pub(super) fn id(summary: &ReferencePage) -> String {

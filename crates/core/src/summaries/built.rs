@@ -1,8 +1,9 @@
 //! Builds a reference page from the files in `content/summaries/`.
 
 use super::steps::{Evidence, Runs};
-use super::{COMPARISON, GLOSSARY, ReferencePage, comparison, glossary, summary};
+use super::{comparison, glossary, summary};
 use crate::lesson::collection::File;
+use crate::reference_pages::{COMPARISON, GLOSSARY, ReferencePage};
 use serde::de::DeserializeOwned;
 
 /// A reference page that has been built.

@@ -1,8 +1,9 @@
 //! The glossary: every term that a lesson defines, with its senses and the lessons that teach it.
 
-use super::{GLOSSARY, article, sentences};
+use super::{article, sentences};
 use crate::language::{lookup, tr};
 use crate::lesson::course::{TAUGHT, TERMS, headword, lessons};
+use crate::reference_pages::GLOSSARY;
 use crate::text::escaped;
 
 /// A sentence that begins with "In" and one of these names starts a new sense of a term.

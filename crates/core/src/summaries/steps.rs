@@ -1,9 +1,9 @@
 //! Finds the step that shows a line of a reference page, by running scenarios.
 
-use super::ReferencePage;
 use crate::lesson::collection::File;
 use crate::link::{Link, Source};
 use crate::presets;
+use crate::reference_pages::ReferencePage;
 use crate::session::runner::end_of_scenario;
 use crate::sim::event::EventKind;
 use crate::sim::network::Body;

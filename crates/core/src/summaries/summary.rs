@@ -1,13 +1,14 @@
 //! The one-page summary of a protocol. Its file chooses and orders the lines. The sentences of rules and guarantees, the
 //! fields of messages and the groups of variables come from the protocol itself.
 
+use super::article;
 use super::built::Built;
 use super::steps::{Evidence, Runs};
-use super::{ReferencePage, article};
 use crate::catalog::find_protocol;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::invariant;
 use crate::protocol::rule::Rule;
+use crate::reference_pages::ReferencePage;
 use crate::text::escaped;
 use serde::Deserialize;
 
@@ -21,6 +22,10 @@ pub(super) struct Outline {
     source: String,
     /// The scenarios in which to look for steps, in order of preference.
     runs: Vec<String>,
+    /// How menus list the summary: its `label`, `title` and `keywords`, and the beginnings of the ids
+    /// of the `lessons` that link to it. Only `build.rs` reads it.
+    #[serde(default, rename = "page")]
+    _page: serde::de::IgnoredAny,
     section: Vec<Section>,
     omitted: Vec<Omitted>,
 }

@@ -1,7 +1,6 @@
 //! The named scenarios of the fleet. They come with its code, and weigh on no lab.
 
-use crate::presets::{Preset, presets};
+use crate::presets::Preset;
 
-presets! {
-    "multi-raft": "calm" "losing-a-store" "losing-two" "new-store" "hot-range" "ten-thousand";
-}
+/// The scenarios of Multi-Raft, in the recommended order.
+pub static PRESETS: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/fleet_presets.rs"));
