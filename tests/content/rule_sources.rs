@@ -28,3 +28,19 @@ fn every_rule_of_every_protocol_has_source_lines() {
         assert_eq!(found.keys().find(|id| !is_rule(id)), None);
     }
 }
+
+#[test]
+fn rules_whose_constants_share_a_name_show_their_own_code() {
+    let found = rule_source::of_protocol(Path::new(env!("CARGO_MANIFEST_DIR")), "etcd").unwrap();
+    for name in ["hold", "list", "refuse"] {
+        let shown: Vec<_> =
+            found.iter().filter(|(id, _)| id.ends_with(&format!(".{name}"))).collect();
+        let recipe = &found[&format!("recipe.{name}")];
+
+        assert!(
+            !recipe.file.contains("kubernetes") && !recipe.file.ends_with("server.rs"),
+            "{recipe:?}"
+        );
+        assert_eq!(shown.iter().filter(|(_, excerpt)| *excerpt == recipe).count(), 1, "{name}");
+    }
+}

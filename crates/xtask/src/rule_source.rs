@@ -78,23 +78,47 @@ fn of_folders(root: &Path, folders: &[PathBuf]) -> io::Result<BTreeMap<String, E
     }
     paths.extend(folders.iter().map(|it| it.with_extension("rs")).filter(|it| it.is_file()));
     paths.sort();
-    let mut rules = Vec::new();
+
+    let mut tables = Vec::new();
     let mut files = Vec::new();
     for path in paths {
         let text = fs::read_to_string(&path)?;
-        if path.file_name().is_some_and(|name| name == "rules.rs") {
-            let module =
-                path.parent().and_then(Path::file_name).unwrap_or_default().to_string_lossy();
-            rules.extend(rules_in(&text, &module.replace('_', "-")));
-        } else {
-            let name =
-                path.strip_prefix(root).unwrap_or(&path).to_string_lossy().replace('\\', "/");
-            files.push((name, text));
+        let name = path.strip_prefix(root).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+        match name.strip_suffix("/rules.rs") {
+            Some(folder) => tables.push(Table::read(folder, &text)),
+            None => files.push((name, text)),
         }
     }
-    let found =
-        rules.into_iter().filter_map(|(constant, id)| Some((id, cited(&files, &constant)?)));
-    Ok(found.collect())
+
+    let mut excerpts = BTreeMap::new();
+    for table in &tables {
+        for (constant, id) in &table.rules {
+            // Two tables may use one name. In a file, it means the rule of the nearest table.
+            let means_this_rule = |(file, _): &&(String, String)| {
+                let around = tables.iter().filter(|it| file.starts_with(&it.folder));
+                let nearest = around.max_by_key(|it| it.folder.len());
+                nearest
+                    .is_none_or(|it| it.folder == table.folder || !it.rules.contains_key(constant))
+            };
+            let files: Vec<_> = files.iter().filter(means_this_rule).collect();
+            excerpts.extend(cited(&files, constant).map(|excerpt| (id.clone(), excerpt)));
+        }
+    }
+    Ok(excerpts)
+}
+
+/// The rules of one `rules.rs`.
+struct Table {
+    folder: String,
+    /// The ID of each rule, by the name of its constant.
+    rules: BTreeMap<String, String>,
+}
+
+impl Table {
+    fn read(folder: &str, text: &str) -> Table {
+        let module = folder.rsplit('/').next().unwrap_or_default();
+        Table { folder: folder.to_string(), rules: rules_in(text, &module.replace('_', "-")) }
+    }
 }
 
 fn rust_files(folder: &Path, found: &mut Vec<PathBuf>) -> io::Result<()> {
@@ -110,7 +134,7 @@ fn rust_files(folder: &Path, found: &mut Vec<PathBuf>) -> io::Result<()> {
 }
 
 /// The rules that a file defines, as lines of its table: `NAME = "id"`.
-fn rules_in(text: &str, protocol: &str) -> Vec<(String, String)> {
+fn rules_in(text: &str, protocol: &str) -> BTreeMap<String, String> {
     let rule = |line: &str| {
         let (constant, rest) = line.trim().split_once(" = \"")?;
         let is_constant = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
@@ -124,7 +148,7 @@ fn rules_in(text: &str, protocol: &str) -> Vec<(String, String)> {
 }
 
 /// The function that cites a rule, or else the first function that checks whether the rule is on.
-fn cited(files: &[(String, String)], constant: &str) -> Option<Excerpt> {
+fn cited(files: &[&(String, String)], constant: &str) -> Option<Excerpt> {
     let uses = |words: String| {
         files.iter().find_map(|(file, text)| {
             let lines: Vec<&str> = text.lines().collect();
