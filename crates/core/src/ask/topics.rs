@@ -16,17 +16,18 @@ const INDEXES_MAX: usize = 100;
 const LISTED_MAX: usize = 16;
 
 /// The facts that the protocol of a world declares. A service has those of a layer above its
-/// protocol, and starts from the same kind of state.
+/// protocol, and the same grid.
 pub(super) fn declared(world: &World) -> Questions {
-    let name = world.protocol().profile().name;
+    let profile = world.protocol().profile();
     let of_service = || {
-        let below = questions(find_protocol(name)?.on?)?;
+        let below = questions(find_protocol(profile.name)?.on?)?;
         let mut service = below.for_layer_above();
-        service.grid = below.grid;
+        // A log that stores the results of requests cannot be given.
+        service.grid = below.grid.filter(|_| !profile.logs_results);
         Some(service)
     };
 
-    questions(name).copied().or_else(of_service).unwrap_or_default()
+    questions(profile.name).copied().or_else(of_service).unwrap_or_default()
 }
 
 /// An entry of a log.

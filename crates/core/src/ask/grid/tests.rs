@@ -173,10 +173,18 @@ fn a_record_brings_back_cells_that_form_no_state() {
 
 #[test]
 fn every_example_is_a_possible_state() {
-    for protocol in ["raft", "etcd", "paxos", "multi-paxos", "zab", "zookeeper"] {
+    for protocol in ["raft", "etcd", "paxos", "multi-paxos", "zab"] {
         let mut grid = grid(&format!("cluster {protocol} 5\nseed 3"));
         grid.fill_in_example();
         assert!(text(&mut grid).contains("S1 S2 S3; seed 3; given S1 "), "{protocol}");
         assert_eq!(grid.open().unwrap().impossible_start(), None, "{protocol}");
+    }
+}
+
+#[test]
+fn there_is_no_grid_for_an_undeclared_state_or_one_that_cannot_be_given() {
+    for protocol in ["register", "two-phase-commit-raft", "zookeeper"] {
+        let session = open_scenario(&format!("cluster {protocol} 3")).unwrap().session;
+        assert!(Grid::of(&session).is_none(), "{protocol}");
     }
 }
