@@ -6,8 +6,11 @@
 
 mod call;
 mod complete;
+mod etcdctl;
+mod kubectl;
 mod read;
 mod split;
+mod zkcli;
 
 use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
@@ -15,17 +18,17 @@ use crate::protocol::command::Operation;
 use crate::scenario::command::joined;
 use crate::scenario::statement::RECIPE;
 use crate::services::contract::Service;
-use crate::services::etcd::etcdctl::Etcdctl;
-use crate::services::etcd::kubernetes::command_line::KubectlLine;
 use crate::services::layer;
 use crate::services::transcript::{Entry, Transcript};
 use crate::services::zookeeper::ZooKeeper;
-use crate::services::zookeeper::zkcli::ZkCli;
 use crate::sim::world::World;
-pub(crate) use call::{Call, not_simulated};
-pub(crate) use read::seconds;
+use call::{Call, not_simulated};
+use etcdctl::Etcdctl;
+use kubectl::KubectlLine;
+use read::seconds;
 pub use split::{quoted, quoted_for_zkcli, without_prompt};
 use std::any::Any;
+use zkcli::ZkCli;
 
 /// The number of transcript entries that are printed, which keeps the cost of a frame constant in a long run.
 const SCROLLBACK: usize = 100;

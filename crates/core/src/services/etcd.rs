@@ -21,10 +21,9 @@
 
 mod about;
 mod calls;
-mod client;
+pub(crate) mod client;
 pub mod command;
 mod design_choices;
-pub(crate) mod etcdctl;
 pub(crate) mod headlines;
 mod invariants;
 pub mod kubernetes;
@@ -37,7 +36,7 @@ pub mod parse;
 pub(super) mod profile;
 mod recovery;
 mod rules;
-mod server;
+pub(crate) mod server;
 pub mod store;
 pub mod view;
 mod watchers;

@@ -10,7 +10,7 @@ const NUMBER_MAX: u64 = i64::MAX as u64;
 pub type Parsed<T> = Result<T, (usize, String)>;
 
 /// Follows a key or a value that would otherwise have a special meaning, as in `get a* literal`.
-pub(super) const LITERAL: &str = "literal";
+pub(crate) const LITERAL: &str = "literal";
 
 /// Separates an error from the usage that follows it. The public type [`Parsed`] has no field for the usage.
 const USAGE: &str = " (usage: ";

@@ -18,26 +18,25 @@
 //! `design_choices` lists what is left out, and the page shows that list.
 
 mod about;
-mod client;
+pub(crate) mod client;
 pub(crate) mod command;
 mod connection;
 mod design_choices;
-mod handle;
+pub(crate) mod handle;
 mod headlines;
 mod invariants;
 mod message;
-pub(super) mod parse;
+pub(crate) mod parse;
 mod past;
 pub(super) mod profile;
 mod recipe;
 mod rules;
 mod server;
 mod tracker;
-mod tree;
+pub(crate) mod tree;
 mod view;
 mod walk;
-mod watches;
-pub(crate) mod zkcli;
+pub(crate) mod watches;
 mod znodes;
 
 use super::contract::{self, Headline, Nodes, Service};

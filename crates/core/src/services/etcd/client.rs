@@ -58,20 +58,20 @@ pub struct Client {
     calls: Calls,
     /// The instruction behind each pending call.
     open: Vec<(u64, Instruction)>,
-    pub(super) watches: Watches,
+    pub(crate) watches: Watches,
     /// The command that it most recently sent or got a reply to.
     pub(super) last: Option<Instruction>,
     /// The reply to that command.
-    pub(super) heard: Option<Answer>,
+    pub(crate) heard: Option<Answer>,
     /// The highest revision that it has seen.
     seen: u64,
     pub(super) events: SharedVec<Rc<str>>,
-    pub(super) mutex: Box<Mutex>,
-    pub(super) transcript: Transcript,
+    pub(crate) mutex: Box<Mutex>,
+    pub(crate) transcript: Transcript,
 }
 
 /// What a client adds to its transcript.
-pub(super) enum Output {
+pub(crate) enum Output {
     /// The reply to a command.
     Reply(Operation, Answer),
     Event(Rc<KeyValue>),

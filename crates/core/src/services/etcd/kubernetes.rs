@@ -6,12 +6,11 @@
 
 pub mod api;
 mod api_server;
-pub(crate) mod command_line;
 mod component;
 mod controllers;
 mod election;
 mod informer;
-mod kubectl;
+pub(crate) mod kubectl;
 mod kubelet;
 pub mod object;
 mod rules;

@@ -185,13 +185,13 @@ fn is_special_key(key: &str) -> bool {
 }
 
 /// False for a word that looks like an option, so that a mistyped option is an error instead of a range.
-pub(super) fn is_plain_end(word: &str) -> bool {
+pub(crate) fn is_plain_end(word: &str) -> bool {
     let is_keyword = KEYWORDS.contains(&word) || !did_you_mean(word, &KEYWORDS[..4]).is_empty();
     !(is_keyword || word.contains('=') || word.starts_with('-') || word.ends_with('*'))
 }
 
 /// The words that are read as these keys.
-pub(super) fn words_of(keys: &Keys) -> Vec<&str> {
+pub(crate) fn words_of(keys: &Keys) -> Vec<&str> {
     let mut words = vec![&*keys.0];
     words.extend((keys.1.is_some() && is_special_key(&keys.0)).then_some(LITERAL));
     if let Some(end) = keys.end() {

@@ -24,9 +24,9 @@ use crate::services::contract::{Call, Derived, Text, list, table};
 /// The server of etcd.
 #[derive(Clone, Default)]
 pub struct Server {
-    pub(super) store: Replica,
+    pub(crate) store: Replica,
     /// The index of the last entry that it has applied.
-    pub(super) applied: u64,
+    pub(crate) applied: u64,
     pub(super) membership: Membership,
     pub(super) lessor: Lessor,
     pub(super) watchers: Watchers,

@@ -96,7 +96,7 @@ impl<K> Hash for Mvcc<K> {
 
 impl Replica {
     /// The same store with its keys in a list.
-    pub(super) fn listed(&self) -> Store {
+    pub(crate) fn listed(&self) -> Store {
         let Mvcc { compacted, history, leases, bumps, .. } = self.clone();
         Store {
             compacted,
@@ -128,7 +128,7 @@ impl<K: KeyIndex> Mvcc<K> {
     }
 
     /// The live keys that begin with a prefix, in order.
-    pub(super) fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = &Rc<KeyValue>> {
+    pub(crate) fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = &Rc<KeyValue>> {
         self.keys.starting_at(prefix).take_while(move |it| it.key.starts_with(prefix))
     }
 

@@ -80,8 +80,8 @@ pub static CLIENT: Program = Program {
 #[derive(Clone, Default)]
 pub struct Client {
     /// The handle, or `None` until the client is given a command.
-    pub(super) handle: Option<Handle>,
-    pub(super) program: recipe::Program,
+    pub(crate) handle: Option<Handle>,
+    pub(crate) program: recipe::Program,
     /// The result of the last command.
     pub(super) heard: Option<Outcome>,
     pub(super) events: SharedVec<Event>,
@@ -89,11 +89,11 @@ pub struct Client {
     pub(super) clock: Micros,
     /// The session in which its current work began.
     work_session: Option<Session>,
-    pub(super) transcript: Transcript,
+    pub(crate) transcript: Transcript,
 }
 
 /// What a client adds to its transcript.
-pub(super) enum Output {
+pub(crate) enum Output {
     /// The reply to a command.
     Reply(Operation, Outcome),
     Event(Event),

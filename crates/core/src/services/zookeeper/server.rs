@@ -22,7 +22,7 @@ use crate::services::contract::{Call, Derived, Text, list, table};
 #[derive(Clone, Default)]
 pub struct Server {
     /// The tree after all delivered transactions.
-    pub(super) tree: Tree,
+    pub(crate) tree: Tree,
     /// On the leader, the tree after all proposed transactions, while some of them are not yet delivered.
     proposed: Option<Tree>,
     /// The epoch that it leads, if it does.

@@ -30,10 +30,10 @@ const FORMS: &[&str] = &[
 
 /// A request, and what follows if it succeeds.
 #[derive(Clone)]
-pub(super) struct Command(pub Verb, pub Then);
+pub(crate) struct Command(pub Verb, pub Then);
 
 #[derive(Clone, Copy)]
-pub(super) enum Then {
+pub(crate) enum Then {
     /// It prints this word.
     Print(&'static str),
     /// It prints the objects.
@@ -51,11 +51,11 @@ pub struct Kubectl {
     pub last: Option<(Instruction, Micros)>,
     /// The output of that command.
     pub printed: Option<CommandOutput>,
-    pub(super) transcript: Transcript,
+    pub(crate) transcript: Transcript,
 }
 
 /// What kubectl adds to its transcript: a command's last request, the response, and its short form.
-pub(super) struct Output {
+pub(crate) struct Output {
     pub command: Command,
     pub response: Response,
     pub text: String,

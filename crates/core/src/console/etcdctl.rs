@@ -2,12 +2,6 @@
 
 mod cluster;
 
-use super::Etcd;
-use super::client::{Client, Output};
-use super::command::{Error, Keys, Op, Outcome, Request, Watch};
-use super::parse::{from_operation, is_plain_end, words_of};
-use super::server::Server;
-use super::view::View;
 use crate::console::{
     Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, quoted, seconds, table,
 };
@@ -16,6 +10,12 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Operation;
 use crate::protocol::service::Payload;
 use crate::protocol::time::Micros;
+use crate::services::etcd::Etcd;
+use crate::services::etcd::client::{Client, Output};
+use crate::services::etcd::command::{Error, Keys, Op, Outcome, Request, Watch};
+use crate::services::etcd::parse::{from_operation, is_plain_end, words_of};
+use crate::services::etcd::server::Server;
+use crate::services::etcd::view::View;
 use crate::services::transcript::Transcript;
 use std::any::Any;
 

@@ -1,13 +1,13 @@
 //! kubectl's real syntax and output, for the console.
 
-use super::api::{Change, Status, Verb};
-use super::kubectl::{Command, Output, Then};
-use super::object::{Kind, Object, Objects, REPLICAS_MAX};
+use crate::console::etcdctl::{self, newest};
 use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, table};
 use crate::language::tr;
 use crate::protocol::command::Operation;
 use crate::services::etcd::Etcd;
-use crate::services::etcd::etcdctl::{self, newest};
+use crate::services::etcd::kubernetes::api::{Change, Status, Verb};
+use crate::services::etcd::kubernetes::kubectl::{Command, Output, Then};
+use crate::services::etcd::kubernetes::object::{Kind, Object, Objects, REPLICAS_MAX};
 use crate::services::transcript::Transcript;
 use std::any::Any;
 

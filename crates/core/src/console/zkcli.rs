@@ -1,12 +1,5 @@
 //! zkCli's syntax and output, for the console.
 
-use super::ZooKeeper;
-use super::client::{Client, Output};
-use super::command::{Error, Op, Outcome, Read, Request};
-use super::handle::State;
-use super::parse::{Command, Extra, from_operation, is_keyword};
-use super::tree::{Tree, Znode, name_of};
-use super::watches::Event;
 use crate::console::{
     Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, quoted, quoted_for_zkcli,
 };
@@ -14,6 +7,13 @@ use crate::language::tr;
 use crate::protocol::command::Operation;
 use crate::services::transcript::Transcript;
 use crate::services::words::LITERAL;
+use crate::services::zookeeper::ZooKeeper;
+use crate::services::zookeeper::client::{Client, Output};
+use crate::services::zookeeper::command::{Error, Op, Outcome, Read, Request};
+use crate::services::zookeeper::handle::State;
+use crate::services::zookeeper::parse::{Command, Extra, from_operation, is_keyword};
+use crate::services::zookeeper::tree::{Tree, Znode, name_of};
+use crate::services::zookeeper::watches::Event;
 use std::any::Any;
 
 static SYNTAX: Syntax = Syntax {
