@@ -8,6 +8,7 @@ mod source;
 use quorarium::protocols::all_protocols;
 use source::{Source, sources};
 use std::collections::BTreeSet;
+use std::path::Path;
 
 /// Modules from the lowest layer to the highest. `a` is the file `a.rs` and its folder, `a.rs` is the file alone, and `a/` is
 /// the folder alone.
@@ -48,6 +49,10 @@ const WEB_LAYERS: Layers = &[
     &["summaries", "home", "studio", "teach"],
     &["app"],
 ];
+
+/// The rooms of `src/web/lab`. A room may import only lower ones, and `lab.rs` only names them.
+const LAB_LAYERS: Layers =
+    &[&["state"], &["view"], &["live"], &["tools"], &["page"], &["embedded"]];
 
 /// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
 /// but gathers the titles that the protocols and Multi-Raft declare. The parser reads the
@@ -113,12 +118,19 @@ fn layer(layers: Layers, path: &str) -> (usize, &'static str) {
 
 /// True if the layers allow one file to import another.
 fn may_import(from: &str, to: &str) -> bool {
-    match (from.strip_prefix("web/"), to.strip_prefix("web/")) {
-        (Some(from), Some(to)) => {
-            let (from, to) = (layer(WEB_LAYERS, from), layer(WEB_LAYERS, to));
-            to.0 < from.0 || to == from
-        }
-        _ => layer(LAYERS, to).0 <= layer(LAYERS, from).0 || UPWARD.contains(&(from, to)),
+    let inside = |folder| from.strip_prefix(folder).zip(to.strip_prefix(folder));
+    let descends = |layers, (from, to)| {
+        let [from, to] = [from, to].map(|path| layer(layers, path));
+        to.0 < from.0 || to == from
+    };
+
+    if let Some(paths) = inside("web/lab/") {
+        descends(LAB_LAYERS, paths)
+    } else if let Some(paths) = inside("web/") {
+        // An item that `lab.rs` re-exports would hide the room that it comes from.
+        descends(WEB_LAYERS, paths) && !(from.starts_with("web/lab/") && to == "web/lab.rs")
+    } else {
+        layer(LAYERS, to).0 <= layer(LAYERS, from).0 || UPWARD.contains(&(from, to))
     }
 }
 
@@ -165,6 +177,29 @@ fn forbidden_imports_are_found_in_every_spelling() {
         ["web/experiments.rs"]
     );
     assert!(found("web/find.rs", "use crate::web::{keys, player::header};").is_empty());
+}
+
+#[test]
+fn an_import_from_a_higher_room_of_the_lab_is_found() {
+    let found = |path: &str, text: &str| {
+        forbidden_imports(&Source { path: path.into(), text: text.into() })
+    };
+
+    let upward = found("web/lab/state/run.rs", "use crate::web::lab::view::toolbar;");
+    assert_eq!(upward, ["web/lab/view/toolbar.rs"]);
+    assert_eq!(found("web/lab/view.rs", "use super::LabParts;"), ["web/lab.rs"]);
+    assert!(found("web/lab/tools/story.rs", "use crate::web::lab::{live, state};").is_empty());
+}
+
+/// The library re-exports the core for its users. Inside the app, that would hide which crate a module is in.
+#[test]
+fn the_app_imports_the_core_by_name() {
+    let mut wrong = Vec::new();
+    for source in sources().iter().filter(|it| it.path.starts_with("web")) {
+        let foreign = source.imports().into_iter().filter(|to| !Path::new("src").join(to).exists());
+        wrong.extend(foreign.map(|to| format!("{} imports {to}", source.path)));
+    }
+    assert!(wrong.is_empty(), "write quorarium_core:: instead of crate::\n{}", wrong.join("\n"));
 }
 
 #[test]
