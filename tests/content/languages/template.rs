@@ -35,8 +35,8 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("speed-page", &["web/experiments", "experiment"]),
     ("course-page", &["summaries/glossary"]),
     ("compare-page", &["web/compare", "compare"]),
-    ("etcd", &["services/etcd", "render/etcd"]),
-    ("zookeeper", &["services/zookeeper"]),
+    ("etcd", &["services/etcd", "render/etcd", "console/etcdctl", "console/kubectl"]),
+    ("zookeeper", &["services/zookeeper", "console/zkcli"]),
     (
         "services-page",
         &["services", "render/recipes", "console", "web/lab/state/console", "web/lab/view/console"],
