@@ -31,7 +31,7 @@ pub enum Brings {
     Views(Look),
     Place(fn(&Page, &str, &str) -> Html),
     Present(Presents),
-    Speed(experiments::Speed),
+    Speed(experiments::Experiments),
     Find(find::Find),
     Language(fn(&[u8]) -> bool),
     Fleet(fn(&Page, &str, &str) -> Html),
