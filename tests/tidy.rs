@@ -2,6 +2,8 @@
 //! every file says what it is for. `docs/architecture.md` gives the reasons.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "tidy/names.rs"]
+mod names;
 #[path = "support/source.rs"]
 mod source;
 

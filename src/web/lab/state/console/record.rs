@@ -5,7 +5,7 @@ use quorarium_core::link::Query;
 use quorarium_core::protocol::cluster::NodeId;
 
 impl Console {
-    pub(in crate::web::lab) fn record(&self) -> Query {
+    pub(crate) fn record(&self) -> Query {
         let mut record = Query::default();
         if !self.draft.is_empty() {
             record.push("prompt", &self.draft);
@@ -18,7 +18,7 @@ impl Console {
         record
     }
 
-    pub(in crate::web::lab) fn resume(&mut self, record: &Query) {
+    pub(crate) fn resume(&mut self, record: &Query) {
         if let Some(draft) = record.parsed("prompt") {
             self.draft = draft;
             self.choice = Some(true);
