@@ -475,7 +475,7 @@ fn a_view_change_is_a_failover_even_if_the_primary_crashes_in_the_first_step() {
     let text =
         "compare pbft 4\ncompare pbft 7\nanswer failover\ncrash A\nrequest x=1 to B\nrun 1s\n";
     for result in results(&comparison(text)) {
-        assert!(result.starts_with("B becomes the new leader after "), "{result}");
+        assert!(result.starts_with("B becomes the new primary after "), "{result}");
     }
 }
 

@@ -14,6 +14,8 @@ pub(crate) mod table;
 
 pub use crate::deprecated::language::*;
 #[doc(hidden)]
+pub use quorarium_engine::translation::fill as fill_in;
+#[doc(hidden)]
 pub use quorarium_engine::translation::{in_english, is_translating, lookup, msg, tr};
 
 use quorarium_engine::translation::{FIND, Find};

@@ -6,7 +6,7 @@ use crate::web::widgets::svg::image;
 use quorarium_core::compare::answer::{Finding, finding};
 use quorarium_core::compare::report::{milliseconds, status};
 use quorarium_core::compare::{Comparison, Run, picture, timeline, uptime};
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{fill_in, lookup, tr};
 use quorarium_core::protocol::epoch::Epoch;
 use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::protocol::time::Micros;
@@ -115,7 +115,8 @@ fn band_words(comparison: &Comparison, run: &Run) -> String {
         let (from, to) = (milliseconds(it.from()), milliseconds(it.until(comparison.end)));
         tr!("{name} from {from} to {to}", name = it.name, from, to)
     });
-    tr!("Leaders: {leaders}", leaders = periods.collect::<Vec<_>>().join(", "))
+    let words = &run.session.world().protocol().profile().words;
+    fill_in(words.periods, &[&periods.collect::<Vec<_>>().join(", ")])
 }
 
 impl ComparePage {

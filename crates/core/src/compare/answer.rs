@@ -2,7 +2,7 @@
 
 use super::report::{milliseconds, tenths};
 use super::{Comparison, Run, transaction};
-use crate::language::tr;
+use crate::language::{fill_in, lookup, tr};
 use crate::protocol::command::in_sentence;
 use crate::scenario::phrase::Answer;
 use crate::sim::trace::TraceLine;
@@ -90,22 +90,21 @@ pub fn finding<'r>(comparison: &Comparison, run: &'r Run) -> Option<Finding<'r>>
 }
 
 fn step_down<'r>(run: &'r Run, has_happened: &dyn Fn(&&TraceLine) -> bool) -> Finding<'r> {
+    let words = &run.session.world().protocol().profile().words;
     let ends = run.leaderships.iter().filter_map(|it| Some((it, it.ended.as_ref()?)));
     let voluntary = ends.filter(|(old, line)| line.event.stepped_down == Some(old.node));
     let first = voluntary.min_by_key(|(_, line)| line.event.step);
     let Some((old, line)) = first.filter(|(_, line)| has_happened(line)) else {
-        return plain(tr!("No leader has stepped down yet"));
+        return plain(lookup(words.none_stepped_down));
     };
     let during = old.elected.event.step + 1..line.event.step;
     let rival = run.leaderships.iter().find(|it| during.contains(&it.elected.event.step));
     let detail = match rival {
-        Some(new) => tr!(
-            "{old} and {new} both acted as the leader for {time}.",
-            old = old.name,
-            new = new.name,
-            time = milliseconds(new.until(line.event.time) - new.from())
-        ),
-        None => tr!("No other node became the leader before then.").to_string(),
+        Some(new) => {
+            let time = milliseconds(new.until(line.event.time) - new.from());
+            fill_in(words.both_led, &[&old.name, &new.name, &time])
+        }
+        None => lookup(words.no_successor).to_string(),
     };
     let says = tr!("{leader} steps down at ", leader = old.name);
     Finding { says, value: milliseconds(line.event.time), detail, line: Some(line) }
@@ -113,6 +112,7 @@ fn step_down<'r>(run: &'r Run, has_happened: &dyn Fn(&&TraceLine) -> bool) -> Fi
 
 /// The time from the end of a leadership to the next election, the first time that no node leads.
 fn failover<'r>(run: &'r Run, has_happened: &dyn Fn(&&TraceLine) -> bool) -> Finding<'r> {
+    let words = &run.session.world().protocol().profile().words;
     let gap = run.leaderships.iter().enumerate().skip(1).find_map(|(place, new)| {
         let mut ends = run.leaderships[..place].iter().map(|it| it.ended.as_ref());
         let lost = ends.try_fold(None, |last, end| Some(last.max(Some(end?.event.time))))??;
@@ -122,7 +122,7 @@ fn failover<'r>(run: &'r Run, has_happened: &dyn Fn(&&TraceLine) -> bool) -> Fin
         Some((new, time)) => Finding {
             value: milliseconds(time),
             line: Some(&new.elected),
-            ..plain(tr!("{leader} becomes the new leader after ", leader = new.name))
+            ..plain(fill_in(words.failover, &[&new.name]))
         },
         None => plain(tr!("No failover has finished yet")),
     }

@@ -3,7 +3,7 @@
 
 use super::report::milliseconds;
 use super::{Comparison, Move, Run, transaction, uptime};
-use crate::language::tr;
+use crate::language::{fill_in, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
 use crate::render::stage::{self, Seen, StageParams};
@@ -174,9 +174,11 @@ pub(super) fn leaders(scale: Scale, run: &Run, end: Micros, top: i32) -> Vec<Sha
         }
         return shapes;
     }
+
+    let words = &run.session.world().protocol().profile().words;
     for gap in leader_spans(run, end).into_iter().filter(|it| it.leader.is_none()) {
         let length = milliseconds(gap.to - gap.from);
-        let texts = [tr!("no leader, {length}", length), length, tr!("none").to_string()];
+        let texts = [fill_in(words.no_leader_for, &[&length]), length, tr!("none").to_string()];
         bar(
             format!("band nobody {}", palette.hue(gap.epoch)),
             (gap.from, gap.to),
@@ -196,7 +198,7 @@ pub(super) fn leaders(scale: Scale, run: &Run, end: Micros, top: i32) -> Vec<Sha
                 (-20, 140)
             }
         };
-        let texts = [tr!("Leader {name}", name = own.name), own.name.clone()];
+        let texts = [fill_in(words.band, &[&own.name]), own.name.clone()];
         bar(format!("band leads {}", palette.hue(own.epoch)), (from, to), lane, &texts);
     }
     shapes

@@ -136,6 +136,13 @@ mod tests {
     }
 
     #[test]
+    fn each_run_names_its_leader_in_its_own_words() {
+        let picture = still(find_comparison("byzantine-cost").unwrap().text, None, false);
+        assert_eq!(picture.matches("Primary A").count(), 1);
+        assert!(picture.contains("Leader A"), "Raft keeps its word");
+    }
+
+    #[test]
     fn a_still_does_not_give_away_what_happens_later() {
         let text = find_comparison("half-finished-write").unwrap().text;
         for shows_clusters in [false, true] {

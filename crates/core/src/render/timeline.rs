@@ -13,9 +13,10 @@ pub mod stops;
 
 use super::target::Target;
 use super::{Anchor, Form, Point, Shape, px, stage};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
+use crate::protocol::words::Words;
 use crate::session::Session;
 use crate::session::scene::{BranchSummary, Scene};
 use crate::sim::consequences::Consequences;
@@ -129,7 +130,7 @@ pub fn of(
             is_low,
             ..leaders
         }
-        .draw(width)
+        .draw_in(scene.words, width)
     })
 }
 
@@ -141,7 +142,7 @@ pub fn of_bar(
     branches: &[BranchSummary],
     width: u32,
 ) -> Timeline {
-    with_leaders(session, scene, branches, &|leaders| leaders.single_lane(width))
+    with_leaders(session, scene, branches, &|leaders| leaders.single_lane(scene.words, width))
 }
 
 /// Calls `draw` with the data that the lane of the leaders needs.
@@ -188,16 +189,21 @@ impl TimelineData<'_> {
 
     /// The whole picture at this width.
     pub fn draw(&self, width: u32) -> Timeline {
+        self.draw_in(&Words::USUAL, width)
+    }
+
+    /// The same in a protocol's own words. They are not a field, because callers build this struct.
+    fn draw_in(&self, words: &Words, width: u32) -> Timeline {
         if self.is_low || width < NARROW {
-            let mut timeline = self.single_lane(width);
+            let mut timeline = self.single_lane(words, width);
             network::shade(self, &timeline.scale, HEIGHT.cast_signed() * 10, &mut timeline.shapes);
             return timeline;
         }
         let scale = self.scale(width);
-        let mut shapes = leaders::shapes(self, &scale);
+        let mut shapes = leaders::shapes(self, words, &scale);
         if self.has_leaders {
             let at = Point::new(scale.left() - 140, LEADERS_TOP * 10 + 162);
-            let title = if self.proposers.is_empty() { tr!("Leader") } else { tr!("Highest") };
+            let title = if self.proposers.is_empty() { lookup(words.lane) } else { tr!("Highest") };
             shapes.push(Shape::text("leader", "lab2", at, Anchor::End, title));
         }
         let mut bottom = (LEADERS_TOP + LEADERS + ROW - BAND) * 10;
@@ -221,9 +227,9 @@ impl TimelineData<'_> {
         Timeline { shapes, width, height: (bottom / 10).unsigned_abs(), track: HEIGHT, scale }
     }
 
-    fn single_lane(&self, width: u32) -> Timeline {
+    fn single_lane(&self, words: &Words, width: u32) -> Timeline {
         let scale = self.scale(width).without_titles(width);
-        let mut shapes = leaders::shapes(self, &scale);
+        let mut shapes = leaders::shapes(self, words, &scale);
         shapes.extend(branches::forks(self.branches, &scale));
         shapes.push(self.playhead(&scale, HEIGHT.cast_signed()));
         Timeline { shapes, width, height: HEIGHT, track: HEIGHT, scale }

@@ -406,8 +406,9 @@ impl Session {
             None if !world.coordinators().is_empty() => Ok(resolve::holder_of_key(world, &operation)),
             None => world.usual_server(client).ok_or_else(|| {
                 let first = world.cluster().names().first().map_or("A", String::as_str);
+                let leader = world.protocol().profile().words.leader;
                 Diagnostic::impossible(format!(
-                    "there is no leader, so name the node that receives the request: request … to {first}"
+                    "there is no {leader}, so name the node that receives the request: request … to {first}"
                 ))
             }),
         }?;

@@ -22,6 +22,7 @@ use crate::protocol::service::{Payload, Program};
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::protocol::value::Value;
+use crate::protocol::words::Words;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
 use crate::services::recipe;
@@ -51,6 +52,9 @@ pub struct Scene {
     /// The kinds of messages that have a meaning in the picture.
     #[doc(hidden)]
     pub message_kinds: Messages,
+    /// The protocol's own wording of labels and captions.
+    #[doc(hidden)]
+    pub words: &'static Words,
     /// The picture that the protocol asks for.
     #[doc(hidden)]
     pub picture: Picture,
@@ -467,6 +471,7 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
         leadership,
         has_log: profile.has_log(),
         message_kinds: *profile.messages(),
+        words: &profile.words,
         picture: profile.picture(),
         quorums: world.cluster().quorums(),
         step: world.steps(),
@@ -479,7 +484,7 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
         requests: world.clients().iter().map(|(_, client)| client.sequence).sum(),
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
-        code: world.has_code().then(|| match profile.name {
+        code: world.has_code().then_some(match profile.name {
             crate::custom::ANY => CodeKind::AnyProtocol,
             _ => CodeKind::Raft,
         }),

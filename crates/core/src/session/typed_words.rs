@@ -125,10 +125,9 @@ impl<'a> Dictionary<'a> {
         })
     }
 
-    /// True if its words name member roles but no leader, so that waiting for one would not help.
-    fn has_only_fixed_roles(&self) -> bool {
-        let own = words::accepted_by(self.protocol.profile().name).next();
-        own.is_some_and(|words| words.leader.is_empty() && !words.members.is_empty())
+    /// True if the protocol declares that it has no leader, so that waiting for one would not help.
+    fn never_has_leader(&self) -> bool {
+        self.protocol.profile().leadership.is_some_and(|it| !it.has_leader)
     }
 
     fn name_of(
@@ -140,13 +139,17 @@ impl<'a> Dictionary<'a> {
         match role {
             Role::Leader => match leader {
                 Some(leader) => Ok(self.cluster.name(leader).to_string()),
-                None if self.has_only_fixed_roles() => Err(Diagnostic::impossible(format!(
+                None if self.never_has_leader() => Err(Diagnostic::impossible(format!(
                     "there is no leader in this protocol: write one of {}",
                     self.cluster.names().join(", ")
                 ))),
-                None => Err(Diagnostic::impossible(format!(
-                    "there is no {word}: use `run until leader != none` first"
-                ))),
+                None => {
+                    let own = self.protocol.profile().words.leader;
+                    let title = if word.text == LEADER { own } else { &word.text };
+                    Err(Diagnostic::impossible(format!(
+                        "there is no {title}: use `run until leader != none` first"
+                    )))
+                }
             },
             Role::Members(names) => match &names[..] {
                 [only] => Ok(only.clone()),

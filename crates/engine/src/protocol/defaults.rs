@@ -9,6 +9,7 @@ use super::leadership::{Direction, Leadership, Votes};
 use super::profile::{Messages, Picture, Profile, Workload};
 use super::timers::{TimerKind, TimerSpec};
 use super::variables::{Contents, ProposalVariables, Variables};
+use super::words::Words;
 use crate::translation::msg;
 
 pub(super) const ELECTED_ROLE: Option<&str> = Some("leading");
@@ -38,6 +39,12 @@ pub(super) fn leadership(profile: &Profile) -> Leadership {
         votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
         majority_rule: Some("raft.majority"),
     }
+}
+
+pub(super) const WORDS: Words = Words { leader_as_object: None, ..Words::USUAL };
+
+pub(super) fn leader_as_object(role: &str) -> &'static str {
+    if role == "primary" { msg!("primary {name}") } else { msg!("leader {name}") }
 }
 
 pub(super) fn has_log(profile: &Profile) -> bool {
@@ -157,6 +164,8 @@ mod tests {
         assert!(UNDECLARED.is_led() && leadership.has_leader && leadership.shares_epochs);
         assert!(UNDECLARED.is_elected(status("leading")));
         assert!(!UNDECLARED.is_elected(status("backup")));
+        assert_eq!(UNDECLARED.words.name_leader("primary", "A"), "primary A");
+        assert_eq!(UNDECLARED.words.name_leader("chief", "A"), "leader A");
 
         let alike = Profile { roles: &[(Glyph::Circle, "node")], ..Profile::PLAIN };
         assert!(alike.is_leaderless() && !alike.is_led());
@@ -204,7 +213,8 @@ mod tests {
                 && profile.variables.is_some()
                 && profile.messages.is_some()
                 && profile.has_log.is_some()
-                && profile.picture.is_some();
+                && profile.picture.is_some()
+                && profile.words.leader_as_object.is_some();
             assert!(is_declared, "{}", profile.name);
 
             let timers = (0..protocol.timer_count()).map(|index| protocol.timer(index).name);

@@ -147,7 +147,7 @@ impl Profile {
         variables: None,
         messages: None,
         picture: None,
-        words: Words::USUAL,
+        words: defaults::WORDS,
     };
 }
 

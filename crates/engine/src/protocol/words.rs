@@ -1,10 +1,52 @@
 //! A protocol's own wording of sentences and labels that every lab has.
 
-use crate::translation::msg;
+use super::defaults;
+use crate::translation::{fill, msg};
 
-/// English texts, which are translated when they are shown.
+/// English texts, which are translated when they are shown. A text must have the placeholders of
+/// the one in [`Words::USUAL`], in the same order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Words {
+    /// The leader in an error message, which is not translated.
+    pub leader: &'static str,
+    /// The timeline's band while no node leads.
+    pub no_leader: &'static str,
+    /// The same in a comparison, with its length.
+    pub no_leader_for: &'static str,
+    /// The timeline's band while a leader is being chosen.
+    pub election: &'static str,
+    /// The title of that band.
+    pub lane: &'static str,
+    /// A leader's band in a comparison.
+    pub band: &'static str,
+    /// A leader's band in the timeline.
+    pub leads: &'static str,
+    /// The same with its epoch.
+    pub leads_in: &'static str,
+    /// The bands of a comparison, for a screen reader.
+    pub periods: &'static str,
+    /// The caption when a node starts to replace the leader in a new epoch.
+    pub starts_election: &'static str,
+    /// The same if its epoch stays as it is.
+    pub calls_election: &'static str,
+    /// The caption when a node starts to lead.
+    pub becomes_leader: &'static str,
+    /// The button that isolates the leader.
+    pub isolate: &'static str,
+    /// The button that leaves the leader in a minority.
+    pub outnumber: &'static str,
+    /// Where the model checker sends a write.
+    pub write_target: &'static str,
+    /// A comparison's result before any leader has stepped down.
+    pub none_stepped_down: &'static str,
+    /// Its detail if two leaders have overlapped.
+    pub both_led: &'static str,
+    /// Its detail if they have not.
+    pub no_successor: &'static str,
+    /// A comparison's result after a failover, which the time follows.
+    pub failover: &'static str,
+    /// The leader after a verb, as on the Crash button. If it is `None`, the leader's role decides.
+    pub leader_as_object: Option<&'static str>,
     /// Where a client sends a request if the user names no node.
     pub default_server: &'static str,
     /// The sentence that excuses a stale read, if only some reads may be stale.
@@ -15,6 +57,36 @@ pub struct Words {
 
 impl Words {
     /// The words of a protocol with a leader and elections.
-    pub const USUAL: Words =
-        Words { default_server: msg!("the leader"), stale_reads: None, corrections: None };
+    pub const USUAL: Words = Words {
+        leader: "leader",
+        no_leader: msg!("no leader"),
+        no_leader_for: msg!("no leader, {length}"),
+        election: msg!("election"),
+        lane: msg!("Leader"),
+        band: msg!("Leader {name}"),
+        leads: msg!("{name} leads"),
+        leads_in: msg!("{name} leads, {number}"),
+        periods: msg!("Leaders: {leaders}"),
+        starts_election: msg!("{name} starts an election for {epoch}."),
+        calls_election: msg!("{name} calls for an election."),
+        becomes_leader: msg!("{name} becomes the leader in {epoch}."),
+        isolate: msg!("Isolate the leader"),
+        outnumber: msg!("Leader in the minority"),
+        write_target: msg!("A client write sets x at a leader."),
+        none_stepped_down: msg!("No leader has stepped down yet"),
+        both_led: msg!("{old} and {new} both acted as the leader for {time}."),
+        no_successor: msg!("No other node became the leader before then."),
+        failover: msg!("{leader} becomes the new leader after "),
+        leader_as_object: Some(msg!("leader {name}")),
+        default_server: msg!("the leader"),
+        stale_reads: None,
+        corrections: None,
+    };
+
+    /// A leader that has this role and this name, as the object of a verb: "leader A".
+    #[doc(hidden)]
+    pub fn name_leader(&self, role: &str, name: &str) -> String {
+        let text = self.leader_as_object.unwrap_or_else(|| defaults::leader_as_object(role));
+        fill(text, &[&name])
+    }
 }

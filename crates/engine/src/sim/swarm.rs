@@ -169,8 +169,9 @@ impl Failure {
             };
             let lost = answered_writes(world).into_iter().find(is_lost)?;
             return Some(format!(
-                "{} is the leader but is missing {}, a write that was already acknowledged.",
+                "{} is the {} but is missing {}, a write that was already acknowledged.",
                 world.cluster().name(leader),
+                world.protocol().profile().words.leader,
                 written(&lost.brief())
             ));
         }

@@ -1,7 +1,7 @@
 //! The captions during playback. Only key events get one, and each stays long enough to read.
 
 use super::run::LabRun;
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{fill_in, lookup, tr};
 use quorarium_core::protocol::command::in_sentence;
 use quorarium_core::protocol::fact::fill;
 use quorarium_core::protocol::inspect::{Glyph, NodeView};
@@ -138,16 +138,16 @@ fn step_down(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option
 
 fn election(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option<String> {
     (is.leads && !was.leads)
-        .then(|| tr!("{name} becomes the leader in {epoch}.", name, epoch = epoch(scene, is)))
+        .then(|| fill_in(scene.words.becomes_leader, &[&name, &epoch(scene, is)]))
 }
 
 fn candidacy(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option<String> {
     let epoch = epoch(scene, is);
     match (is.glyph, is.epoch > was.epoch) {
         (Glyph::Pentagon, true) => Some(tr!("{name} starts {epoch}.", name, epoch)),
-        (Glyph::Diamond, true) => Some(tr!("{name} starts an election for {epoch}.", name, epoch)),
+        (Glyph::Diamond, true) => Some(fill_in(scene.words.starts_election, &[&name, &epoch])),
         (Glyph::Diamond, false) if was.glyph != is.glyph => {
-            Some(tr!("{name} calls for an election.", name))
+            Some(fill_in(scene.words.calls_election, &[&name]))
         }
         _ => None,
     }

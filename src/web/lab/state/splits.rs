@@ -1,6 +1,6 @@
 //! The partitions that the Partition menu offers.
 
-use quorarium_core::language::tr;
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::protocol::cluster::{NodeId, NodeSet};
 use quorarium_core::protocol::sort::sort_by_number;
 use quorarium_core::protocols::quorum::majority;
@@ -35,7 +35,7 @@ pub(crate) fn offered(scene: &Scene) -> Vec<(String, NodeSet)> {
     }
     let name = &scene.nodes[subject].name;
     let (isolate, outnumber) = match scene.leader() {
-        Some(_) => (tr!("Isolate the leader").into(), tr!("Leader in the minority").into()),
+        Some(_) => (lookup(scene.words.isolate).into(), lookup(scene.words.outnumber).into()),
         None => (tr!("Isolate {name}", name), tr!("{name} in the minority", name)),
     };
     if scene.has_transaction() && !scene.has_leaders() {

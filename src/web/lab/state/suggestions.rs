@@ -76,8 +76,7 @@ fn crash(state: &LabState) -> Suggestion {
         }
         Some(node @ NodeScene { name, .. }) => {
             let target = match node.view.as_ref().filter(|_| node.leads()) {
-                Some(view) if view.role == "primary" => tr!("primary {name}", name),
-                Some(_) => tr!("leader {name}", name),
+                Some(view) => scene.words.name_leader(view.role, name),
                 None => tr!("node {name}", name),
             };
             Suggestion::new(icons::POWER, verb, target, format!("do crash {name}"))

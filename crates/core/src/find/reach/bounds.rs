@@ -1,7 +1,7 @@
 //! The bounds of a search: their defaults, their words and their form in an address.
 
 use super::{Bounds, has_syncs};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::profile::Workload;
 use crate::protocol::value::Value;
 use crate::sim::explore::VALUES;
@@ -151,7 +151,7 @@ pub fn assumptions(world: &World, bounds: Bounds, repairs: bool) -> String {
         Workload::Requests if world.protocol().profile().is_leaderless() => {
             tr!("A client write sets x at any node.").to_string()
         }
-        Workload::Requests => tr!("A client write sets x at a leader.").to_string(),
+        Workload::Requests => lookup(world.protocol().profile().words.write_target).to_string(),
         Workload::Transaction(_) => tr!("A request to commit goes to the coordinator.").to_string(),
         Workload::Proposals(_) => {
             let values = VALUES[..usize::from(bounds.requests)].join(", ");

@@ -2,7 +2,8 @@
 
 use super::scale::Scale;
 use super::{LEADERS, LEADERS_TOP, TimelineData, actions};
-use crate::language::tr;
+use crate::language::{fill_in, lookup, tr};
+use crate::protocol::words::Words;
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::sim::history::{NOBODY, Record};
@@ -22,7 +23,7 @@ pub(super) struct LeaderSpan {
 }
 
 /// Draws the spans, which cover the whole branch, with the icons of the reader's actions on top of them.
-pub(super) fn shapes(history: &TimelineData, scale: &Scale) -> Vec<Shape> {
+pub(super) fn shapes(history: &TimelineData, words: &Words, scale: &Scale) -> Vec<Shape> {
     let rect = |width| Form::Rect { width: Length(width), height: px(LEADERS), corner: px(5) };
     let at = |left| Point::new(left, LEADERS_TOP * 10);
     let mut shapes = vec![Shape::new("rail", "rail", at(scale.left()), rect(scale.span()))];
@@ -38,7 +39,7 @@ pub(super) fn shapes(history: &TimelineData, scale: &Scale) -> Vec<Shape> {
             (start + length + PADDING / 2 <= width)
                 .then(|| Shape::text("word", "", at, Anchor::Start, text))
         };
-        parts.extend(labels(history, &span).into_iter().find_map(place));
+        parts.extend(labels(history, words, &span).into_iter().find_map(place));
         let kind = if span.leader == NOBODY { "leaderless" } else { "leads" };
         let hue = history.palette.hue(history.vocabulary.epoch_of(span.epoch, span.leader));
         let class = format!("band {kind} {hue}");
@@ -78,7 +79,7 @@ fn foremost(proposers: &[usize], record: &Record, last: &LeaderSpan) -> (u8, u16
 }
 
 /// The possible labels of a span, from the longest to the shortest.
-fn labels(history: &TimelineData, span: &LeaderSpan) -> Vec<String> {
+fn labels(history: &TimelineData, words: &Words, span: &LeaderSpan) -> Vec<String> {
     let has_proposers = !history.proposers.is_empty();
     match history.names.get(usize::from(span.leader)) {
         _ if !history.has_leaders => Vec::new(),
@@ -87,14 +88,14 @@ fn labels(history: &TimelineData, span: &LeaderSpan) -> Vec<String> {
             match has_proposers {
                 true => vec![number, name.clone()],
                 false => vec![
-                    tr!("{name} leads, {number}", name, number),
-                    tr!("{name} leads", name),
+                    fill_in(words.leads_in, &[name, &number]),
+                    fill_in(words.leads, &[name]),
                     name.clone(),
                 ],
             }
         }
         None if has_proposers => vec![tr!("no proposal yet").to_string()],
-        None if span.tries => vec![tr!("election").to_string()],
-        None => vec![tr!("no leader").to_string()],
+        None if span.tries => vec![lookup(words.election).to_string()],
+        None => vec![lookup(words.no_leader).to_string()],
     }
 }

@@ -34,7 +34,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         consequences: None,
         is_low: false,
     }
-    .draw(width)
+    .draw_in(session.scene().words, width)
 }
 
 /// Every place that an outline names with a large letter, and every other corner.
@@ -224,4 +224,22 @@ fn the_label_of_a_lost_write_ends_before_the_next_call() {
             assert!(starts.iter().all(|x| !(left..right).contains(x)), "{starts:?} at {width}");
         }
     }
+}
+
+#[test]
+fn the_bands_use_the_protocols_own_words() {
+    let texts = |cluster: &str| {
+        let script = format!(
+            "cluster {cluster} 4\nrun 1s\ncrash leader\nrequest x=1 to C\nrun until leader != none\nrun 1s\n"
+        );
+        let session = crate::session::open::open_scenario(&script).unwrap().session;
+        format!("{:?}", drawn(&session, 0, 20_000).shapes)
+    };
+
+    let pbft = texts("pbft");
+    assert!(pbft.contains("B is primary, V2") && pbft.contains("view change"), "{pbft}");
+    assert!(!pbft.contains(" leads, ") && !pbft.contains("election"), "{pbft}");
+
+    let raft = texts("raft");
+    assert!(raft.contains(" leads, T") && raft.contains("election"), "{raft}");
 }

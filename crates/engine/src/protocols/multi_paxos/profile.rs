@@ -10,6 +10,7 @@ use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "multi-paxos",
@@ -54,5 +55,6 @@ pub(super) const PROFILE: Profile = Profile {
         acknowledging: &["Accepted"],
         ..Messages::NONE
     }),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };

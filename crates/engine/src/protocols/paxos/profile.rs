@@ -11,6 +11,7 @@ use crate::protocol::profile::{Messages, Picture, Profile, Transport, Workload};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, ProposalVariables, Variables};
+use crate::protocol::words::Words;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "paxos",
@@ -68,5 +69,6 @@ pub(super) const PROFILE: Profile = Profile {
         acknowledging: &["Accepted"],
         ..Messages::NONE
     }),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };

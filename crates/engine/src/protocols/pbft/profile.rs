@@ -10,6 +10,7 @@ use crate::protocol::profile::{Messages, Picture, Profile};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::Variables;
+use crate::protocol::words::Words;
 use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
@@ -38,7 +39,34 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     variables: Some(Variables::NONE),
     messages: Some(Messages::NONE),
+    words: WORDS,
     ..Profile::PLAIN
+};
+
+/// PBFT elects no leader. The number of a view determines its primary.
+const WORDS: Words = Words {
+    leader: "primary",
+    no_leader: msg!("no primary"),
+    no_leader_for: msg!("no primary, {length}"),
+    election: msg!("view change"),
+    lane: msg!("Primary"),
+    band: msg!("Primary {name}"),
+    leads: msg!("{name} is primary"),
+    leads_in: msg!("{name} is primary, {number}"),
+    periods: msg!("Primaries: {primaries}"),
+    starts_election: msg!("{name} starts a view change to {epoch}."),
+    calls_election: msg!("{name} starts a view change."),
+    becomes_leader: msg!("{name} becomes the primary in {epoch}."),
+    isolate: msg!("Isolate the primary"),
+    outnumber: msg!("Primary in the minority"),
+    write_target: msg!("A client write sets x at a primary."),
+    none_stepped_down: msg!("No primary has stepped down yet"),
+    both_led: msg!("{old} and {new} both acted as the primary for {time}."),
+    no_successor: msg!("No other node became the primary before then."),
+    failover: msg!("{primary} becomes the new primary after "),
+    leader_as_object: Some(msg!("primary {name}")),
+    default_server: msg!("the primary"),
+    ..Words::USUAL
 };
 
 pub(super) const REFUSALS: Refusals = Refusals {

@@ -11,6 +11,7 @@ use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
 use crate::translation::msg;
 
 const NO_RETRIES: &str =
@@ -41,6 +42,7 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages::NONE),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };
 

@@ -9,6 +9,7 @@ use crate::protocol::leadership::{Leadership, Votes};
 use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
 use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
@@ -74,5 +75,6 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };

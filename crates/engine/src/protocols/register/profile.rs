@@ -7,6 +7,7 @@ use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
 use crate::protocol::variables::{Contents, Variables};
+use crate::protocol::words::Words;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "register",
@@ -34,5 +35,6 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages::NONE),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };

@@ -11,6 +11,7 @@ use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::Variables;
+use crate::protocol::words::Words;
 use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
@@ -43,6 +44,7 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     variables: Some(Variables::NONE),
     messages: Some(Messages::NONE),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };
 

@@ -9,6 +9,7 @@ use crate::protocol::inspect::Glyph;
 use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
+use crate::protocol::words::Words;
 use crate::protocols::raft::{self, Raft};
 use crate::protocols::two_phase_commit::host;
 use crate::protocols::two_phase_commit::inspect::DOMAINS;
@@ -74,6 +75,7 @@ pub(super) const PROFILE: Profile = Profile {
     leadership: Raft::PROFILE.leadership,
     variables: Raft::PROFILE.variables,
     messages: Raft::PROFILE.messages,
+    words: Words::USUAL,
     ..Profile::PLAIN
 };
 

@@ -9,6 +9,7 @@ use crate::protocol::leadership::Leadership;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::Variables;
+use crate::protocol::words::Words;
 use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
@@ -70,5 +71,6 @@ pub(super) const PROFILE: Profile = Profile {
         progress_field: Some("lastZxid"),
         ..Messages::NONE
     }),
+    words: Words::USUAL,
     ..Profile::PLAIN
 };
