@@ -336,7 +336,8 @@ impl Server {
 
         // All keys that a command changes share one new revision, so no reader or watcher can see
         // half of a transaction. Revisions number the changes to keys, so a command that changes no
-        // key, such as a failed put or a lease grant, leaves the revision as it is.
+        // key, such as a failed put or a lease grant, leaves the revision as it is. A Kubernetes
+        // Lease is an ordinary key and not an etcd lease, so renewing it does create a revision.
         let command = Text(&command.brief());
         let revision = answer.revision;
         if revision > old_revision {

@@ -48,7 +48,8 @@ impl MultiPaxos {
         }
 
         // Any accepted value may already be chosen, so the candidate must know of it before it
-        // proposes (P2c). It has executed the slots below `from_slot`, so those are left out.
+        // proposes (P2c). The candidate has executed the slots below `from_slot`, so those are left
+        // out.
         let log_suffix = self.stable.log.from(from_slot);
         let accepted: Slots<Vote> = log_suffix.map(|(slot, vote)| (slot, vote.clone())).collect();
         let slots = Filled(&accepted);

@@ -321,7 +321,7 @@ impl Protocol for MultiPaxos {
 
 impl MultiPaxos {
     /// Records the ballot of an incoming message. A candidate or leader steps down if that ballot
-    /// is higher than its own.
+    /// is higher than its own. `self.ballot` is the highest ballot that this node has used or seen.
     pub(super) fn observe_ballot(&mut self, ballot: Ballot, out: &mut Outbox<Self>) {
         // Only a higher ballot shows that another node has started a newer election.
         if Some(ballot) <= self.ballot {

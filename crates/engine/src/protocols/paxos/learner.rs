@@ -98,7 +98,8 @@ impl Learner {
             return;
         }
 
-        // More Accepted messages for the chosen value may follow, but it is applied only once.
+        // More Accepted messages for the chosen value may follow, but it is applied only once. A
+        // different value can reach a majority only if safety has already been violated.
         if self.value() == Some(&proposal.value) {
             return;
         }

@@ -205,12 +205,14 @@ impl Proposer {
             return;
         };
 
-        // If this proposal fails, the next one must go above every round that was reported.
+        // If this proposal fails, the next one must go above every round that was reported. This
+        // matters only if a rule is off, because otherwise a promise for n reports nothing above n.
         let reported_round = accepted.as_ref().map_or(0, |proposal| proposal.n.round);
         self.highest_round_seen = self.highest_round_seen.max(reported_round);
 
         // The network can duplicate a Promise. The proposer counts acceptors and not messages,
-        // because otherwise a minority could pass for a majority.
+        // because otherwise a minority could pass for a majority. The rule is cited only for a
+        // duplicate, because only a duplicate makes the two counts differ.
         promises.messages += 1;
         let is_duplicate = promises.reports.insert(acceptor, accepted).is_some();
         if is_duplicate {
@@ -232,7 +234,8 @@ impl Proposer {
     /// Phase 2a: asks the acceptors to accept a value, now that a majority has promised.
     fn send_accept(&mut self, out: &mut Outbox<Paxos>) {
         // Taking the promises ends Phase 1, so that a later promise cannot lead to a second Accept
-        // with the same number and a different value.
+        // with the same number and a different value. The caller is in Phase 1, which always has a
+        // number, so neither of these lines returns.
         let Some(n) = self.n else { return };
         let Phase::Prepare(promises) = std::mem::take(&mut self.phase) else { return };
 
@@ -266,7 +269,8 @@ impl Proposer {
 
         // Once a value is chosen, every higher-numbered proposal has that value (P2b). So if any
         // value is chosen, the highest-numbered report has it, while a lower one may be obsolete.
-        // With the rule off, the proposer takes the lowest-numbered report instead.
+        // With the rule off, the proposer takes the lowest-numbered report instead. The rule is
+        // cited only if the reports have different numbers, because otherwise there is no choice.
         let lowest = promises.lowest().unwrap_or(highest);
         if lowest.n != highest.n {
             out.cite(&HIGHEST_NUMBERED, &[]);

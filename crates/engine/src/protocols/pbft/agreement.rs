@@ -89,7 +89,9 @@ impl Pbft {
 
         // A replica does not wait for every vote, because f replicas may never send one, so some
         // votes arrive after the quorum is complete. A duplicate must not count either, or a faulty
-        // replica could fill a quorum alone. Other late or duplicate messages are ignored too.
+        // replica could fill a quorum alone. Other handlers cite this rule too: for a repeated
+        // PrePrepare, for an outdated Checkpoint, ViewChange or NewView, and for a State (a reply
+        // that helps a replica catch up) that advances neither its execution nor its checkpoint.
         let is_late = slot.is_some_and(|slot| slot.has_completed(phase));
         if is_late || !is_new {
             out.cite(&NOTHING_NEW, facts![kind, sender]);
@@ -205,6 +207,7 @@ impl Pbft {
         // Up to f Commits may be lies, so it takes 2f + 1 to show that f + 1 honest replicas have
         // prepared the request. Any 2f + 1 ViewChanges include one of those replicas, so every
         // later view keeps the request at this number. With fewer, a view change could lose it.
+        // With the rule off, the replica commits on only f + 1 Commits, which is unsafe.
         let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
         if signers.len() < phase.quorum(out) {
             return false;

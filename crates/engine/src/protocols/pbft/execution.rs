@@ -142,7 +142,9 @@ impl Pbft {
 
 /// Sends this replica's result to the client (§4.1).
 fn send_reply(request: &Command, reply: Option<Reply>, out: &mut Outbox<Pbft>) {
-    // A null request has no client, and a repeated request may have no reply to resend.
+    // A null request has no client. A repeated request may have no reply to resend, because the
+    // replica saves only its last reply to each client, and does not resend it for a relayed
+    // request.
     let Some(call) = request.call() else { return };
     let Some(reply) = reply else { return };
 

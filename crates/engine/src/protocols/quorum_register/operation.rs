@@ -141,7 +141,8 @@ impl QuorumRegister {
         version: Option<Version>,
         out: &mut Outbox<Self>,
     ) {
-        // The reply counts only while its operation is still in the query phase.
+        // The reply counts only while its operation is still in the query phase. Otherwise, a late
+        // reply would count as an acknowledgment from a replica that may not have stored the value.
         let is_in_phase = |pending: &Pending| matches!(pending.phase, Phase::Query(_));
         let Some(mut pending) = self.take_pending(replica, call, &is_in_phase, out) else { return };
 
@@ -252,6 +253,7 @@ impl QuorumRegister {
     /// Ends the query phase, and decides what to store. `newest` is the version with the highest
     /// timestamp in the read quorum.
     fn end_query(&mut self, pending: Pending, out: &mut Outbox<Self>) {
+        // The operation is always in its query phase here, so these lines only unpack it.
         let Pending { call, key, write, phase, replied: replicas } = pending;
         let Phase::Query(newest) = phase else { return };
         let client = call.client;

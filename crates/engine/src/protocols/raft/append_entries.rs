@@ -115,6 +115,8 @@ impl Raft {
             appended += 1;
         }
 
+        // Both branches cite the same rule. A heartbeat has no entries to report, so only the
+        // second branch describes what was appended.
         if is_heartbeat {
             out.cite(&APPEND_ENTRIES, &[]);
         } else {
@@ -191,6 +193,8 @@ impl Raft {
         if !out.enforces(&COMMIT_WITHIN_LOG) {
             limit = u64::MAX;
         }
+
+        // The rule is cited only if it matters: the leader has committed past the end of this log.
         if leader_commit > last_index {
             out.cite(&COMMIT_WITHIN_LOG, &[]);
         }

@@ -135,6 +135,7 @@ impl Raft {
 
     /// On the leader, makes the new servers voters if they have caught up (thesis §4.2.1).
     pub(super) fn promote_if_caught_up(&mut self, catch_up: CatchUp, out: &mut Outbox<Self>) {
+        // Only a leader calls this, so both tests of the role only unpack its state.
         let Role::Leader(progress) = &self.role else { return };
         let new = self.new_voters();
         let all_have = |index| new.iter().all(|it| progress.match_index[it.index()] >= index);
@@ -157,6 +158,9 @@ impl Raft {
         if let Role::Leader(progress) = &mut self.role {
             progress.catch_up = None;
         }
+
+        // Adding several voters at once takes joint consensus, unless that rule is off. Without it,
+        // an old majority and a new one might not overlap (thesis §4.3).
         self.change_voters(catch_up.voters, out);
     }
 

@@ -150,7 +150,8 @@ impl Raft {
         let sessions = out.enforces(&SESSIONS);
 
         // Stop at commitIndex: a later entry could still be overwritten, and applying it could not
-        // be undone. lastApplied ensures that no entry is skipped or applied twice.
+        // be undone. lastApplied ensures that no entry is skipped or applied twice. A committed
+        // entry can be missing from the log only if a rule is off.
         let first = self.last_applied + 1;
         let mut has_config = false;
         while self.last_applied < self.commit_index
@@ -166,6 +167,7 @@ impl Raft {
             self.last_applied = index;
         }
 
+        // If no entry was applied, there is nothing to report, and nothing new to compact.
         let last = self.last_applied;
         if last < first {
             return;

@@ -113,7 +113,8 @@ impl Raft {
             return;
         }
 
-        // The vote is persisted before the reply leaves, so that a restart cannot undo it.
+        // The vote is persisted before the reply leaves, so that a restart cannot undo it. A
+        // repeated request needs no write, because the vote is already recorded.
         let own = self.stable.log.end();
         out.cite(&GRANT_VOTE, facts![candidate, term, last, current, own, voted_for]);
         if voted_for != Some(candidate) {
@@ -155,7 +156,9 @@ impl Raft {
             self.reset_election_timer(out);
         }
 
-        // The reply carries currentTerm, so that a candidate from an earlier term steps down.
+        // The reply carries currentTerm, so that a candidate from an earlier term steps down. It
+        // also repeats the request's term, which the paper's RPCs match up implicitly, so that the
+        // candidate can recognize a reply to an earlier election.
         let reply =
             RaftMessage::RequestVoteReply { term: current, request_term: term, granted: false };
         self.send_after_fsync(candidate, reply, out);
@@ -164,6 +167,8 @@ impl Raft {
     /// The election restriction (§5.4.1). Returns true if this server's log is more up to date
     /// than a candidate's log that ends at `last`.
     pub(super) fn is_more_up_to_date_than(&self, last: Position, out: &mut Outbox<Self>) -> bool {
+        // The rule about terms is cited only if they differ, because otherwise the length decides.
+        // An empty log counts as ending at index 0 in term 0.
         let own = self.stable.log.end();
         if last.term != own.term {
             out.cite(&TERM_BEFORE_LENGTH, &[]);

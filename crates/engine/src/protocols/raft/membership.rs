@@ -79,7 +79,9 @@ impl Raft {
         let (mut index, mut config) = self.stable.config_at(u64::MAX, out.cluster());
 
         // With `config-on apply`, as in etcd, the latest configuration counts only once it is
-        // applied. Any earlier one is committed, because changes are made one at a time.
+        // applied, so it never has to be undone. Any earlier one is committed, because changes are
+        // made one at a time, and counts even if lastApplied lags, as after a restart. Otherwise
+        // the server could be two changes behind, with quorums that miss the current ones.
         let is_on_apply = Self::uses_config_on_apply(out);
         if is_on_apply {
             let committed = self.last_applied.max(index.saturating_sub(1));
@@ -87,7 +89,8 @@ impl Raft {
         }
 
         // Stop if nothing has changed. The index alone does not show that, because a snapshot can
-        // bring another configuration at the index of one that was never committed.
+        // bring another configuration at the index of one that was never committed. Index 0 needs
+        // no such comparison, because it always means the initial configuration.
         let is_same = index == 0 || self.stable.config.as_ref() == Some(&config);
         if index == self.stable.config_index && is_same {
             return;
@@ -100,10 +103,15 @@ impl Raft {
         self.stable.config_index = index;
         self.stable.config = Some(config);
 
+        // These branches only choose the explanation. If the voters are the same, no quorum has
+        // changed, so there is nothing to report.
         let rule = if is_on_apply { &CONFIG_ON_APPLY } else { &CONFIG_ON_APPEND };
         if has_same_voters {
             out.cite(rule, &[]);
         } else if old_voters.is_empty() {
+            // This configuration is not joint. A leader changes several voters in one such entry
+            // only to end joint consensus, or if the rule that requires joint consensus is off.
+            // The initial configuration has no log entry to name.
             let source = match index {
                 0 => tr!("the initial setup").to_string(),
                 _ => tr!("index {index}", index),
@@ -366,7 +374,8 @@ impl Raft {
         out.cite(&APPEND_CONFIG, facts![index, voters, learners]);
         self.append(Command::new(Operation::Config(config), None), out);
 
-        // Remember the entry, because no other change may start until it is committed.
+        // Remember the entry, because no other change may start until it is committed. The server
+        // is still the leader, so the `if let` only unpacks its state.
         if let Role::Leader(progress) = &mut self.role {
             progress.config_entry = index;
         }

@@ -236,6 +236,7 @@ impl Raft {
         acknowledged: u64,
         out: &mut Outbox<Self>,
     ) {
+        // The callers drop replies that reach a former leader, so this only unpacks the state.
         let Role::Leader(progress) = &mut self.role else { return };
         let peer = follower.index();
         let last = self.stable.log.last_index();
@@ -250,18 +251,21 @@ impl Raft {
         progress.match_index[peer] = match_index;
         progress.next_index[peer] = progress.next_index[peer].max(match_index + 1);
 
-        // The acknowledged messages make room for new ones, and show that the follower has a log.
+        // The acknowledged messages make room for new ones. The leader also stops suspecting that
+        // the follower has lost its disk, which an earlier rejection may have suggested.
         progress.in_flight[peer].retain(|end| *end > acknowledged);
         progress.maybe_wiped.remove(follower);
 
-        // After a rejection, the leader probes with one message at a time. It can pipeline again
-        // once that probe is acknowledged, or the rest of the log fits into one message.
+        // After a rejection, the leader probes with one message at a time, because a whole pipeline
+        // could be rejected again. It can pipeline once that probe is acknowledged, or once the
+        // rest of the log fits into one message, so that little can be wasted.
         if progress.in_flight[peer].is_empty()
             || last.saturating_sub(match_index) <= out.settings().count(&BATCH)
         {
             progress.probing.remove(follower);
         }
 
+        // The explanation reports only what is new, which for a heartbeat's reply may be nothing.
         let places = Places("entry", old_match_index + 1, acknowledged);
         let raised = (match_index > old_match_index).then_some(match_index);
         let facts =

@@ -123,6 +123,8 @@ impl Register {
         // No other node is asked, so the read succeeds even during a partition. The price is that
         // it misses any write that has not reached this node.
         out.cite(&READ_LOCALLY, facts![client = request.client]);
+
+        // The state machine runs reads too, and replies. The timestamp only labels the command.
         apply(self.timestamp(), request.command(), Respond::ToClient, out);
     }
 

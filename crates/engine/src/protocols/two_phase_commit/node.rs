@@ -199,7 +199,9 @@ fn log(record: Record, disk: &mut Persistent, out: &mut Outbox<TwoPhaseCommit>) 
     }
 
     // This write is the commit point. Without it, the coordinator could send Commit, crash, find no
-    // decision in its log, and abort a transaction that a participant has already committed.
+    // decision in its log, and abort a transaction that a participant has already committed. Abort
+    // is logged in the same way, although a coordinator that finds no decision would abort anyway.
+    // The other records hold no decision, so they do not cite the rule.
     if let Record::Decided(decision) = record {
         out.cite(&PERSIST_DECISION, facts![decision]);
     }

@@ -65,7 +65,8 @@ impl Zab {
             Role::Leading(leading) => leading,
 
             // The sender finished the election first. If this server dropped the message and then
-            // won, the sender would wait for a reply until it timed out. Its latest CEPOCH is kept.
+            // won, the sender would wait for a reply until it timed out. So its latest CEPOCH is
+            // queued, and is recorded below only if this server becomes the prospective leader.
             Role::Looking(looking) => {
                 looking.early_cepochs.retain(|(sender, _)| *sender != follower);
                 looking.early_cepochs.push((follower, accepted));
@@ -82,7 +83,8 @@ impl Zab {
             }
         };
 
-        // A follower may send CEPOCH twice while it connects, and must not get two replies.
+        // A follower may send CEPOCH twice while it connects. A second reply would offer it the
+        // same epoch again, and in the paper's protocol could restart its synchronization.
         let is_new_follower = leading.connected.insert(follower);
         if !is_new_follower {
             return;

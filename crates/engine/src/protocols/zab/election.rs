@@ -253,6 +253,7 @@ impl Zab {
     /// Decides whether to follow the leader that another server has reported. `out_of_election`
     /// holds the latest report of each server that is leading or following.
     fn join_established(&mut self, server: NodeId, report: Notification, out: &mut Outbox<Self>) {
+        // Only a server that is looking for a leader calls this, so this only unpacks its state.
         let Role::Looking(looking) = &self.role else { return };
         let leader = report.vote.leader;
 
@@ -262,10 +263,12 @@ impl Zab {
         let has_quorum = servers.len() >= needed;
 
         // The leader must confirm that it is leading, because its followers keep reporting it for a
-        // while after it has crashed.
+        // while after it has crashed. Its report (`own`) must name the same leader and epoch, or it
+        // could be left over from an earlier leadership.
         let is_confirmed = looking.out_of_election[leader.index()]
             .is_some_and(|own| own.state == ServerState::Leading && own.agrees(&report));
 
+        // The conditions for joining are not met yet, so the server keeps looking.
         if !has_quorum || !is_confirmed {
             out.cite(&JOIN_ESTABLISHED, &[]);
             out.cite(&HEAR_OF_LEADER, facts![server, leader, needed, servers]);

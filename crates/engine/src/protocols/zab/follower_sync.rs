@@ -38,17 +38,22 @@ impl Zab {
         following.phase = Phase::Synchronization;
 
         // The leader's history replaces the follower's, so that all servers start the epoch with
-        // the same transactions. With the rule off, the follower only appends what it lacks.
+        // the same transactions. With the rule off, the follower only appends what it lacks. If the
+        // follower joins late, the history can already include transactions of this epoch.
         let is_paper = history.is_some();
         let history = match history {
             Some(initial) if out.enforces(&DROP_UNKNOWN) => initial,
             Some(initial) => append_without_dropping(&own, &initial),
             None => {
+                // ZooKeeper: take what was sent ahead, plus the proposals committed since. If
+                // nothing was sent ahead, the follower's own history stays.
                 let incoming = following.incoming.get_or_insert_with(|| Incoming::new(own.clone()));
                 incoming.append_committed();
                 incoming.history.clone()
             }
         };
+
+        // The follower's reports to servers that are looking for a leader now name this epoch.
         self.vote.epoch = epoch;
         out.cite(&ACCEPT_NEW_LEADER, facts![leader, epoch, history]);
 

@@ -109,10 +109,12 @@ impl Zab {
 
     /// Handles the leader's connection timeout, on which it checks that it still has a quorum.
     pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
+        // Only a leader calls this, so both tests of the role only unpack its state.
         let Role::Leading(leading) = &mut self.role else { return };
 
-        // A prospective leader has had initLimit to gather a quorum. The other servers may have
-        // elected another leader, which this server can find only by looking again.
+        // A prospective leader has had initLimit, ZooKeeper's time limit for synchronization, to
+        // gather a quorum. The other servers may have elected another leader, which this server can
+        // find only by looking again.
         if leading.phase != Phase::Broadcast {
             out.cite(&LOSE_QUORUM, &[]);
             out.cite(&NOT_ESTABLISHED, facts![phase = lookup(leading.phase.name())]);
@@ -141,7 +143,7 @@ impl Zab {
         }
 
         // Without a quorum the leader cannot commit anything. Stepping down stops it from serving
-        // stale reads, and frees it and its remaining followers to join another leader.
+        // ever staler reads, and frees it and its remaining followers to join another leader.
         out.cite(&LOSE_QUORUM, facts![followers, needed]);
         self.look_for_leader(out);
     }

@@ -83,7 +83,9 @@ fn check_node(health: &Health, is_any_alive: bool, informer: &mut Informer, out:
     let name = Text(&node.id.name);
 
     // The node has stopped renewing its Lease. The controller cannot tell a crash from a partition,
-    // so the status is Unknown. The grace period allows for a few lost renewals.
+    // so the status is Unknown. The grace period allows for a few lost renewals. In this model,
+    // `Ready(false)` stands for Unknown, and Lease renewals are a kubelet's only regular heartbeat:
+    // it updates the node only to register it or to mark it as ready again.
     if node.is_ready && !health.is_alive(out.now()) {
         out.cite(&GIVE_UP_NODE, facts![node = name, grace = GRACE_PERIOD]);
         informer.update(node, Change::Ready(false), out);
@@ -94,6 +96,7 @@ fn check_node(health: &Health, is_any_alive: bool, informer: &mut Informer, out:
     // alive, the fault is more likely in the control plane, and the pods would have nowhere to go.
     let needs_taint = !node.is_ready && is_any_alive;
     if node.is_tainted != needs_taint {
+        // Adding and removing the taint are the same kind of write, but cite different rules.
         if needs_taint {
             out.cite(&TAINT, facts![node = name]);
         } else {
@@ -106,6 +109,8 @@ fn check_node(health: &Health, is_any_alive: bool, informer: &mut Informer, out:
     // Pods tolerate the taint for a while, so that a short outage does not move them. Deleting them
     // makes their ReplicaSet create replacements, although the old containers may still run.
     if node.is_tainted && out.now() >= health.since + TOLERATION {
+        // `settled` leaves out the pods whose last write the cache does not show yet, because
+        // deleting them again would only repeat that write.
         for pod in informer.settled(Kind::Pod).pods(&|pod| pod.node == node.id.name) {
             out.cite(&EVICT, facts![pod = Text(&pod.id), node = name, toleration = TOLERATION]);
             informer.update(&pod, Change::Delete, out);
