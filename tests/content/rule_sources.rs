@@ -3,7 +3,9 @@
 #[path = "../../crates/xtask/src/rule_source.rs"]
 mod rule_source;
 
-use quorarium::catalog;
+use quorarium::session::open::open_scenario;
+use quorarium::{catalog, presets};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 #[test]
@@ -22,8 +24,9 @@ fn every_rule_of_every_protocol_has_source_lines() {
             let there = file.lines().nth(excerpt.first - 1).unwrap();
             assert_eq!(there.trim(), lines[0].trim(), "{}", rule.id);
         }
-        let is_rule = |id: &&String| {
-            catalog::loaded().any(|it| it.profile().rules.iter().any(|rule| rule.id == *id))
+        let is_rule = |key: &&String| {
+            let id = key.split('@').next().unwrap();
+            catalog::loaded().any(|it| it.profile().rules.iter().any(|rule| rule.id == id))
         };
         assert_eq!(found.keys().find(|id| !is_rule(id)), None);
     }
@@ -43,4 +46,26 @@ fn rules_whose_constants_share_a_name_show_their_own_code() {
         );
         assert_eq!(shown.iter().filter(|(_, excerpt)| *excerpt == recipe).count(), 1, "{name}");
     }
+}
+
+#[test]
+fn a_rule_that_several_functions_cite_shows_the_one_that_ran() {
+    let found = rule_source::of_protocol(Path::new(env!("CARGO_MANIFEST_DIR")), "pbft").unwrap();
+    let stories = ["normal-case", "catching-up"].map(|name| presets::named("pbft", name).unwrap());
+
+    let mut files = BTreeSet::new();
+    for story in stories {
+        let mut session = open_scenario(story.text).unwrap().session;
+        session.seek(0);
+        for _ in 0..session.last_step() {
+            let step = session.step_traced().unwrap();
+            for citation in
+                step.event.citations.iter().filter(|it| it.rule.id == "pbft.nothing-new")
+            {
+                let key = format!("pbft.nothing-new@{}", citation.site.name().unwrap());
+                files.insert(found[&key].file.rsplit('/').next().unwrap());
+            }
+        }
+    }
+    assert!(files.contains("agreement.rs") && files.contains("state_transfer.rs"), "{files:?}");
 }

@@ -23,6 +23,14 @@ pub struct Excerpt {
     pub text: String,
 }
 
+impl Excerpt {
+    /// The citation's file name and line, as the engine's `Site` spells them.
+    fn site(&self) -> String {
+        let file = self.file.rsplit('/').next().unwrap_or_default();
+        format!("{file}:{}", self.first + self.cites)
+    }
+}
+
 /// The folders that contain one subfolder per protocol or service.
 const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "crates/core/src/services"];
 
@@ -42,7 +50,8 @@ pub fn protocols(root: &Path) -> io::Result<Vec<String>> {
     Ok(names)
 }
 
-/// The excerpt for each cited rule of a protocol, by the rule's ID.
+/// The excerpt for each cited rule of a protocol, by the rule's ID. If several lines cite a rule,
+/// each also has an excerpt under `ID@FILE:LINE`, so that the page can show the one that ran.
 pub fn of_protocol(root: &Path, module: &str) -> io::Result<BTreeMap<String, Excerpt>> {
     let Ok(service) = fs::read_to_string(root.join(FOLDERS[1]).join(module).with_extension("rs"))
     else {
@@ -102,6 +111,11 @@ fn of_folders(root: &Path, folders: &[PathBuf]) -> io::Result<BTreeMap<String, E
             };
             let files: Vec<_> = files.iter().filter(means_this_rule).collect();
             excerpts.extend(cited(&files, constant).map(|excerpt| (id.clone(), excerpt)));
+
+            let sites = citations(&files, constant);
+            if sites.len() > 1 {
+                excerpts.extend(sites.into_iter().map(|it| (format!("{id}@{}", it.site()), it)));
+            }
         }
     }
     Ok(excerpts)
@@ -147,16 +161,25 @@ fn rules_in(text: &str, protocol: &str) -> BTreeMap<String, String> {
     text.lines().filter_map(rule).collect()
 }
 
-/// The function that cites a rule, or else the first function that checks whether the rule is on.
+/// The first function that cites a rule, or else the first that checks whether the rule is on.
 fn cited(files: &[&(String, String)], constant: &str) -> Option<Excerpt> {
-    let uses = |words: String| {
-        files.iter().find_map(|(file, text)| {
-            let lines: Vec<&str> = text.lines().collect();
-            let at = lines.iter().position(|line| names(line, &words))?;
-            excerpt(file, &lines, at)
-        })
-    };
-    uses(format!("cite(&{constant}")).or_else(|| uses(format!("&{constant}")))
+    let first = citations(files, constant).into_iter().next();
+    first.or_else(|| uses(files, &format!("&{constant}")).into_iter().next())
+}
+
+fn citations(files: &[&(String, String)], constant: &str) -> Vec<Excerpt> {
+    uses(files, &format!("cite(&{constant}"))
+}
+
+/// The function around each line that has these words.
+fn uses(files: &[&(String, String)], words: &str) -> Vec<Excerpt> {
+    let mut excerpts = Vec::new();
+    for (file, text) in files.iter().filter(|(_, text)| text.contains(words)) {
+        let lines: Vec<&str> = text.lines().collect();
+        let found = (0..lines.len()).filter(|at| names(lines[*at], words));
+        excerpts.extend(found.filter_map(|at| excerpt(file, &lines, at)));
+    }
+    excerpts
 }
 
 /// True if a line contains these words, other than as the prefix of a longer identifier.

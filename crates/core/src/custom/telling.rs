@@ -87,7 +87,13 @@ impl Ran {
 fn cite(step: &mut Step, what: String, why: String, mut facts: Vec<(&'static str, Value)>) {
     let rule = if why.is_empty() { &DETAIL } else { &STEP };
     facts.extend([("what", Value::Word(what)), ("why", Value::Word(why))]);
-    step.citations.push(Citation { rule, facts, counted: None, names_nodes: 0 });
+    step.citations.push(Citation {
+        rule,
+        facts,
+        counted: None,
+        names_nodes: 0,
+        site: Default::default(),
+    });
 }
 
 fn numbers(lines: impl IntoIterator<Item = u32>) -> Value {

@@ -247,6 +247,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// Cites the rule that this step applies, with its values.
+    #[track_caller]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
         let reader = self.step.telling.then_some(self.cluster());
         let citation = Citation::new(rule, self.me, facts, reader);

@@ -7,6 +7,7 @@ use super::rule::{Counts, Rule};
 use super::value::Value;
 use crate::translation::{is_translating, lookup, substitute, tr};
 use crate::wording::and_list;
+use std::panic::Location;
 
 /// A rule that a step applied, with the step's values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +21,32 @@ pub struct Citation {
     /// One bit for each of the facts, which is set if it names nodes.
     #[doc(hidden)]
     pub names_nodes: u64,
+    /// The line of code that cited the rule, which Why? shows.
+    #[doc(hidden)]
+    pub site: Site,
 }
+
+/// A place in the source code. Two citations are equal wherever they were made.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Site(Option<&'static Location<'static>>);
+
+impl Site {
+    /// The name of the file without its folders, and the line, as in `commit.rs:45`.
+    pub fn name(self) -> Option<String> {
+        let location = self.0?;
+        let file = location.file().rsplit(['/', '\\']).next()?;
+        Some(format!("{file}:{}", location.line()))
+    }
+}
+
+impl PartialEq for Site {
+    fn eq(&self, _: &Site) -> bool {
+        true
+    }
+}
+
+impl Eq for Site {}
 
 /// The nodes that formed a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,9 +62,11 @@ pub struct Counted {
 impl Citation {
     /// Creates a citation by `me`. `reader` is the cluster whose names the facts use. Without it, no text is built.
     #[inline(never)]
+    #[track_caller]
     pub fn new(rule: &'static Rule, me: NodeId, facts: &[Fact], reader: Option<&Cluster>) -> Self {
+        let site = Site(Some(Location::caller()));
         let Some(cluster) = reader.filter(|_| !facts.is_empty()) else {
-            return Citation { rule, facts: Vec::new(), counted: None, names_nodes: 0 };
+            return Citation { rule, facts: Vec::new(), counted: None, names_nodes: 0, site };
         };
         let mut values = vec![("me", me.value(cluster))];
         values.extend(facts.iter().map(|(name, value)| (*name, value.value(cluster))));
@@ -48,7 +76,7 @@ impl Citation {
         });
         let others =
             facts.iter().rfold(0, |bits, it| bits << 1 | u64::from(!it.1.nodes().is_empty()));
-        Citation { rule, facts: values, counted, names_nodes: others << 1 | 1 }
+        Citation { rule, facts: values, counted, names_nodes: others << 1 | 1, site }
     }
 
     /// The sentence of the step: "C grants its vote to B." Empty if there is nothing to say.

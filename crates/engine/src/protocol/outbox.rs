@@ -202,6 +202,7 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     /// Cites the rule that this step applies, with its values. A sentence is built from them only if tracing is on. Without
     /// values, the rule is cited but produces no sentence.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
+    #[track_caller]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
         let needs_facts = self.explain || self.held_rules.contains(&rule);
         let reader = needs_facts.then_some(&self.environment.cluster);

@@ -3,6 +3,7 @@
 use crate::web::browser::{deployment, files};
 use js_sys::{JSON, Reflect};
 use quorarium_core::language::tr;
+use quorarium_core::protocol::fact::Site;
 use std::pin::Pin;
 use wasm_bindgen::JsValue;
 
@@ -62,12 +63,20 @@ impl Sources {
 
     /// Returns a rule's excerpt or an error message, or `None` while the file is loading.
     pub fn of(&self, rule: &str) -> Option<Result<Excerpt, String>> {
+        self.at(rule, Site::default())
+    }
+
+    /// The same for the line that cited the rule in a step, if several lines can cite it.
+    pub(super) fn at(&self, rule: &str, site: Site) -> Option<Result<Excerpt, String>> {
         let file = match self.file.as_ref()? {
             Ok(file) => file,
             Err(words) => return Some(Err(words.clone())),
         };
         let read = |from: &JsValue, name: &str| Reflect::get(from, &JsValue::from_str(name)).ok();
-        let excerpt = read(file, rule).filter(JsValue::is_object).and_then(|found| {
+        let entry = |key: &str| read(file, key).filter(JsValue::is_object);
+        let own = site.name().and_then(|site| entry(&format!("{rule}@{site}")));
+
+        let excerpt = own.or_else(|| entry(rule)).and_then(|found| {
             let text = |name: &str| read(&found, name)?.as_string();
             let number = |name: &str| Some(read(&found, name)?.as_f64()? as usize);
             let place = tr!("{file}, line {line}", file = text("file")?, line = number("first")?);

@@ -34,15 +34,23 @@ pub struct WhyPanel {
 impl WhyPanel {
     /// Builds the panel for the selected target or the current step.
     pub fn of(state: &LabState, views: &ViewCache, sources: &Sources) -> WhyPanel {
-        let (explained, source) = (&state.run.explained, &state.view_options.source_rule);
+        let explained = &state.run.explained;
         let thing = state.view_options.selected;
+
+        let step = explained.why.as_ref().and_then(|why| why.line.as_ref());
+        let source = state.view_options.source_rule.as_ref().map(|rule| {
+            let mut citations = step.iter().flat_map(|step| &step.event.citations);
+            let site = citations.find(|it| it.rule.id == rule).map(|it| it.site);
+            (rule.clone(), sources.at(rule, site.unwrap_or_default()))
+        });
+
         WhyPanel {
             why: explained.why.clone(),
             panel: views.reasons.clone(),
             is_of_thing: matches!(thing, Some(Target::Cell(..) | Target::Variable(..))),
             names: state.run.shown.scene.names(),
             quorum: (!explained.quorums.is_empty()).then_some(state.view_options.shows_quorums),
-            source: source.as_ref().map(|rule| (rule.clone(), sources.of(rule))),
+            source,
         }
     }
 }
