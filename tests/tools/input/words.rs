@@ -139,6 +139,27 @@ fn a_role_in_a_condition_is_a_node_unless_it_is_a_value_or_a_variable() {
 }
 
 #[test]
+fn a_link_that_is_spelled_like_a_message_stays_a_link() {
+    let elected = "cluster raft old new X; network manual; timers manual; timeout old; deliver all; deliver all";
+    assert_same(
+        &format!("{elected}; deliver old-X new-leader"),
+        &format!("{elected}; deliver old-X; deliver new-old"),
+    );
+
+    let campaign = "cluster raft S1 S2 A; network manual; timeout S1";
+    assert_same(
+        &format!("{campaign}; deliver 1-2 1-A"),
+        &format!("{campaign}; deliver S1-S2; deliver S1-A"),
+    );
+}
+
+#[test]
+fn a_role_names_a_node_in_a_starting_state() {
+    let text = "cluster paxos proposers=1 acceptors=3; given proposer n=4; expect P1.n = 4";
+    assert_eq!(warnings_of(&lines(text)), "");
+}
+
+#[test]
 fn a_nodes_own_name_wins() {
     for text in [
         "cluster pbft A B C primary; crash primary; expect A.up and not primary.up",

@@ -21,6 +21,7 @@ use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{self, GivenValue};
+use crate::scenario::statement::LEADER;
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
@@ -262,7 +263,11 @@ impl<'s> ParsedSetup<'s> {
             let dictionary = Dictionary { protocol: kind, cluster: &parsed.cluster };
             let standard = dictionary.standard_setup(statement).map_err(|it| it.on_line(line))?;
             let taken = match statement {
-                Statement::Given { node, values } => parsed.take_given(line, node, values),
+                Statement::Given { node, values } => {
+                    let member = dictionary.node(&node.text).filter(|name| name != LEADER);
+                    let text = member.unwrap_or_else(|| node.text.clone());
+                    parsed.take_given(line, &Word { text, column: node.column }, values)
+                }
                 _ => parsed.take(&standard),
             };
             taken.map_err(|error| error.on_line(line))?;

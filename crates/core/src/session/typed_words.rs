@@ -2,7 +2,7 @@
 //! `leader` and `coordinator`, and the protocol's other names for messages and options.
 
 use crate::catalog::words;
-use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::cluster::{Cluster, NodeId, numbered_name};
 use crate::protocol::erased::AnyProtocol;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
@@ -90,7 +90,8 @@ impl<'a> Dictionary<'a> {
             return None;
         };
         let (from, to) = kind.split_once("-")?;
-        self.cluster.node(&from.text).and(self.cluster.node(&to.text))?;
+        let from = self.link_end(from)?;
+        let to = self.link_end(to)?;
 
         let mut first = statement.clone();
         if let Selector::Link { kind, .. } = selector_mut(&mut first)? {
@@ -101,6 +102,15 @@ impl<'a> Dictionary<'a> {
         let link = Link { from: LinkEnd::Node(from), to: LinkEnd::Node(to), both_ways: true };
         *selector_mut(&mut second)? = Selector::Link { link, kind: None, all: *all };
         Some([first, second])
+    }
+
+    /// A word as the end of a link, if it is a node's name, its number or a role.
+    fn link_end(&self, word: Word) -> Option<Word> {
+        let is_node = |name: &String| self.cluster.node(name).is_some();
+        if is_node(&word.text) || self.role(&word.text).is_some() {
+            return Some(word);
+        }
+        numbered_name(&word.text).filter(is_node).map(|text| Word { text, ..word })
     }
 
     fn role(&self, word: &str) -> Option<Role> {
