@@ -26,9 +26,10 @@ pub enum Job {
 impl Job {
     /// True if `crates/core/build.rs` lists the titles or the names of what this job compiles.
     pub fn may_change_lists(&self) -> bool {
+        use Data::{Exercises, Experiments, Languages, Lessons, Scenarios, Summaries};
         matches!(
             self,
-            Job::Data(Data::Lessons | Data::Exercises | Data::Experiments | Data::Languages)
+            Job::Data(Lessons | Exercises | Experiments | Languages | Scenarios | Summaries)
         )
     }
 }
@@ -47,14 +48,14 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("static/", &[Job::Shell], &[]),
     ("index.html", &[Job::Shell], &[]),
     ("bundles/", &[Job::NpmBundles, Job::Shell], &[]),
-    ("content/scenarios/compare/", &[Job::Shell], &[]),
-    ("content/scenarios/multi-raft/", &[Job::Shell], &[]),
+    ("content/scenarios/compare/", &[Job::Data(Data::Scenarios), Job::Shell], &[]),
+    ("content/scenarios/multi-raft/", &[Job::Data(Data::Scenarios), Job::Shell], &[]),
     (
         "content/scenarios/",
         &[Job::Data(Data::Scenarios), Job::Shell, Job::Data(Data::Summaries)],
         &[],
     ),
-    ("content/find/", &[Job::Shell], &[]),
+    ("content/find/", &[Job::Data(Data::Scenarios), Job::Shell], &[]),
     ("content/experiments/", &[Job::Data(Data::Experiments)], &[]),
     ("content/summaries/", &[Job::Data(Data::Summaries)], &[]),
     ("content/languages/template.toml", &[], &[Rust::Generator]),
@@ -109,6 +110,14 @@ mod tests {
             "Cargo.lock",
         ] {
             assert_eq!(after_edit(path).rust, Rust::ALL, "{path}");
+        }
+    }
+
+    #[test]
+    fn a_new_file_of_listed_content_checks_the_lists() {
+        for folder in ["scenarios/raft", "scenarios/compare", "find/raft", "summaries"] {
+            let work = after_edit(&format!("content/{folder}/new.scenario"));
+            assert!(work.jobs.iter().any(Job::may_change_lists), "{folder}");
         }
     }
 
