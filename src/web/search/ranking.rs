@@ -44,7 +44,7 @@ pub struct Index {
     documents: Vec<(Document, Vec<Phrase>)>,
     vocabulary: Vec<Word>,
     /// The folded names that have a capital inside, such as `RequestVote`. People also type them as two words, unless
-    /// those are a term of their own, such as "view change".
+    /// those are a term or a page of their own, such as "view change" and "Multi-Paxos".
     camel_case: BTreeSet<String>,
 }
 
@@ -109,8 +109,9 @@ impl Index {
             }
             documents.push((document, phrases));
         }
-        for (term, _) in documents.iter().filter(|it| matches!(it.0.kind, Kind::Term)) {
-            let words: Vec<String> = split(&term.title).map(fold).collect();
+        for (named, _) in documents.iter().filter(|it| matches!(it.0.kind, Kind::Term | Kind::Page))
+        {
+            let words: Vec<String> = split(&named.title).map(fold).collect();
             if words.len() > 1 {
                 camel_case.remove(&words.concat());
             }
