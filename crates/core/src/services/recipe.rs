@@ -219,8 +219,10 @@ impl Belief {
     pub fn hold<S: Service>(&mut self, out: &mut Outbox<S>) {
         self.lock = Lock::Held;
 
-        // The token comes from the write that created the client's own znode or key. Clients get an
-        // exclusive lock in the order of those writes, so each holder has a higher token.
+        // The token comes from the write that created the client's own znode or key, so a client
+        // without either has no token to report. A client waits for every writer ahead of it, so
+        // its token is higher than that of every earlier holder of the write lock. A resource can
+        // therefore reject a former holder by its lower token.
         if let Some((_, token)) = self.own {
             out.cite(&HOLD, facts![token = Text(&token)]);
         }

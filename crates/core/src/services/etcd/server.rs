@@ -509,9 +509,10 @@ impl Server {
 
 /// Sends a result to a client, from the member that holds the client's connection.
 ///
-/// For a write, the member gets here only once it has applied the write's log entry. An earlier
+/// A write's result gets here only once the member has applied the write's log entry. An earlier
 /// reply could acknowledge a write that is never committed, and the result is not known before
-/// then.
+/// then. Reads, lease renewals and errors such as a rejected request get here too, and need no log
+/// entry of their own.
 pub(super) fn reply(call: Call, answer: Answer, out: &mut Outbox) {
     out.cite(&ANSWER, facts![client = call.client, answer = Text(&answer.outcome)]);
     out.send(call.client, Message::Reply(call.number, answer));

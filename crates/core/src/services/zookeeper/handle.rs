@@ -264,13 +264,17 @@ impl Handle {
         self.seen = self.seen.max(zxid);
         self.watches.set(&request, &outcome);
 
-        // The library was checking for a znode that the next request needs, and it is missing.
+        // The library was checking for a znode that the next request needs, such as a parent. It
+        // takes any error to mean that the znode is missing, and creates the znode first, so that
+        // the request does not fail with NoNode.
         if let (Caller::Handle, Request::Read { path, .. }, Outcome::Error(_)) =
             (&caller, &request, &outcome)
         {
             self.create_first(path);
         }
 
+        // The session is over if it has expired or the client has closed it. Its watches and
+        // remaining requests then end with it. After any other reply, the session continues.
         let end = match outcome {
             Outcome::Error(Error::SessionExpired) => Some(State::Expired),
             _ => (request == Request::CloseSession).then_some(State::Closed),

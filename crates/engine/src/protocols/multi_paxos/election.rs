@@ -219,7 +219,8 @@ impl MultiPaxos {
     /// leader has picked its values by then. If it acted on another report, it could propose a
     /// second value for the same slot in the same ballot.
     fn ignore_late_promise(&self, acceptor: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
-        // Nothing is counted. This citation has no sentence, but a scenario may wait for it.
+        // Only a candidate counts promises, and this node is no longer one, so nothing is counted.
+        // The counting rule is cited only to mark that a Promise for this ballot has arrived.
         out.cite(&COUNT_PROMISE, &[]);
 
         out.cite(&LATE_PROMISE, facts![whose = Whose(self.me, acceptor), ballot]);

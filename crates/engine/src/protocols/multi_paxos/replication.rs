@@ -172,9 +172,13 @@ impl MultiPaxos {
             return;
         }
 
-        // The batch size keeps the leader from flooding a follower that is far behind.
+        // The batch size keeps the leader from flooding a follower that is far behind. A slot is
+        // resent only after a full heartbeat interval, because its messages may still be in flight,
+        // so even a follower that is behind may get nothing yet.
         let batch_size = out.settings().count(&BATCH);
         let missing = self.slots_to_resend(follower, executed, batch_size);
+
+        // `last` is the highest slot to resend, or 0 if there is none and so nothing to report.
         let is_behind = missing.last() > 0;
         if is_behind {
             out.cite(&SEND_AGAIN, facts![follower, slots = Filled(&missing)]);

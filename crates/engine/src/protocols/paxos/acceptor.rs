@@ -31,6 +31,7 @@ impl Acceptor {
         let implied = accepted.as_ref().map(|proposal| proposal.n);
         let promised = if out.enforces(&PERSIST_PROMISE) { self.promised } else { implied };
 
+        // The explanation mentions only the state that the acceptor has recovered.
         if promised.is_some() {
             out.cite(&PERSIST_PROMISE, facts![promised]);
         }

@@ -135,7 +135,7 @@ impl Proposer {
         // Acceptors reject numbers below their promise, so the proposer goes above every round that
         // it knows of: its own, those in replies, the one that it has promised if it is also an
         // acceptor, and those in the scenario's starting state. With the rule off, it keeps its
-        // round.
+        // round, or takes round 1 if it has not used any yet, because rounds start at 1.
         let used = self.n.map_or(0, |n| n.round);
         let promised = disk.acceptor().and_then(|it| it.promised).map_or(0, |n| n.round);
         let next_round = if out.enforces(&FRESH_NUMBER) {

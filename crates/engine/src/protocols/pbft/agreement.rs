@@ -60,8 +60,8 @@ impl Pbft {
         true
     }
 
-    /// Works out whether a Prepare or a Commit that has just been logged counts toward its quorum.
-    /// If the quorum is complete, the replica prepares or commits in `complete_phases`.
+    /// Explains whether a Prepare or a Commit that has just been logged counts toward its quorum.
+    /// It changes no state: the replica prepares or commits in `complete_phases`.
     fn count_vote(
         &self,
         sender: NodeId,

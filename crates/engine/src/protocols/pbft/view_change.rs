@@ -123,6 +123,9 @@ impl Pbft {
         }
         self.view_changes.insert(sender, view_change);
 
+        // Only a request for a view above this replica's own is a reason to move. A replica that is
+        // changing views already has the new view as its own, so requests for that view count only
+        // toward the 2f + 1 that its primary needs, in `try_to_start_view`.
         let for_later_views = self.view_changes.values().filter(|it| it.view > self.stable.view);
         let replicas: NodeSet = for_later_views.clone().map(|it| it.signer).collect();
         let lowest_view = for_later_views.map(|it| it.view).min();
@@ -131,7 +134,7 @@ impl Pbft {
         {
             // At least one of f + 1 replicas is honest, so this one joins them rather than delay
             // the view change until its own timer expires. It picks the lowest of their views,
-            // because a higher one may have been named only by a liar.
+            // because some honest replica has asked for that view or a higher one.
             out.cite(&JOIN_VIEW_CHANGE, facts![view = lowest_view, replicas]);
             self.start_view_change(lowest_view, out);
         } else {

@@ -301,14 +301,17 @@ impl QuorumRegister {
         out: &mut Outbox<Self>,
     ) -> Version {
         // The replica looks at its own timestamp again. It may have run another write to this key
-        // since it sent the Query, and two writes must not get the same timestamp.
+        // since it sent the Query, and two writes must not get the same timestamp. With R = 1, it
+        // sends no Query, because it is a read quorum by itself.
         let highest = timestamp(newest.as_ref()).max(self.stable.timestamp(key));
 
-        // A higher counter orders this write after every completed one. Two replicas may choose the
-        // same counter for concurrent writes, so the replica's name breaks the tie.
+        // A higher round orders this write after every completed one, provided that read and write
+        // quorums overlap (R + W > N). A key with no timestamp yet starts at round 1. Two replicas
+        // may choose the same round for concurrent writes, so the replica's name breaks the tie.
         let round = highest.map_or(0, |highest| highest.round) + 1;
         let timestamp = Timestamp { round, node: self.me };
 
+        // `empty` only chooses the wording for a key that none of these replicas has stored.
         let empty = highest.is_none().then_some(replicas);
         let others = out.cluster().founders() - self.me.into();
         let facts =

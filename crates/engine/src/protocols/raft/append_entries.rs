@@ -148,6 +148,8 @@ impl Raft {
         leader: NodeId,
         out: &mut Outbox<Self>,
     ) -> bool {
+        // With the rule off, every accepted AppendEntries gets here, even if nothing follows
+        // `index`. There is then nothing to delete, and no loss to report.
         let last = self.stable.log.last_index();
         if index >= last {
             return false;
@@ -202,6 +204,7 @@ impl Raft {
 
         // A delayed message, or a new leader, can know of fewer commits than this follower does.
         // Those entries are still committed, and already applied, so commitIndex does not fall.
+        // With the rule off, it falls below lastApplied, as if applied entries were uncommitted.
         if commit < self.commit_index {
             out.cite(&COMMIT_NEVER_FALLS, facts![has = self.commit_index, commit]);
             if !out.enforces(&COMMIT_NEVER_FALLS) {

@@ -147,6 +147,7 @@ impl Raft {
     pub(super) fn apply_committed(&mut self, out: &mut Outbox<Self>) {
         // A client that gets no reply retries, so its command can be in the log twice. With
         // sessions, the state machine recognizes the serial number and applies it only once (§8).
+        // The rule is cited even for entries that have no client, such as no-ops.
         let sessions = out.enforces(&SESSIONS);
 
         // Stop at commitIndex: a later entry could still be overwritten, and applying it could not

@@ -73,9 +73,9 @@ impl Raft {
 
     /// Switches to the configuration that is in force after the log or lastApplied has changed.
     pub(super) fn update_config(&mut self, out: &mut Outbox<Self>) {
-        // A server uses the latest configuration in its log, even an uncommitted one (thesis §4.1).
-        // So once it is committed, the leader knows that a majority uses it, and can safely start
-        // the next change. If the entry is deleted, this finds the previous configuration.
+        // By default, a server uses the latest configuration in its log, even an uncommitted one
+        // (thesis §4.1). So once it is committed, the leader knows that a majority uses it, and can
+        // safely start the next change. If the entry is deleted, this finds the previous one.
         let (mut index, mut config) = self.stable.config_at(u64::MAX, out.cluster());
 
         // With `config-on apply`, as in etcd, the latest configuration counts only once it is
@@ -103,8 +103,8 @@ impl Raft {
         self.stable.config_index = index;
         self.stable.config = Some(config);
 
-        // These branches only choose the explanation. If the voters are the same, no quorum has
-        // changed, so there is nothing to report.
+        // The server has now switched, and these branches only choose the explanation. If the
+        // voters are the same, no quorum has changed, so there is nothing to report.
         let rule = if is_on_apply { &CONFIG_ON_APPLY } else { &CONFIG_ON_APPEND };
         if has_same_voters {
             out.cite(rule, &[]);

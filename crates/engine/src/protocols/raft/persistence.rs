@@ -61,12 +61,16 @@ impl Raft {
         }
 
         // commitIndex need not be persisted, because the leader will send it again. It starts at
-        // the end of the snapshot, unless etcd or an operator has stored a higher one.
+        // the end of the snapshot, with two exceptions. etcd stores a commit index, which is passed
+        // in for this start only and then cleared. An operator who forces a new cluster after
+        // losing the quorum declares the log committed up to `forced_commit`, which is kept because
+        // it must hold after every restart. Neither can commit entries that the log lacks.
         let snapshot_index = disk.log.start().index;
         let end = disk.log.end();
         let stored_commit = std::mem::take(&mut disk.stored_commit).max(disk.forced_commit);
         let commit = snapshot_index.max(stored_commit.min(end.index));
 
+        // The explanation mentions the term and the vote only if there is one to recover.
         out.cite(&RESTART, facts![end, commit]);
         if disk.current_term > 0 {
             out.cite(&PERSIST_TERM, facts![term = disk.current_term]);

@@ -220,6 +220,7 @@ impl Raft {
     /// CheckQuorum (thesis §6.2): once per election timeout, the leader checks that it can still
     /// reach a majority.
     pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
+        // Only a leader calls this, so the test of the role only unpacks its state.
         let Role::Leader(progress) = &mut self.role else { return };
 
         // The leader counts itself and the servers that have replied since the last check. The set
@@ -229,7 +230,8 @@ impl Raft {
         let share = Share(self.config(), active);
         Self::cite_quorum_sizes(out);
 
-        // A commit quorum is all that the leader needs to make progress.
+        // The leader needs only enough servers to commit an entry. That is a majority, unless the
+        // scenario sets different quorum sizes for elections and commits.
         if self.is_quorum(Commit, active, out) {
             out.cite(&QUORUM_ANSWERS, facts![answered = active_voters, share]);
             self.ensure_check_quorum_timer(out);

@@ -28,7 +28,8 @@ impl Progress {
 }
 
 impl Raft {
-    /// On the leader, appends a client's command to the log and replicates it (§5.3).
+    /// On the leader, appends a command to the log and replicates it (§5.3). The command comes from
+    /// a client, or from a protocol that runs on Raft, such as two-phase commit.
     pub(crate) fn append_command(&mut self, command: Command, out: &mut Outbox<Self>) {
         // The entry records the leader's term. A term has only one leader, so the index and the
         // term identify the entry on every server.
@@ -37,7 +38,7 @@ impl Raft {
         out.note_broadcast(Origin { epoch: term, counter: index });
         out.cite(&APPEND_COMMAND, facts![command = Quoted(&Brief(&command)), index, term]);
 
-        // The client gets no reply yet, because the entry can be lost until it is committed.
+        // A client gets no reply yet, because the entry can be lost until it is committed.
         self.replicate(out);
     }
 
@@ -332,6 +333,7 @@ impl Raft {
         hint: Position,
         out: &mut Outbox<Self>,
     ) {
+        // The caller drops replies that reach a former leader, so this only unpacks the state.
         let Role::Leader(progress) = &mut self.role else { return };
         let peer = follower.index();
 
@@ -341,8 +343,10 @@ impl Raft {
         let may_match = self.stable.log.find_conflict_by_term(hint.term, hint.index).index;
         let mut next = prev_log_index.min(may_match + 1);
 
-        // Entries up to matchIndex need no resending, so nextIndex stays above it. matchIndex
-        // itself falls only if the follower has lost entries, which must no longer be counted.
+        // Entries up to matchIndex need no resending, so nextIndex stays above it. In Figure 2,
+        // matchIndex never falls, because disks never fail. Here a follower can lose its disk, and
+        // the lost entries must no longer count. `ignores_rejection` has told that case from a
+        // delayed rejection by waiting until the follower rejected a retry too.
         if out.enforces(&IGNORE_STALE_REFUSAL) {
             let match_index = progress.match_index[peer].min(may_match);
             progress.match_index[peer] = match_index;

@@ -165,8 +165,8 @@ impl Register {
             out.cite(&NEWEST_WINS, facts);
             self.store(write, Respond::No, out);
         } else {
-            // The write is a duplicate or has been superseded, so the node persists its state with
-            // the value that it already has.
+            // The write is a duplicate or has been superseded, so the node keeps its value. The
+            // counter had already caught up with that value, so this persists an unchanged state.
             out.cite(&IGNORE_OLDER, facts);
             out.write(self.stable.clone());
         }

@@ -271,7 +271,7 @@ impl Participant {
     }
 
     /// Handles Commit or Abort (Phase 2). It comes from the coordinator, or from another
-    /// participant that this one has asked for the decision.
+    /// participant that this one has asked for the decision (the cooperative termination protocol).
     fn on_decision<P: Host>(
         &mut self,
         sender: NodeId,

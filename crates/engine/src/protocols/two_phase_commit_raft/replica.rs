@@ -186,7 +186,8 @@ impl Replica {
     /// Before that, its log may hold a decision that an earlier leader committed and announced, but
     /// that this server has not applied. Aborting then would contradict that decision.
     fn become_coordinator(&mut self, out: Out) {
-        // Committing the no-op has committed every earlier entry, so these records are complete.
+        // `apply` calls this when the leader applies that no-op. Entries are applied in order, so
+        // the leader has applied every earlier entry, and these records are complete.
         out.cite(&RECOVER_FROM_LOG, facts![records = self.records]);
         self.coordinator = Some(Coordinator::of(&self.records));
 

@@ -22,9 +22,10 @@ impl Zab {
         self.leave_role(out);
         self.role = Role::Looking(Looking::new(out.cluster().founders().len()));
 
-        // The server reports the last zxid in its log, not the last one that it delivered.
-        // Otherwise its next leader would not know about the undelivered transactions, and could
-        // not make it drop those that were never committed (ZOOKEEPER-2845).
+        // `vote_for_self` reports the last zxid in the log, not the last one delivered. Otherwise
+        // the server's next leader would not know about the undelivered transactions, and could not
+        // make it drop those that were never committed (ZOOKEEPER-2845). The test below only cites
+        // the rule when the two zxids differ.
         self.vote = self.vote_for_self(out);
         let history = &self.stable.history;
         let last = history.last();
@@ -183,9 +184,12 @@ impl Zab {
         let own = self.notification();
         let leader = own.vote.leader;
         let needed = Zab::quorum(out);
+
+        // Only a server that is looking for a leader keeps a tally of votes.
         let Role::Looking(looking) = &mut self.role else { return };
 
-        // A server can change its vote within a round, so only its latest vote counts.
+        // A server can change its vote within a round, so only its latest vote counts. This
+        // server's own vote counts too, but the explanation reports only votes that it receives.
         looking.votes[voter.index()] = Some(notification);
         let voters = agreeing(&looking.votes, &own);
         let votes = voters.len();
@@ -194,8 +198,9 @@ impl Zab {
             out.cite(&COUNT_VOTE, facts![voter, candidate, leader, votes, needed]);
         }
 
-        // The timer changes only when the quorum is gained or lost. If every vote restarted it,
-        // resent votes could postpone the end of the election forever.
+        // A quorum starts the finalize timer, and the election ends when that timer fires. The
+        // timer changes only when the quorum is gained or lost. If every vote restarted it, resent
+        // votes could postpone the end of the election forever.
         let has_quorum = votes >= needed;
         if has_quorum == looking.is_finalizing {
             return;

@@ -150,11 +150,14 @@ impl Zab {
 
     /// Drops followers that have timed out, lost their connection, or been rejected.
     pub(super) fn drop_followers(&mut self, followers: NodeSet, out: &mut Outbox<Self>) {
+        // Only a leader calls this, so the test of the role only unpacks its state.
         let Role::Leading(leading) = &mut self.role else { return };
 
-        // A dropped follower misses proposals, so it must synchronize again if it comes back. The
-        // leader therefore forgets the state of its connection. The follower's promise and ACKs
-        // still count, because what they report is on its disk.
+        // A dropped follower misses proposals, so it must synchronize again if it comes back, and
+        // no longer counts toward the quorum that keeps the leader in its role. Its SYNCs are
+        // discarded, because it gets no more COMMITs, so a reply would not mean that it has caught
+        // up. Its earlier ACKs, of the epoch or of proposals, still count, because what they report
+        // is on its disk.
         for follower in followers.iter() {
             leading.connected.remove(follower);
             leading.synced.remove(follower);
@@ -304,6 +307,7 @@ impl Zab {
     /// Handles the leader's reply to a SYNC by serving the read that was waiting for it.
     pub(super) fn on_sync_reply(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
         // A server rejects its waiting reads when it leaves a leader, so a late reply has no read.
+        // The second test is a precaution: without a waiting read, there is nothing to serve.
         let Some(following) = self.follower_of(leader) else { return };
         if following.reads.is_empty() {
             return;
