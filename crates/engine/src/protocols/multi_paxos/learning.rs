@@ -66,7 +66,8 @@ impl MultiPaxos {
             self.executed = previously_executed.max(slot);
         }
 
-        // This slot may have filled a gap, so the slots that were waiting behind it follow.
+        // This slot may have filled a gap, so the slots that were waiting behind it follow. The
+        // explanation reports an execution only if there was one, and not while this slot waits.
         while let Some(decree) = self.decided.get(self.executed + 1).cloned() {
             self.executed += 1;
             self.apply(&decree, out);
@@ -81,6 +82,7 @@ impl MultiPaxos {
         // A client that gets no reply retries, so its command can be chosen in two slots and would
         // take effect twice. With sessions, the state machine remembers each client's last sequence
         // number and result, and skips the duplicate. A no-op has no client, so it needs no check.
+        // The rule is cited for every client command that is checked, even if it is no duplicate.
         let sessions = out.enforces(&SESSIONS);
         let is_from_client = decree.command.call().is_some();
         if sessions && is_from_client {

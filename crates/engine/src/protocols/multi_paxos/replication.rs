@@ -59,8 +59,9 @@ impl MultiPaxos {
         slot: u64,
         out: &mut Outbox<Self>,
     ) {
-        // A value is chosen only if a majority accepts it in one ballot. Since replying in an older
-        // ballot, the acceptor may have accepted a different value, which can still be chosen.
+        // A value is chosen only if a majority accepts it in one ballot. After it replied in an
+        // older ballot, the acceptor may have accepted a different value, which can still be
+        // chosen.
         let whose = Whose(self.me, acceptor);
         if Some(ballot) != self.ballot && out.enforces(&VOTES_OF_THIS_BALLOT) {
             out.cite(&VOTES_OF_THIS_BALLOT, facts![whose, slot, ballot, current = self.ballot]);

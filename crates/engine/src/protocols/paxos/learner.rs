@@ -99,7 +99,8 @@ impl Learner {
         }
 
         // More Accepted messages for the chosen value may follow, but it is applied only once. A
-        // different value can reach a majority only if safety has already been violated.
+        // different value can reach a majority only if safety has already been violated. The
+        // learner then applies that value too, which makes the violation visible.
         if self.value() == Some(&proposal.value) {
             return;
         }

@@ -59,7 +59,8 @@ impl Pbft {
         let Assignment { view, sequence, .. } = assignment;
         let kind = "PrePrepare";
 
-        // The replica no longer votes in earlier views, and logs nothing outside its water marks.
+        // A vote in an earlier view could commit a request that the new primary does not know of.
+        // The water marks bound the log, and keep a faulty primary from using up the numbers.
         if !self.check_view_and_sequence(sender, kind, &assignment, out) {
             return;
         }
@@ -72,7 +73,7 @@ impl Pbft {
         }
 
         // The PrePrepare has overtaken its NewView, which may reserve this number for a request
-        // from an earlier view. The replica handles it again once it has entered the view.
+        // from an earlier view. The replica keeps one copy to handle once it has entered the view.
         if !self.has_entered(view) {
             out.cite(&LATER_VIEW, facts![kind, sender, view]);
             if !self.early_pre_prepares.contains(&assignment) {
@@ -89,7 +90,7 @@ impl Pbft {
         }
 
         // A faulty primary can give two requests the same number. Any two quorums share an honest
-        // replica, so only one of the requests can be prepared, provided that it votes only once.
+        // replica, which votes only once, so only one of the requests can be prepared.
         let request = Quoted(&assignment.request);
         if let Some(accepted) = accepted
             && out.enforces(&ONE_PRE_PREPARE)
@@ -100,7 +101,8 @@ impl Pbft {
         }
 
         // The primary may have told the other backups something else, so they compare through their
-        // Prepares. The vote is persisted first, so that a restart cannot lead to a second one.
+        // Prepares. A message waits for every write of its step, even a later one, so the vote is
+        // on disk before the Prepare leaves, and a restart cannot lead to a second vote.
         out.cite(&PREPARE, facts![request, sequence]);
         self.accept_and_send_prepare(assignment, out);
         self.persist(out);

@@ -114,8 +114,9 @@ impl Pbft {
             return;
         }
 
-        // That view change may be over here. Also, only each sender's latest ViewChange is kept, so
-        // that no sender counts twice, and a delayed message must not replace a newer one.
+        // The message is of no use if this replica has already entered that view or moved past it.
+        // Also, only each sender's latest ViewChange is kept, so that no sender counts twice, and a
+        // delayed message must not replace a newer one.
         let is_superseded = || self.view_changes.get(&sender).is_some_and(|it| it.view >= view);
         if self.has_passed(view) || is_superseded() {
             out.cite(&NOTHING_NEW, facts![kind, sender]);
@@ -125,7 +126,8 @@ impl Pbft {
 
         // Only a request for a view above this replica's own is a reason to move. A replica that is
         // changing views already has the new view as its own, so requests for that view count only
-        // toward the 2f + 1 that its primary needs, in `try_to_start_view`.
+        // toward the 2f + 1 that its primary needs, in `try_to_start_view`. If there are no later
+        // views, there is no lowest one.
         let for_later_views = self.view_changes.values().filter(|it| it.view > self.stable.view);
         let replicas: NodeSet = for_later_views.clone().map(|it| it.signer).collect();
         let lowest_view = for_later_views.map(|it| it.view).min();
@@ -139,7 +141,8 @@ impl Pbft {
             self.start_view_change(lowest_view, out);
         } else {
             // If f replicas were enough, the faulty ones could depose every honest primary. The
-            // explanation names the few that have asked, unless this replica has left its view too.
+            // explanation names the few that have asked and says that this replica stays in its
+            // view. That would be false if it has already left the view, so it then names none.
             let few = if self.stable.is_changing { NodeSet::EMPTY } else { replicas };
             out.cite(&COUNT_VIEW_CHANGE, facts![sender, view, few]);
         }

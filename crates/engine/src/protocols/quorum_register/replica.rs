@@ -57,6 +57,7 @@ impl QuorumRegister {
         version: Version,
         out: &mut Outbox<Self>,
     ) {
+        // These facts are only for the explanation, which says so if the key had no value yet.
         let timestamp = version.timestamp;
         let stored = self.stable.timestamp(&key);
         let unwritten = stored.is_none().then(|| key.clone());

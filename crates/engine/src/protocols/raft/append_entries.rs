@@ -26,13 +26,15 @@ impl Raft {
             return self.rejection(prev);
         }
 
-        // The leader is alive, so reset the election timer, even if the check below fails. A
-        // timeout would depose a working leader. (The terms differ only if rule 1 is off.)
+        // The leader is alive, so `follow` resets the election timer, even if the check below
+        // fails. A timeout would depose a working leader. (A higher term has already been adopted,
+        // so the terms differ only if rule 1 is off.)
         if term == current {
             self.follow(leader, out);
         }
 
-        // Entries that a snapshot covers cannot be compared. They are committed, so they match.
+        // Entries that a snapshot covers cannot be compared. They are committed, so they match. The
+        // snapshot may even cover the whole message, and then no entries are left.
         let last_new = prev.index + entries.len() as u64;
         let snapshot_end = self.stable.log.start();
         if prev.index < snapshot_end.index {
@@ -49,7 +51,8 @@ impl Raft {
             return self.rejection(prev);
         }
 
-        // Rules 3 and 4 store the entries. A heartbeat has none.
+        // Rules 3 and 4 store the entries. The timer was reset above in either case, but its rule
+        // is cited only if there are no entries, because its explanation describes a heartbeat.
         let is_heartbeat = entries.is_empty();
         self.append_new_entries(leader, prev.index, entries, out);
         if is_heartbeat {
@@ -108,6 +111,7 @@ impl Raft {
                 // A different term is a conflict, and the leader's entry wins. That is safe,
                 // because a leader has every entry that was committed before its term (§5.4).
                 Some(_) => _ = self.truncate_after(index - 1, Some(entry.term), leader, out),
+                // The log ends before this index, so there is nothing to delete.
                 None => {}
             }
             has_config |= entry.command.config().is_some();

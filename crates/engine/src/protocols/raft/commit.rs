@@ -39,7 +39,9 @@ impl Raft {
 
         // A majority is not enough for an entry from an earlier term. Voters compare last terms
         // first, so a server that lacks the entry, but whose log ends in a later term, could still
-        // be elected and overwrite it (Figure 8). The entry has to wait for one from this term.
+        // be elected and overwrite it (Figure 8). The entry has to wait for one from this term. For
+        // simplicity, it waits even if every server has it and it could not be lost (§5.4.2). With
+        // all rules on, the log has an entry at `index`, so the default of 0 is a precaution.
         let term = self.stable.current_term;
         let entry_term = self.stable.log.term(index).unwrap_or(0);
         let holders = progress.holders(self.config().all_voters(), index);

@@ -123,12 +123,14 @@ impl Raft {
         }
 
         // Give the candidate time to win. If rejections reset the timer too, a candidate that can
-        // never win could keep the others from timing out. A leader has no election timer.
+        // never win could keep the others from timing out. A leader has no election timer. It has
+        // voted for itself, so it grants a vote only if the rule of one vote per term is off.
         out.cite(&RESET_TIMER_ON_GRANT, &[]);
         if !self.leads() {
             self.reset_election_timer(out);
         }
 
+        // `request_term` lets the candidate recognize a delayed reply from an earlier election.
         let reply =
             RaftMessage::RequestVoteReply { term: current, request_term: term, granted: true };
         self.send_after_fsync(candidate, reply, out);

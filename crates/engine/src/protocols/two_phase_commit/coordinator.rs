@@ -201,7 +201,8 @@ impl Coordinator {
     }
 
     /// Counts a participant's vote, and decides if it can. Returns the decision's record, which
-    /// must be durable before any participant learns of it.
+    /// must be durable before any participant learns of it. The caller ignores votes that arrive
+    /// after the decision, so a late vote cannot change it.
     fn on_vote<P: Host>(
         &mut self,
         voter: NodeId,

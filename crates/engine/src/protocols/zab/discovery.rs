@@ -13,7 +13,8 @@ use crate::translation::lookup;
 
 impl Zab {
     /// Becomes the prospective leader. It may not broadcast yet, because another server may also
-    /// believe that it won, and because its own history may lack committed transactions.
+    /// believe that it won, and because its own history may lack committed transactions. An oracle
+    /// can pick any server, and a vote describes a history only as it was when the vote was sent.
     pub(super) fn lead(&mut self, early_cepochs: Vec<(NodeId, u64)>, out: &mut Outbox<Self>) {
         // The leader is part of its own quorum, so its acceptedEpoch counts like a follower's.
         let accepted = self.stable.accepted_epoch;

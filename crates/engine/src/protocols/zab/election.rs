@@ -222,6 +222,7 @@ impl Zab {
     /// Handles the finalizeWait timeout: a quorum agreed with this server's vote, and no better
     /// vote has arrived since.
     pub(super) fn finalize_election(&mut self, out: &mut Outbox<Self>) {
+        // Only a server that is looking for a leader calls this, so this only unpacks its state.
         let Role::Looking(looking) = &self.role else { return };
 
         // The votes are counted again, because a voter may have reported another leader meanwhile.

@@ -304,7 +304,8 @@ impl Zab {
         }
     }
 
-    /// Handles the leader's reply to a SYNC by serving the read that was waiting for it.
+    /// Handles the leader's reply to a SYNC by serving the read that was waiting for it. A SYNC
+    /// lets a follower catch up before a read, and is not Zab's synchronization phase.
     pub(super) fn on_sync_reply(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
         // A server rejects its waiting reads when it leaves a leader, so a late reply has no read.
         // The second test is a precaution: without a waiting read, there is nothing to serve.

@@ -126,7 +126,9 @@ impl Zab {
     /// Counts a server that has the initial history on disk: a follower that has acknowledged
     /// NEWLEADER, or the leader itself after its fsync (step l.2.2).
     pub(super) fn count_ack_leader(&mut self, server: NodeId, epoch: u64, out: &mut Outbox<Self>) {
-        // An ACK for another epoch, or before NEWLEADER was sent, says nothing about this history.
+        // Only a leader counts these ACKs, and a server that has stepped down has discarded its
+        // count. An ACK for another epoch, or before NEWLEADER was sent, says nothing about this
+        // history.
         let Role::Leading(leading) = &mut self.role else { return };
         if leading.epoch != Some(epoch) || leading.phase == Phase::Discovery {
             return;
@@ -149,6 +151,7 @@ impl Zab {
         let needed = Zab::quorum(out);
         out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies = acks, needed]);
 
+        // A prospective leader becomes established if this ACK completes a quorum.
         if leading.phase == Phase::Synchronization {
             self.try_to_activate(epoch, out);
             return;
@@ -160,6 +163,8 @@ impl Zab {
 
         // In the paper, NEWLEADER also carried the proposals in flight, and the follower sends no
         // other ACK for them (step l.3.4). A ZooKeeper follower acknowledges each one separately.
+        // `sent_length` is the length of the history that was sent to this server. There is none
+        // for the leader itself or for a dropped follower, so their ACK covers no proposals.
         if let (Mode::Paper, Some(length)) = (Zab::mode(out), sent_length) {
             self.count_acks_up_to(server, length, out);
         }

@@ -101,6 +101,7 @@ impl Election {
         }
 
         // The write was a compare-and-swap, so no other candidate has won from the same version.
+        // The renew deadline stops a leader that cannot renew, so a successful write cancels it.
         if wrote {
             out.cite(&HOLD_LEASE, facts![lease = Text(&self.lease)]);
             self.leads = true;
@@ -115,7 +116,7 @@ impl Election {
             return;
         }
 
-        // Another component holds the Lease.
+        // Another component holds the Lease, so this one needs no renew deadline.
         self.leads = false;
         out.cancel_timer(Timer::RenewDeadline);
 
@@ -124,6 +125,7 @@ impl Election {
         let renewed = if out.enforces(&JUDGE_BY_OWN_CLOCK) { self.since } else { lease.renewed };
 
         // The holder may still be acting as the leader until a whole lease duration has passed.
+        // After that it should have stopped, although a paused holder may not have noticed yet.
         let holder = Text(&lease.owner);
         if out.now() < renewed + LEASE_DURATION {
             out.cite(&STAND_BY, facts![holder]);
