@@ -30,6 +30,7 @@ pub mod json;
 #[doc(hidden)]
 pub mod leadership;
 mod lie;
+pub mod moment;
 mod older_ballots;
 pub mod open;
 #[doc(hidden)]

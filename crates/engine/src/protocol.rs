@@ -6,6 +6,7 @@
 //! invariants ([`invariant::Invariant`]) are part of the contract, so that nothing outside needs a protocol's types.
 
 pub mod about;
+pub mod assertion;
 pub mod card;
 pub mod clock;
 pub mod cluster;
@@ -25,6 +26,7 @@ pub mod given;
 pub mod headline;
 pub mod inspect;
 pub mod invariant;
+pub mod key_moment;
 pub mod leadership;
 pub mod lies;
 #[doc(hidden)]
@@ -62,6 +64,7 @@ use given::{GivenState, Stated};
 use headline::{Count, Headline, Moment};
 use inspect::{BallotRow, Inspect, LogCell, NodeView};
 use invariant::{Check, Invariant, Report, Witness};
+use key_moment::{KeyMoment, LastStep};
 use membership::{AdminRequest, Configuration};
 use options::Settings;
 use outbox::{Outbox, Proposal, Request, WriteId};
@@ -97,6 +100,8 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// The fields that those lies can change.
     #[doc(hidden)]
     const CHANGEABLE_FIELDS: &'static [lies::Field] = &[];
+    /// The rules whose facts [`Protocol::key_moment`] reads.
+    const KEY_RULES: &'static [&'static rule::Rule] = &[];
     /// The old name of [`Profile::member_roles`]. Overriding it has no effect.
     #[deprecated(note = "use `PROFILE.member_roles`")]
     const PARTS: &'static [cluster::MemberRole] = Self::PROFILE.member_roles;
@@ -218,6 +223,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// The headlines, in order of priority. The first that is true is shown above the picture.
     fn headlines() -> &'static [Headline<Self>] {
         &[]
+    }
+    /// The key moment of the step that has just been taken, if it decided something. `now` has no cut links.
+    fn key_moment(_now: &Moment<Self>, _step: &LastStep) -> Option<KeyMoment> {
+        None
     }
     /// The counts that a picture can show instead of the headline's, such as the votes of an election that is already won.
     fn counts(_now: &Moment<Self>) -> Vec<Count> {

@@ -74,5 +74,5 @@ pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
         (1, ..) => about(LEADS, leaders),
         _ => (NOTHING_APPLIED, Vec::new()),
     };
-    (says, Claim { facts, count: None })
+    (says, Claim::of(facts))
 }

@@ -36,6 +36,7 @@ const RULE: Rule = Rule {
     why: "{why}",
     counts: None,
     ends_leadership: false,
+    asserts: &[],
 };
 
 /// The lines of the learner's code that ran in a step.

@@ -17,6 +17,7 @@ use crate::protocol::fact::{Citation, Fact};
 use crate::protocol::headline::Claim;
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::outbox::{Effect, Request, When};
@@ -49,6 +50,8 @@ pub trait Service: Clone + 'static {
     const INVARIANTS: &'static [&'static [&'static Invariant]];
     /// Its headlines, in order of priority. If none applies, the protocol's headline is shown.
     const HEADLINES: &'static [Headline<Self>];
+    /// The rules whose facts [`Service::key_moment`] reads.
+    const KEY_RULES: &'static [&'static Rule] = &[];
 
     /// Its messages. `Request` and `Reply` are kinds of every cluster, and not among its `KINDS`.
     type Message: Message;
@@ -56,6 +59,16 @@ pub trait Service: Clone + 'static {
     type Timer: Timer;
     /// The ghost state, which only the observer has.
     type Ghost: Clone + Default + 'static;
+
+    /// The key moment of the step that has just been taken. `below` is the protocol's, which the
+    /// service can pass on, reword or drop.
+    fn key_moment(
+        _now: &Moment<Self>,
+        _step: &LastStep,
+        below: Option<KeyMoment>,
+    ) -> Option<KeyMoment> {
+        below
+    }
 
     /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
@@ -249,7 +262,8 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     /// Cites the rule that this step applies, with its values.
     #[track_caller]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
-        let reader = self.step.telling.then_some(self.cluster());
+        let needs_facts = self.step.telling || self.step.key_rules.contains(&rule);
+        let reader = needs_facts.then_some(self.cluster());
         let citation = Citation::new(rule, self.me, facts, reader);
         // Several calls may fail in one step, for one reason.
         if citation.facts.is_empty() || self.step.citations.last() != Some(&citation) {
@@ -418,7 +432,7 @@ impl<S: Service> Moment<'_, S> {
     /// The facts of a headline, if it is true.
     pub fn claim(&self, is_true: bool, facts: &[Fact]) -> Option<Claim> {
         let facts = facts.iter().map(|(name, it)| (*name, it.value(self.nodes.witness.cluster())));
-        is_true.then(|| Claim { facts: facts.collect(), count: None })
+        is_true.then(|| Claim::of(facts.collect()))
     }
 }
 

@@ -12,9 +12,10 @@ use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
 use crate::protocol::given::Stated;
-use crate::protocol::headline::Claim;
+use crate::protocol::headline::{Claim, Count};
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::Effect;
@@ -110,6 +111,25 @@ impl<S: Service> Layer<S> {
 
     fn below(&self) -> &'static dyn AnyProtocol {
         self.parts().below
+    }
+
+    /// The service at one instant, as its headlines and key moments see it.
+    fn moment<'w>(
+        &self,
+        ghost: &'w AnyGhost,
+        witness: &'w dyn Witness,
+        cuts: &[(NodeId, NodeId)],
+    ) -> Moment<'w, S> {
+        let voters = self.voters(ghost, witness.cluster());
+        let (_, ghost) = ghost.read::<Ghosts<S>>();
+        let running = || voters.iter().filter(|node| witness.node(*node).is_some());
+        let talk = |a, b| !cuts.contains(&(a, b)) && !cuts.contains(&(b, a));
+        let has_quorum =
+            |node: &NodeId| 2 * running().filter(|it| talk(*node, *it)).count() > voters.len();
+        let with_quorum: NodeSet = running().filter(has_quorum).collect();
+        let is_led =
+            with_quorum.iter().any(|node| witness.node(node).is_some_and(|it| it.status().leads));
+        Moment { nodes: nodes(witness), ghost, with_quorum, is_led }
     }
 
     fn outbox<'o, 's>(&self, node: Option<&Node<S>>, step: &'o mut Step<'s>) -> Outbox<'o, 's, S> {
@@ -391,18 +411,29 @@ impl<S: Service> AnyProtocol for Layer<S> {
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
     ) -> (&'static str, Claim) {
-        let voters = self.voters(ghost, witness.cluster());
-        let (lower, ghost) = ghost.read::<Ghosts<S>>();
-        let running = || voters.iter().filter(|node| witness.node(*node).is_some());
-        let talk = |a, b| !cuts.contains(&(a, b)) && !cuts.contains(&(b, a));
-        let has_quorum =
-            |node: &NodeId| 2 * running().filter(|it| talk(*node, *it)).count() > voters.len();
-        let with_quorum: NodeSet = running().filter(has_quorum).collect();
-        let is_led =
-            with_quorum.iter().any(|node| witness.node(node).is_some_and(|it| it.status().leads));
-        let now = Moment { nodes: nodes(witness), ghost, with_quorum, is_led };
+        let now = self.moment(ghost, witness, cuts);
+        let lower = &ghost.read::<Ghosts<S>>().0;
         let own = S::HEADLINES.iter().find_map(|(says, holds)| Some((*says, holds(&now)?)));
         own.unwrap_or_else(|| self.below().headline(lower, &Members(now.nodes), cuts))
+    }
+
+    fn key_rules(&self) -> Vec<&'static Rule> {
+        [self.below().key_rules().as_slice(), S::KEY_RULES].concat()
+    }
+
+    fn key_moment(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        step: &LastStep,
+    ) -> Option<KeyMoment> {
+        let lower = &ghost.read::<Ghosts<S>>().0;
+        let below = self.below().key_moment(lower, &Members(nodes::<S>(witness)), step);
+        S::key_moment(&self.moment(ghost, witness, &[]), step, below)
+    }
+
+    fn counts(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<Count> {
+        self.below().counts(&ghost.read::<Ghosts<S>>().0, &Members(nodes::<S>(witness)))
     }
 
     fn headlines(&self) -> Vec<&'static str> {

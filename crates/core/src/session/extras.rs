@@ -146,19 +146,4 @@ impl Extras {
         let owner = count.owner.or(count.hub).or(world.leader());
         received(Count { owner, ..count }, world, nodes, majority)
     }
-
-    /// The count that says most about what is going on. A pending read comes before the headline's count, and a new
-    /// leader keeps its votes or promises until it has a command to replicate.
-    pub(super) fn default_count(&self, own: Option<Count>, nodes: &[NodeScene]) -> Option<Count> {
-        let is_unused_leader = |count: &&Count| {
-            let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_ref());
-            matches!(count.kind, CountKind::Votes | CountKind::Promises)
-                && count.known.len() >= count.needed()
-                && view.is_some_and(|it| {
-                    it.leads && it.covered == 0 && it.log.iter().all(LogCell::is_noop)
-                })
-        };
-        let pending = self.counts.iter().find(|count| count.is_pending).cloned();
-        pending.or(own).or_else(|| self.counts.iter().rfind(is_unused_leader).cloned())
-    }
 }

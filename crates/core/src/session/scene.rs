@@ -2,6 +2,7 @@
 
 use super::consequences::Consequences;
 use super::extras::Extras;
+use super::moment::{self, MomentScene};
 use super::older_ballots;
 use super::partition::quorum_size;
 use crate::language::tr;
@@ -84,9 +85,11 @@ pub struct Scene {
     pub code: Option<CodeKind>,
     /// The current state, in at most eight words.
     pub headline: String,
+    /// The key moment that the headline is about, if it is about one.
+    pub moment: Option<MomentScene>,
     /// How fast clients get replies, if there is a load or disk writes take time.
     pub speed: Option<String>,
-    /// What the picture counts, which is usually what the headline counts.
+    /// What the headline counts.
     pub count: Option<Count>,
     /// The other counts, and the optional parts of the picture.
     pub extras: Extras,
@@ -460,9 +463,15 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
     let extras = Extras { index, headline_template: says, older_ballots, palette, ..extras };
-    let count = claim.count.map(|count| extras.acknowledged(count, world, &nodes));
+    let moment = MomentScene::of(world);
+    let count = claim.count.map(|count| match &moment {
+        Some(moment) if moment.is_now => count,
+        Some(_) => moment::held(count, world.state_headline().1.count.iter().chain(&extras.counts)),
+        None => extras.acknowledged(count, world, &nodes),
+    });
     Scene {
-        count: extras.default_count(count, &nodes).filter(|_| !consequences.holds_headline),
+        count,
+        moment,
         consequences,
         vocabulary: profile.vocabulary,
         service: world.service_view(),

@@ -131,6 +131,6 @@ impl Consequence {
                 (msg!("{invariant} is violated."), vec![word("invariant", &title(invariant))])
             }
         };
-        (says, Claim { facts, count: None })
+        (says, Claim::of(facts))
     }
 }

@@ -16,6 +16,7 @@ use super::given::Stated;
 use super::headline::{Claim, Count, Moment};
 use super::inspect::{BallotRow, LogCell};
 use super::invariant::{self, Invariant};
+use super::key_moment::{KeyMoment, LastStep};
 use super::lies::{Choice, Field, Liar};
 use super::membership::Configuration;
 use super::options::Settings;
@@ -23,6 +24,7 @@ use super::outbox::Environment;
 use super::profile::Profile;
 use super::recovery::Recovery;
 use super::refusals::Refusals;
+use super::rule::Rule;
 use super::service::AnyService;
 use super::time::Micros;
 use super::value::Value;
@@ -166,6 +168,19 @@ pub trait AnyProtocol: Sync {
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
     ) -> (&'static str, Claim);
+    /// The rules whose facts its key moments read.
+    fn key_rules(&self) -> Vec<&'static Rule> {
+        Vec::new()
+    }
+    /// The key moment of the step that has just been taken, if it decided something.
+    fn key_moment(
+        &self,
+        _ghost: &AnyGhost,
+        _witness: &dyn Witness,
+        _step: &LastStep,
+    ) -> Option<KeyMoment> {
+        None
+    }
     /// The counts that a picture can show instead of the headline's.
     fn counts(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Vec<Count> {
         Vec::new()
@@ -384,6 +399,20 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         let now = Moment { witness: &witness, ghost: ghost.read(), cuts };
         let mut all = P::headlines().iter();
         all.find_map(|(says, holds)| Some((*says, holds(&now)?))).unwrap_or_default()
+    }
+    fn key_rules(&self) -> Vec<&'static Rule> {
+        P::KEY_RULES.to_vec()
+    }
+    fn key_moment(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        step: &LastStep,
+    ) -> Option<KeyMoment> {
+        P::key_moment(
+            &Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] },
+            step,
+        )
     }
     fn counts(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<Count> {
         P::counts(&Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })

@@ -4,7 +4,8 @@
 //! that condition ends. A headline has at most ten words, and states facts instead of motives.
 
 use super::Protocol;
-use super::cluster::{Cluster, NodeId, NodeSet};
+use super::assertion::Assertion;
+use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use super::command::{Command, in_sentence, written};
 use super::digest::Digest;
 use super::fact::{Fact, facts};
@@ -24,9 +25,23 @@ pub struct Claim {
     pub facts: Vec<(&'static str, Value)>,
     /// The nodes that it counts, if any.
     pub count: Option<Count>,
+    /// What its sentence claims.
+    pub asserts: &'static [Assertion],
 }
 
-/// The nodes that a headline counts. The picture marks them and draws a bracket around them.
+impl Claim {
+    /// A claim with these facts, and without a count.
+    pub fn of(facts: Vec<(&'static str, Value)>) -> Claim {
+        Claim { facts, ..Claim::default() }
+    }
+}
+
+/// Adds the claims of a headline's sentence to the result of its condition.
+pub fn asserting(claim: Option<Claim>, asserts: &'static [Assertion]) -> Option<Claim> {
+    Some(Claim { asserts, ..claim? })
+}
+
+/// A tally: the nodes that one node has counted toward a decision.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Count {
     /// The node that drives the protocol's phases, if the count is for one of those phases.
@@ -53,6 +68,37 @@ pub struct Count {
     pub quorum: Option<usize>,
     /// How many are enough, and for what: "Three needed to elect a leader."
     pub enough: String,
+    /// The words below the number: "copies of entry 10". If it is empty, [`Count::subject`] is used.
+    pub label: String,
+    /// The client that counts, if it is not a node.
+    pub client: Option<ClientId>,
+    /// True if it counts what is true, which no node knows.
+    pub is_observed: bool,
+    /// True if no number of nodes is enough.
+    pub has_no_threshold: bool,
+    /// The nodes whose replies arrived after the deciding one. They do not add to the number.
+    pub late: NodeSet,
+    /// The phases of the election or request that it belongs to.
+    pub checklist: Option<Checklist>,
+}
+
+/// The phases of an election or a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Checklist {
+    /// What they are the phases of: "The write x←1".
+    pub title: String,
+    /// Their English names, in order.
+    pub phases: &'static [&'static str],
+    /// The position of the phase in progress. It is past the last one once all are done.
+    pub current: usize,
+}
+
+impl Checklist {
+    /// A checklist whose phases are done up to the `current` one.
+    pub fn new(title: String, phases: &'static [&'static str], current: usize) -> Checklist {
+        Checklist { title, phases, current }
+    }
 }
 
 /// What the nodes of a [`Count`] have done.
@@ -132,6 +178,37 @@ impl Count {
     pub(crate) fn missing(&self, what: &'static str) -> Option<More> {
         let missing = self.needed().saturating_sub(self.known.len());
         (missing > 0).then_some(More(missing, what))
+    }
+
+    /// Sets the words below the number.
+    pub fn with_label(self, label: String) -> Count {
+        Count { label, ..self }
+    }
+
+    /// Sets the phases.
+    pub fn with_checklist(self, checklist: Checklist) -> Count {
+        Count { checklist: Some(checklist), ..self }
+    }
+
+    /// Makes this a count that has decided something. With a rule off, fewer nodes than a quorum can.
+    pub fn reached(self) -> Count {
+        let n = self.known.len();
+        match n < self.needed() {
+            true => Count {
+                quorum: Some(n),
+                enough: tr!("With the rule off, a quorum is {n}.", n),
+                ..self
+            },
+            false => self,
+        }
+    }
+
+    /// True if both count the same thing at the same node.
+    pub fn is_same_as(&self, other: &Count) -> bool {
+        (self.kind, self.owner, self.client, self.entry)
+            == (other.kind, other.owner, other.client, other.entry)
+            && (self.is_observed, &self.what, &self.label)
+                == (other.is_observed, &other.what, &other.label)
     }
 
     /// Makes this a count of the nodes that have an entry.
@@ -269,7 +346,7 @@ impl<'a, P: Protocol> Moment<'a, P> {
     /// The facts of a headline that is true.
     pub fn claim(&self, facts: &[Fact]) -> Option<Claim> {
         let facts = facts.iter().map(|(name, value)| (*name, value.value(self.cluster())));
-        Some(Claim { facts: facts.collect(), count: None })
+        Some(Claim::of(facts.collect()))
     }
 
     /// Like [`Moment::claim`], with a count that fills in `{have}` and `{all}`.
@@ -294,7 +371,7 @@ pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Clai
     match candidates.len() {
         0 | 1 => None,
         2 | 3 => now.claim(facts![candidates]),
-        _ => Some(Claim { facts: vec![("candidates", many)], count: None }),
+        _ => Some(Claim::of(vec![("candidates", many)])),
     }
 }
 

@@ -135,6 +135,8 @@ pub struct Outbox<'a, P: Protocol> {
     citations: &'a mut Vec<Citation>,
     /// The rules that keep their facts even if tracing is off, because a later step may cite them.
     held_rules: &'static [&'static Rule],
+    /// The same for the rules that may mark a key moment.
+    key_rules: &'a [&'static Rule],
     protocol: PhantomData<P>,
 }
 
@@ -159,8 +161,13 @@ impl<'a, P: Protocol> Outbox<'a, P> {
             effects,
             citations,
             held_rules: &[],
+            key_rules: &[],
             protocol: PhantomData,
         }
+    }
+
+    pub(super) fn keeping_facts_of(self, key_rules: &'a [&'static Rule]) -> Self {
+        Outbox { key_rules, ..self }
     }
 
     /// Runs a step of another protocol's node, which is part of this node, and returns its effects instead of adding them. It
@@ -169,10 +176,11 @@ impl<'a, P: Protocol> Outbox<'a, P> {
         &mut self,
         step: impl FnOnce(&mut Outbox<Q>) -> T,
     ) -> (T, Vec<Effect>) {
-        let Outbox { me, environment, explain, last_write, clock, .. } = *self;
+        let Outbox { me, environment, explain, last_write, clock, key_rules, .. } = *self;
         let mut effects = Vec::new();
         let mut inner =
-            Outbox::new(me, environment, explain, last_write, clock, &mut effects, self.citations);
+            Outbox::new(me, environment, explain, last_write, clock, &mut effects, self.citations)
+                .keeping_facts_of(key_rules);
         let result = step(&mut inner);
         self.last_write = inner.last_write;
         (result, effects)
@@ -204,7 +212,8 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     #[track_caller]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
-        let needs_facts = self.explain || self.held_rules.contains(&rule);
+        let needs_facts =
+            self.explain || self.held_rules.contains(&rule) || self.key_rules.contains(&rule);
         let reader = needs_facts.then_some(&self.environment.cluster);
         self.citations.push(Citation::new(rule, self.me, facts, reader));
     }

@@ -1,5 +1,7 @@
 //! Rules as data: the sentences of the papers that steps carry out.
 
+use super::assertion::Assertion;
+
 /// One rule of a protocol, as the page, the tests and the docs show it.
 #[derive(Debug)]
 pub struct Rule {
@@ -26,6 +28,8 @@ pub struct Rule {
     pub counts: Option<Counts>,
     /// True if a leader that applies it steps down.
     pub ends_leadership: bool,
+    /// What its sentence and its reason claim.
+    pub asserts: &'static [Assertion],
 }
 
 /// A rule's decision by counting nodes.
@@ -73,6 +77,7 @@ pub const fn safety(flags: &'static [&'static str], breaks: &'static str) -> Swi
 /// section, its switch, its sentence, and lines of pseudocode; then the explanation of a step that carries it out:
 /// `line 2` of the pseudocode, from 0, `what` it does and `why`, with the step's facts in braces. A rule that decides
 /// by counting names the fact that holds the nodes; what a step `also` does stands for it only where nothing else does.
+/// `claims [is committed(index)]` lists what those sentences claim, as [`claims!`](crate::claims) does.
 /// A rule by which a leader steps down says `ends leadership`. All of them are `RULES`, in this order.
 #[macro_export]
 macro_rules! rules {
@@ -81,6 +86,7 @@ macro_rules! rules {
         $(
             $name:ident = $id:literal, $section:literal, $switch:expr, $says:literal, [$($step:literal),* $(,)?]
             $(, line $line:literal)? $(, what $what:literal)? $(, also $also:literal)? $(, why $why:literal)?
+            $(, claims [$($claims:tt)*])?
             $(, counts $nodes:ident through $through:ident: $decides:literal)? $(, ends $ended:ident)?;
         )*
     ) => {
@@ -100,6 +106,7 @@ macro_rules! rules {
                 through: &$through,
             })?]),
             ends_leadership: !stringify!($($ended)?).is_empty(),
+            asserts: $crate::claims![$($($claims)*)?],
         };)*
         /// All rules.
         pub static RULES: &[&$crate::protocol::rule::Rule] = &[$(&$name),*];

@@ -123,7 +123,8 @@ struct Deleted {
 impl History {
     /// A history at step 0.
     pub fn new(setup: Setup) -> Result<Self, String> {
-        let world = World::new(&setup)?;
+        let mut world = World::new(&setup)?;
+        world.watch_key_moments();
         let first = Branch::new(MAIN.to_string(), None, world.clone(), Palette::new(&world));
         Ok(History { setup, branches: Branches(vec![first]), current: 0, world, deleted: None })
     }

@@ -5,6 +5,7 @@ mod after_event;
 mod connections;
 mod consequences;
 mod effects;
+mod key_moments;
 mod lies;
 mod link_words;
 mod members;
@@ -50,6 +51,7 @@ use crate::protocol::service::{Instruction, Payload, Program};
 use crate::protocol::time::Micros;
 use crate::protocol::tracking::Tracker;
 use crate::protocol::{LinkState, NodeStatus, Protocol};
+use key_moments::KeyMoments;
 use litemap::LiteMap;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -237,6 +239,8 @@ pub struct World {
     streams: Streams,
     ghost: AnyGhost,
     observer: Observer,
+    /// The record of key moments, if someone watches the run.
+    moments: Option<KeyMoments>,
     operator: recovery::Operator,
     counts: Counts,
     breaches: Vec<Breach>,
@@ -261,6 +265,8 @@ struct Scratch {
     is_replaying: bool,
     /// The messages that were lost as they were sent. They are collected only if tracing is on.
     stopped: Vec<MessageLabel>,
+    /// The message that was delivered. It is kept only if key moments are recorded.
+    delivered: Option<Packet>,
 }
 
 /// A copy starts empty, as a step does.
@@ -321,6 +327,7 @@ impl World {
             streams: Streams::new(setup.seed),
             ghost: protocol.empty_ghost(),
             observer: Observer::default(),
+            moments: None,
             operator: recovery::Operator::default(),
             counts: Counts {
                 kinds: protocol.messages(),

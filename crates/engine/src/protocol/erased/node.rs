@@ -9,6 +9,7 @@ use crate::protocol::given::GivenState;
 use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::outbox::{Effect, Environment, Outbox, Proposal, Request, WriteId};
+use crate::protocol::rule::Rule;
 use crate::protocol::service::Instruction;
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::time::Micros;
@@ -63,6 +64,9 @@ pub struct Step<'a> {
     pub environment: &'a Environment,
     /// True if tracing is on.
     pub telling: bool,
+    /// The rules whose citations keep their facts even if tracing is off.
+    #[doc(hidden)]
+    pub key_rules: &'a [&'static Rule],
     /// The last write that the node has issued.
     pub last_write: WriteId,
     /// The node's clock.
@@ -143,8 +147,9 @@ pub(super) fn start<P: Protocol>(
 }
 
 fn outbox<'a, P: Protocol>(step: &'a mut Step) -> Outbox<'a, P> {
-    let Step { me, environment, telling, last_write, clock, .. } = *step;
+    let Step { me, environment, telling, key_rules, last_write, clock, .. } = *step;
     Outbox::new(me, environment, telling, last_write, clock, step.effects, step.citations)
+        .keeping_facts_of(key_rules)
 }
 
 /// A node handles one input.

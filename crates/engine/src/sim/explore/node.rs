@@ -99,6 +99,7 @@ impl Node {
             me: self.me,
             environment: world.environment(),
             telling: false,
+            key_rules: &[],
             last_write,
             clock: Clock { timers: &timers, ..Clock::STOPPED },
             time: Micros::ZERO,

@@ -5,6 +5,7 @@ use crate::protocol::command::Origin;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
+use crate::protocol::key_moment::KeyMoment;
 
 impl World {
     /// Checks every node that the step changed. True if one became leader.
@@ -58,12 +59,12 @@ impl World {
         });
     }
 
-    /// The current headline: its template and its facts. A recent consequence comes first, then a violated invariant, and
-    /// then the protocol's own list.
+    /// The current headline: its template and its facts. A recent consequence comes first, then a violated invariant, then
+    /// a key moment, and then the protocol's own list.
     pub fn headline(&self) -> (&'static str, Claim) {
         match self.headline_consequence() {
             Some(noticed) => noticed.what.headline(self.cluster()),
-            None => self.state_headline(),
+            None => self.key_moment().map_or_else(|| self.state_headline(), KeyMoment::claim),
         }
     }
 

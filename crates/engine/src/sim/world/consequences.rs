@@ -40,8 +40,9 @@ impl World {
         self.breaches.iter().max_by_key(rank)
     }
 
-    /// The headline that describes the state, whatever the last consequence was.
-    pub(super) fn state_headline(&self) -> (&'static str, Claim) {
+    /// The headline that describes the state, whatever the last consequence or key moment was.
+    #[doc(hidden)]
+    pub fn state_headline(&self) -> (&'static str, Claim) {
         if let Some(&Breach { invariant, .. }) = self.main_breach() {
             return Consequence::Violated { invariant, node: None }.headline(self.cluster());
         }

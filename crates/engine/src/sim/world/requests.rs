@@ -126,6 +126,6 @@ impl World {
             ("writes", Value::Word(grouped(writes))),
             ("latency", Value::Word(latency.in_millis())),
         ];
-        Some((says, Claim { facts, count: None }))
+        Some((says, Claim::of(facts)))
     }
 }

@@ -181,6 +181,9 @@ impl World {
         let mut event = self.begin(EventKind::Deliver, receiver, cause, by_hand);
         event.message = Some(label);
         self.count(kind, false);
+        if self.moments.is_some() {
+            self.scratch.delivered = Some(packet.clone());
+        }
         self.hand_over(packet.from, packet.to, packet.body);
         self.run_inputs();
         self.finish(event)
@@ -391,6 +394,7 @@ impl World {
             event.broke.push(breach.invariant);
         }
         self.note_consequences(&event);
+        self.note_key_moment(&event);
         event
     }
 }

@@ -1,0 +1,58 @@
+//! What a sentence or a headline claims, as data. The tests check each claim against the world.
+
+/// One claim of a text, such as `is committed(index)`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Assertion {
+    /// Whether the text affirms it, denies it, or only mentions it.
+    pub mood: Mood,
+    /// What is claimed: `sent`, `stored`, `committed`.
+    pub verb: &'static str,
+    /// The names of the text's facts that it is about. A word that names no fact stands for itself.
+    pub arguments: &'static [&'static str],
+}
+
+/// How a text uses a verb.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mood {
+    /// It is true at this step.
+    Is,
+    /// It is false at this step.
+    Not,
+    /// The text states a condition or a general rule, and claims nothing about this step.
+    Mentions,
+}
+
+impl Assertion {
+    /// The expansion of one item of [`claims!`].
+    #[doc(hidden)]
+    pub const fn new(mood: &str, verb: &'static str, arguments: &'static [&'static str]) -> Self {
+        let mood = match mood.as_bytes() {
+            b"is" => Mood::Is,
+            b"not" => Mood::Not,
+            b"mentions" => Mood::Mentions,
+            _ => panic!("a claim starts with `is`, `not` or `mentions`"),
+        };
+        Assertion { mood, verb, arguments }
+    }
+}
+
+/// The claims of a text: `claims![is voted(me, candidate), not committed(index), mentions lost()]`.
+/// Only tests read them, so the list is empty in the browser.
+#[macro_export]
+macro_rules! claims {
+    ($($mood:ident $verb:ident($($argument:ident),*)),* $(,)?) => {
+        const {
+            let all: &[$crate::protocol::assertion::Assertion] = &const {
+                [$($crate::protocol::assertion::Assertion::new(
+                    stringify!($mood),
+                    stringify!($verb),
+                    &[$(stringify!($argument)),*],
+                )),*]
+            };
+            if cfg!(target_arch = "wasm32") { &[] } else { all }
+        }
+    };
+}
+pub use claims;

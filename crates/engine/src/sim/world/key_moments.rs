@@ -1,0 +1,117 @@
+//! Keeps the record of the latest key moment, and decides how long it holds the headline.
+
+use super::*;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
+use crate::protocol::value::Value;
+
+/// What a world that someone watches knows about its key moments.
+#[derive(Clone, Debug)]
+pub(super) struct KeyMoments {
+    /// The rules whose citations keep their facts.
+    rules: Rc<[&'static Rule]>,
+    latest: Option<Rc<Recorded>>,
+    /// The last step in which the user intervened.
+    last_action: u64,
+    /// True once a disk has been wiped, damaged or replaced.
+    has_lost_data: bool,
+}
+
+#[derive(Debug)]
+struct Recorded {
+    moment: KeyMoment,
+    /// The message that its step delivered.
+    message: Option<Packet>,
+    /// The headline of the state after its step.
+    hides: (&'static str, Vec<(&'static str, Value)>),
+}
+
+impl KeyMoments {
+    /// The rules whose citations keep their facts even if tracing is off.
+    pub(super) fn rules<'m>(moments: &'m Option<KeyMoments>, load: &Load) -> &'m [&'static Rule] {
+        moments.as_ref().filter(|_| !load.is_on()).map_or(&[], |it| &it.rules)
+    }
+}
+
+impl World {
+    /// Records key moments from now on. Random runs and searches do without them.
+    #[doc(hidden)]
+    pub fn watch_key_moments(&mut self) {
+        let rules = self.protocol.key_rules().into();
+        self.moments =
+            Some(KeyMoments { rules, latest: None, last_action: 0, has_lost_data: false });
+    }
+
+    /// The key moment that holds the headline. It does so until the user acts, the next one comes, or
+    /// the headline that it hides changes. A consequence or a violation goes before it.
+    pub fn key_moment(&self) -> Option<&KeyMoment> {
+        let moments = self.moments.as_ref()?;
+        let Recorded { moment, hides, .. } = moments.latest.as_deref()?;
+        if moment.step < moments.last_action
+            || self.load.is_on()
+            || !self.breaches.is_empty()
+            || self.headline_consequence().is_some()
+        {
+            return None;
+        }
+
+        let is_unchanged = || {
+            let (says, claim) = self.state_headline();
+            (says, claim.facts) == *hides
+        };
+        (moment.step == self.steps || is_unchanged()).then_some(moment)
+    }
+
+    /// The latest key moment, even if it no longer holds the headline.
+    #[doc(hidden)]
+    pub fn latest_key_moment(&self) -> Option<&KeyMoment> {
+        Some(&self.moments.as_ref()?.latest.as_ref()?.moment)
+    }
+
+    /// The message whose arrival decided the latest key moment.
+    #[doc(hidden)]
+    pub fn deciding_message(&self) -> Option<&Packet> {
+        self.moments.as_ref()?.latest.as_ref()?.message.as_ref()
+    }
+
+    /// False if the run is outside the protocol's assumptions, so that its safety is not guaranteed.
+    #[doc(hidden)]
+    pub fn has_guarantees(&self) -> bool {
+        self.is_sound() && self.moments.as_ref().is_none_or(|it| !it.has_lost_data)
+    }
+
+    /// Asks the protocol whether the step was a key moment. Under load, no single request matters.
+    pub(super) fn note_key_moment(&mut self, event: &Event) {
+        let Some(moments) = &mut self.moments else { return };
+        let message = self.scratch.delivered.take();
+        if event.by_hand && event.kind.is_intervention() {
+            moments.last_action = event.step;
+            moments.has_lost_data |= event.kind.is_on_disk() && event.kind != EventKind::Backup;
+        }
+        let has_key_rule = event.citations.iter().any(|it| moments.rules.contains(&it.rule));
+        let is_routine = self.last_notable_step() < event.step && !event.changed && !has_key_rule;
+        if is_routine || self.load.is_on() {
+            return;
+        }
+
+        let step = LastStep {
+            number: event.step,
+            cluster: self.cluster(),
+            node: event.node,
+            sender: message.as_ref().and_then(|it| it.from.node()),
+            is_fsync: event.kind == EventKind::Sync,
+            has_elected: event.elected,
+            has_committed: event.committed,
+            has_guarantees: self.has_guarantees(),
+            previous: self.latest_key_moment(),
+            citations: &event.citations,
+            key_rules: KeyMoments::rules(&self.moments, &self.load),
+        };
+        let Some(moment) = self.protocol.key_moment(&self.ghost, &self.witness(), &step) else {
+            return;
+        };
+
+        let (says, claim) = self.state_headline();
+        let latest = Rc::new(Recorded { moment, message, hides: (says, claim.facts) });
+        self.moments.iter_mut().for_each(|it| it.latest = Some(latest.clone()));
+    }
+}
