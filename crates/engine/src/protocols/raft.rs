@@ -49,6 +49,7 @@ mod lies;
 pub mod log;
 pub mod membership;
 pub mod message;
+mod moments;
 pub mod node;
 pub mod options;
 mod persistence;

@@ -1,8 +1,9 @@
 //! The headlines, in order of priority.
 
-use super::counts;
+use super::counts::{self, holds};
 use super::log::{Entry, Log};
-use super::node::{Persistent, Progress, Raft, Role};
+use super::node::{Raft, Role};
+use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
@@ -18,7 +19,7 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("The vote is split, {most} against {fewest}.", |now| is_split(now, 2..=2)),
     ("The vote is split {ways} ways.", |now| is_split(now, 3..=usize::MAX)),
     ("{candidates} compete for votes.", are_rivals),
-    ("{candidate} needs {votes}.", needs_votes),
+    ("{candidate} asks for votes in term {term}.", asks_for_votes),
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
     ("{server} does not know it was removed.", is_removed),
@@ -26,11 +27,11 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("Joint consensus needs two majorities.", is_joint),
     ("{learners} {learn} catching up.", learn_first),
     ("The new configuration is uncommitted.", members_are_undecided),
+    ("{leader} checks that it is still the leader.", confirms_read),
     ("{entry} is on a majority, but not committed.", is_of_an_older_term),
-    ("{entry} needs {replies} to commit.", needs_replies),
-    ("{entry} is not committed yet.", is_on_its_way),
+    ("{entry} is not committed yet.", is_uncommitted),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
-    ("{entry} is committed.", is_safe),
+    ("{entry} is committed.", is_committed),
     ("{leader} is the leader.", leads),
     ("{old} is a stale leader.", is_deposed),
     ("There is no leader.", otherwise),
@@ -87,43 +88,25 @@ fn are_rivals(now: &Moment<Raft>) -> Option<Claim> {
     compete(now, candidates(now).iter().map(|server| server.me).collect())
 }
 
-fn needs_votes(now: &Moment<Raft>) -> Option<Claim> {
+fn asks_for_votes(now: &Moment<Raft>) -> Option<Claim> {
     let candidate = *candidates(now).first()?;
-    let count = counts::votes(now, candidate)?;
-    let votes = count.missing("vote")?;
-    now.count(facts![candidate = candidate.me, votes], count)
+    let facts = facts![candidate = candidate.me, term = candidate.stable.current_term];
+    let claim = now.claim(facts)?;
+    Some(Claim { count: counts::votes(now, candidate), ..claim })
 }
 
-/// True if a disk has an entry, or a snapshot that covers it.
-fn holds(disk: &Persistent, index: u64, entry: &Entry) -> bool {
-    disk.log.get(index) == Some(entry) || disk.log.start().index >= index
-}
-
-/// The nodes that have one of the leader's entries on disk, and those among them that the leader knows about.
-fn holders(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Count {
-    let voters = leader.config().all_voters();
-    let holders = now.disks(|disk| holds(disk, index, entry)) & voters;
-    let Role::Leader(Progress { match_index, .. }) = &leader.role else { return Count::default() };
-    let is_known = |node: &NodeId| match_index[node.index()] >= index;
-    let known = holders.iter().filter(is_known).collect();
-    let what = Named(&entry.command, msg!("entry"), Some(index)).to_string();
-    let sizes = now.cluster().quorums();
-    let quorum = (sizes.commit(voters.len()), voters.len());
-    let count = Count::toward_quorum(&what, known, holders, quorum, msg!("{n} needed to commit."))
-        .of_entry(index);
-    if now.ghost.committed() < index && entry.term < leader.stable.current_term {
-        let enough = match sizes.are_flexible() {
-            true => tr!("Old term: a quorum is not enough."),
-            false => tr!("Old term: a majority is not enough."),
-        };
-        Count { enough: enough.to_string(), ..count }
-    } else {
-        count
-    }
+/// A read is waiting for the leader to confirm its leadership.
+fn confirms_read(now: &Moment<Raft>) -> Option<Claim> {
+    let (leader, server) = now.leader()?;
+    let count = counts::read(now, server).filter(|it| it.is_pending)?;
+    Some(Claim { count: Some(count), ..now.claim(facts![leader])? })
 }
 
 /// The commands in this range of a log, excluding retries of earlier entries.
-fn news(log: &Log, entries: RangeInclusive<u64>) -> impl DoubleEndedIterator<Item = (u64, &Entry)> {
+pub fn news(
+    log: &Log,
+    entries: RangeInclusive<u64>,
+) -> impl DoubleEndedIterator<Item = (u64, &Entry)> {
     let commands = |to: u64| (1..to).filter_map(|at| Some(&log.get(at)?.command));
     let entries = entries.filter_map(|at| Some((at, log.get(at)?)));
     entries.filter(move |(at, entry)| is_news(&entry.command, commands(*at)))
@@ -141,13 +124,20 @@ fn uncommitted<'a>(
 /// A majority has an entry, and its leader may not commit it by counting (§5.4.2). A flexible quorum gets a plainer headline.
 fn is_of_an_older_term(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader().filter(|_| !now.cluster().quorums().are_flexible())?;
-    let counted =
-        uncommitted(now, leader).map(|(at, entry)| (at, entry, holders(now, leader, at, entry)));
-    let (index, entry, count) =
-        counted.rev().find(|(_, _, count)| count.known.len() >= count.needed())?;
-    let is_older = entry.term < leader.stable.current_term;
-    let named = Named(&entry.command, msg!("Entry"), Some(index));
-    now.count(facts![entry = named], count).filter(|_| is_older && can_be_lost(now, index, entry))
+    let is_on_majority = |(index, entry): &(u64, &Entry)| {
+        let count = counts::replicas(now, leader, *index);
+        entry.term < leader.stable.current_term && count.known.len() >= count.needed()
+    };
+    let (index, entry) = uncommitted(now, leader).rfind(is_on_majority)?;
+    let claim = about_entry(now, leader, index, entry).filter(|_| can_be_lost(now, index, entry));
+    asserting(claim, claims![is on_majority(index), not committed(index)])
+}
+
+/// The facts and the tally of a headline about one of the leader's entries.
+fn about_entry(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Option<Claim> {
+    let claim =
+        now.claim(facts![entry = Named(&entry.command, msg!("Entry"), Some(index)), index])?;
+    Some(Claim { count: Some(counts::replicas(now, leader, index)), ..claim })
 }
 
 /// A server without the entry could still be elected, because an election quorum has no log that is more up to date.
@@ -198,28 +188,17 @@ fn learn_first(now: &Moment<Raft>) -> Option<Claim> {
     if learners.is_empty() { None } else { now.claim(facts![learners, learn]) }
 }
 
-/// The leader has the entry on disk, and only replies are missing. No number of them commits an entry from an earlier term.
-fn needs_replies(now: &Moment<Raft>) -> Option<Claim> {
-    let (me, leader) = now.leader()?;
-    let (index, entry) = uncommitted(now, leader).next()?;
-    let count = holders(now, leader, index, entry);
-    let is_counting = count.known.contains(me) && entry.term == leader.stable.current_term;
-    let replies = count.missing("reply").filter(|_| is_counting)?;
-    now.count(facts![entry = Named(&entry.command, msg!("Entry"), Some(index)), replies], count)
-}
-
-fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {
+fn is_uncommitted(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = uncommitted(now, leader).next()?;
-    let named = Named(&entry.command, msg!("Entry"), Some(index));
-    now.count(facts![entry = named], holders(now, leader, index, entry))
+    asserting(about_entry(now, leader, index, entry), claims![not committed(index)])
 }
 
 /// The last command that any server has committed, unless the leader's election is more recent.
-fn is_safe(now: &Moment<Raft>) -> Option<Claim> {
+fn is_committed(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = news(&leader.stable.log, 1..=now.ghost.committed()).next_back()?;
     now.ghost.commit_term(index).filter(|term| *term >= leader.stable.current_term)?;
-    let named = Named(&entry.command, msg!("Entry"), Some(index));
-    now.count(facts![entry = named], holders(now, leader, index, entry)).filter(is_held)
+    let claim = about_entry(now, leader, index, entry).filter(is_held);
+    asserting(claim, claims![is committed(index)])
 }

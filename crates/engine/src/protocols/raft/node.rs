@@ -20,12 +20,14 @@ use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::recovery::Recovery;
+use crate::protocol::rule::Rule;
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::translation::msg;
@@ -213,6 +215,7 @@ pub(crate) fn provide_given() {
 
 impl Protocol for Raft {
     const PROFILE: Profile = super::profile::PROFILE;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
     const ABOUT: About = super::about::ABOUT;
     const QUESTIONS: Questions = super::questions::QUESTIONS;
 
@@ -432,6 +435,10 @@ impl Protocol for Raft {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
     }
 
     fn counts(now: &Moment<Self>) -> Vec<Count> {
