@@ -59,7 +59,7 @@ fn sentences_fit_a_cluster_of_one() {
     let runs = [
         ("paxos", "propose P1 tea", "P1 has the one promise that it needs."),
         ("multi-paxos", write, "A has the one reply that it needs."),
-        ("zab", write, "The leader needs 1 ACK, and"),
+        ("zab", write, "with the ACKs of A (1 of 1 server)"),
         ("raft", write, "there is nothing to do"),
         ("register", write, "timestamp"),
         ("quorum-register", write, "A stores x←1 with timestamp 1.A."),

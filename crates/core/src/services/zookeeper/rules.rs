@@ -181,7 +181,7 @@ rules! {
     REVALIDATE = "revalidate", "ZooKeeper, Leader.java", Switch::Fixed,
         "When a client reconnects, the leader reports whether the client's session is still open. If the session is open, the leader records which server the client is now connected to.",
         ["if open: owner ← that server"],
-        also "{me} finds that {client}'s session is {state}.";
+        also "{me} considers {client}'s session {state}.";
 
     TELL_EXPIRED = "tell-expired", "ZooKeeper, ZooKeeperServer.java", Switch::Fixed,
         "If a client tries to resume a session that has already expired, the server replies that the session no longer exists.",
@@ -191,5 +191,5 @@ rules! {
     LEARN_EXPIRED = "learn-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "A client does not learn that its session has expired until it reconnects to a server.",
         ["state ← expired", "drop all watches and requests"],
-        what "{me} learns from {server} that its session has expired.";
+        what "{me} is told by {server} that its session has expired.";
 }

@@ -23,7 +23,7 @@ impl Zab {
         // Until a quorum has adopted the leader's history, a later leader could start from another
         // history, and lose a transaction that this leader had committed in the meantime.
         if phase != Phase::Broadcast && out.enforces(&PROPOSE_AFTER_ACTIVATION) {
-            out.cite(&PROPOSE_AFTER_ACTIVATION, facts![phase = lookup(phase.name())]);
+            out.cite(&PROPOSE_AFTER_ACTIVATION, facts![epoch]);
             self.redirect(&request, out);
             return;
         }
@@ -49,8 +49,12 @@ impl Zab {
         let zxid = transaction.zxid;
         let index = self.stable.history.push(transaction.clone());
         out.note_broadcast(zxid.origin());
+
         let command = Quoted(&transaction.command);
-        out.cite(&PROPOSE, facts![command, zxid, epoch = zxid.epoch]);
+        let is_established = self.role.phase() == Some(Phase::Broadcast);
+        let epoch = is_established.then_some(zxid.epoch);
+        let phase = (!is_established).then(|| lookup(self.phase()));
+        out.cite(&PROPOSE, facts![command, zxid, epoch, phase]);
 
         // The leader counts itself toward the quorum only after its own fsync. Otherwise its crash
         // could leave a committed transaction on less than a quorum of disks.
@@ -159,16 +163,24 @@ impl Zab {
 
         // A proposal stops being outstanding when it is committed. That takes only a quorum, so the
         // ACKs of slower servers arrive afterward, and change nothing.
+        let oldest = leading.outstanding.first().map_or(index, |(proposed, _)| *proposed);
         let proposal = leading.outstanding.iter_mut().find(|(proposed, _)| *proposed == index);
         let Some((_, acks)) = proposal else {
             out.cite(&COUNT_ACK, &[]);
-            out.cite(&LATE_ACK, facts![server, zxid]);
+            let own = (server == self.me).then_some(zxid);
+            let server = (server != self.me).then_some(server);
+            out.cite(&LATE_ACK, facts![server, zxid, own]);
             return;
         };
 
         // The ACKs are a set of servers, so no server can count twice toward the quorum.
         acks.insert(server);
-        out.cite(&COUNT_ACK, facts![server, zxid, copies = acks.len(), needed = Zab::quorum(out)]);
+        let needed = Zab::quorum(out);
+        let has_quorum = acks.len() >= needed;
+        let copies = (!has_quorum).then_some(acks.len());
+        let earlier = (has_quorum && oldest < index).then(|| self.stable.history.zxid(oldest));
+        out.cite(&COUNT_ACK, facts![server, zxid, copies, needed, earlier]);
+
         self.try_to_commit(out);
     }
 

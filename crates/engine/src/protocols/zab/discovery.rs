@@ -201,7 +201,9 @@ impl Zab {
         // that the leader lacks.
         self.stable.accepted_epoch = epoch;
         self.persist(out);
-        out.cite(&PROMISE_EPOCH, facts![epoch, leader, accepted]);
+        let again = (epoch == accepted).then_some(epoch);
+        let accepted = (epoch > accepted).then_some(accepted);
+        out.cite(&PROMISE_EPOCH, facts![epoch, leader, accepted, again]);
         out.cite(&PERSIST_ACCEPTED_EPOCH, &[]);
         self.send_ack_epoch(leader, epoch, Some(self.stable.current_epoch), out);
     }
@@ -262,6 +264,9 @@ impl Zab {
             let is_ahead =
                 Zab::recency(current, last, out) > Zab::recency(own_current, own_last, out);
             if is_ahead && Zab::mode(out) == Mode::ZooKeeper && out.enforces(&ADOPT_HISTORY) {
+                let is_later_epoch = current > own_current && out.enforces(&EPOCH_BEFORE_ZXID);
+                let current = is_later_epoch.then_some(current);
+                let last = (!is_later_epoch).then_some(last);
                 let facts = facts![follower, current, last, own_current, own_last];
                 out.cite(&REFUSE_MORE_RECENT, facts);
                 self.drop_followers(follower.into(), out);

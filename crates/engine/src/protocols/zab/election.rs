@@ -42,7 +42,9 @@ impl Zab {
         // carries currentEpoch and the last zxid, so that the most recent history wins.
         self.round += 1;
         let Vote { epoch, zxid, .. } = self.vote;
-        out.cite(&START_ELECTION, facts![round = self.round, epoch, zxid]);
+        let delivered = (zxid != last).then_some(zxid);
+        let zxid = (zxid == last).then_some(zxid);
+        out.cite(&START_ELECTION, facts![round = self.round, epoch, zxid, delivered]);
         self.broadcast_vote(out);
         self.count_vote(self.me, self.notification(), out);
     }
@@ -151,15 +153,40 @@ impl Zab {
         if round > self.round {
             self.join_round(voter, notification, out);
         } else if vote > self.vote {
-            // Every server ranks votes by epoch, then by zxid, and then by server ID. The votes
-            // therefore converge on one server, which has the most recent history among the voters.
-            out.cite(&BETTER_VOTE, facts![leader = vote.leader, better = vote, had = self.vote]);
-            self.vote = vote;
-            self.broadcast_vote(out);
-            self.count_vote(self.me, self.notification(), out);
+            self.adopt_vote(notification, out);
         }
 
         self.count_vote(voter, notification, out);
+    }
+
+    /// Adopts a vote of this round that ranks higher than this server's own.
+    fn adopt_vote(&mut self, notification: Notification, out: &mut Outbox<Self>) {
+        // Only a server that is looking for a leader calls this, so this only unpacks its state.
+        let Role::Looking(looking) = &self.role else { return };
+
+        // Every server ranks votes by epoch, then by zxid, and then by server ID. The votes
+        // therefore converge on one server, which has the most recent history among the voters.
+        let better = notification.vote;
+        let old = std::mem::replace(&mut self.vote, better);
+
+        // A quorum for the old candidate says nothing about the new one, so the wait for it ends.
+        let has_quorum = agreeing(&looking.votes, &notification).len() + 1 >= Zab::quorum(out);
+        let cancelled = (looking.is_finalizing && !has_quorum).then_some(old.leader);
+        out.cite(
+            &BETTER_VOTE,
+            facts![
+                leader = better.leader,
+                cancelled,
+                better,
+                rival = old.leader,
+                rival_epoch = old.epoch,
+                rival_zxid = old.zxid,
+                reason = better.reason_against(&old),
+            ],
+        );
+
+        self.broadcast_vote(out);
+        self.count_vote(self.me, self.notification(), out);
     }
 
     /// Joins the later election round of a vote that has just arrived.
@@ -172,9 +199,24 @@ impl Zab {
 
         // The server that it voted for in the old round may have failed, so it starts over: it
         // votes for itself or for the voter's candidate, whichever ranks higher.
-        self.vote = self.vote_for_self(out).max(notification.vote);
-        let leader = self.vote.leader;
-        out.cite(&LATER_ROUND, facts![voter, round = self.round, leader, had = old_round]);
+        let own = self.vote_for_self(out);
+        let beaten = own.min(notification.vote);
+        self.vote = own.max(notification.vote);
+        out.cite(
+            &LATER_ROUND,
+            facts![
+                voter,
+                round = self.round,
+                leader = self.vote.leader,
+                had = old_round,
+                better = (self.vote > own).then_some(self.vote),
+                rival = beaten.leader,
+                rival_epoch = beaten.epoch,
+                rival_zxid = beaten.zxid,
+                reason = self.vote.reason_against(&beaten),
+            ],
+        );
+
         self.broadcast_vote(out);
         self.count_vote(self.me, self.notification(), out);
     }
@@ -192,16 +234,19 @@ impl Zab {
         // server's own vote counts too, but the explanation reports only votes that it receives.
         looking.votes[voter.index()] = Some(notification);
         let voters = agreeing(&looking.votes, &own);
-        let votes = voters.len();
+        let has_quorum = voters.len() >= needed;
         if voter != self.me {
             let candidate = notification.vote.leader;
-            out.cite(&COUNT_VOTE, facts![voter, candidate, leader, votes, needed]);
+            let is_beaten = notification.vote < own.vote;
+            let reason = is_beaten.then(|| own.vote.reason_against(&notification.vote));
+            let completes_quorum = has_quorum && !looking.is_finalizing;
+            let votes = (!is_beaten && !completes_quorum).then_some(voters.len());
+            out.cite(&COUNT_VOTE, facts![voter, candidate, leader, reason, votes, needed]);
         }
 
         // A quorum starts the finalize timer, and the election ends when that timer fires. The
         // timer changes only when the quorum is gained or lost. If every vote restarted it, resent
         // votes could postpone the end of the election forever.
-        let has_quorum = votes >= needed;
         if has_quorum == looking.is_finalizing {
             return;
         }
@@ -212,7 +257,7 @@ impl Zab {
             // behind, or leave the servers following different leaders.
             let timeout = out.settings().length(&FINALIZE_WAIT).unwrap_or_default();
             out.set_timer(ZabTimer::Finalize, timeout..=timeout);
-            out.cite(&FINALIZE, facts![leader, voters]);
+            out.cite(&FINALIZE, facts![leader, voters, wait = timeout]);
         } else {
             // This server or one of the voters has changed its vote, so the election goes on.
             out.cancel_timer(ZabTimer::Finalize);
@@ -277,7 +322,9 @@ impl Zab {
         // The conditions for joining are not met yet, so the server keeps looking.
         if !has_quorum || !is_confirmed {
             out.cite(&JOIN_ESTABLISHED, &[]);
-            out.cite(&HEAR_OF_LEADER, facts![server, leader, needed, servers]);
+            let servers = (!has_quorum).then_some(servers);
+            let unconfirmed = has_quorum.then_some(leader);
+            out.cite(&HEAR_OF_LEADER, facts![server, leader, needed, servers, unconfirmed]);
             return;
         }
 
@@ -304,7 +351,10 @@ impl Zab {
         let voters = agreeing(&looking.votes, &report);
         let needed = Zab::quorum(out);
         if round != self.round || voters.len() < needed {
-            out.cite(&HEAR_OF_FOLLOWER, facts![follower, round, current = self.round, needed]);
+            let current = self.round;
+            let votes = (round == current).then_some(voters.len());
+            let round = (round != current).then_some(round);
+            out.cite(&HEAR_OF_FOLLOWER, facts![follower, round, current, needed, votes]);
             return;
         }
 

@@ -55,14 +55,10 @@ impl Zab {
 
         // The follower's reports to servers that are looking for a leader now name this epoch.
         self.vote.epoch = epoch;
-        out.cite(&ACCEPT_NEW_LEADER, facts![leader, epoch, history]);
-
-        // The leader has every committed transaction, so one that it lacks was never committed. A
-        // follower that kept it would deliver a transaction that the other servers do not.
-        if !own.is_prefix_of(&history) {
-            let dropped = own.zxids(own.common_with(&history) + 1, own.len());
-            out.cite(&DROP_UNKNOWN, facts![dropped, leader]);
-        }
+        let replaces = out.enforces(&DROP_UNKNOWN);
+        let ahead = (!replaces).then_some(leader);
+        let leader = replaces.then_some(leader);
+        out.cite(&ACCEPT_NEW_LEADER, facts![leader, ahead, epoch, history]);
 
         // The ACK follows once the history and the new currentEpoch are both on disk.
         self.persist_history_and_epoch(history, epoch, is_paper, out);
@@ -93,8 +89,8 @@ impl Zab {
 
         // The paper persists both in one atomic write. ZooKeeper keeps them in separate files, so
         // it writes currentEpoch only after the history's fsync.
-        out.cite(&HISTORY_BEFORE_EPOCH, &[]);
         self.replace_history(history, out);
+        out.cite(&HISTORY_BEFORE_EPOCH, &[]);
         if is_paper {
             self.persist_epoch_and_ack(epoch, out);
         } else {
@@ -102,18 +98,28 @@ impl Zab {
         }
     }
 
-    /// Replaces the follower's history in memory, and reports any lost transactions to observers.
+    /// Replaces the follower's history in memory.
     fn replace_history(&mut self, history: History, out: &mut Outbox<Self>) {
+        // The leader has every committed transaction, so one that it lacks was never committed. A
+        // follower that kept it would deliver a transaction that the other servers do not.
         let own = &self.stable.history;
         if let Role::Following(following) = &self.role
             && !own.is_prefix_of(&history)
         {
-            let lost = own.lost_after(own.common_with(&history));
-            out.note_truncation(following.leader, &DROP_UNKNOWN, lost);
+            self.report_discarded(following.leader, own.common_with(&history), out);
         }
 
         self.delivered = self.delivered.min(history.len());
         self.stable.history = history;
+    }
+
+    /// Reports that the follower is about to discard all but the first `kept` of its transactions.
+    pub(super) fn report_discarded(&self, leader: NodeId, kept: u64, out: &mut Outbox<Self>) {
+        let history = &self.stable.history;
+        let dropped = history.zxids(kept + 1, history.len());
+        let first = history.get(kept + 1).map(|transaction| transaction.zxid);
+        out.cite(&DROP_UNKNOWN, facts![dropped, first, leader]);
+        out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
     }
 
     /// Persists the new currentEpoch, and acknowledges NEWLEADER. The leader's history is either

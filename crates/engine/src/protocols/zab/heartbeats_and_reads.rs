@@ -277,8 +277,12 @@ impl Zab {
         // those COMMITs on the FIFO connection, so the follower delivers them before it reads.
         let index = self.stable.history.len();
         leading.syncs.push(PendingSync { index, server: follower, number });
+
+        let has_to_wait = index > self.delivered;
+        let outstanding = has_to_wait.then(|| self.stable.history.last());
+        let ready = (!has_to_wait).then_some(follower);
         out.cite(&SYNC, &[]);
-        out.cite(&ANSWER_SYNC, facts![server = follower]);
+        out.cite(&ANSWER_SYNC, facts![server = follower, outstanding, ready]);
 
         // If no proposal is outstanding, the reply is sent at once.
         self.reply_to_syncs(out);
@@ -318,7 +322,7 @@ impl Zab {
         // that the leader sent before it has already been delivered here.
         let request = following.reads.remove(0);
         out.cite(&SYNC, &[]);
-        out.cite(&SYNCED, facts![leader]);
+        out.cite(&SYNCED, facts![leader, in_order = out.enforces(&FIFO).then_some(leader)]);
         self.serve_read(&request, out);
     }
 
@@ -339,7 +343,9 @@ impl Zab {
             Role::Looking(_) | Role::Leading(_) => None,
         };
 
-        out.cite(&REDIRECT, facts![client = request.client, leader]);
+        let is_serving = self.role.phase() == Some(Phase::Broadcast);
+        let phase = (!is_serving).then(|| lookup(self.phase()));
+        out.cite(&REDIRECT, facts![client = request.client, phase, leader]);
         out.reply(request.client, request.sequence, Reply::NotLeader(leader));
     }
 }

@@ -11,7 +11,7 @@ rules! {
         "When a server starts, it has no leader and has not delivered any transactions. The server reads acceptedEpoch (f.p in the paper), currentEpoch (f.a) and its history from disk.",
         ["on start:", "  read acceptedEpoch, currentEpoch, history", "  state := looking"],
         what "{me} starts looking for a leader.",
-        why "On disk, {me} has acceptedEpoch = {accepted} and currentEpoch = {current}, and its history is {history|empty}.";
+        why "{me} starts with acceptedEpoch = {accepted} and currentEpoch = {current}, and its history is {history|empty}.";
     PERSIST_ACCEPTED_EPOCH = "persist-accepted-epoch", "Zab, Phase 1, step f.1.2", safety(&["acceptedEpoch_not_persisted"], "One Leader an Epoch"),
         "A server persists acceptedEpoch before it acknowledges a new epoch, so that it cannot promise the same epoch to another leader after a restart.",
         ["write acceptedEpoch to disk", "before sending ACKEPOCH"],
@@ -24,7 +24,7 @@ rules! {
         "A server with no leader starts a new election round. It votes for itself and sends that vote to every other server. The vote carries the server's currentEpoch and last zxid.",
         ["lookForLeader:", "  round := round + 1", "  vote := (currentEpoch, last zxid, me)", "  send Notification to all"],
         what "{me} votes for itself in round {round}.",
-        why "{me}'s vote carries its currentEpoch ({epoch}) and its last zxid ({zxid}).";
+        why "{me}'s vote carries its currentEpoch ({epoch}) and its last zxid ({zxid|}). {me}'s vote carries its currentEpoch ({epoch}) and the last zxid that it has delivered ({delivered|}).";
     NOTIFY_AGAIN = "notify-again", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "If a server has not found a leader within the election timeout, it resends its vote to every other server.",
         ["on election timeout:", "  send Notification to all"],
@@ -34,7 +34,7 @@ rules! {
         "When a server receives a vote from a later round, it joins that round and discards the votes it has collected. The server then votes either for the sender's candidate or for itself, whichever ranks higher by epoch, then by zxid, then by server ID.",
         ["looking, on a vote from round r > round:", "  round := r; discard all votes", "  vote := better of (this vote, my initial vote)", "  send Notification to all"],
         what "{me} moves to round {round} and votes for {leader}.",
-        why "{me} was still in round {had} when it received {voter}'s vote from a later round.";
+        why "{me} was still in round {had} when it received {voter}'s vote from a later round. The vote for {better|} beats the vote for {rival} (epoch {rival_epoch}, zxid {rival_zxid}): {reason}.";
     EARLIER_ROUND = "earlier-round", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "If a server receives a vote from an earlier election round, it does not count that vote. The server replies with its own vote so that the sender learns the current round.",
         ["looking, on a vote from round r < round:", "  ignore it; reply with my vote"],
@@ -43,23 +43,23 @@ rules! {
     BETTER_VOTE = "better-vote", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "Votes are compared by epoch, then by zxid, then by server ID, and the higher vote wins. If a server receives a vote that ranks higher than its own, it adopts that vote and sends it to every other server.",
         ["on a vote from my round:", "  if (epoch, zxid, server) > my vote:", "    vote := this vote", "    send Notification to all"],
-        what "{me} changes its vote to {leader}.",
-        why "The vote for {better} beats the vote for {had}.";
+        what "{me} changes its vote to {leader}. {me} cancels its finalize timer for {cancelled|}.",
+        why "The vote for {better} beats the vote for {rival} (epoch {rival_epoch}, zxid {rival_zxid}): {reason}.";
     COUNT_VOTE = "count-vote", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "During an election, each server records the latest vote from every server, and counts the votes that match its own vote.",
         ["votes[from] := vote"],
         also "{me} records {voter}'s vote for {candidate}.",
-        why "{me} is voting for {leader}. It needs {needed} matching votes, and has counted {votes}.";
+        why "{me} keeps its vote for {leader}: {reason|}. {me} needs {needed} matching votes, and has counted {votes|}.";
     FINALIZE = "finalize", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "When a server sees that a quorum agrees with its vote, it waits briefly in case it receives a vote for a higher-ranked candidate. If no such vote arrives, the server becomes the leader or follows the candidate that it voted for.",
         ["if a quorum agrees with my vote:", "  wait finalizeWait for a better vote", "  leader = me: lead; otherwise follow"], line 1,
-        what "{me} waits briefly for a better candidate than {leader}.",
+        what "{me} starts its finalize timer, and waits {wait} for a better candidate than {leader}.",
         why "As far as {me} knows, {leader} has a quorum of votes: {voters}.";
     ELECTED = "elected", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "A server ends its election if a quorum agrees with its vote and no vote for a higher-ranked candidate arrives before the finalizeWait timeout expires. The server becomes the leader if it voted for itself, and a follower otherwise.",
         ["after finalizeWait, if a quorum agrees with my vote:", "  leader = me: lead; otherwise follow"], line 1,
         what "{me} concludes that {leader} has won the election.",
-        why "{voters} voted for {leader}, and {me} received no vote for a better candidate in time.",
+        why "{me}'s finalize timer has fired, and the votes of {voters} still agree on {leader}.",
         counts voters through COUNT_VOTE: "elected {leader}";
     ANSWER_LOOKING = "answer-looking", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "A server that is already following or leading reports the current leader to any server that is still looking for one.",
@@ -70,7 +70,7 @@ rules! {
         "While a server is looking for a leader, it records what the other servers report about the current leader. The server does not follow a leader on the basis of a single report, because that report may be out of date.",
         ["looking, on a Notification from a server that is not looking:", "  outOfElection[from] := vote"], line 1,
         what "{me} learns that {server} considers {leader} the leader.",
-        why "To follow {leader}, {me} needs {needed} servers to report the same leader, including {leader} itself. So far, reports have come from {servers}.";
+        why "{me} needs {needed} servers to report the same leader, and has reports only from {servers|}. A quorum names {unconfirmed|}, but that server has not confirmed that it is leading.";
     JOIN_ESTABLISHED = "join-established", "ZooKeeper, FastLeaderElection.checkLeader", Switch::Fixed,
         "If a server is looking for a leader and finds that a quorum already has one, the server follows that leader, provided that the leader itself confirms that it is leading. The server follows that leader even if another candidate has a higher epoch, zxid or server ID.",
         ["if a quorum of non-looking servers name the same leader", "  and that server reports that it is leading:", "    follow it"], line 2,
@@ -80,11 +80,11 @@ rules! {
         "During an election, a server does not become the leader just because one other server is following it.",
         ["looking, on a Notification that names me as leader:", "  if no quorum in my round agrees: keep looking"], line 1,
         what "{me} learns that {follower} considers {me} the leader.",
-        why "{follower}'s vote is from round {round}. To become the leader, {me} needs {needed} votes from round {current}.";
+        why "{follower}'s vote is from round {round|}, so it does not count in round {current}. {me} needs {needed} votes to become the leader, and has counted {votes|}.";
     LEAD_IF_FOLLOWED = "lead-if-followed", "ZooKeeper, FastLeaderElection.checkLeader", Switch::Liveness { flags: &["no_self_check"] },
         "If a server is still looking for a leader and learns that a quorum is following it in the current election round, it becomes the leader. This rule covers the case where the server won the election but never received the votes.",
         ["if a quorum in my round names me as leader:", "  lead"], line 1,
-        why "{follower} is following {me}, and {voters} voted for {me} in round {round}.";
+        why "{follower} reports that it follows {me}, and {voters} voted for {me} in round {round}.";
     ORACLE = "oracle", "Zab §IV", Switch::Fixed,
         "The ZAB paper assumes that a separate component, called an oracle, chooses the leader. When the oracle names a leader, a server gives up its current role and starts discovery.",
         ["on oracle(leader):", "  leader = me: lead; otherwise follow it"];
@@ -134,7 +134,7 @@ rules! {
         "A follower promises a new epoch if that epoch is higher than its acceptedEpoch. The follower then sends its currentEpoch and its history to the leader in an ACKEPOCH message (ACK-E in the paper).",
         ["on NEWEPOCH(e') with e' > acceptedEpoch:", "  acceptedEpoch := e'", "  send ACKEPOCH(currentEpoch, history)"],
         what "{me} promises epoch {epoch} to {leader}.",
-        why "Until now, {me}'s acceptedEpoch was {accepted}.";
+        why "Epoch {epoch} is higher than {me}'s previous acceptedEpoch, {accepted|}. {me} has promised epoch {again|} before, but the rule against a second promise is off.";
     PROMISE_ONCE = "promise-once", "Zab, Phase 1, step f.1.2", safety(&["newepoch_ge"], "One Leader an Epoch"),
         "A follower never promises the same epoch twice, because the first promise may have gone to another leader. In ZooKeeper, a follower that has already promised the proposed epoch sends an ACKEPOCH with -1 in place of its currentEpoch, and the leader does not count that reply as a promise.",
         ["on NEWEPOCH(e') with e' = acceptedEpoch:", "  send no ACKEPOCH; ZooKeeper: ACKEPOCH(-1)"],
@@ -144,7 +144,7 @@ rules! {
         "If a leader proposes an epoch that is lower than a follower's acceptedEpoch, the follower rejects that epoch and looks for another leader.",
         ["on NEWEPOCH(e') with e' < acceptedEpoch:", "  state := looking"],
         what "{me} rejects epoch {epoch}.",
-        why "{me} has already promised epoch {accepted}, which is higher than the proposed epoch.";
+        why "{me}'s acceptedEpoch is {accepted}, which is higher than the proposed epoch.";
     COUNT_ACK_EPOCH = "count-ack-epoch", "Zab, Phase 1, step l.1.2", Switch::Fixed,
         "The leader keeps track of the servers, including itself, that have promised its new epoch. It also records the history that each of those servers reports.",
         ["on ACKEPOCH(currentEpoch, h) from f:", "  promised[f] := (currentEpoch, h)"],
@@ -153,8 +153,8 @@ rules! {
     ADOPT_HISTORY = "adopt-history", "Zab, Phase 1, step l.1.2", safety(&["leader_keeps_own_history"], "Initial History Complete"),
         "The leader starts its epoch with the most recent history in its quorum, because that history contains every transaction that may have been committed.",
         ["when promised has a quorum:", "  best := the server with the highest (currentEpoch, last zxid)", "  history := best's history; currentEpoch := e'"], line 1,
-        what "{me} starts epoch {epoch} with {best}'s history.",
-        why "{me} has promises from {servers}. The most recent history among them is {best}'s, with currentEpoch = {current} and last zxid {last}.",
+        what "{me} starts epoch {epoch} with {best}'s history. {me} discards {dropped|}.",
+        why "Among the promises of {servers}, none has a more recent history than {best}'s, with currentEpoch = {current|} and last zxid {last}. Among the promises of {servers}, none has a higher last zxid than {highest|}, and the rule that compares epochs first is off.",
         counts servers through COUNT_ACK_EPOCH: "epoch {epoch}";
     KEEP_HISTORY = "keep-history", "ZooKeeper, Leader.lead", Switch::Fixed,
         "In ZooKeeper, a leader starts its epoch with its own history, because it has already rejected any follower with a more recent history.",
@@ -168,8 +168,8 @@ rules! {
     REFUSE_MORE_RECENT = "refuse-more-recent", "ZooKeeper, Leader.waitForEpochAck", Switch::Fixed,
         "A ZooKeeper leader keeps its own history and rejects any follower whose history is more recent. If the leader and its remaining followers do not form a quorum, the leader steps down.",
         ["on ACKEPOCH with (currentEpoch, zxid) above mine:", "  close the connection"],
-        what "{me} rejects {follower}, whose history is more recent.",
-        why "{follower} has currentEpoch = {current} and last zxid {last}, while {me} has currentEpoch = {own_current} and last zxid {own_last}.";
+        what "{me} rejects {follower}, whose history ranks above its own.",
+        why "{follower}'s currentEpoch is {current|}, while {me}'s is only {own_current}. {follower}'s last zxid is {last|}, while {me}'s is only {own_last}.";
 
     SEND_NEW_LEADER = "send-new-leader", "Zab, Phase 2, step l.2.1", Switch::Fixed,
         "The leader sends the initial history of its new epoch to every follower that has promised that epoch.",
@@ -177,18 +177,18 @@ rules! {
     SEND_DIFF = "send-diff", "ZooKeeper, LearnerHandler.syncFollower", Switch::Fixed,
         "If the leader's recent log contains a follower's last transaction, the leader sends DIFF, followed by only the later transactions.",
         ["if the leader has the follower's last zxid:", "  send DIFF", "  send PROPOSAL and COMMIT for each later transaction"],
-        what "{me} prepares a DIFF for {follower}.",
-        why "{follower}'s last zxid is {last}. The leader has committed {missing|nothing} after that zxid.";
+        what "{me} picks DIFF to synchronize {follower}.",
+        why "{follower} reported last zxid {last}, so the DIFF adds {missing|nothing} from {me}'s history.";
     SEND_TRUNC = "send-trunc", "ZooKeeper, LearnerHandler.syncFollower", Switch::Fixed,
         "If a follower has transactions that the leader lacks, TRUNC makes the follower delete them. But if the leader's next committed transaction after the follower's last zxid is from a later epoch, the leader sends SNAP instead.",
         ["if the follower's last zxid is not in the leader's log:", "  send TRUNC(the last zxid before it)", "  send PROPOSAL and COMMIT for each later transaction"],
-        what "{me} prepares a TRUNC that rolls {follower} back to {kept}.",
-        why "{follower}'s last zxid is {last}, which is not in {me}'s committed history.";
+        what "{me} picks TRUNC to roll {follower} back to {kept}.",
+        why "{follower} reported last zxid {unknown|}, which is not in {me}'s history. {follower} reported last zxid {outstanding|}, which {me} has not committed yet.";
     SEND_SNAP = "send-snap", "ZooKeeper, LearnerHandler.syncFollower", Switch::Fixed,
         "If a follower is too far behind, or if neither DIFF nor TRUNC applies, the leader sends SNAP with a full snapshot.",
         ["otherwise:", "  send SNAP(state)"],
-        what "{me} prepares a snapshot (SNAP) for {follower}.",
-        why "{me} cannot simply send the transactions that come after {follower}'s last zxid, {last}.";
+        what "{me} picks a snapshot (SNAP) to synchronize {follower}.",
+        why "{follower} reported last zxid {old|}, which is older than the log that {me} can search. {me}'s history lacks {unknown|}, and {me} cannot be sure that {follower} has a zxid to truncate to.";
     PREPARE_HISTORY = "prepare-history", "ZooKeeper, Learner.syncWithLeader", Switch::Fixed,
         "During synchronization, a follower buffers the leader's transactions until NEWLEADER arrives. After DIFF or TRUNC, the new transactions extend the follower's own history; after SNAP, they extend the leader's snapshot.",
         ["on DIFF or TRUNC: incoming := history", "on SNAP(state): incoming := state", "on PROPOSAL and COMMIT before NEWLEADER:", "  append to incoming"],
@@ -197,8 +197,8 @@ rules! {
     ACCEPT_NEW_LEADER = "accept-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "When a follower receives NEWLEADER for the epoch that it last promised, it adopts the leader's history and updates its currentEpoch. Once the history and currentEpoch are on disk, the follower replies with ACKLD (ACK-LD in the paper).",
         ["on NEWLEADER(e', h) with acceptedEpoch = e':", "  atomically: history := h; currentEpoch := e'", "  send ACKLD(e')"],
-        what "{me} adopts {leader}'s history.",
-        why "NEWLEADER is for epoch {epoch}, which {me} has promised. {me}'s history is now {history|empty}.";
+        what "{me} adopts {leader|}'s history. {me} catches up with {ahead|}, but discards nothing of its own history.",
+        why "NEWLEADER is for epoch {epoch}, which {me} has promised. {me}'s new history is {history|empty}.";
     ABANDON_NEW_LEADER = "abandon-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "If a follower receives NEWLEADER for an epoch other than the one that it last promised, it rejects the leader's history and starts looking for a leader again.",
         ["on NEWLEADER(e', h) with acceptedEpoch != e':", "  state := looking"],
@@ -208,7 +208,7 @@ rules! {
         "During synchronization, a follower replaces its own history with the leader's history. The follower discards any transaction that the leader lacks, because such a transaction was never committed.",
         ["history := the leader's history", "ZooKeeper: send TRUNC or SNAP before any transactions"],
         what "{me} discards {dropped|nothing}.",
-        why "{me}'s history must match {leader}'s.";
+        why "{first|} is not part of the history that {me} must adopt from {leader}.";
     PERSIST_BEFORE_ACK_LEADER = "persist-before-ack-leader", "Zab, Phase 2, step f.2.1", safety(&["ack_newleader_before_persist"], "Initial History Complete"),
         "A follower acknowledges NEWLEADER only after persisting the leader's history. Otherwise, a crash could lose transactions that the leader relies on (ZOOKEEPER-3911, ZOOKEEPER-4646).",
         ["write history and currentEpoch to disk", "before sending ACKLD"];
@@ -219,13 +219,13 @@ rules! {
         "The leader is established only when a quorum has acknowledged NEWLEADER. The leader then delivers the transactions in its initial history and tells the followers to do the same.",
         ["when a quorum has sent ACKLD:", "  deliver the initial history; phase := broadcast", "  send COMMITLD to those followers"], line 1,
         what "{me} is now the established leader of epoch {epoch}.",
-        why "{me}'s history reached a quorum with the ACKs of {servers} ({copies} of {size} servers).",
+        why "{me}'s history reached a quorum with the ACKs of {servers} ({copies|} of {size} servers). {me} does not wait for {needed|} ACKs, because that rule is off.",
         counts servers through COUNT_ACK_LEADER: "epoch {epoch}";
     COUNT_ACK_LEADER = "count-ack-leader", "Zab, Phase 2, step l.2.2", Switch::Fixed,
         "The leader records which servers have persisted its initial history. The leader counts itself toward the quorum once that history is on its own disk.",
         ["on ACKLD(e') from f:", "  acknowledged := acknowledged + {f}"],
-        what "{me} records that {server} has the history for epoch {epoch}.",
-        why "The leader needs {needed} ACKs, and has counted {copies}.";
+        what "{me} counts {server}'s ACK for the history of epoch {epoch}.",
+        why "The leader needs {needed} ACKs, and has counted {copies|}. {me} is already the established leader of epoch {established|}.";
     DELIVER_HISTORY = "deliver-history", "Zab, Phase 2, step f.2.2", Switch::Fixed,
         "When a follower learns that the leader is established, it delivers the transactions that the leader has delivered, in the same order. The follower then starts serving clients.",
         ["on COMMITLD(e', z):", "  deliver history up to z; phase := broadcast"],
@@ -239,12 +239,11 @@ rules! {
         "The leader assigns each write the next zxid in its epoch, and proposes the writes to its followers in zxid order.",
         ["leader in broadcast, on a write v:", "  z := (e', counter + 1)", "  append ⟨v, z⟩ to history; send PROPOSE(e', ⟨v, z⟩)"],
         what "{me} appends {command} with zxid {zxid}.",
-        why "{me} is the leader of epoch {epoch}.";
+        why "{me} is the leader of epoch {epoch|}. {me} is still in the {phase|} phase, but the rule against proposing early is off.";
     PROPOSE_AFTER_ACTIVATION = "propose-after-activation", "Zab, Phase 3, step f.3.1", safety(&["propose_before_activation"], "Initial History Complete"),
         "A leader does not propose any transactions until a quorum has adopted its initial history. The leader therefore delivers the transactions from earlier epochs before it broadcasts in the new epoch.",
         ["not in broadcast, on a write:", "  reject the request"],
-        what "{me} cannot propose anything yet.",
-        why "{me} is still in the {phase} phase.";
+        what "{me} cannot propose anything in epoch {epoch} yet.";
     PROPOSE_TO_ALL_SENT = "propose-to-all-sent", "ZooKeeper, Leader.startForwarding", safety(&["propose_to_ackld_only"], "Total Order"),
         "Once the leader has sent NEWLEADER to a follower, it sends that follower every new proposal, without waiting for the follower to acknowledge NEWLEADER. Otherwise, the follower would miss any proposals that the leader made while waiting for that acknowledgment.",
         ["send PROPOSE to every follower that was sent NEWLEADER"];
@@ -260,17 +259,17 @@ rules! {
         "For each proposed transaction, the leader counts the servers that have written it to disk.",
         ["on ACK(z) from f:", "  acks[z] := acks[z] + {f}"],
         also "{me} counts {server}'s ACK for {zxid}.",
-        why "The leader needs {needed} ACKs, and has counted {copies}.";
+        why "The leader needs {needed} ACKs, and has counted {copies|}. {me} has enough ACKs, but must commit {earlier|} first.";
     LATE_ACK = "late-ack", "Zab, Phase 3, step l.3.2", Switch::Fixed,
         "The leader ignores an ACK for a transaction that is already committed.",
         ["on ACK(z) from f, with z committed:", "  ignore it"], line 1,
-        what "{me} receives a late ACK for {zxid} from {server}.",
+        what "{me} receives a late ACK for {zxid} from {server|}. {me} has stored {own|} on its own disk.",
         why "{me} no longer needs ACKs for that transaction.";
     COMMIT = "commit", "Zab, Phase 3, step l.3.2", Switch::Fixed,
         "Once a quorum of servers has written a transaction to disk, the leader commits it and sends COMMIT to the followers. Transactions are committed in zxid order.",
         ["when acks[z] is a quorum, and all before z are committed:", "  deliver ⟨v, z⟩; send COMMIT(z)"], line 1,
         what "{me} commits transaction {zxid}.",
-        why "Transaction {zxid} reached a quorum with the ACKs of {servers} ({copies} of {size} servers). All earlier transactions are committed.",
+        why "Transaction {zxid} reached a quorum with the ACKs of {servers} ({copies} of {size} servers).",
         counts servers through COUNT_ACK: "committed {zxid}";
     DELIVER = "deliver", "Zab, Phase 3, step f.3.3", Switch::Fixed,
         "A follower delivers a committed transaction once it has delivered all earlier transactions in its history.",
@@ -299,7 +298,7 @@ rules! {
         "When a follower receives UPTODATE, it logs the proposals that it buffered while catching up. The follower acknowledges each proposal separately, because its ACK for NEWLEADER does not cover those proposals.",
         ["on PROPOSAL before UPTODATE: buffer it", "on UPTODATE:", "  append the buffered proposals; send ACK for each"], line 2,
         what "{me} appends {transactions}.",
-        why "{leader} proposed {transactions} while {me} was catching up.";
+        why "{me} buffered {transactions} while it was catching up with {leader}.";
 
     PING = "ping", "Zab §V-B", Switch::Fixed,
         "The leader and its followers exchange heartbeats. If either side receives no messages for too long, it closes the connection.",
@@ -329,7 +328,7 @@ rules! {
         "A leader periodically checks that it and its synchronized followers still form a quorum. As long as they do, it remains the leader.",
         ["leader, on connection timer:", "  if my synced followers and I form a quorum:", "    remain the leader"], line 2,
         what "{me} remains the leader.",
-        why "{me} is in sync with {followers|none of its followers}, and needs a quorum of {needed}, including itself.";
+        why "Of its synchronized followers, {me} has recently heard from {followers|none}, and it needs a quorum of {needed}, including itself.";
     NOT_ESTABLISHED = "not-established", "ZooKeeper, Leader.lead", Switch::Fixed,
         "A prospective leader steps down if it has not become the established leader before the init-limit timeout expires.",
         ["prospective leader, on connection timer:", "  state := looking"],
@@ -339,11 +338,11 @@ rules! {
         "If a leader cannot gather a quorum or has lost its quorum, it steps down and starts looking for a leader again.",
         ["leader, on connection timer:", "  if my synced followers and I do not form a quorum:", "    state := looking"],
         what "{me} steps down.",
-        why "{me} is in sync with {followers|none of its followers}, and needs a quorum of {needed}, including itself.", ends leadership;
+        why "Of its synchronized followers, {me} has recently heard from {followers|none}, and it needs a quorum of {needed}, including itself.", ends leadership;
     RELOAD = "reload", "ZooKeeper, ZOOKEEPER-2845", safety(&["retain_db"], "Total Order"),
         "When a server starts looking for a leader, it reads its last zxid from the log on disk, because the log may contain transactions that the server has not delivered yet.",
         ["on looking: read the last zxid from the log on disk", "use that zxid in the vote and in ACKEPOCH"],
-        what "{me} reads its last zxid, {last}, from the log on disk.",
+        what "{me} takes its last zxid, {last}, from its log.",
         why "So far, {me} has delivered {delivered|nothing}.";
     COUNTER_FULL = "counter-full", "ZooKeeper, Leader.propose", Switch::Fixed,
         "When a leader exhausts the zxid counter for its epoch, it steps down to force a new epoch.",
@@ -355,7 +354,7 @@ rules! {
         "If a server is not the established leader, it rejects a client's write and tells the client which leader it is following, if any. (In real ZooKeeper, a follower forwards the write to the leader instead.)",
         ["not an established leader, on a write:", "  reply with the leader, if known"],
         what "{me} rejects {client}'s request.",
-        why "{me} cannot serve the request now. It redirects the client to {leader|}.";
+        why "{me} is still in the {phase|} phase. {me} redirects the client to {leader|}, the leader that it follows.";
     SERVE_AFTER_ACTIVATION = "serve-after-activation", "Zab, Phase 2, step f.2.2", safety(&["serve_before_activation"], "Initial History Complete"),
         "Until a quorum has adopted a new leader's initial history, no server delivers that history or serves clients. Otherwise, clients could see transactions that might still be lost.",
         ["before UPTODATE:", "  deliver nothing"];
@@ -376,13 +375,13 @@ rules! {
     ANSWER_SYNC = "answer-sync", "ZooKeeper, Leader.processSync", Switch::Fixed,
         "When the leader receives a SYNC, it waits until all the transactions that it has proposed so far are committed, and then replies.",
         ["leader, on SYNC from f:", "  wait until my last zxid is committed", "  reply to f"],
-        what "{me} will reply to {server} once all current proposals are committed.",
+        what "{me} will reply to {server}'s SYNC once {outstanding|} is committed. {me} replies to {ready|}'s SYNC at once, because no proposal is in flight.",
         why "{me} does not ask a quorum to confirm that it is still the leader.";
     SYNCED = "synced", "ZooKeeper, Leader.processSync", Switch::Fixed,
         "When a follower receives the reply to its SYNC, it has already received every COMMIT that the leader sent earlier. The follower can therefore serve the client's read.",
         ["follower, on the reply to SYNC:", "  serve the read"], line 1,
-        what "{me} learns that its sync is complete.",
-        why "Every COMMIT that {leader} sent before this reply has already arrived.";
+        what "{me} receives {leader}'s reply to its SYNC.",
+        why "The connection is FIFO, so every earlier COMMIT from {in_order|} has already arrived.";
     SESSIONS = "sessions", "Raft §8", safety(&["no_sessions"], "Single System Image"),
         "Each client gives its commands serial numbers. If a server has already applied a command with the same client ID and serial number, it returns the stored result instead of applying the command again. (In real ZooKeeper, clients must handle duplicate commands themselves.)",
         ["on delivering (client, number):", "  if number <= last number of client:", "    return the stored result"];

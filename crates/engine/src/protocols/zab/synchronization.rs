@@ -75,16 +75,22 @@ impl Zab {
             && let Some((best, promise)) = leading.promises().max_by_key(rank)
         {
             // The leader gives up any transaction of its own that the best history lacks.
+            let mut dropped = None;
             if best != self.me
                 && let Some(history) = &promise.history
             {
                 let own = &self.stable.history;
-                out.note_truncation(best, &ADOPT_HISTORY, own.lost_after(own.common_with(history)));
+                let kept = own.common_with(history);
+                dropped = Some(own.zxids(kept + 1, own.len()));
+                out.note_truncation(best, &ADOPT_HISTORY, own.lost_after(kept));
                 self.stable.history = history.clone();
             }
-            let current = promise.current_epoch;
+
             let last = self.stable.history.last();
-            out.cite(&ADOPT_HISTORY, facts![epoch, best, servers, current, last]);
+            let compares_epochs = out.enforces(&EPOCH_BEFORE_ZXID);
+            let current = compares_epochs.then_some(promise.current_epoch);
+            let highest = (!compares_epochs).then_some(last);
+            out.cite(&ADOPT_HISTORY, facts![epoch, best, dropped, servers, current, last, highest]);
         } else {
             // A ZooKeeper leader has rejected every follower with a more recent history, so its own
             // is the most recent one in the quorum. With the rule off, nothing guarantees that.
@@ -149,10 +155,13 @@ impl Zab {
         }
         let acks = leading.acknowledged.len();
         let needed = Zab::quorum(out);
-        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies = acks, needed]);
+        let is_prospective = leading.phase == Phase::Synchronization;
+        let copies = (is_prospective && acks < needed).then_some(acks);
+        let established = (!is_prospective).then_some(epoch);
+        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies, needed, established]);
 
         // A prospective leader becomes established if this ACK completes a quorum.
-        if leading.phase == Phase::Synchronization {
+        if is_prospective {
             self.try_to_activate(epoch, out);
             return;
         }
@@ -177,12 +186,16 @@ impl Zab {
         // Until a quorum has the initial history, a later leader could start without part of it.
         // Anything that this leader had delivered from that part would then be lost.
         let servers = leading.acknowledged;
-        if servers.len() < Zab::quorum(out) && out.enforces(&ACTIVATE) {
+        let has_quorum = servers.len() >= Zab::quorum(out);
+        if !has_quorum && out.enforces(&ACTIVATE) {
             return;
         }
         leading.phase = Phase::Broadcast;
+
         let size = out.cluster().founders().len();
-        out.cite(&ACTIVATE, facts![epoch, servers, copies = servers.len(), size]);
+        let copies = has_quorum.then_some(servers.len());
+        let needed = (!has_quorum).then_some(Zab::quorum(out));
+        out.cite(&ACTIVATE, facts![epoch, servers, copies, size, needed]);
 
         // The initial history is now committed. The leader delivers it before it proposes anything,
         // so that its own transactions build on those of earlier epochs (Primary Integrity).

@@ -30,6 +30,34 @@ impl Variable for Vote {
     }
 }
 
+/// The parts of a vote, in the order in which they are compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum VotePart {
+    Epoch,
+    Zxid,
+    ServerId,
+}
+
+impl Vote {
+    /// The first part in which two votes differ, which decides between them.
+    pub(super) fn deciding_part(&self, other: &Vote) -> VotePart {
+        match () {
+            () if self.epoch != other.epoch => VotePart::Epoch,
+            () if self.zxid != other.zxid => VotePart::Zxid,
+            () => VotePart::ServerId,
+        }
+    }
+
+    /// Says why one of two different votes beats the other.
+    pub(super) fn reason_against(&self, other: &Vote) -> &'static str {
+        match self.deciding_part(other) {
+            VotePart::Epoch => tr!("the higher epoch wins"),
+            VotePart::Zxid => tr!("the epochs tie, so the higher last zxid wins"),
+            VotePart::ServerId => tr!("the epochs and zxids tie, so the higher server ID wins"),
+        }
+    }
+}
+
 /// A server's state, as it tells others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ServerState {

@@ -32,11 +32,9 @@ impl Zab {
             return;
         }
 
-        let history = &mut self.stable.history;
-        let kept = history.index_up_to(zxid);
-        out.cite(&DROP_UNKNOWN, facts![dropped = history.zxids(kept + 1, history.len()), leader]);
-        out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
-        history.truncate(kept);
+        let kept = self.stable.history.index_up_to(zxid);
+        self.report_discarded(leader, kept, out);
+        self.stable.history.truncate(kept);
         self.delivered = self.delivered.min(kept);
         self.persist(out);
 

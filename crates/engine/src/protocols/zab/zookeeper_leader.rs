@@ -45,8 +45,9 @@ impl Zab {
     }
 
     /// Sends the first message of a follower's synchronization. The plan comes from looking up
-    /// `last`, the follower's last zxid, among the leader's `committed` transactions. The caller
-    /// then sends the transactions that the follower still lacks, and NEWLEADER.
+    /// `last`, the follower's last zxid, among the first `committed` transactions, which are
+    /// not committed yet if the leader is still prospective. The caller then sends the transactions
+    /// that the follower still lacks, and NEWLEADER.
     fn send_diff_trunc_or_snap(
         &self,
         follower: NodeId,
@@ -56,6 +57,10 @@ impl Zab {
         out: &mut Outbox<Self>,
     ) {
         let history = &self.stable.history;
+        let is_known = last == Zxid::ZERO || history.index_of(last).is_some();
+        let known = is_known.then_some(last);
+        let unknown = (!is_known).then_some(last);
+
         let message = match *plan {
             // The leader has the follower's last transaction. Two histories with the same zxid
             // agree up to that zxid, so the follower needs only the later transactions.
@@ -68,14 +73,17 @@ impl Zab {
             // The follower's history ends with transactions that the leader has not committed. If
             // it kept them, it could deliver transactions that no other server delivers.
             Plan::Trunc(last_kept, _) => {
-                out.cite(&SEND_TRUNC, facts![follower, last, kept = last_kept]);
+                out.cite(
+                    &SEND_TRUNC,
+                    facts![follower, kept = last_kept, unknown, outstanding = known],
+                );
                 ZabMessage::Trunc { zxid: last_kept }
             }
 
             // The leader's log does not reach back far enough, or the leader cannot be sure that
             // the follower has the zxid to truncate to. Replacing the whole state always works.
             Plan::Snap => {
-                out.cite(&SEND_SNAP, facts![follower, last]);
+                out.cite(&SEND_SNAP, facts![follower, old = known, unknown]);
                 let mut snapshot = history.clone();
                 snapshot.truncate(committed);
                 ZabMessage::Snap { history: snapshot }

@@ -68,7 +68,7 @@ rules! {
         "A client passes a barrier only when an exists request shows that the barrier znode is gone. The client does not pass just because its watch has fired, since the znode may only have been modified or may have been created again.",
         ["on an event: call exists again", "if NoNode: pass"],
         what "{me} passes the barrier.",
-        why "{path} does not exist.";
+        why "The server's reply says that {path} does not exist.";
 
     TAKE_BY_DELETING = "take-by-deleting", "ZooKeeper, DistributedQueue.java", Switch::Efficiency { costs: "two clients can take the same item" },
         "A client takes an item from a queue by deleting the item's znode, and only one client's delete request can succeed. If the reply to that request is lost, no client processes the item.",
