@@ -38,6 +38,8 @@ pub mod profile;
 #[doc(hidden)]
 pub mod questions;
 pub mod quorum_sizes;
+#[doc(hidden)]
+pub mod ranking;
 pub mod recovery;
 pub mod refusals;
 pub mod rule;

@@ -4,6 +4,7 @@ use super::scene::{MessageScene, Scene, message_scene};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Count;
+use crate::protocol::ranking::Ranking;
 use crate::protocol::rule::Rule;
 use crate::sim::world::World;
 
@@ -23,6 +24,9 @@ pub struct MomentScene {
     pub node: Option<usize>,
     /// The line below the headline. It may be empty.
     pub caption: String,
+    /// The comparison of two votes that decided it.
+    #[doc(hidden)]
+    pub ranking: Option<Ranking>,
     /// At its own step: the message that decided it, which has just been delivered.
     pub deciding: Option<MessageScene>,
     /// At its own step: the numbers of the messages that the step has sent.
@@ -43,6 +47,7 @@ impl MomentScene {
             rule: moment.rule,
             node: moment.node.map(NodeId::index),
             caption: moment.caption_at(world.steps()),
+            ranking: moment.ranking.clone(),
             deciding: deciding.map(|packet| message_scene(world, packet)),
             next: next.map(|packet| packet.number).collect(),
         })

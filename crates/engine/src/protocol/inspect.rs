@@ -275,6 +275,9 @@ pub struct NodeView {
     pub phases: Vec<PhaseView>,
     /// The index of the node that it votes for during a leader election.
     pub votes_for: Option<usize>,
+    /// Its latest vote, if the protocol's elections rank the candidates.
+    #[doc(hidden)]
+    pub vote: Option<super::ranking::VoteView>,
     /// Its log, in order; an index without an entry below the last one is a gap.
     pub log: Vec<LogCell>,
     /// The entries that it has received and holds only in memory, outside its log.
@@ -366,6 +369,7 @@ impl NodeView {
             card: Vec::new(),
             phases: Vec::new(),
             votes_for: None,
+            vote: None,
             log: Vec::new(),
             buffered: Vec::new(),
             uses_lease: false,

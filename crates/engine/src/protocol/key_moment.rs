@@ -7,6 +7,7 @@ use super::assertion::Assertion;
 use super::cluster::{Cluster, NodeId, NodeSet};
 use super::fact::{Citation, Fact, fill};
 use super::headline::{Claim, Count};
+use super::ranking::Ranking;
 use super::rule::Rule;
 use super::value::Value;
 
@@ -30,6 +31,9 @@ pub struct KeyMoment {
     pub facts: Vec<(&'static str, Value)>,
     /// The deciding count.
     pub count: Option<Count>,
+    /// The comparison of two votes that decided it.
+    #[doc(hidden)]
+    pub ranking: Option<Ranking>,
     /// False if playback goes on, as it does for the same moment at another node.
     pub holds: bool,
 }
@@ -200,6 +204,7 @@ fn moment(step: u64, rule: &'static Rule, headline: Phrase) -> KeyMoment {
         detail: None,
         facts: Vec::new(),
         count: None,
+        ranking: None,
         holds: true,
     }
 }
