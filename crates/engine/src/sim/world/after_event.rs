@@ -62,10 +62,9 @@ impl World {
     /// The current headline: its template and its facts. A recent consequence comes first, then a violated invariant, then
     /// a key moment, and then the protocol's own list.
     pub fn headline(&self) -> (&'static str, Claim) {
-        match self.headline_consequence() {
-            Some(noticed) => noticed.what.headline(self.cluster()),
-            None => self.key_moment().map_or_else(|| self.state_headline(), KeyMoment::claim),
-        }
+        let consequence = || Some(self.headline_consequence()?.what.headline(self.cluster()));
+        let news = self.key_moment().map(KeyMoment::claim).or_else(consequence);
+        news.unwrap_or_else(|| self.state_headline())
     }
 
     /// The world as an observer sees it between two events.

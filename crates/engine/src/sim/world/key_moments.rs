@@ -1,8 +1,10 @@
 //! Keeps the record of the latest key moment, and decides how long it holds the headline.
 
 use super::*;
+use crate::protocol::consequence::Consequence;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::value::Value;
+use crate::sim::consequences::Noticed;
 
 /// What a world that someone watches knows about its key moments.
 #[derive(Clone, Debug)]
@@ -32,6 +34,18 @@ impl KeyMoments {
     }
 }
 
+/// True if a moment is about this consequence of its step, so that it can take its place.
+fn describes(moment: &KeyMoment, consequence: &Noticed) -> bool {
+    let is_described = match &*consequence.what {
+        Consequence::Overwritten(it) => it.rule == moment.rule && !it.was_committed,
+        Consequence::SessionExpired { client, .. } => {
+            moment.fact("client").is_some_and(|it| it.to_string() == *client)
+        }
+        _ => false,
+    };
+    consequence.step == moment.step && is_described
+}
+
 impl World {
     /// Records key moments from now on. Random runs and searches do without them.
     #[doc(hidden)]
@@ -42,14 +56,15 @@ impl World {
     }
 
     /// The key moment that holds the headline. It does so until the user acts, the next one comes, or
-    /// the headline that it hides changes. A consequence or a violation goes before it.
+    /// the headline that it hides changes. A violation goes before it, and so does a consequence
+    /// that it does not describe.
     pub fn key_moment(&self) -> Option<&KeyMoment> {
         let moments = self.moments.as_ref()?;
         let Recorded { moment, hides, .. } = moments.latest.as_deref()?;
         if moment.step < moments.last_action
             || self.load.is_on()
             || !self.breaches.is_empty()
-            || self.headline_consequence().is_some()
+            || self.headline_consequence().is_some_and(|it| !describes(moment, it))
         {
             return None;
         }
