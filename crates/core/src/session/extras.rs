@@ -100,9 +100,11 @@ fn rivals(counts: &[Count], nodes: &[NodeScene]) -> Vec<Count> {
     let is_open = |count: &&Count| {
         let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_deref());
         let Some(own) = view.filter(|view| view.glyph == Glyph::Diamond) else { return false };
+        // Where the nodes rank the candidates, each counts for its own favorite, and none is a rival.
+        if own.vote.is_some() {
+            return false;
+        }
         let ends_it = |other: &NodeView| match count.kind {
-            // A ZAB server's epoch says nothing about its election.
-            CountKind::Votes if own.votes_for.is_some() => other.glyph == Glyph::Hexagon,
             CountKind::Votes => (other.epoch, other.leads) > (own.epoch, false),
             CountKind::Promises => other.leads && other.epoch > own.epoch,
             _ => true,

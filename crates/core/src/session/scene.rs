@@ -466,7 +466,11 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let moment = MomentScene::of(world);
     let count = claim.count.map(|count| match &moment {
         Some(moment) if moment.is_now => count,
-        Some(_) => moment::held(count, world.state_headline().1.count.iter().chain(&extras.counts)),
+        Some(_) => {
+            let running = world.state_headline().1.count;
+            let running = running.map(|it| extras.acknowledged(it, world, &nodes));
+            moment::held(count, running.iter().chain(&extras.counts))
+        }
         None => extras.acknowledged(count, world, &nodes),
     });
     Scene {

@@ -51,6 +51,7 @@ pub mod history;
 pub mod inspect;
 pub mod invariants;
 pub mod message;
+mod moments;
 pub mod node;
 pub mod options;
 mod profile;

@@ -78,7 +78,7 @@ impl Zab {
     }
 
     /// This server's vote, with its round and its state.
-    fn notification(&self) -> Notification {
+    pub(super) fn notification(&self) -> Notification {
         Notification { vote: self.vote, round: self.round, state: self.state() }
     }
 

@@ -1,131 +1,138 @@
 //! The headlines, in order of priority.
 
 use super::counts;
-use super::history::Transaction;
 use super::node::Zab;
 use super::state::{Leading, Phase, Role};
-use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<Zab>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
-    ("{leader} needs {followers}.", needs_followers),
-    ("{leader} needs {promises}.", needs_promises),
-    ("{leader} needs {answers}.", is_synchronizing),
+    ("{leader} is elected, and waits for followers.", waits_for_followers),
+    ("{leader} asks its followers to promise epoch {epoch}.", asks_for_promises),
+    ("{leader} has the promises for epoch {epoch}.", has_promises),
+    ("{leader} synchronizes its followers.", synchronizes),
+    ("{candidate} wins unless a better vote arrives.", waits_for_better_vote),
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
-    ("{entry} needs {acks} to commit.", is_on_its_way),
+    ("{entry} is not committed yet.", is_outstanding),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
-    ("{entry} is committed.", is_safe),
+    ("{entry} is committed.", is_committed),
     ("{leader} is the leader.", leads),
-    ("{candidate} has {have} of {all} votes.", has_votes),
+    ("The servers are voting for a leader.", are_voting),
     ("{old} is a stale leader.", is_deposed),
-    ("There is no leader.", otherwise),
+    ("There is no leader.", has_no_leader),
 ];
 
-/// The prospective leader of a new epoch, or the one with the most followers if there are several. It is ignored while the
-/// cluster has a working leader.
-fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(NodeId, &'a Leading)> {
+/// The prospective leader of a new epoch, or the one with the most followers if there are several.
+/// It is ignored while the cluster has a working leader.
+fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(&'a Zab, &'a Leading)> {
     if now.is_led() {
         return None;
     }
-    let leaders = now.running().filter_map(|(node, server)| match &server.role {
-        Role::Leading(leading) if leading.phase != Phase::Broadcast => Some((node, leading)),
+    let leaders = now.running().filter_map(|(_, server)| match &server.role {
+        Role::Leading(leading) if leading.phase != Phase::Broadcast => Some((server, leading)),
         _ => None,
     });
-    let most = leaders.max_by_key(|(node, _)| followers(now, *node).len());
+    let most = leaders.max_by_key(|(server, _)| counts::following(now, server).len());
     most.filter(|(_, leading)| leading.phase == wanted)
 }
 
-/// A leader's followers, including the leader itself.
-fn followers(now: &Moment<Zab>, leader: NodeId) -> NodeSet {
-    let follows = |server: &Zab| match &server.role {
-        Role::Following(following) => following.leader == leader,
-        Role::Leading(_) => server.me == leader,
-        Role::Looking(_) => false,
-    };
-    now.running().filter(|(_, server)| follows(server)).map(|(node, _)| node).collect()
+/// The facts of a headline about a prospective leader, with its tally.
+fn about_leader(now: &Moment<Zab>, leader: &Zab, count: Option<Count>) -> Option<Claim> {
+    let epoch = leader.stable.accepted_epoch;
+    Some(Claim { count, ..now.claim(facts![leader = leader.me, epoch])? })
 }
 
-fn needs_followers(now: &Moment<Zab>) -> Option<Claim> {
-    let (leader, leading) = prospective(now, Phase::Discovery)?;
-    if leading.epoch.is_some() {
+fn waits_for_followers(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, _) = prospective(now, Phase::Discovery).filter(|(_, it)| it.epoch.is_none())?;
+    let claim = about_leader(now, leader, counts::followers(now, leader));
+    asserting(claim, claims![is elected(leader)])
+}
+
+fn asks_for_promises(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, _) = prospective(now, Phase::Discovery)?;
+    let claim = about_leader(now, leader, counts::promises(now, leader));
+    asserting(claim, claims![is in_phase(leader, discovery)])
+}
+
+/// Discovery is over, and its count stays until a follower has received the leader's history.
+fn has_promises(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, leading) = prospective(now, Phase::Synchronization)?;
+    let has_history = |server: &Zab| match &server.role {
+        Role::Following(it) => it.leader == leader.me && it.phase > Phase::Discovery,
+        Role::Looking(_) | Role::Leading(_) => false,
+    };
+    let has_ack = !(leading.acknowledged - leader.me.into()).is_empty();
+    if has_ack || now.running().any(|(_, server)| has_history(server)) {
         return None;
     }
-    let (following, size) =
-        (super::discovery::present(&leading.cepochs), now.cluster().founders().len());
-    let needed = More::for_majority(following, size, "follower")?;
-    let all = followers(now, leader);
-    let name = now.cluster().name(leader);
-    let count = Count::toward(name, following, all, size, msg!("{n} needed to pick an epoch."))
-        .of_kind(CountKind::Followers, leader);
-    now.count(facts![leader, followers = needed], count.for_leader(leader))
+
+    let claim = about_leader(now, leader, counts::promises(now, leader));
+    asserting(claim, claims![is quorum_promised(epoch)])
 }
 
-fn needs_promises(now: &Moment<Zab>) -> Option<Claim> {
-    let (leader, leading) = prospective(now, Phase::Discovery)?;
-    let count = counts::promises(now, leader, leading)?;
-    let promises = More::for_majority(count.known, count.of, "promise")?;
-    now.count(facts![leader, promises], count)
+fn synchronizes(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, _) = prospective(now, Phase::Synchronization)?;
+    let claim = about_leader(now, leader, counts::synced(now, leader));
+    asserting(claim, claims![is in_phase(leader, synchronization)])
 }
 
-fn is_synchronizing(now: &Moment<Zab>) -> Option<Claim> {
-    let (leader, leading) = prospective(now, Phase::Synchronization)?;
-    let count = counts::synced(now, leader, leading)?;
-    let answers = More::for_majority(count.known, count.of, "acknowledgment")?;
-    now.count(facts![leader, answers], count)
+/// A server has a quorum of votes, and its finalize timer is running.
+fn waits_for_better_vote(now: &Moment<Zab>) -> Option<Claim> {
+    let is_finalizing = |it: &&Zab| matches!(&it.role, Role::Looking(it) if it.is_finalizing);
+    let servers = now.running().map(|(_, server)| server).filter(is_finalizing);
+    let server = servers.max_by_key(|server| server.vote).filter(|_| !now.is_led())?;
+
+    let claim = now.claim(facts![candidate = server.vote.leader])?;
+    let claim = Claim { count: counts::votes(now, server), ..claim };
+    asserting(Some(claim), claims![is quorum_voted(candidate)])
 }
 
-/// True if no transaction before this one has its command.
-fn is_new(leader: &Zab, index: u64, transaction: &Transaction) -> bool {
-    let before = (1..index).filter_map(|at| Some(&leader.stable.history.get(at)?.command));
-    is_news(&transaction.command, before)
+/// The tally of the server that has counted the most votes.
+fn most_votes(now: &Moment<Zab>) -> Option<Count> {
+    let all = now.running().filter_map(|(_, it)| Some((it.vote, counts::votes(now, it)?)));
+    all.max_by_key(|(vote, count)| (count.known.len(), *vote)).map(|(_, count)| count)
+}
+
+fn are_voting(now: &Moment<Zab>) -> Option<Claim> {
+    let count = most_votes(now).filter(|count| count.known.len() > 1)?;
+    Some(Claim { count: Some(count), ..Claim::default() })
+}
+
+fn has_no_leader(now: &Moment<Zab>) -> Option<Claim> {
+    Some(Claim { count: most_votes(now), ..Claim::default() })
+}
+
+/// True if the transaction at an index is a write, and not a retry of an earlier transaction.
+pub fn is_new(leader: &Zab, index: u64) -> bool {
+    let command = |at| Some(&leader.stable.history.get(at)?.command);
+    command(index).is_some_and(|it| is_news(it, (1..index).filter_map(command)))
+}
+
+/// The facts and the tally of a headline about one of the leader's transactions.
+fn about_transaction(now: &Moment<Zab>, leader: &Zab, index: u64) -> Option<Claim> {
+    let transaction = leader.stable.history.get(index)?;
+    let entry = Named(&transaction.command, msg!("Entry"), Some(index));
+    let claim = now.claim(facts![entry, zxid = transaction.zxid])?;
+    Some(Claim { count: counts::acks(now, leader, index), ..claim })
 }
 
 /// The first transaction that the leader has proposed and not committed.
-fn is_on_its_way(now: &Moment<Zab>) -> Option<Claim> {
+fn is_outstanding(now: &Moment<Zab>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let Role::Leading(leading) = &leader.role else { return None };
-    let mut open = leading.outstanding.iter().filter_map(|(index, acknowledged)| {
-        Some((*index, leader.stable.history.get(*index)?, *acknowledged))
-    });
-    let (index, transaction, heard) = open.find(|(at, it, _)| is_new(leader, *at, it))?;
-    let count = has_transaction(now, leader, (index, transaction), Some(heard))?.count?;
-    let entry = Named(&transaction.command, msg!("Entry"), Some(index));
-    let acks = count.missing("ACK")?;
-    now.count(facts![entry, acks], count)
-}
-
-/// The nodes that have a transaction of the leader's history on disk, and those among them that have acknowledged it.
-fn has_transaction(
-    now: &Moment<Zab>,
-    leader: &Zab,
-    (index, transaction): (u64, &Transaction),
-    heard: Option<NodeSet>,
-) -> Option<Claim> {
-    let holders = now.disks(|disk| disk.history.get(index) == Some(transaction));
-    let entry = Named(&transaction.command, msg!("Entry"), Some(index));
-    let (known, size) = (heard.unwrap_or(holders), now.cluster().founders().len());
-    let what = Named(&transaction.command, msg!("entry"), Some(index)).to_string();
-    let count = Count::toward(&what, known, holders, size, msg!("{n} needed to commit."));
-    now.count(facts![entry], count.of_entry(index).for_leader(leader.me))
+    let (index, _) = leading.outstanding.iter().find(|(index, _)| is_new(leader, *index))?;
+    asserting(about_transaction(now, leader, *index), claims![not committed(zxid)])
 }
 
 /// The last transaction that the leader has delivered, unless the leader's election is more recent.
-fn is_safe(now: &Moment<Zab>) -> Option<Claim> {
+fn is_committed(now: &Moment<Zab>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
-    let history = &leader.stable.history;
-    let mut delivered = (1..=leader.delivered).rev().filter_map(|at| Some((at, history.get(at)?)));
-    let last = delivered.find(|(at, it)| is_new(leader, *at, it))?;
-    let is_own = last.1.zxid.epoch == leader.stable.current_epoch;
-    has_transaction(now, leader, last, None).filter(|claim| is_own && is_held(claim))
-}
-
-/// The server that the most servers vote for or already follow.
-fn has_votes(now: &Moment<Zab>) -> Option<Claim> {
-    let all = now.running().map(|(node, _)| (node, counts::votes(now, node)));
-    let (candidate, count) = all.max_by_key(|(_, count)| count.known.len())?;
-    if count.known.len() < 2 { None } else { now.count(facts![candidate], count) }
+    let index = (1..=leader.delivered).rfind(|index| is_new(leader, *index))?;
+    let is_own = leader.stable.history.zxid(index).epoch == leader.stable.current_epoch;
+    let claim = about_transaction(now, leader, index).filter(|claim| is_own && is_held(claim));
+    asserting(claim, claims![is committed(zxid)])
 }

@@ -10,6 +10,7 @@ use crate::protocol::cluster::Cluster;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,
 };
+use crate::protocol::ranking::VoteView;
 use crate::protocol::value::{Value, parse_counter};
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::quorum::majority;
@@ -143,6 +144,13 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
             shown.phases = phases(leading, size, need);
         }
     }
+
+    // With an oracle, a server never starts a round of votes.
+    shown.vote = (server.round > 0).then(|| VoteView {
+        title: msg!("last zxid"),
+        rank: disk.history.last().to_string(),
+        candidate: server.vote.leader,
+    });
 
     shown.card = vec![
         format!("acceptedEpoch {}", disk.accepted_epoch),

@@ -15,10 +15,12 @@ use crate::protocol::given::Stated;
 use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
+use crate::protocol::rule::Rule;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
 
@@ -81,6 +83,7 @@ impl Protocol for Zab {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
     const QUESTIONS: Questions = super::questions::QUESTIONS;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
 
     type Message = ZabMessage;
     type Timer = ZabTimer;
@@ -266,6 +269,10 @@ impl Protocol for Zab {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
     }
 
     fn counts(now: &Moment<Self>) -> Vec<Count> {

@@ -50,6 +50,11 @@ impl Ghost {
         (1..).zip(self.delivered.iter()).map(|(index, it)| it.cell(index, true)).collect()
     }
 
+    /// True if any server has ever delivered this transaction.
+    pub(in crate::protocols::zab) fn is_delivered(&self, zxid: Zxid) -> bool {
+        self.delivered.index_of(zxid).is_some()
+    }
+
     /// The command first seen under a zxid.
     pub(super) fn broadcast(&self, zxid: Zxid) -> Option<&Command> {
         let position = usize::try_from(zxid.counter.checked_sub(1)?).ok()?;
