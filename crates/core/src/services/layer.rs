@@ -414,7 +414,12 @@ impl<S: Service> AnyProtocol for Layer<S> {
         let now = self.moment(ghost, witness, cuts);
         let lower = &ghost.read::<Ghosts<S>>().0;
         let own = S::HEADLINES.iter().find_map(|(says, holds)| Some((*says, holds(&now)?)));
-        own.unwrap_or_else(|| self.below().headline(lower, &Members(now.nodes), cuts))
+        let below = self.below().headline(lower, &Members(now.nodes), cuts);
+        let Some((says, claim)) = own else { return below };
+
+        // While the protocol is still counting toward a quorum, its tally goes with any headline.
+        let running = below.1.count.filter(|it| it.known.len() < it.needed());
+        (says, Claim { count: claim.count.or(running), ..claim })
     }
 
     fn key_rules(&self) -> Vec<&'static Rule> {

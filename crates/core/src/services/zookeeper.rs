@@ -26,6 +26,7 @@ pub(crate) mod handle;
 mod headlines;
 mod invariants;
 mod message;
+mod moments;
 pub(crate) mod parse;
 mod past;
 pub(super) mod profile;
@@ -39,7 +40,7 @@ mod walk;
 pub(crate) mod watches;
 mod znodes;
 
-use super::contract::{self, Headline, Nodes, Service};
+use super::contract::{self, Headline, Moment, Nodes, Service};
 use super::recipe::resource::{self, Resource};
 use super::recipe::{self as recipes, observer};
 use super::words::Parsed;
@@ -51,6 +52,7 @@ use crate::protocol::consequence::Consequence;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::options::{OptionKind, OptionSpec};
 use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
@@ -162,10 +164,19 @@ impl Service for ZooKeeper {
     const INVARIANTS: &'static [&'static [&'static Invariant]] =
         &[invariants::INVARIANTS, observer::INVARIANTS];
     const HEADLINES: &'static [Headline<Self>] = headlines::HEADLINES;
+    const KEY_RULES: &'static [&'static Rule] = moments::KEY_RULES;
 
     type Message = Message;
     type Timer = Timer;
     type Ghost = Ghost;
+
+    fn key_moment(
+        now: &Moment<Self>,
+        step: &LastStep,
+        below: Option<KeyMoment>,
+    ) -> Option<KeyMoment> {
+        moments::find(now, step, below)
+    }
 
     fn parse(_client: ClientId, words: &[&str]) -> Parsed<Payload> {
         match words {
