@@ -34,6 +34,7 @@ pub mod list;
 pub mod membership;
 pub mod options;
 pub mod outbox;
+pub mod phases;
 pub mod profile;
 #[doc(hidden)]
 pub mod questions;

@@ -62,6 +62,7 @@ static RAFT_PROFILE: Profile = Profile {
     title: "Your Raft",
     description: "Raft, running your own code.",
     roles: Raft::PROFILE.roles,
+    phases: Raft::PROFILE.phases,
     options: &[&CHECK_DISKS],
     extensions: &[&ELECTIONS],
     domains: &[("votedFor", Domain::Node), ("log", Domain::Entries(Numbering::Term))],

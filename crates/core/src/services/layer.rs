@@ -99,6 +99,7 @@ impl<S: Service> Layer<S> {
                 extensions: Vec::from_iter(lower.majority_extensions()).leak(),
                 domains: [own.domains, lower.domains].concat().leak(),
                 timers: [lower.timers, own.timers].concat().leak(),
+                phases: [own.phases, lower.phases].concat().leak(),
                 variables: Some(variables),
                 picture: own.picture.or(lower.picture),
                 words: own.words,

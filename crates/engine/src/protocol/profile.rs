@@ -8,6 +8,7 @@ use super::domain::Domain;
 use super::inspect::{Glyph, Vocabulary};
 use super::leadership::{Direction, Leadership};
 use super::options::{OptionKind, OptionSpec};
+use super::phases::MessagePhase;
 use super::quorum_sizes::READ_QUORUM;
 use super::rule::Rule;
 use super::service::Program;
@@ -85,6 +86,8 @@ pub struct Profile {
     pub variables: Option<Variables>,
     /// The messages that have a meaning in the picture.
     pub messages: Option<Messages>,
+    /// The phases of its messages. A kind of message that is not listed is a phase of its own.
+    pub phases: &'static [MessagePhase],
     /// The picture in its lab.
     pub picture: Option<Picture>,
     /// Its own wording of the sentences and labels that every lab has.
@@ -146,6 +149,7 @@ impl Profile {
         timers: &[],
         variables: None,
         messages: None,
+        phases: &[],
         picture: None,
         words: defaults::WORDS,
     };

@@ -5,6 +5,7 @@ use super::command::Error;
 use super::{REQUEST_TIMEOUT, RESOURCE, STRICT_RECONFIG_CHECK, design_choices, kubernetes};
 use crate::language::msg;
 use crate::protocol::domain::Domain;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Picture, Profile};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::{Contents, Variables};
@@ -52,9 +53,27 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("resume").labeled(msg!("Resume watch")),
     ],
     variables: Some(VARIABLES),
+    phases: PHASES,
     words: WORDS,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(
+        msg!("Forward"),
+        msg!("{sender} asks the leader"),
+        &["Propose", "ReadIndex", "LeaseRenew"],
+    ),
+    MessagePhase::new(
+        msg!("Forward reply"),
+        msg!("The leader replies"),
+        &["ReadIndexReply", "LeaseRenewReply"],
+    ),
+    MessagePhase::new(msg!("Watch"), msg!("Watchers receive the change"), &["Event"]),
+    MessagePhase::new(msg!("Cancel"), msg!("A watch ends"), &["Cancel"]),
+    MessagePhase::new(msg!("Write"), msg!("{sender} uses the resource"), &["Write"]),
+    MessagePhase::new(msg!("Removed"), msg!("A member learns of its removal"), &["Removed"]),
+];
 
 const VARIABLES: Variables = Variables {
     contents: &[

@@ -5,6 +5,7 @@ use super::command::Error;
 use super::{RESOURCE, SESSION_TIMEOUT, TICK, design_choices};
 use crate::language::msg;
 use crate::protocol::domain::Domain;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Picture, Profile};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::{Contents, Variables};
@@ -51,9 +52,29 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("work").labeled(msg!("Finish work")),
     ],
     variables: Some(VARIABLES),
+    phases: PHASES,
     words: WORDS,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Connect"), msg!("{sender} asks for a session"), &["Connect"]),
+    MessagePhase::new(msg!("Session"), msg!("Is the session valid?"), &["ConnectReply"]),
+    MessagePhase::new(msg!("Keep alive"), msg!("The session must not expire"), &["Ping", "Touch"]),
+    MessagePhase::new(msg!("Ping reply"), msg!("The server is still there"), &["PingReply"]),
+    MessagePhase::new(
+        msg!("Forward"),
+        msg!("{sender} asks the leader"),
+        &["Forward", "Revalidate"],
+    ),
+    MessagePhase::new(
+        msg!("Forward reply"),
+        msg!("The leader replies"),
+        &["SyncReply", "RevalidateReply"],
+    ),
+    MessagePhase::new(msg!("Watch"), msg!("A watch fires once"), &["Event"]),
+    MessagePhase::new(msg!("Write"), msg!("{sender} uses the resource"), &["Write"]),
+];
 
 const VARIABLES: Variables = Variables {
     contents: &[

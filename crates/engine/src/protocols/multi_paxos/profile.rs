@@ -4,13 +4,16 @@ use super::design_choices::DESIGN_CHOICES;
 use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, Variables};
 use crate::protocol::words::Words;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "multi-paxos",
@@ -55,6 +58,25 @@ pub(super) const PROFILE: Profile = Profile {
         acknowledging: &["Accepted"],
         ..Messages::NONE
     }),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Phase 1a"), msg!("One ballot for every slot"), &["Prepare"]),
+    MessagePhase::new(msg!("Phase 1b"), msg!("Acceptors report their values"), &["Promise"])
+        .deciding(CountKind::Promises, msg!("elected")),
+    MessagePhase::new(msg!("Phase 2a"), msg!("{sender} proposes for slot {index}"), &["Accept"])
+        .deciding_unseen(CountKind::Accepts, msg!("chosen")),
+    MessagePhase::new(msg!("Phase 2b"), msg!("Acceptors tell the leader"), &["Accepted"])
+        .deciding(CountKind::Accepts, msg!("learned")),
+    MessagePhase::new(msg!("Reject"), msg!("A higher ballot came first"), &["Nack"]),
+    MessagePhase::new(msg!("Commit"), msg!("{sender} tells the others"), &["Commit"]),
+    MessagePhase::new(msg!("Heartbeat"), msg!("{sender} shows that it is up"), &["Heartbeat"]),
+    MessagePhase::new(
+        msg!("Heartbeat reply"),
+        msg!("Does the ballot still stand?"),
+        &["HeartbeatReply"],
+    ),
+];

@@ -5,13 +5,16 @@ use super::node::*;
 use super::options::OPTIONS;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile, Transport, Workload};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, ProposalVariables, Variables};
 use crate::protocol::words::Words;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "paxos",
@@ -69,6 +72,18 @@ pub(super) const PROFILE: Profile = Profile {
         acknowledging: &["Accepted"],
         ..Messages::NONE
     }),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Phase 1a"), msg!("{sender} picks a proposal number"), &["Prepare"]),
+    MessagePhase::new(msg!("Phase 1b"), msg!("Acceptors report their values"), &["Promise"])
+        .deciding(CountKind::Promises, msg!("promised")),
+    MessagePhase::new(msg!("Phase 2a"), msg!("{sender} proposes a value"), &["Accept"])
+        .deciding_unseen(CountKind::Accepts, msg!("chosen")),
+    MessagePhase::new(msg!("Phase 2b"), msg!("Acceptors announce it"), &["Accepted"])
+        .deciding(CountKind::Accepts, msg!("learned")),
+    MessagePhase::new(msg!("Reject"), msg!("A higher number came first"), &["Nack"]),
+];

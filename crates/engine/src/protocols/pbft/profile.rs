@@ -4,8 +4,10 @@ use super::design_choices::DESIGN_CHOICES;
 use super::options::{CHECKPOINT_INTERVAL, STATUS_INTERVAL, VIEW_CHANGE_TIMEOUT};
 use super::rules::RULES;
 use crate::protocol::domain::Domain;
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
@@ -39,9 +41,35 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     variables: Some(Variables::NONE),
     messages: Some(Messages::NONE),
+    phases: PHASES,
     words: WORDS,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Request"), msg!("{sender} asks the primary"), &["Request"]),
+    MessagePhase::new(
+        msg!("Pre-prepare"),
+        msg!("{sender} gives it number {index}"),
+        &["PrePrepare"],
+    ),
+    MessagePhase::new(msg!("Prepare"), msg!("Did we all hear the same?"), &["Prepare"])
+        .deciding(CountKind::Prepares, msg!("prepared")),
+    MessagePhase::new(msg!("Commit"), msg!("Have enough of us prepared?"), &["Commit"])
+        .deciding(CountKind::Acknowledgments, msg!("committed")),
+    MessagePhase::new(msg!("Reply"), msg!("Execute and reply"), &["Reply"]),
+    MessagePhase::new(msg!("Forward"), msg!("Backups tell the primary"), &["Forward"]),
+    MessagePhase::new(
+        msg!("View change"),
+        msg!("Replicas report what they prepared"),
+        &["ViewChange"],
+    )
+    .deciding(CountKind::ViewChanges, msg!("new view")),
+    MessagePhase::new(msg!("New view"), msg!("{sender} proves that it is primary"), &["NewView"]),
+    MessagePhase::new(msg!("Checkpoint"), msg!("Do our states match?"), &["Checkpoint"]),
+    MessagePhase::new(msg!("Status"), msg!("What has a replica missed?"), &["Status"]),
+    MessagePhase::new(msg!("State transfer"), msg!("A replica catches up"), &["State"]),
+];
 
 /// PBFT elects no leader. The number of a view determines its primary.
 const WORDS: Words = Words {

@@ -4,8 +4,10 @@ use super::design_choices::DESIGN_CHOICES;
 use super::node::*;
 use super::rules::RULES;
 use crate::protocol::domain::Domain;
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile};
 use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
@@ -42,9 +44,19 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages::NONE),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Query"), msg!("{sender} asks for timestamps"), &["Query"]),
+    MessagePhase::new(msg!("Report"), msg!("Which version is the newest?"), &["QueryReply"])
+        .deciding(CountKind::Replies, msg!("quorum")),
+    MessagePhase::new(msg!("Store"), msg!("{sender} sends the newest version"), &["Store"]),
+    MessagePhase::new(msg!("Acknowledge"), msg!("Replicas keep the newer one"), &["StoreReply"])
+        .deciding(CountKind::Acknowledgments, msg!("complete")),
+];
 
 pub(super) const REFUSALS: Refusals = Refusals {
     options: &[

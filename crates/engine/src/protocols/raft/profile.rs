@@ -4,8 +4,10 @@ use super::design_choices::DESIGN_CHOICES;
 use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::{Leadership, Votes};
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::{Contents, Variables};
@@ -75,6 +77,34 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Request votes"), msg!("A candidate starts a term"), &["RequestVote"]),
+    MessagePhase::new(msg!("Vote"), msg!("One vote per node and term"), &["RequestVoteReply"])
+        .deciding(CountKind::Votes, msg!("elected")),
+    MessagePhase::new(msg!("Replicate"), msg!("{sender} sends its entries"), &["AppendEntries"]),
+    MessagePhase::new(msg!("Acknowledge"), msg!("Do the logs match?"), &["AppendEntriesReply"])
+        .deciding(CountKind::Replicas, msg!("committed")),
+    MessagePhase::new(msg!("Heartbeat"), msg!("{sender} shows that it is up"), &["AppendEntries"])
+        .for_heartbeats(),
+    MessagePhase::new(
+        msg!("Heartbeat reply"),
+        msg!("Do term and log still match?"),
+        &["AppendEntriesReply"],
+    )
+    .for_heartbeats()
+    .deciding(CountKind::Read, msg!("confirmed")),
+    MessagePhase::new(msg!("PreVote"), msg!("Could {sender} win an election?"), &["PreVote"]),
+    MessagePhase::new(msg!("PreVote reply"), msg!("No term changes yet"), &["PreVoteReply"]),
+    MessagePhase::new(msg!("Snapshot"), msg!("{sender} sends its state"), &["InstallSnapshot"]),
+    MessagePhase::new(
+        msg!("Snapshot reply"),
+        msg!("How much has arrived?"),
+        &["InstallSnapshotReply"],
+    ),
+    MessagePhase::new(msg!("Transfer"), msg!("{sender} hands over leadership"), &["TimeoutNow"]),
+];

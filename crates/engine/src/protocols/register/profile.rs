@@ -5,9 +5,11 @@ use super::rules::*;
 use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
 use crate::protocol::variables::{Contents, Variables};
 use crate::protocol::words::Words;
+use crate::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "register",
@@ -35,6 +37,10 @@ pub(super) const PROFILE: Profile = Profile {
         ..Variables::NONE
     }),
     messages: Some(Messages::NONE),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] =
+    &[MessagePhase::new(msg!("Replicate"), msg!("{sender} sends the write to all"), &["Write"])];

@@ -5,8 +5,10 @@ use super::host::{COORDINATORS, PARTICIPANTS};
 use super::inspect::DOMAINS;
 use super::options::*;
 use super::rules::RULES;
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
@@ -44,9 +46,23 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     variables: Some(Variables::NONE),
     messages: Some(Messages::NONE),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Prepare"), msg!("Can every participant commit?"), &["Prepare"]),
+    MessagePhase::new(msg!("Vote"), msg!("A yes vote is binding"), &["Vote"])
+        .deciding(CountKind::YesVotes, msg!("all voted yes")),
+    MessagePhase::new(
+        msg!("Decision"),
+        msg!("{sender} announces the outcome"),
+        &["Commit", "Abort"],
+    ),
+    MessagePhase::new(msg!("Acknowledge"), msg!("Participants confirm it"), &["Ack"]),
+    MessagePhase::new(msg!("Inquire"), msg!("What was the decision?"), &["DecisionRequest"]),
+];
 
 pub(super) const REFUSALS: Refusals = Refusals {
     options: &[

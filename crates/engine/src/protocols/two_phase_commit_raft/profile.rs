@@ -6,14 +6,15 @@ use crate::protocol::Protocol;
 use crate::protocol::cluster::MemberRole;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::Glyph;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::words::Words;
 use crate::protocols::raft::{self, Raft};
-use crate::protocols::two_phase_commit::host;
 use crate::protocols::two_phase_commit::inspect::DOMAINS;
 use crate::protocols::two_phase_commit::options::*;
+use crate::protocols::two_phase_commit::{TwoPhaseCommit, host};
 use crate::translation::msg;
 
 /// The size in a `cluster` line is that of the Raft group.
@@ -28,6 +29,17 @@ const ALL_DOMAINS: [(&str, Domain); DOMAINS.len() + 2] = {
         index += 1;
     }
     all[index] = ("log", Domain::Entries(Numbering::Term));
+    all
+};
+
+const COMMIT_PHASES: &[MessagePhase] = TwoPhaseCommit::PROFILE.phases;
+const RAFT_PHASES: &[MessagePhase] = Raft::PROFILE.phases;
+
+const ALL_PHASES: [MessagePhase; COMMIT_PHASES.len() + RAFT_PHASES.len()] = {
+    let mut all = [MessagePhase::REQUEST; COMMIT_PHASES.len() + RAFT_PHASES.len()];
+    let (commit, raft) = all.split_at_mut(COMMIT_PHASES.len());
+    commit.copy_from_slice(COMMIT_PHASES);
+    raft.copy_from_slice(RAFT_PHASES);
     all
 };
 
@@ -75,6 +87,7 @@ pub(super) const PROFILE: Profile = Profile {
     leadership: Raft::PROFILE.leadership,
     variables: Raft::PROFILE.variables,
     messages: Raft::PROFILE.messages,
+    phases: &ALL_PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };

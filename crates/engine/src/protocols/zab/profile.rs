@@ -4,8 +4,10 @@ use super::design_choices::DESIGN_CHOICES;
 use super::options::*;
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
+use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::Variables;
@@ -71,6 +73,43 @@ pub(super) const PROFILE: Profile = Profile {
         progress_field: Some("lastZxid"),
         ..Messages::NONE
     }),
+    phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN
 };
+
+const PHASES: &[MessagePhase] = &[
+    MessagePhase::new(msg!("Election"), msg!("Who has the newest log?"), &["Notification"])
+        .deciding(CountKind::Votes, msg!("elected")),
+    MessagePhase::new(
+        msg!("Discovery"),
+        msg!("Followers report their epochs"),
+        &["CEPOCH", "FOLLOWERINFO"],
+    ),
+    MessagePhase::new(
+        msg!("New epoch"),
+        msg!("{sender} picks a higher one"),
+        &["NEWEPOCH", "LEADERINFO"],
+    ),
+    MessagePhase::new(msg!("Promise"), msg!("Followers report their logs"), &["ACKEPOCH"])
+        .deciding(CountKind::Promises, msg!("promised")),
+    MessagePhase::new(
+        msg!("Catch up"),
+        msg!("{sender} repairs the logs"),
+        &["DIFF", "TRUNC", "SNAP"],
+    ),
+    MessagePhase::new(msg!("Synchronize"), msg!("{sender} proposes its history"), &["NEWLEADER"]),
+    MessagePhase::new(msg!("Adopt"), msg!("Followers persist that history"), &["ACKLD"])
+        .deciding(CountKind::Synced, msg!("leads")),
+    MessagePhase::new(
+        msg!("Activate"),
+        msg!("{sender} commits its history"),
+        &["COMMITLD", "UPTODATE"],
+    ),
+    MessagePhase::new(msg!("Propose"), msg!("{sender} assigns a zxid"), &["PROPOSE", "PROPOSAL"]),
+    MessagePhase::new(msg!("Acknowledge"), msg!("Followers persist it"), &["ACK"])
+        .deciding(CountKind::Replicas, msg!("committed")),
+    MessagePhase::new(msg!("Commit"), msg!("{sender} tells the followers"), &["COMMIT"]),
+    MessagePhase::new(msg!("Ping"), msg!("Is the connection alive?"), &["PING"]),
+    MessagePhase::new(msg!("Sync"), msg!("A read waits for the leader"), &["SYNC"]),
+];
