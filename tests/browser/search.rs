@@ -17,6 +17,24 @@ impl Page {
 }
 
 #[test]
+fn no_key_is_lost_while_the_search_opens() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/lab/raft").await?;
+        page.keys("/drop a ").await?;
+        page.until("the field", "document.querySelector('.sheet input')?.value === 'drop a '")
+            .await?;
+
+        // A busy page handles a key after the browser has finished with it, as it does with this one.
+        let key = "new KeyboardEvent('keydown', { key: 'm', bubbles: true })";
+        page.evaluate(&format!("document.body.dispatchEvent({key})")).await?;
+        page.keys("essage").await?;
+        page.until("the query", "document.querySelector('.sheet input').value === 'drop a message'")
+            .await
+    });
+}
+
+#[test]
 fn an_action_is_carried_out_here_or_in_a_lab_and_the_manual_is_found() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

@@ -347,27 +347,24 @@ impl Player {
         if !keys::is_single(name) && !matches!(name, " " | "Backspace" | "Enter") {
             return false;
         }
-        let is_searching = self.shown.sheet == Some(Sheet::Search);
-        if is_searching && browser::find(search::FIELD).is_some() {
-            // The browser types the key into the element that has the focus once this handler returns.
-            let is_letter = keys::is_single(name);
-            if is_letter {
-                browser::focus(search::FIELD);
-            }
-            return is_letter;
+
+        // Space and Enter still press a result or a button of the sheet.
+        let is_on_control = dom_events::element(event.target())
+            .is_some_and(|it| it.closest(".sheet, .later").is_ok_and(|it| it.is_some()));
+        let is_text = name != "Enter" && (name != " " || !is_on_control);
+        if self.shown.sheet == Some(Sheet::Search) && is_text {
+            event.prevent_default();
+            search::type_key(self.shell().search, name);
+            return true;
         }
+
         let is_coming = self.remote.chunks.borrow().is_loading()
-            && (self.shown.sheet.is_some() || self.page.awaits_typing());
-        if !is_coming {
-            return false;
+            && (self.shown.sheet.is_some() || self.page.awaits_typing())
+            && browser::find(search::FIELD).is_none();
+        if is_coming {
+            event.prevent_default();
         }
-        event.prevent_default();
-        match name {
-            "Backspace" if is_searching => drop(self.shell().search.pop()),
-            _ if is_searching && name != "Enter" => self.shell().search.push_str(name),
-            _ => {}
-        }
-        true
+        is_coming
     }
 
     fn key_action(&self, key: keys::Key) -> Option<UiAction> {

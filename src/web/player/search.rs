@@ -11,7 +11,7 @@ use crate::web::{browser, dom_events};
 use quorarium_core::language::tr;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 pub(super) const FIELD: &str = ".sheet input[type=search]";
@@ -39,6 +39,26 @@ pub fn search(query: &str, results: Option<Html>, events: Option<Html>) -> Html 
             { results.unwrap_or_default() }
             if !query.is_empty() { { events } }
         </div>
+    }
+}
+
+/// Types a key that has missed the field into the query. The browser cannot be left to do that,
+/// because a busy page may handle the key only after the browser has finished with it.
+pub(super) fn type_key(query: &mut String, key: &str) {
+    let field = browser::find(FIELD).and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
+    // The query of an action is trimmed, so only the field knows about a trailing space.
+    if let Some(field) = &field {
+        *query = field.value();
+    }
+
+    match key {
+        "Backspace" => drop(query.pop()),
+        _ => query.push_str(key),
+    }
+
+    if let Some(field) = field {
+        field.set_value(query);
+        browser::focus(FIELD);
     }
 }
 
