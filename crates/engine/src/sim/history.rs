@@ -191,6 +191,12 @@ impl History {
         self.branches.members(self.current)
     }
 
+    /// The steps of the current branch that are key moments at which playback holds, in order.
+    #[doc(hidden)]
+    pub fn key_moments(&self) -> Vec<u64> {
+        self.branches.key_moments(self.current)
+    }
+
     /// The colors of the terms, epochs or ballots on the current branch.
     #[doc(hidden)]
     pub fn palette(&self) -> Palette {
@@ -223,6 +229,14 @@ impl History {
         }
         let event = self.branches.replay_step(self.current, &mut self.world.clone(), false)?;
         Some(event.message?.number)
+    }
+
+    /// The world after the next step, if there is one. The history itself stays where it is.
+    #[doc(hidden)]
+    pub fn next_world(&self) -> Option<World> {
+        let mut world = self.world.clone();
+        self.branches.replay_step(self.current, &mut world, false)?;
+        Some(world)
     }
 
     /// Performs an action at the present step, and returns its event if it is one.
@@ -467,6 +481,9 @@ impl History {
         let branch = &mut self.branches.0[self.current];
         push_tightly(&mut branch.records, record);
         branch.note_members(&self.world);
+        if self.world.new_key_moment().is_some() {
+            branch.key_moments.extend(u32::try_from(event.step).ok());
+        }
         branch.palette.note(&self.world);
         if self.world.steps().is_multiple_of(CHECKPOINT_EVERY) {
             branch.checkpoints.push(self.world.clone());

@@ -90,6 +90,8 @@ pub struct Branch {
     pub(super) records: Vec<Record>,
     /// Each configuration, with the step at which it took effect.
     members: Vec<(u64, Configuration)>,
+    /// Its own steps that are key moments at which playback holds.
+    pub(super) key_moments: Vec<u32>,
     /// Its own annotations, in the order of their points.
     remarks: Vec<Annotation>,
     pub(super) palette: Palette,
@@ -99,7 +101,18 @@ impl Branch {
     pub(super) fn new(name: String, parent: Option<usize>, world: World, palette: Palette) -> Self {
         let (actions, records, remarks) = (Vec::new(), Vec::new(), Vec::new());
         let (members, checkpoints) = (Vec::new(), vec![world]);
-        Branch { name, parent, checkpoints, actions, records, members, remarks, palette }
+        let key_moments = Vec::new();
+        Branch {
+            name,
+            parent,
+            checkpoints,
+            actions,
+            records,
+            members,
+            key_moments,
+            remarks,
+            palette,
+        }
     }
 
     /// The step at which it forked from its parent. Its own records begin after that step.
@@ -234,6 +247,16 @@ impl Branches {
         }
         all.reverse();
         all
+    }
+
+    /// The steps of a branch that are key moments, including those that it shares with its ancestors.
+    pub fn key_moments(&self, index: usize) -> Vec<u64> {
+        let ancestry = self.ancestry(index).into_iter().rev();
+        let steps = ancestry.flat_map(|(index, shared)| {
+            let own = self.0[index].key_moments.iter().map(|step| u64::from(*step));
+            own.take_while(move |step| *step <= shared.step)
+        });
+        steps.collect()
     }
 
     /// The action with this number, counted from 0 at the set-up.

@@ -76,6 +76,13 @@ impl World {
         (moment.step == self.steps || is_unchanged()).then_some(moment)
     }
 
+    /// The key moment of the last step, if playback holds at it.
+    #[doc(hidden)]
+    pub fn new_key_moment(&self) -> Option<&KeyMoment> {
+        self.latest_key_moment().filter(|it| it.step == self.steps && it.holds)?;
+        self.key_moment()
+    }
+
     /// The latest key moment, even if it no longer holds the headline.
     #[doc(hidden)]
     pub fn latest_key_moment(&self) -> Option<&KeyMoment> {
