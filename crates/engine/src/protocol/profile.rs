@@ -92,6 +92,8 @@ pub struct Profile {
     pub picture: Option<Picture>,
     /// Its own wording of the sentences and labels that every lab has.
     pub words: Words,
+    /// What its lab is about, if that is more than writes and crashes. It gets a button in the bar.
+    pub main_action: Option<MainAction>,
 }
 
 impl Profile {
@@ -152,6 +154,7 @@ impl Profile {
         phases: &[],
         picture: None,
         words: defaults::WORDS,
+        main_action: None,
     };
 }
 
@@ -254,6 +257,16 @@ pub enum Picture {
     Store,
     /// A tree of znodes with the clients' recipes.
     Recipes,
+}
+
+/// An action that a lab's bar offers next to Write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MainAction {
+    /// A client reads from any node.
+    Read,
+    /// A node becomes Byzantine, and the user changes its next message.
+    Lie,
 }
 
 /// The transport of messages.

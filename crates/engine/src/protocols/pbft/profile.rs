@@ -8,7 +8,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Messages, Picture, Profile};
+use crate::protocol::profile::{MainAction, Messages, Picture, Profile};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::Variables;
@@ -43,6 +43,7 @@ pub(super) const PROFILE: Profile = Profile {
     messages: Some(Messages::NONE),
     phases: PHASES,
     words: WORDS,
+    main_action: Some(MainAction::Lie),
     ..Profile::PLAIN
 };
 
@@ -82,9 +83,6 @@ const WORDS: Words = Words {
     leads: msg!("{name} is primary"),
     leads_in: msg!("{name} is primary, {number}"),
     periods: msg!("Primaries: {primaries}"),
-    starts_election: msg!("{name} starts a view change to {epoch}."),
-    calls_election: msg!("{name} starts a view change."),
-    becomes_leader: msg!("{name} becomes the primary in {epoch}."),
     isolate: msg!("Isolate the primary"),
     outnumber: msg!("Primary in the minority"),
     write_target: msg!("A client write sets x at a primary."),

@@ -8,7 +8,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Messages, Picture, Profile};
+use crate::protocol::profile::{MainAction, Messages, Picture, Profile};
 use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
@@ -46,6 +46,7 @@ pub(super) const PROFILE: Profile = Profile {
     messages: Some(Messages::NONE),
     phases: PHASES,
     words: Words::USUAL,
+    main_action: Some(MainAction::Read),
     ..Profile::PLAIN
 };
 

@@ -6,7 +6,7 @@ use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
+use crate::protocol::profile::{Guarantee, MainAction, Messages, Picture, Profile, Transport};
 use crate::protocol::variables::{Contents, Variables};
 use crate::protocol::words::Words;
 use crate::translation::msg;
@@ -39,6 +39,7 @@ pub(super) const PROFILE: Profile = Profile {
     messages: Some(Messages::NONE),
     phases: PHASES,
     words: Words::USUAL,
+    main_action: Some(MainAction::Read),
     ..Profile::PLAIN
 };
 
