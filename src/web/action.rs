@@ -114,6 +114,8 @@ pub enum UiAction {
     Theme,
     /// Adds the node at this index to the side of a new partition, or removes it. `None` starts or stops choosing.
     ChooseSide(Option<u8>),
+    /// Makes the node at this index Byzantine, and offers the lies for its next message.
+    Lie(usize),
     /// Shows the reason why a disabled button does nothing.
     Refuse(String),
     /// A command of a lab's "Can this happen?" panel.
@@ -156,6 +158,7 @@ impl UiAction {
             ("notable", by) => UiAction::Notable(by.parse().ok()?),
             ("choose", "") => UiAction::ChooseSide(None),
             ("choose", place) => UiAction::ChooseSide(Some(place.parse().ok()?)),
+            ("lie", place) => UiAction::Lie(place.parse().ok()?),
             ("refuse", reason) => UiAction::Refuse(reason.to_string()),
             ("close", "") => UiAction::Close,
             ("view", view) => UiAction::View(View::parse(view)?),

@@ -12,7 +12,7 @@ const REAL_MS_A_SIMULATED: f64 = 12.0;
 const FRAME_MS_MAX: f64 = 100.0;
 
 /// Real milliseconds between steps for readers who prefer reduced motion.
-const STILL_MS: f64 = 1_500.0;
+pub(crate) const STILL_MS: f64 = 1_500.0;
 
 /// The playback speed, in quarters of normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -17,7 +17,9 @@ pub fn open() -> Result<LabState, String> {
 pub fn send_request(state: &mut LabState) {
     let session = state.run.session();
     let is_at_the_end = session.position() == session.last_step();
+    // A request would end the hold at a key moment.
     if state.playback.is_playing
+        && state.playback.hold().is_none()
         && is_at_the_end
         && start_cluster::request_if_due(state.run.session_mut())
     {

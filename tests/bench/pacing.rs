@@ -23,7 +23,7 @@ const WATCH: &str = "
             card.isTimed &&= !stacks;
             if (!keys.has(key) && open.delete(key) && card.isTimed) seen.messages.push(at - card.at);
         }
-        const text = document.querySelector('.brief .cite') ? '' : document.querySelector('.brief b')?.textContent ?? '';
+        const text = document.querySelector('.brief.playing b')?.textContent ?? '';
         if (text !== caption.text) {
             if (caption.text && text) seen.captions.push(at - caption.at);
             caption = { text, at };

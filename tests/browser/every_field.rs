@@ -37,7 +37,7 @@ const PAGES: [&str; 10] = [
 ];
 
 /// The actions that are not tried, because they only move a run, start a long job or leave the page.
-const NOT_TRIED: &str = "^(do|set-up|play|step|back|seek|end|theme|present|task|rules?|adversary\
+const NOT_TRIED: &str = "^(do|lie|set-up|play|step|back|seek|end|theme|present|task|rules?|adversary\
     |refuse|close|spacing|(lab|practice) copy|compare lab|practice review\
     |story (present|save)|explore (ask|search)|guide (lab|next)|fleet (preset|open)\
     |write (test|run|replay|save|open)|worksheet print)\\b";

@@ -95,7 +95,7 @@ pub const LABS: [Lab; 7] = [
     Lab {
         name: "raft",
         stands: "{F} becomes a candidate",
-        notable: &["becomes the leader", "is committed"],
+        notable: &["becomes the leader", "is committed", "wins term"],
         mutant: "majority",
         preset: Some(Preset { name: "figure-8", title: "Figure 8", remark: "must not commit" }),
         ..LED

@@ -432,6 +432,11 @@ impl Session {
     pub fn records(&self) -> Vec<&[Record]> {
         self.context.history.records()
     }
+    /// The steps of the current branch that are key moments at which playback holds, in order.
+    #[doc(hidden)]
+    pub fn key_moments(&self) -> Vec<u64> {
+        self.context.history.key_moments()
+    }
     /// The steps `from..=to` of the current branch, and the messages between their nodes.
     pub fn space_time(&self, from: u64, to: u64) -> SpaceTime {
         space_time::space_time(&self.context.history, from, to)

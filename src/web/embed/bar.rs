@@ -13,6 +13,8 @@ const OUT: &str = "M14 4h6v6M20 4l-9 9M17 14v6H4V7h6";
 /// What the bar shows of a run.
 pub struct Progress {
     pub is_playing: bool,
+    /// How much of a hold at a key moment is over, in thousandths.
+    pub hold: Option<u64>,
     pub timeline: Html,
     /// The position, in short form and as screen readers say it.
     pub position: (String, String),
@@ -24,8 +26,8 @@ pub fn bar(options: &Options, progress: Option<Progress>, own: Html, address: St
     html! {
         if options.controls != Controls::None {
             <footer class="bar">
-                if let Some(Progress { is_playing, timeline, position: (short, spoken) }) = progress {
-                    if is_full { { play_button("play", is_playing) } }
+                if let Some(Progress { is_playing, hold, timeline, position: (short, spoken) }) = progress {
+                    if is_full { { play_button("play", is_playing, hold) } }
                     { step_button("ib", false) }
                     { step_button("ib", true) }
                     if is_full && options.has(Panel::Timeline) { { timeline } } else { <span class="grow" /> }

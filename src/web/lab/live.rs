@@ -241,6 +241,7 @@ impl Playable for LiveLab {
             session: run.session(),
             branch: run.shown.branch(),
             is_replaying,
+            hold: playback.hold(),
             has_panel,
             is_reading: reader.is_reading(),
         })

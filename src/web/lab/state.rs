@@ -14,6 +14,7 @@ pub(super) mod console;
 pub mod explained;
 mod first_clicks;
 pub mod input;
+mod lying;
 pub mod playback;
 pub(crate) mod reader;
 pub(super) mod recording;
@@ -167,8 +168,11 @@ impl LabState {
 
         let was_playing = self.playback.is_playing;
         self.playback.tick(&mut self.run, at);
-        if was_playing && !self.playback.is_playing && self.run.session().is_full() {
-            self.sharing.notice = full_notice().to_string();
+        if was_playing && !self.playback.is_playing {
+            if self.run.session().is_full() {
+                self.sharing.notice = full_notice().to_string();
+            }
+            self.follow_liar();
         }
     }
 
@@ -180,13 +184,30 @@ impl LabState {
         crash::note_step(self.run.session().position() + 1);
         self.refusal.clear();
         // One step forward during a replay ends it at once.
-        if self.playback.end_replay(&mut self.run) && action == UiAction::StepBy(1) {
+        if self.ends_replay(&action)
+            && self.playback.end_replay(&mut self.run)
+            && action == UiAction::StepBy(1)
+        {
             return;
         }
         let Some(action) = input::resolve(self, action) else { return };
         match self.refusal_by_recording(&action) {
             Some(reason) => self.refusal = reason.to_string(),
             None => self.apply_resolved(action),
+        }
+    }
+
+    /// False for the actions with which the reader steers a replay, or asks about what it shows.
+    fn ends_replay(&self, action: &UiAction) -> bool {
+        let options = &self.view_options;
+        // The bars of embeds and slides show Play during a replay, so there the action must play.
+        let has_pause_button = options.can_present && !options.is_presenting;
+        match action {
+            UiAction::Speed(_) | UiAction::Faster(_) | UiAction::Source(_) => false,
+            UiAction::TogglePlay => !has_pause_button && !self.playback.is_touring(),
+            UiAction::Panel(_) => !has_pause_button,
+            UiAction::Close => options.panel.is_none(),
+            _ => true,
         }
     }
 
@@ -241,11 +262,18 @@ impl LabState {
                 run.earlier += EARLIER;
                 run.refresh(playback.is_playing);
             }
-            UiAction::Panel(panel) => options.toggle_panel(panel),
+            UiAction::Panel(panel) => {
+                options.toggle_panel(panel);
+                // The answer is about the key moment, which would be gone before it has been read.
+                if options.asks_why() && playback.is_running() && run.shown.scene.moment.is_some() {
+                    playback.toggle(run);
+                }
+            }
             UiAction::Quorum => options.shows_quorums = !options.shows_quorums,
             UiAction::ClientHistory => self.toggle_history(),
             UiAction::Source(rule) => options.toggle_source(rule),
             UiAction::Statement(text) => self.perform_line(&text),
+            UiAction::Lie(place) => self.lie(place),
             UiAction::SetUp(line) => self.set_up(line),
             UiAction::Reset => match run.session().restarted() {
                 Ok(session) => self.stash_and_open(session),
@@ -376,6 +404,7 @@ impl LabState {
         // A rejected action leaves the clock alone, unless it took some steps before it was rejected.
         if self.refusal.is_empty() || run.session().position() != position {
             playback.cut_to(run);
+            playback.resume_if_idle(run, changes(statement));
         }
         // If the leader rejects a command, the rejection is a step. It is also shown as an error, because playback would
         // soon move past it.

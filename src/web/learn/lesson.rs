@@ -313,6 +313,7 @@ impl Playable for LabLesson {
             appearance.highlights.focus = drawn.focus(state.run.session());
             state.asked_for = drawn.asked_for();
         }
+        state.playback.hides_captions = matches!(part.now.player.pending(), Pending::Question(_));
         self.figure.iter_mut().for_each(|it| it.update(state));
         let headline = part.now.drawn.headline(state.run.shown.fingerprint);
         appearance.headline = headline.filter(|_| !state.playback.is_playing).map(str::to_string);

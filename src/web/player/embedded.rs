@@ -98,6 +98,7 @@ fn admit(player: &mut Player, action: UiAction) -> Option<UiAction> {
             return Some(UiAction::Select(target));
         }
         UiAction::SetUp(_)
+        | UiAction::Lie(_)
         | UiAction::Letter(_)
         | UiAction::OpenRequest(_)
         | UiAction::Console(_)
@@ -294,6 +295,7 @@ pub(super) fn view(
     let own = page.steps().map(|_| page.controls()).unwrap_or_default();
     let progress = page.playhead().filter(|_| !is_reading).map(|it| Progress {
         is_playing: it.is_playing,
+        hold: page.steps().and_then(|it| it.hold),
         timeline: page.steps().and_then(|_| page.timeline()).unwrap_or_else(|| slider(&it)),
         position: (
             page.steps().map_or(it.clock.clone(), |_| format!("{} / {}", it.at, it.end)),

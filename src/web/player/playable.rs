@@ -308,6 +308,8 @@ pub struct Steps<'a> {
     pub branch: &'a str,
     /// True while steps that have already been taken are being animated.
     pub is_replaying: bool,
+    /// How much of a hold at a key moment is over, in thousandths.
+    pub hold: Option<u64>,
     /// True if a panel is open.
     pub has_panel: bool,
     /// True if the story reader's controls take the place of the playback controls.

@@ -26,7 +26,7 @@ pub(super) fn controls(presentation: &Presentation, is_playing: Option<bool>, ow
     html! {
         <div class="controls" role="group" aria-label={tr!("Presentation")}>
             { command(tr!("Previous (←)"), icon::BACK, Command::Previous) }
-            { is_playing.map(|is_playing| play_button("ib", is_playing)).unwrap_or_default() }
+            { is_playing.map(|is_playing| play_button("ib", is_playing, None)).unwrap_or_default() }
             { command(tr!("Next (→)"), icon::FORWARD, Command::Next) }
             <span class="rule" />
             { own }

@@ -44,14 +44,14 @@ impl Speeds {
 }
 
 /// The playback controls and the speed, followed by the page's own controls. `has_ends` adds buttons for the start and the
-/// end of the run.
-pub fn transport(is_playing: bool, has_ends: bool, speeds: &Speeds, own: Html) -> Html {
+/// end of the run. `play` is a [`play_button`].
+pub fn transport(play: Html, has_ends: bool, speeds: &Speeds, own: Html) -> Html {
     html! {
         <div class="transport">
             <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
                 if has_ends { { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") } }
                 { step_button("ib b", false) }
-                { play_button("play", is_playing) }
+                { play }
                 { step_button("ib b", true) }
                 if has_ends { { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") } }
             </div>
@@ -61,10 +61,18 @@ pub fn transport(is_playing: bool, has_ends: bool, speeds: &Speeds, own: Html) -
     }
 }
 
-pub fn play_button(class: &'static str, is_playing: bool) -> Html {
-    match is_playing {
-        true => button(class, tr!("Pause (Space)"), icon::PAUSE, "play"),
-        false => button(class, tr!("Play (Space)"), icon::PLAY, "play"),
+/// Play or Pause. During a hold at a key moment, a ring shows how many thousandths of it are over.
+pub fn play_button(class: &'static str, is_playing: bool, hold: Option<u64>) -> Html {
+    let name = if is_playing { tr!("Pause (Space)") } else { tr!("Play (Space)") };
+    html! {
+        <button type="button" {class} aria-label={name} title={name} data-do="play">
+            { icon(if is_playing { icon::PAUSE } else { icon::PLAY }) }
+            if let Some(share) = hold {
+                <svg class="hold-ring" viewBox="0 0 100 100" aria-hidden="true">
+                    <circle cx="50" cy="50" r="47" pathLength="1000" stroke-dasharray={format!("{share} 1000")} />
+                </svg>
+            }
+        </button>
     }
 }
 

@@ -87,7 +87,7 @@ impl Stage {
         let mut all = (self.beside)(scene, &layout, seen);
         let selected = seen.selected.and_then(Target::message);
         let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
-        let flights = Flights { trips: &at_rest(scene, look.clock), selected, shows_cards: true };
+        let flights = Flights { trips: &Trip::at_rest(scene), selected, shows_cards: true };
         all.extend(compose(scene, &layout, look, (&mut Board::default(), flights), (&all, &marks)));
         all
     }
@@ -95,8 +95,7 @@ impl Stage {
     /// The nodes, the links and the messages.
     pub fn shapes(&self, scene: &Scene, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let flights =
-            Flights { trips: &at_rest(scene, look.clock), selected: None, shows_cards: true };
+        let flights = Flights { trips: &Trip::at_rest(scene), selected: None, shows_cards: true };
         compose(scene, &layout, look, (&mut Board::default(), flights), (&[], &|_| Vec::new()))
     }
 
@@ -115,11 +114,6 @@ impl Stage {
         let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
         compose(scene, &layout, look, (board, flights), (beside, &marks))
     }
-}
-
-/// The messages of a scene, where a still picture shows them.
-fn at_rest(scene: &Scene, clock: Micros) -> Vec<Trip> {
-    scene.messages.iter().map(|it| Trip::at_rest(it, clock, scene.network_manual)).collect()
 }
 
 /// Draws the marks of consequences, given the shapes that they must keep off.

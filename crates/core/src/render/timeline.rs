@@ -4,6 +4,7 @@
 mod actions;
 mod branches;
 mod calls;
+mod key_moments;
 mod leaders;
 mod members;
 mod network;
@@ -130,7 +131,7 @@ pub fn of(
             is_low,
             ..leaders
         }
-        .draw_in(scene.words, width)
+        .draw_in(scene.words, &session.key_moments(), width)
     })
 }
 
@@ -142,7 +143,8 @@ pub fn of_bar(
     branches: &[BranchSummary],
     width: u32,
 ) -> Timeline {
-    with_leaders(session, scene, branches, &|leaders| leaders.single_lane(scene.words, width))
+    let moments = session.key_moments();
+    with_leaders(session, scene, branches, &|it| it.single_lane(scene.words, &moments, width))
 }
 
 /// Calls `draw` with the data that the lane of the leaders needs.
@@ -181,25 +183,26 @@ impl TimelineData<'_> {
         (1..).zip(self.records.iter().flat_map(|piece| piece.iter()))
     }
 
-    fn scale(&self, width: u32) -> Scale {
+    fn scale(&self, moments: &[u64], width: u32) -> Scale {
         let longest = self.branches.iter().map(|branch| branch.last_step).max();
         let records = self.records.iter().flat_map(|piece| piece.iter());
-        Scale::new(width, longest.unwrap_or_default(), records)
+        Scale::with_holds(width, longest.unwrap_or_default(), records, moments)
     }
 
     /// The whole picture at this width.
     pub fn draw(&self, width: u32) -> Timeline {
-        self.draw_in(&Words::USUAL, width)
+        self.draw_in(&Words::USUAL, &[], width)
     }
 
-    /// The same in a protocol's own words. They are not a field, because callers build this struct.
-    fn draw_in(&self, words: &Words, width: u32) -> Timeline {
+    /// The same in a protocol's own words, and with the steps of the key moments. They are not fields,
+    /// because callers build this struct.
+    fn draw_in(&self, words: &Words, moments: &[u64], width: u32) -> Timeline {
         if self.is_low || width < NARROW {
-            let mut timeline = self.single_lane(words, width);
+            let mut timeline = self.single_lane(words, moments, width);
             network::shade(self, &timeline.scale, HEIGHT.cast_signed() * 10, &mut timeline.shapes);
             return timeline;
         }
-        let scale = self.scale(width);
+        let scale = self.scale(moments, width);
         let mut shapes = leaders::shapes(self, words, &scale);
         if self.has_leaders {
             let at = Point::new(scale.left() - 140, LEADERS_TOP * 10 + 162);
@@ -223,15 +226,19 @@ impl TimelineData<'_> {
             let rows = branches::shapes(self.branches, &scale, width, bottom - 20, &mut shapes);
             bottom += i32::try_from(rows).unwrap_or_default() * 200;
         }
+        shapes.extend(key_moments::dots(moments, &scale));
         shapes.push(self.playhead(&scale, bottom / 10));
+        shapes.extend(key_moments::present(moments, self.step, &scale));
         Timeline { shapes, width, height: (bottom / 10).unsigned_abs(), track: HEIGHT, scale }
     }
 
-    fn single_lane(&self, words: &Words, width: u32) -> Timeline {
-        let scale = self.scale(width).without_titles(width);
+    fn single_lane(&self, words: &Words, moments: &[u64], width: u32) -> Timeline {
+        let scale = self.scale(moments, width).without_titles(width);
         let mut shapes = leaders::shapes(self, words, &scale);
         shapes.extend(branches::forks(self.branches, &scale));
+        shapes.extend(key_moments::dots(moments, &scale));
         shapes.push(self.playhead(&scale, HEIGHT.cast_signed()));
+        shapes.extend(key_moments::present(moments, self.step, &scale));
         Timeline { shapes, width, height: HEIGHT, track: HEIGHT, scale }
     }
 

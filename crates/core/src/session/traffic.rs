@@ -1,26 +1,29 @@
-//! The messages as a viewer sees them. A message moves by real time since its departure, and its delivery waits for it.
+//! The messages as a viewer sees them. A message travels to its waiting place by real time, and goes on
+//! to its receiver when it is its turn. Its delivery waits for it.
 //!
 //! Traffic only decides when the next step is taken, and never which step that is, so pacing cannot change a run. Real
 //! times are in microseconds.
 
+mod holds;
 mod trip;
 
 pub use trip::Trip;
 
 use super::Session;
-use super::scene::{MessageScene, Scene, message_scene};
+use super::scene::{MessageScene, Scene, message_scene, scene};
 use super::watching::{self, TRAVEL_MS};
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::sim::event::EventKind;
-use crate::sim::network::{LATENCY, Packet};
+use crate::sim::network::Packet;
 use crate::sim::world::World;
+use holds::Holds;
 
 /// The real time between two messages on one link.
-const LINK_SPACING: u64 = 350_000;
+const LINK_SPACING: u64 = 200_000;
 
 /// The longest that a message waits for its turn to leave.
-const WAIT_MAX: u64 = 1_050_000;
+const WAIT_MAX: u64 = 600_000;
 
 /// An idle period of at least this length is long enough to watch the timers run.
 const VISIBLE_GAP: Micros = Micros::from_millis(10);
@@ -45,6 +48,11 @@ impl Tempo {
     pub fn shows_cards(self) -> bool {
         self.quarters < 64
     }
+
+    /// False from 4× on, where playback waits neither at key moments nor for headlines.
+    fn has_holds(self) -> bool {
+        self.quarters < 16
+    }
 }
 
 /// The messages on the screen, and the time until the next step.
@@ -60,9 +68,24 @@ pub struct Traffic {
     gap: (u64, u64),
     /// True while the cluster is healthy and has nothing to show but heartbeats.
     is_calm: bool,
+    holds: Holds,
+    /// The tempo of the last frame, or `None` while playback is paused.
+    tempo: Option<Tempo>,
+    /// True once it is known whether the next step changes the tally or the headline.
+    has_looked_ahead: bool,
 }
 
 impl Traffic {
+    /// Forgets the messages, because the run has jumped. The viewer still knows the same key moments.
+    pub fn clear(&mut self) {
+        *self = Traffic { holds: std::mem::take(&mut self.holds), ..Traffic::default() };
+    }
+
+    /// How much of the hold at a key moment is over, in thousandths, while playback holds.
+    pub fn hold(&self) -> Option<u64> {
+        self.holds.progress()
+    }
+
     /// The messages on the screen, in order of number. Some may already have been delivered or lost.
     pub fn trips(&self) -> &[Trip] {
         &self.trips
@@ -83,24 +106,39 @@ impl Traffic {
     /// Catches up with a session that has taken a step or performed an action. Returns false if it has done neither.
     pub fn follow(&mut self, session: &Session) -> bool {
         let world = session.world();
-        let place = Some((world.steps(), world.actions()));
-        if std::mem::replace(&mut self.followed, place) == place {
-            return false;
+        let before = self.followed.replace((world.steps(), world.actions()));
+        let has_moved = before != self.followed;
+        if has_moved {
+            self.holds.end();
+            let is_new_step = before.is_none_or(|(step, _)| step != world.steps());
+            if is_new_step && self.tempo.is_none_or(Tempo::has_holds) {
+                self.holds.begin_at(world);
+            }
+
+            self.follow_trips(session);
+            self.add_new_trips(world);
+            self.plan(session);
         }
+
+        // Looking ahead takes a step in a copy of the world, which a seek and fast playback do without.
+        if !self.has_looked_ahead && self.tempo.is_some_and(Tempo::has_holds) {
+            self.look_ahead(session);
+        }
+        has_moved
+    }
+
+    /// Records which messages have arrived or were lost.
+    fn follow_trips(&mut self, session: &Session) {
+        let world = session.world();
         let is_delivery =
             session.record(world.steps()).is_some_and(|it| it.kind == EventKind::Deliver);
+
         for trip in &mut self.trips {
-            let packet = find(world.in_flight(), trip);
-            trip.follow(
-                packet,
-                world,
-                (self.next_arrival == Some(trip.message.number), is_delivery),
-            );
+            let was_next = self.next_arrival == Some(trip.message.number);
+            trip.is_docked = false;
+            trip.follow(find(world.in_flight(), trip), world, (was_next, is_delivery));
         }
         self.trips.retain(Trip::is_on_screen);
-        self.add_new_trips(world);
-        self.plan(session);
-        true
     }
 
     /// Adds the messages that have been sent since the last call.
@@ -110,8 +148,11 @@ impl Traffic {
         if new.is_empty() {
             return;
         }
-        let (latency, mut telling) = (world.settings().range(&LATENCY), None);
+
         let is_healthy = is_healthy(world);
+        let docks = self.hold().is_some() && world.new_key_moment().is_some();
+        // Finding the heartbeats that have an effect runs the world far ahead, and trails all look alike.
+        let mut telling = self.tempo.is_some_and(|it| !it.shows_cards()).then(Vec::new);
         for packet in new {
             let message = message_scene(world, packet);
             let seems_routine =
@@ -121,34 +162,48 @@ impl Traffic {
                 && !telling
                     .get_or_insert_with(|| world.telling_flights().0)
                     .contains(&(packet.sent, packet.due));
-            let travel = match seems_routine {
-                true => TRAVEL_MS,
-                false => watching::travel(packet.due.saturating_sub(packet.sent), &latency),
-            };
-            let mut trip = Trip::new(message, travel, is_routine);
+
+            let mut trip = Trip::new(message, is_routine);
+            trip.is_docked = docks && packet.sent_in == world.steps() && !world.network_manual();
             trip.follow(Some(packet), world, (false, false));
             if is_routine {
                 trip.share_link(&self.trips, is_healthy);
             } else if !seems_routine {
-                trip.wait = self.time_until_turn(&trip);
+                trip.wait = self.time_until_departure(&trip);
             }
             self.trips.push(trip);
         }
     }
 
-    /// The real time at normal speed until a message leaves.
-    fn time_until_turn(&self, trip: &Trip) -> u64 {
+    /// The real time at normal speed until a message leaves. It keeps its distance from the message
+    /// ahead of it, and does not leave before its cause has touched its sender.
+    fn time_until_departure(&self, trip: &Trip) -> u64 {
         let ahead = self.trips.iter().rfind(|it| it.has_link_of(trip));
         let behind = ahead.map_or(0, |ahead| ahead.time_until_ahead_by(LINK_SPACING));
-        // A request lets the late replies of the last round arrive first, so that the two waves do not cross.
-        let is_late_reply = |it: &&Trip| {
-            it.is_telling()
-                && it.message.is_reply
-                && !trip.message.is_reply
-                && it.message.to == trip.message.from
-        };
-        let late = self.trips.iter().filter(is_late_reply).map(|it| it.time_left(Tempo::new(4)));
-        late.max().unwrap_or_default().max(behind).min(WAIT_MAX)
+        let cause = self.trips.iter().find(|it| Some(it.message.number) == self.next_arrival);
+        let landing = cause.filter(|it| !it.is_in_flight()).map_or(0, Trip::time_until_landing);
+
+        behind.max(landing).min(WAIT_MAX)
+    }
+
+    /// Finds out whether the next step changes the tally, or replaces a headline that is still being read.
+    fn look_ahead(&mut self, session: &Session) {
+        self.has_looked_ahead = true;
+        let world = session.world();
+        let is_being_read = self.holds.show_headline(world);
+        let is_next = |it: &&mut Trip| Some(it.message.number) == self.next_arrival;
+        let arriving = self.trips.iter_mut().find(is_next).filter(|it| it.is_telling());
+        if !is_being_read && arriving.is_none() {
+            return;
+        }
+
+        let Some(next) = session.context.history.next_world() else { return };
+        self.holds.expect_headline(&next);
+        if let Some(trip) = arriving {
+            let tally =
+                |world: &World| scene(world, false).count.map(|it| (it.owner, it.what, it.known));
+            trip.is_counted = next.new_key_moment().is_some() || tally(world) != tally(&next);
+        }
     }
 
     /// Works out how long the time until the next step lasts on the screen.
@@ -156,6 +211,7 @@ impl Traffic {
         let world = session.world();
         let idle = session.next_due().unwrap_or_default().saturating_sub(world.now());
         let is_by_hand = session.record(world.steps() + 1).is_some_and(|it| it.by_hand);
+        self.has_looked_ahead = false;
         self.next_arrival = session.context.history.next_arrival();
         for trip in self.trips.iter_mut().filter(|it| Some(it.message.number) == self.next_arrival)
         {
@@ -173,21 +229,49 @@ impl Traffic {
         self.gap = (if is_watched { gap.max(TRAVEL_MS) } else { gap } * 1_000, gap * 1_000);
     }
 
-    /// The real time until the next step may be taken.
-    pub fn time_left(&self, tempo: Tempo) -> u64 {
+    /// The message that the next step waits for.
+    fn awaited(&self, tempo: Tempo) -> Option<&Trip> {
         let follows_heartbeats = self.is_calm && !tempo.skips_heartbeats;
-        let awaited = self.trips.iter().filter(|trip| {
-            Some(trip.message.number) == self.next_arrival && trip.holds_clock(follows_heartbeats)
-        });
-        let gap = if tempo.skips_heartbeats { self.gap.1 } else { self.gap.0 };
-        awaited.map(|trip| trip.time_left(tempo)).fold(gap * 4 / tempo.quarters, u64::max)
+        let next = self.trips.iter().find(|trip| Some(trip.message.number) == self.next_arrival);
+        next.filter(|trip| trip.holds_clock(follows_heartbeats))
     }
 
-    /// Lets real time pass.
+    /// The real time at normal speed until the next message may leave its waiting place, or until the
+    /// next step if that waits for no message.
+    fn time_until_turn(&self, tempo: Tempo) -> u64 {
+        let gap = if tempo.skips_heartbeats { self.gap.1 } else { self.gap.0 };
+        let arrival = self.awaited(tempo).map_or(0, Trip::time_of_arrival);
+        gap.max(self.holds.reading_time().saturating_sub(arrival))
+    }
+
+    /// The real time until the next step may be taken.
+    pub fn time_left(&self, tempo: Tempo) -> u64 {
+        let turn = self.time_until_turn(tempo);
+        let left = self.awaited(tempo).map_or(turn, |trip| trip.time_until_step(turn));
+        ((self.holds.time_left() + left) * 4).div_ceil(tempo.quarters)
+    }
+
+    /// Lets real time pass. During a hold, the clock stands still, and no message gets its turn.
     pub fn pass(&mut self, passed: u64, tempo: Tempo) {
+        self.tempo = Some(tempo);
+        if !tempo.has_holds() {
+            self.holds.end();
+        }
+
         let watched = (passed * tempo.quarters).div_ceil(4);
-        self.gap = (self.gap.0.saturating_sub(watched), self.gap.1.saturating_sub(watched));
-        self.trips.iter_mut().for_each(|trip| trip.pass(passed, tempo));
+        let is_holding = self.hold().is_some();
+        let turn = self.time_until_turn(tempo);
+        self.holds.pass(watched);
+        if !is_holding {
+            self.gap = (self.gap.0.saturating_sub(watched), self.gap.1.saturating_sub(watched));
+        }
+
+        let stays_docked = self.hold().is_some();
+        for trip in &mut self.trips {
+            let is_next = !is_holding && Some(trip.message.number) == self.next_arrival;
+            trip.pass(watched, is_next.then_some(turn));
+            trip.is_docked &= stays_docked;
+        }
         self.trips.retain(Trip::is_on_screen);
     }
 
@@ -196,22 +280,26 @@ impl Traffic {
         self.trips.iter_mut().for_each(Trip::begin_frame);
     }
 
-    /// Pauses at this simulated time: exactly the messages that are in flight stay on the screen.
-    pub fn pause(&mut self, clock: Micros) {
+    /// Pauses, which ends a hold. Exactly the messages that are in flight stay on the screen.
+    pub fn pause(&mut self) {
+        self.tempo = None;
+        self.has_looked_ahead = false;
+        self.holds.end();
+
         self.trips.retain(Trip::is_in_flight);
-        self.trips.iter_mut().for_each(|trip| trip.show(clock));
+        self.trips.iter_mut().for_each(Trip::show);
     }
 
-    /// Moves the messages toward their places at a simulated time, by `share` thousandths of the remaining distance. Going
-    /// forward, the next message to arrive moves toward its receiver.
-    pub fn glide(&mut self, clock: Micros, is_forward: bool, share: u64) {
+    /// Moves the messages toward their waiting places, by `share` thousandths of the remaining distance.
+    /// Going forward, the next message to arrive moves toward its receiver.
+    pub fn glide(&mut self, is_forward: bool, share: u64) {
         for trip in &mut self.trips {
             let arrives = is_forward && Some(trip.message.number) == self.next_arrival;
-            trip.glide(clock, (is_forward, arrives), share);
+            trip.glide(is_forward, arrives, share);
         }
     }
 
-    /// Puts all messages in the middle of their links, for readers who prefer reduced motion.
+    /// Puts all messages at their waiting places, for readers who prefer reduced motion.
     pub fn stand_still(&mut self) {
         self.trips.retain(Trip::is_in_flight);
         self.trips.iter_mut().for_each(Trip::stand_still);

@@ -7,17 +7,27 @@ use super::Session;
 use crate::protocol::time::Micros;
 use crate::sim::event::EventKind;
 use crate::sim::history::Record;
-use std::ops::RangeInclusive;
 
 pub use crate::deprecated::watching::*;
 
-/// How long a message travels if it has the network's shortest latency, in real milliseconds. With the longest latency, it
-/// travels twice as long. Other things that the reader must be able to follow last this long too.
+/// How long a message travels to its waiting place, in real milliseconds. Other things that the reader
+/// must be able to follow last this long too.
 #[doc(hidden)]
 pub const TRAVEL_MS: u64 = 600;
 
-/// How long a message travels if all messages have the same latency, in real milliseconds.
-const EVEN_TRAVEL_MS: u64 = 800;
+/// How long a message takes from its waiting place to its receiver, in real milliseconds. The next
+/// arrival begins when this one is half over.
+pub(super) const ARRIVAL_MS: u64 = 200;
+
+/// The same for an arrival that changes the tally. No other arrival overlaps it.
+pub(super) const COUNTED_ARRIVAL_MS: u64 = 350;
+
+/// How long playback holds at a key moment, and at one of a familiar kind, in real milliseconds.
+pub(super) const HOLD_MS: u64 = 2_500;
+pub(super) const SHORT_HOLD_MS: u64 = 1_200;
+
+/// The shortest time that a headline stays, in real milliseconds.
+pub(super) const HEADLINE_MS: u64 = 1_000;
 
 /// The simulated milliseconds that pass in one real second while the cluster is idle.
 const IDLE_SPEED: u64 = 150;
@@ -28,52 +38,52 @@ const IDLE_MS_MAX: u64 = 2_000;
 /// The shortest latency of the default network.
 pub const LATENCY: Micros = Micros(500);
 
-/// How long to show a message that takes `length` on a network with this latency, in real milliseconds.
-pub(crate) fn travel(length: Micros, latency: &RangeInclusive<Micros>) -> u64 {
-    let spread = latency.end().saturating_sub(*latency.start()).0;
-    let beyond = length.saturating_sub(*latency.start()).0.min(spread);
-    beyond.saturating_mul(TRAVEL_MS).checked_div(spread).map_or(EVEN_TRAVEL_MS, |it| TRAVEL_MS + it)
-}
-
 /// How long to show an idle period, in real milliseconds.
 pub fn silence(length: Micros) -> u64 {
     (length.0 / IDLE_SPEED).min(IDLE_MS_MAX)
 }
 
-/// About how long a recorded step is shown, given the simulated time since the step before it, in real milliseconds. The
-/// messages of a wave travel together, so each delivery adds only the time since the last one.
-pub(crate) fn step(record: &Record, length: Micros) -> u64 {
-    match record.kind {
-        _ if record.by_hand => TRAVEL_MS,
-        EventKind::Deliver if record.changed => {
-            (length.0.saturating_mul(TRAVEL_MS) / LATENCY.0).min(2 * TRAVEL_MS).max(silence(length))
-        }
-        _ => silence(length),
+/// About how many real milliseconds pass until each step is shown, from step 0 on. Playback `holds`
+/// after some steps, and every step takes at `least` this long.
+pub(crate) fn timetable<'r>(
+    records: impl Iterator<Item = &'r Record>,
+    holds: &[u64],
+    least: u64,
+) -> Vec<u64> {
+    let mut holds = holds.iter().peekable();
+    // When the messages of each step leave, which is after its hold.
+    let mut departures = vec![0];
+    let mut shown = vec![0];
+    let mut time = Micros::ZERO;
+
+    for (step, record) in (1..).zip(records) {
+        let before = departures.last().copied().unwrap_or_default();
+        let due = before + silence(record.time.saturating_sub(time));
+        let at = match record.kind {
+            _ if record.by_hand => due.max(before + TRAVEL_MS),
+            // The messages of a wave travel together, so only the first of them is waited for.
+            EventKind::Deliver if record.changed => {
+                let sent = departures.get(record.cause as usize).copied().unwrap_or(before);
+                due.max(sent + TRAVEL_MS) + ARRIVAL_MS
+            }
+            _ => due.max(before + least),
+        };
+
+        time = record.time;
+        shown.push(at);
+        departures.push(at + holds.next_if_eq(&&step).map_or(0, |_| SHORT_HOLD_MS));
     }
+    shown
 }
 
-/// The step, no earlier than `from`, from which it takes about `budget` real milliseconds to watch the run up to its current step.
+/// The step, no earlier than `from`, from which it takes about `budget` real milliseconds to watch the
+/// run up to its current step. The holds at key moments are not counted.
 #[doc(hidden)]
 pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
-    let (mut start, mut spent) = (session.position(), 0);
-    while start > from && spent < budget {
-        let before = session.record(start - 1).map(|it| it.time).unwrap_or_default();
-        spent +=
-            session.record(start).map_or(0, |it| step(&it, it.time.saturating_sub(before))).max(1);
-        start -= 1;
-    }
-    start
-}
+    let records = session.records().into_iter().flatten().take(session.position() as usize);
+    let shown = timetable(records, &[], 1);
+    let start = shown.last().copied().unwrap_or_default().saturating_sub(budget);
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn travel_time_follows_the_latency_within_its_limits() {
-        let usual = Micros(500)..=Micros(1_500);
-        let shown = [0, 500, 1_000, 1_500, 90_000].map(|length| travel(Micros(length), &usual));
-        assert_eq!(shown, [600, 600, 900, 1_200, 1_200]);
-        assert_eq!(travel(Micros(7), &(Micros(7)..=Micros(7))), 800);
-    }
+    let step = shown.partition_point(|at| *at <= start).saturating_sub(1);
+    (step as u64).max(from)
 }

@@ -25,12 +25,6 @@ pub struct Words {
     pub leads_in: &'static str,
     /// The bands of a comparison, for a screen reader.
     pub periods: &'static str,
-    /// The caption when a node starts to replace the leader in a new epoch.
-    pub starts_election: &'static str,
-    /// The same if its epoch stays as it is.
-    pub calls_election: &'static str,
-    /// The caption when a node starts to lead.
-    pub becomes_leader: &'static str,
     /// The button that isolates the leader.
     pub isolate: &'static str,
     /// The button that leaves the leader in a minority.
@@ -67,9 +61,6 @@ impl Words {
         leads: msg!("{name} leads"),
         leads_in: msg!("{name} leads, {number}"),
         periods: msg!("Leaders: {leaders}"),
-        starts_election: msg!("{name} starts an election for {epoch}."),
-        calls_election: msg!("{name} calls for an election."),
-        becomes_leader: msg!("{name} becomes the leader in {epoch}."),
         isolate: msg!("Isolate the leader"),
         outnumber: msg!("Leader in the minority"),
         write_target: msg!("A client write sets x at a leader."),

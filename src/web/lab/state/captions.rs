@@ -1,74 +1,41 @@
-//! The captions during playback. Only key events get one, and each stays long enough to read.
+//! The caption during playback, and what a screen reader says about it. The caption is that of the key
+//! moment, or else describes the last action.
 
 use super::run::LabRun;
-use quorarium_core::language::{fill_in, lookup, tr};
-use quorarium_core::protocol::command::in_sentence;
-use quorarium_core::protocol::fact::fill;
-use quorarium_core::protocol::inspect::{Glyph, NodeView};
-use quorarium_core::render::node::shortened;
+use quorarium_core::language::tr;
 use quorarium_core::session::scene::Scene;
 use quorarium_core::sim::event::EventKind;
 use quorarium_core::sim::trace::TraceLine;
-use std::rc::Rc;
 
-/// The shortest time that a caption stays, and the time for each of its words, in real milliseconds.
+/// The shortest time that it takes to read a text, and the time for each word, in real milliseconds.
 const READING_MS: (f64, f64) = (2_000.0, 300.0);
 
-/// How long a caption that has been read stays if no other follows, in real milliseconds.
+/// How long an action's caption stays after it has been read, in real milliseconds.
 const LINGER_MS: f64 = 3_000.0;
 
-/// The maximum number of words in a caption.
+/// The maximum number of words in an action's caption.
 const WORDS: usize = 12;
 
-/// The maximum number of letters of a command in a caption.
-const COMMAND: usize = 24;
-
-struct Caption {
-    text: String,
-    /// True if the reader must not miss it, so that playback waits until it is shown.
-    is_urgent: bool,
-}
-
+/// Shows texts one after the other, each for long enough to read it.
 #[derive(Default)]
-pub(crate) struct Captions {
-    /// The last scene whose events have been considered.
-    seen: Option<Rc<Scene>>,
+struct Ticker {
     shown: String,
-    /// The timestamp at which the caption on the screen has been read.
+    /// The timestamp at which the text has been read.
     read_at: f64,
-    /// The next caption. A newer one replaces it, unless it is urgent.
-    waiting: Option<Caption>,
+    /// The next text. A newer one replaces it.
+    waiting: Option<String>,
 }
 
-impl Captions {
-    /// No caption yet. The events up to this scene get none.
-    pub fn after(scene: &Rc<Scene>) -> Captions {
-        Captions { seen: Some(scene.clone()), read_at: f64::MIN, ..Captions::default() }
-    }
-
-    pub fn shown(&self) -> &str {
-        &self.shown
-    }
-
-    pub fn holds_playback(&self) -> bool {
-        self.waiting.as_ref().is_some_and(|it| it.is_urgent)
-    }
-
-    /// Takes note of what has happened since the last frame. Returns true if a new caption appears in the frame at `at`.
-    pub fn follow(&mut self, run: &LabRun, at: f64) -> bool {
-        let scene = &run.shown.scene;
-        let before = self.seen.replace(scene.clone()).filter(|before| before.step < scene.step);
-        if let Some(new) = before.and_then(|before| key_event(run, &before))
-            && new.text != self.shown
-            && (new.is_urgent || !self.holds_playback())
-        {
-            self.waiting = Some(new);
-        }
-        if let Some(Caption { text, .. }) = self.waiting.take_if(|_| at >= self.read_at) {
+impl Ticker {
+    /// Takes the news of the frame at `at`. Returns true if a new text appears in that frame.
+    fn follow(&mut self, news: Option<String>, at: f64) -> bool {
+        self.waiting = news.or(self.waiting.take());
+        if let Some(text) = self.waiting.take_if(|_| at >= self.read_at) {
             self.read_at = at + READING_MS.0.max(READING_MS.1 * text.split(' ').count() as f64);
             self.shown = text;
             return true;
         }
+
         if at >= self.read_at + LINGER_MS {
             self.shown.clear();
         }
@@ -76,38 +43,59 @@ impl Captions {
     }
 }
 
-/// The most important thing that has happened between a scene and the run's current one.
-fn key_event(run: &LabRun, before: &Scene) -> Option<Caption> {
-    let (scene, world) = (&run.shown.scene, run.session().world());
-    let lines = || {
-        run.shown
-            .lines
-            .iter()
-            .map(|line| &line.trace)
-            .filter(|line| (before.step + 1..=scene.step).contains(&line.event.step))
-    };
-    let changed = |says: fn(&Scene, &str, &NodeView, &NodeView) -> Option<String>| {
-        let mut nodes =
-            before.nodes.iter().zip(&scene.nodes).filter(|(_, node)| node.program.is_none());
-        nodes.find_map(|(was, is)| says(scene, &is.name, was.view.as_ref()?, is.view.as_ref()?))
-    };
-    let consequence =
-        world.consequences().recent().last().filter(|it| it.step > before.step && !it.is_repeat);
-    let urgent = consequence.map(|noticed| {
-        let (says, claim) = noticed.what.headline(world.cluster());
-        fill(says, &claim.facts)
-    });
-    if let Some(text) = urgent.or_else(|| changed(step_down)) {
-        return Some(Caption { text, is_urgent: true });
+#[derive(Default)]
+pub(crate) struct Captions {
+    /// The last step that has been considered.
+    seen: u64,
+    /// The caption of the key moment, for as long as that has the headline.
+    moment: Option<String>,
+    actions: Ticker,
+    speech: Ticker,
+}
+
+impl Captions {
+    /// The captions from this scene on. What has happened up to it is no news.
+    pub fn after(scene: &Scene) -> Captions {
+        let moment = scene.moment.as_ref().map(|it| it.caption.clone());
+        Captions { seen: scene.step, moment, ..Captions::default() }
     }
-    // The writes with which a service keeps its leases alive are routine.
-    let is_news =
-        lines().any(|line| line.event.committed) && world.last_notable_step() > before.step;
-    let action = lines().rfind(|line| line.event.by_hand && line.event.kind.is_intervention());
-    let text = action.and_then(|line| self::action(line));
-    let text = text.or_else(|| changed(election)).or_else(|| changed(candidacy));
-    let text = text.or_else(|| is_news.then(|| changed(commit))?)?;
-    Some(Caption { text, is_urgent: false })
+
+    pub fn shown(&self) -> &str {
+        self.moment.as_ref().unwrap_or(&self.actions.shown)
+    }
+
+    /// Takes note of what has happened since the last frame. Returns what a screen reader should say
+    /// in the frame at `at`, if anything.
+    pub fn follow(&mut self, run: &LabRun, at: f64) -> Option<&str> {
+        let scene = &run.shown.scene;
+        let seen = std::mem::replace(&mut self.seen, scene.step);
+        let is_new = |step: u64| (seen + 1..=scene.step).contains(&step);
+
+        let mut lines = run.shown.lines.iter().map(|line| &line.trace);
+        let is_action = |line: &TraceLine| line.event.by_hand && line.event.kind.is_intervention();
+        let action = lines.rfind(|it| is_new(it.event.step) && is_action(it));
+        let action = action.and_then(|line| self::action(line));
+        self.actions.follow(action.clone(), at);
+
+        // An action ends a key moment, so the moment is the later of the two.
+        self.moment = scene.moment.as_ref().map(|it| it.caption.clone());
+        if self.moment.is_some() {
+            self.actions = Ticker::default();
+        }
+
+        let consequence = run.session().world().consequences().recent().last();
+        let has_consequence = consequence.is_some_and(|it| is_new(it.step) && !it.is_repeat);
+        let news = match &scene.moment {
+            Some(it) if it.holds && is_new(it.step) => {
+                Some(format!("{} {}", scene.headline, it.caption))
+            }
+            _ if has_consequence && scene.consequences.holds_headline => {
+                Some(scene.headline.clone())
+            }
+            _ => action,
+        };
+        self.speech.follow(news, at).then_some(self.speech.shown.as_str())
+    }
 }
 
 /// The first sentence about an action, or a plain one if that sentence lists too many nodes.
@@ -121,47 +109,4 @@ fn action(line: &TraceLine) -> Option<String> {
         _ => return None,
     };
     Some(says.to_string())
-}
-
-/// The term, ballot or epoch of a node in words: "term 2", "ballot 2.A".
-fn epoch(scene: &Scene, view: &NodeView) -> String {
-    let number = view.badge.strip_prefix(scene.vocabulary.letter).unwrap_or(&view.badge);
-    format!("{} {number}", lookup(scene.vocabulary.epoch))
-}
-
-fn step_down(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option<String> {
-    (was.leads && !is.leads).then(|| match is.epoch > was.epoch {
-        true => tr!("{name} learns of {epoch}, and steps down.", name, epoch = epoch(scene, is)),
-        false => tr!("{name} steps down.", name),
-    })
-}
-
-fn election(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option<String> {
-    (is.leads && !was.leads)
-        .then(|| fill_in(scene.words.becomes_leader, &[&name, &epoch(scene, is)]))
-}
-
-fn candidacy(scene: &Scene, name: &str, was: &NodeView, is: &NodeView) -> Option<String> {
-    let epoch = epoch(scene, is);
-    match (is.glyph, is.epoch > was.epoch) {
-        (Glyph::Pentagon, true) => Some(tr!("{name} starts {epoch}.", name, epoch)),
-        (Glyph::Diamond, true) => Some(fill_in(scene.words.starts_election, &[&name, &epoch])),
-        (Glyph::Diamond, false) if was.glyph != is.glyph => {
-            Some(fill_in(scene.words.calls_election, &[&name]))
-        }
-        _ => None,
-    }
-}
-
-/// The last command that a node has just learned to be committed. A no-op follows every election, and is no news.
-fn commit(scene: &Scene, _: &str, was: &NodeView, is: &NodeView) -> Option<String> {
-    let known = was.committed();
-    let cell =
-        is.log.iter().rfind(|cell| cell.committed && cell.index > known && !cell.is_noop())?;
-    if scene.has_transaction() {
-        return Some(tr!("Raft has committed the {record} record.", record = cell.name()))
-            .filter(|_| scene.has_leaders());
-    }
-    let command = in_sentence(&shortened(cell.name(), COMMAND));
-    Some(tr!("{command} is {decided}.", command, decided = lookup(scene.vocabulary.decided)))
 }

@@ -1,10 +1,12 @@
 //! The clock on the screen: playing, stepping, seeking and replaying a run.
 
 use super::captions::Captions;
+use super::lying::Liar;
 use super::run::LabRun;
 use super::transition::Transition;
 use crate::web::crash;
-use crate::web::pace::{Advance, Pace, Speed};
+use crate::web::pace::{Advance, Pace, STILL_MS, Speed};
+use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::layout::Bounds;
 use quorarium_core::render::message::{Board, Flights};
@@ -16,8 +18,9 @@ use std::rc::Rc;
 /// The maximum number of steps per frame at any speed, which keeps the page responsive.
 const STEPS_A_FRAME_MAX: usize = 64;
 
-/// How much of the end of a replay is played at normal speed, in real milliseconds.
-const REPLAY_MS: u64 = 5_000;
+/// How much of the end of a replay is played at normal speed, in real milliseconds. Its holds at key
+/// moments come on top of that.
+const REPLAY_MS: u64 = 8_000;
 
 /// Controls how fast a replay skips its earlier steps: each frame skips the remaining steps divided by this number, and at
 /// least a few.
@@ -39,10 +42,17 @@ pub struct Playback {
     transition: Option<Transition>,
     /// The steps of the replay in progress at which it slows down to normal speed, and at which it ends.
     replay: Option<(u64, u64)>,
+    is_replay_paused: bool,
     tour: Option<Tour>,
+    /// True if playback has stopped by itself, because no event was due.
+    is_idle: bool,
+    /// The node at whose next message playback pauses.
+    pub(super) liar: Option<Liar>,
     traffic: Traffic,
     board: Board,
     captions: Captions,
+    /// True on the way to a question, whose answer a caption could give away.
+    pub(crate) hides_captions: bool,
     /// The message under the pointer, which slows playback down.
     pub(crate) hovered: Option<u64>,
     /// Whether the simulation is playing.
@@ -64,10 +74,14 @@ impl Playback {
             pace: Pace::new(),
             transition: None,
             replay: None,
+            is_replay_paused: false,
             tour: None,
+            is_idle: false,
+            liar: None,
             traffic: Traffic::default(),
             board: Board::default(),
             captions: Captions::default(),
+            hides_captions: false,
             hovered: None,
             is_playing: false,
             pauses_at_consequences: true,
@@ -94,10 +108,30 @@ impl Playback {
 
     /// True if animation frames are needed for playback, a replay or a transition.
     pub fn is_moving(&self) -> bool {
-        self.is_playing || self.transition.is_some() || self.replay.is_some()
+        self.is_running() || self.transition.is_some()
+    }
+
+    /// True while the clock runs, in playback or in a replay.
+    pub(crate) fn is_running(&self) -> bool {
+        self.is_playing || (self.is_replaying() && !self.is_replay_paused)
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.is_idle
+    }
+
+    /// How much of the hold at a key moment is over, in thousandths, while playback holds.
+    pub(crate) fn hold(&self) -> Option<u64> {
+        self.traffic.hold().filter(|_| self.is_running())
+    }
+
+    /// The node whose next message playback is heading for.
+    pub(super) fn awaited_liar(&self) -> Option<NodeId> {
+        self.liar.filter(|_| self.is_playing).map(|liar| liar.node)
     }
 
     /// True while playing at more than normal speed.
+    #[cfg(target_arch = "wasm32")]
     pub(crate) fn is_fast(&self) -> bool {
         self.is_playing && self.speed().0 > Pace::new().speed.0
     }
@@ -116,7 +150,7 @@ impl Playback {
 
     /// The caption that stands in for the step's description while the run plays, or `None` if it is paused.
     pub fn caption(&self) -> Option<&str> {
-        (self.is_playing || self.is_replaying()).then(|| self.captions.shown())
+        self.is_running().then(|| if self.hides_captions { "" } else { self.captions.shown() })
     }
 
     /// The messages on the stage, and the board that keeps their places.
@@ -144,10 +178,10 @@ impl Playback {
         if self.traffic.follow(run.session()) && self.reduced_motion {
             self.board = Board::default();
         }
-        match self.is_playing || self.is_replaying() {
+        match self.is_running() {
             true if self.reduced_motion => self.traffic.stand_still(),
             true => {}
-            false => self.traffic.pause(self.clock),
+            false => self.traffic.pause(),
         }
         let trips = self.traffic.trips();
         self.hovered.take_if(|it| {
@@ -169,8 +203,28 @@ impl Playback {
         self.traffic.follow(run.session());
         // Another branch can have other messages with the same numbers.
         if !is_continued || !self.traffic.has_messages_of(&run.shown.scene) {
-            self.place_messages(run, self.clock);
+            self.place_messages(run);
         }
+    }
+
+    /// Plays on after an action, if playback had only stopped because nothing was happening.
+    pub(super) fn resume_if_idle(&mut self, run: &mut LabRun, is_action: bool) {
+        self.is_idle &= is_action;
+        if self.is_idle && run.session().next_due().is_some() {
+            // The action still gets its caption.
+            let captions = std::mem::take(&mut self.captions);
+            self.toggle(run);
+            self.captions = captions;
+        }
+    }
+
+    /// Plays until a Byzantine node has sent a message.
+    pub(super) fn play_until_message_of(&mut self, liar: Liar, run: &mut LabRun) {
+        self.tour = None;
+        if !self.is_playing {
+            self.toggle(run);
+        }
+        self.liar = Some(liar);
     }
 
     /// Shows the run's current step, and leaves the messages as they are.
@@ -181,29 +235,39 @@ impl Playback {
         self.narration = run.sentence();
     }
 
-    /// Puts the messages where a still picture shows them at this time.
-    fn place_messages(&mut self, run: &LabRun, clock: Micros) {
-        (self.traffic, self.board) = (Traffic::default(), Board::default());
+    /// Puts the messages where a still picture shows them.
+    fn place_messages(&mut self, run: &LabRun) {
+        self.board = Board::default();
+        self.traffic.clear();
         self.traffic.follow(run.session());
-        self.traffic.pause(clock);
+        self.traffic.pause();
     }
 
     /// Pauses and jumps to the run's current state.
     pub fn stop_at(&mut self, run: &mut LabRun) {
         self.is_playing = false;
+        self.is_idle = false;
         self.show(run);
-        self.place_messages(run, self.clock);
+        self.place_messages(run);
     }
 
-    /// Starts or pauses playback.
+    /// Starts or pauses playback, or the replay in progress.
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;
+        if self.is_replaying() && !self.is_playing {
+            self.is_replay_paused = !self.is_replay_paused;
+        } else {
+            self.is_playing = !self.is_playing;
+            self.replay = None;
+        }
         self.follow(run);
-        self.is_playing = !self.is_playing;
+        self.is_idle = false;
+        self.liar = None;
+
         // At the end of its scenario a tour is over, and the run plays on as usual.
         let has_more = run.session().position() < run.session().last_step();
         self.tour = self.tour.filter(|_| has_more).map(|_| Tour { leaves_at: None });
-        run.refresh(self.is_playing);
+        run.refresh(self.is_running());
         self.captions = Captions::after(&run.shown.scene);
         self.pace.start();
     }
@@ -213,6 +277,7 @@ impl Playback {
     pub fn step(&mut self, run: &mut LabRun) -> bool {
         let (scene, clock) = (run.shown.scene.clone(), self.clock);
         (self.is_playing, self.transition) = (false, None);
+        self.is_idle = false;
         self.follow(run);
         if !run.take_step() {
             return false;
@@ -233,7 +298,7 @@ impl Playback {
         run.session_mut().seek(step);
         self.stop_at(run);
         if is_back && !self.reduced_motion {
-            self.traffic.glide(clock, true, 1_000);
+            self.traffic.glide(true, 1_000);
             self.transition = Some(Transition::back(run.shown.scene.clone(), clock, self.clock));
         }
     }
@@ -256,6 +321,7 @@ impl Playback {
         run.forget_after(0);
         if !self.reduced_motion && from < last {
             self.replay = Some((watching::start_of_last(real_ms, run.session(), from), last));
+            self.is_replay_paused = false;
             run.session_mut().seek(from);
         }
         self.stop_at(run);
@@ -299,7 +365,7 @@ impl Playback {
             if transition.tick(at, &mut self.traffic) {
                 self.transition = None;
             }
-        } else if let Some(replay) = self.replay {
+        } else if let Some(replay) = self.replay.filter(|_| !self.is_replay_paused) {
             self.go_on_replay(run, replay, at);
         } else if is_touring {
             self.go_on_tour(run, at);
@@ -341,20 +407,18 @@ impl Playback {
         let before = run.session().position();
         self.follow(run);
         self.traffic.begin_frame();
-        // At a high speed, waiting for a caption to be read would defeat the purpose.
-        let is_held = self.captions.holds_playback() && !self.is_fast();
         match self.pace.tick(at, self.reduced_motion) {
-            Advance::Time(passed) => self.pass(run, (passed * 1_000.0) as u64, is_held),
-            Advance::Step if !is_held => self.show_next_wave(run),
-            Advance::Step | Advance::Nothing => {}
+            Advance::Time(passed) => self.pass(run, (passed * 1_000.0) as u64),
+            Advance::Step => self.show_next_wave(run),
+            Advance::Nothing => {}
         }
         if run.session().position() != before {
-            run.refresh(self.is_playing || self.is_replaying());
+            run.refresh(self.is_running());
         }
-        if self.captions.follow(run, at) {
-            self.narration = self.captions.shown().to_string();
+        if let Some(news) = self.captions.follow(run, at).filter(|_| !self.hides_captions) {
+            self.narration = news.to_string();
         }
-        if !self.is_playing && !self.is_replaying() && self.must_pause(run) {
+        if !self.is_running() && self.must_pause(run) {
             self.narration = run.sentence();
         }
     }
@@ -368,7 +432,10 @@ impl Playback {
         if let Some((_, last)) = self.replay {
             return has_stepped && run.session().position() < last;
         }
-        self.is_playing = has_stepped && !self.must_pause(run);
+
+        let can_lie = self.liar.is_some_and(|it| it.message(run.session().world()).is_some());
+        self.is_idle = !has_stepped;
+        self.is_playing = has_stepped && !can_lie && !self.must_pause(run);
         self.is_playing
     }
 
@@ -379,19 +446,24 @@ impl Playback {
         is_violation || (self.pauses_at_consequences && run.has_new_consequence())
     }
 
-    /// Advances by `passed` real microseconds, and takes the steps that fall due unless playback `is_held`.
-    fn pass(&mut self, run: &mut LabRun, mut passed: u64, is_held: bool) {
+    /// Advances by `passed` real microseconds, and takes the steps that fall due.
+    fn pass(&mut self, run: &mut LabRun, mut passed: u64) {
         let tempo = self.tempo();
+        if self.traffic.hold().is_some() {
+            return self.traffic.pass(passed, tempo);
+        }
+
         for _ in 0..STEPS_A_FRAME_MAX {
             let Some(due) = run.session().next_due() else {
                 // The last messages finish their way before playback stops.
                 self.traffic.pass(passed, tempo);
                 self.is_playing = self.traffic.trips().iter().any(|trip| !trip.is_in_flight());
+                self.is_idle = !self.is_playing;
                 return;
             };
             let left = self.traffic.time_left(tempo);
-            self.traffic.pass(passed.min(left.max(if is_held { passed } else { 0 })), tempo);
-            if left > passed || is_held {
+            self.traffic.pass(passed.min(left), tempo);
+            if left > passed {
                 // The clock stops just short of the event, because an action at the displayed time must come before it.
                 let ahead = due.saturating_sub(self.clock).0.saturating_sub(1);
                 self.clock +=
@@ -399,7 +471,7 @@ impl Playback {
                 return;
             }
             passed -= left;
-            if !self.play_step(run) {
+            if !self.play_step(run) || self.traffic.hold().is_some() {
                 return;
             }
         }
@@ -407,6 +479,12 @@ impl Playback {
 
     /// For reduced motion: delivers the messages that are shown, and goes on to the next step that is worth a look.
     fn show_next_wave(&mut self, run: &mut LabRun) {
+        let tempo = self.tempo();
+        self.traffic.pass(STILL_MS as u64 * 4_000 / tempo.quarters, tempo);
+        if self.traffic.hold().is_some() {
+            return;
+        }
+
         let telling = |traffic: &Traffic| {
             traffic
                 .trips()
@@ -418,7 +496,7 @@ impl Playback {
         let (start, last) =
             (run.session().position(), self.traffic.trips().last().map(|it| it.message.number));
         for _ in 0..STEPS_A_FRAME_MAX {
-            let goes_on = self.play_step(run);
+            let goes_on = self.play_step(run) && self.traffic.hold().is_none();
             let is_notable = run.session().world().last_notable_step() > start;
             if !goes_on || telling(&self.traffic).map_or(is_notable, |oldest| Some(oldest) > last) {
                 break;

@@ -31,6 +31,7 @@ impl LabState {
             | UiAction::SetUp(_)
             | UiAction::OpenRequest(_)
             | UiAction::ChooseSide(_)
+            | UiAction::Lie(_)
             | UiAction::Sheet(
                 Sheet::Request | Sheet::Partition | Sheet::Settings | Sheet::Branches | Sheet::Code,
             ) => Some(lookup(READ_ONLY)),

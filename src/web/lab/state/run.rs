@@ -174,7 +174,13 @@ impl LabRun {
         true
     }
 
-    /// Goes forward to the next step with a different headline or a consequence, or back to the first step of the previous headline.
+    /// True if the current step is a key moment at which playback holds.
+    fn is_at_key_moment(&self) -> bool {
+        self.session.world().new_key_moment().is_some()
+    }
+
+    /// Goes forward to the next step with a different headline, a key moment or a consequence, or back
+    /// to the first step of the previous headline.
     pub fn go_to_headline(&mut self, is_forward: bool) {
         if !is_forward {
             self.go_to_start_of_headline();
@@ -195,7 +201,8 @@ impl LabRun {
             } else if !self.take_step() {
                 return;
             }
-            if headline(self) != now || self.has_new_consequence() {
+            let is_moment = (!is_told || self.note().is_none()) && self.is_at_key_moment();
+            if headline(self) != now || is_moment || self.has_new_consequence() {
                 return;
             }
         }
@@ -214,6 +221,9 @@ impl LabRun {
     fn go_to_start_of_headline(&mut self) {
         let now = self.headline();
         while let Some(before) = self.session.position().checked_sub(1) {
+            if self.note().is_none() && self.is_at_key_moment() {
+                return;
+            }
             self.session.seek(before);
             if self.headline() != now {
                 return self.session.seek(before + 1);

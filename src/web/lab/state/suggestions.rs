@@ -1,11 +1,14 @@
-//! Fills the four buttons of the bottom bar: Write, Crash, Partition and Heal. A button keeps its place and its verb, and only
-//! its target changes with the state.
+//! Fills the buttons of the bottom bar: Write, the protocol's main action, Crash, Partition and Heal.
+//! A button keeps its place and its verb, and only its target changes with the state.
 
 mod extra;
+mod main_action;
 mod requests;
 mod transaction;
 
 pub use extra::manual_step;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use requests::free_client;
 pub use requests::{choices as requests, next_proposal};
 
 use super::LabState;
@@ -47,11 +50,13 @@ impl Suggestion {
     }
 }
 
-/// The buttons, from left to right. `has_extra` puts a fifth one first, for pages that lack the lab's menus.
+/// The buttons, from left to right. A phone has room for five, so a page that lacks the lab's menus
+/// and `has_extra` puts that button first, and has no separate one for the main action.
 pub fn suggestions(state: &LabState, has_extra: bool) -> Vec<Suggestion> {
     let scene = &*state.run.shown.scene;
     let mut all = Vec::from_iter(has_extra.then(|| extra::button(state)));
     all.push(Suggestion { opens: "write request", ..requests::button(state, !has_extra) });
+    all.extend((!has_extra).then(|| main_action::button(state)).flatten());
     all.extend([crash(state), partition(scene), Suggestion { opens: "heal", ..heal(scene) }]);
     all
 }

@@ -44,7 +44,7 @@ impl Transition {
     pub fn tick(&mut self, at: f64, traffic: &mut Traffic) -> bool {
         let before = std::mem::replace(&mut self.share, self.passage.share(at));
         let of_rest = (self.share - before) / (1.0 - before);
-        traffic.glide(self.passage.to, self.is_forward, (of_rest * 1_000.0) as u64);
+        traffic.glide(self.is_forward, (of_rest * 1_000.0) as u64);
         let (clock, has_arrived) = self.passage.tick(at);
         self.clock = clock;
         has_arrived

@@ -5,11 +5,16 @@ use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use yew::prelude::*;
 
-/// The caption of the last key event during playback. Otherwise the description of the step, and a button that opens the
-/// Why panel.
+/// The caption during playback, and otherwise the description of the step. A button opens the Why panel.
 pub fn brief(state: &LabState) -> Html {
     if let Some(caption) = state.playback.caption() {
-        return html! { <p class="brief"><b>{ caption }</b>{ off(state.run.rules_off()) }</p> };
+        return html! {
+            <p class="brief playing">
+                <b>{ caption }</b>
+                if state.run.shown.scene.moment.is_some() { { " " }{ why_button() } }
+                { off(state.run.rules_off()) }
+            </p>
+        };
     }
     // During a step's animation, the text still describes the scene on the stage.
     let scene = state.on_stage().0;
@@ -20,7 +25,7 @@ pub fn brief(state: &LabState) -> Html {
         <p class="brief">
             <b>{ &told.says }</b>
             if !told.why.is_empty() { { " " }{ &told.why } }
-            { " " }<button type="button" class="cite" data-do="panel why">{ tr!("Why?") }</button>
+            { " " }{ why_button() }
             { off(told.rules_off.clone()) }
             if let Some(lost) = scene.consequences.lost_write() {
                 <span class="addendum lost">{ " " }{ lost.sentence() }</span>
@@ -30,6 +35,10 @@ pub fn brief(state: &LabState) -> Html {
             }
         </p>
     }
+}
+
+fn why_button() -> Html {
+    html! { <button type="button" class="cite" data-do="panel why">{ tr!("Why?") }</button> }
 }
 
 fn off(label: Option<String>) -> Option<Html> {

@@ -1,7 +1,6 @@
 //! The places of a branch's steps: by the time that it takes to watch them, over a capacity that grows by doubling.
 
 use super::NARROW;
-use crate::protocol::time::Micros;
 use crate::render::Length;
 use crate::session::watching;
 use crate::sim::history::Record;
@@ -32,15 +31,20 @@ pub struct Scale {
 impl Scale {
     /// The scale for a picture of this width, where the longest branch has so many steps.
     pub fn new<'r>(width: u32, longest: u64, records: impl Iterator<Item = &'r Record>) -> Scale {
+        Scale::with_holds(width, longest, records, &[])
+    }
+
+    /// The same with room for a hold after each of these steps.
+    pub(super) fn with_holds<'r>(
+        width: u32,
+        longest: u64,
+        records: impl Iterator<Item = &'r Record>,
+        holds: &[u64],
+    ) -> Scale {
         let (left, right) = if width < NARROW { (NARROW_SIDE, NARROW_SIDE) } else { (LEFT, RIGHT) };
         let span = i32::try_from(width).unwrap_or(8_000).min(8_000) * 10 - left - right;
-        let mut watched = vec![0];
-        let (mut now, mut time) = (0, Micros::ZERO);
-        for record in records {
-            now += watching::step(record, record.time.saturating_sub(time)).max(LEAST);
-            time = record.time;
-            watched.push(now);
-        }
+        let watched = watching::timetable(records, holds, LEAST);
+        let now = watched.last().copied().unwrap_or_default();
         let last = watched.len() as u64 - 1;
         let all = now + (longest.saturating_sub(last)) * LEAST;
         let capacity = CAPACITY * all.div_ceil(CAPACITY).max(1).next_power_of_two();

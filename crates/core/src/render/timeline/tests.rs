@@ -34,7 +34,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         consequences: None,
         is_low: false,
     }
-    .draw_in(session.scene().words, width)
+    .draw_in(session.scene().words, &session.key_moments(), width)
 }
 
 /// Every place that an outline names with a large letter, and every other corner.
@@ -242,4 +242,24 @@ fn the_bands_use_the_protocols_own_words() {
 
     let raft = texts("raft");
     assert!(raft.contains(" leads, T") && raft.contains("election"), "{raft}");
+}
+
+#[test]
+fn each_key_moment_has_a_dot_and_room_for_its_hold() {
+    let mut session = session("raft", 5, &["timeout A", "run 20ms", "request x=1", "run 20ms"]);
+    let moments = session.key_moments();
+    session.seek(moments[1]);
+    let Timeline { shapes, scale, .. } =
+        of_bar(&session, &session.scene(), &session.branches(), 600);
+
+    let mut found = Vec::new();
+    points(&shapes, Point::default(), &mut found);
+    let dots: Vec<_> = found.iter().filter(|(key, _)| key == "key-moments").collect();
+    assert_eq!((moments.len(), dots.len()), (2, 2));
+    for (step, (_, dot)) in moments.iter().zip(dots) {
+        assert!((dot.x.0 - scale.x(*step).0).abs() <= 1);
+        let gap = |step: u64| scale.x(step + 1).0 - scale.x(step).0;
+        assert!(gap(*step) > gap(step - 1));
+    }
+    assert!(shapes.iter().any(|it| it.key == "present-moment"));
 }

@@ -1,26 +1,26 @@
 //! One message on the screen, from its departure until it has arrived or has been shown as lost.
+//!
+//! Times are in real microseconds at normal speed.
 
-use super::Tempo;
-use crate::protocol::time::Micros;
-use crate::session::scene::{MessageScene, message_scene};
-use crate::session::watching::TRAVEL_MS;
+use crate::session::scene::{MessageScene, Scene, message_scene};
+use crate::session::watching::{ARRIVAL_MS, COUNTED_ARRIVAL_MS, TRAVEL_MS};
 use crate::sim::network::Packet;
 use crate::sim::world::World;
 
-/// The progress at the receiver, and in the middle of the link.
+/// The progress at the receiver, and at the place where a message waits for its turn to arrive.
 const WHOLE: u64 = 1_000_000;
-const HALF: u64 = WHOLE / 2;
+const WAITING: u64 = WHOLE / 4 * 3;
 
-/// The shortest real time in which a card crosses its link at any speed, in milliseconds.
-const TRAVEL_MS_MIN: u64 = 300;
+/// How long a message travels to its waiting place.
+const TRAVEL: u64 = TRAVEL_MS * 1_000;
 
-/// How long a message stays struck through, in real microseconds.
-const STRUCK: u64 = TRAVEL_MS * 1_000;
+/// How long a message stays struck through.
+const STRUCK: u64 = TRAVEL;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fate {
     InFlight,
-    /// It has been delivered. If it did not hold the clock, it is still on its way on the screen.
+    /// It has been delivered. Unless it was counted, it is still on its way on the screen.
     Delivered,
     /// It has been lost. It moves on up to this progress, and then stays for this long.
     Lost {
@@ -35,17 +35,17 @@ pub struct Trip {
     /// The message.
     pub message: MessageScene,
     progress: u64,
-    /// How long it takes to cross its link at normal speed, in real milliseconds.
-    travel: u64,
-    /// How long the message waits before it departs, in real time at normal speed.
+    /// How long the message waits before it departs.
     pub(super) wait: u64,
     fate: Fate,
+    /// True if a key moment has sent it, and it stays with its sender until the hold ends.
+    pub(super) is_docked: bool,
+    /// True if its arrival changes the tally.
+    pub(super) is_counted: bool,
     /// True if it only keeps the cluster alive, and changes nothing.
     is_routine: bool,
-    /// True while it waits in the middle of its link, because it has been delayed or must be delivered by hand.
+    /// True while it has been delayed, or must be delivered by hand.
     is_parked: bool,
-    /// True if it must be delivered by hand.
-    is_manual: bool,
     /// True for a routine message that is left out, because its link already shows one.
     is_hidden: bool,
     /// True once a frame has shown it.
@@ -53,26 +53,29 @@ pub struct Trip {
 }
 
 impl Trip {
-    pub(super) fn new(message: MessageScene, travel: u64, is_routine: bool) -> Trip {
+    pub(super) fn new(message: MessageScene, is_routine: bool) -> Trip {
         Trip {
             message,
             progress: 0,
-            travel,
             wait: 0,
             fate: Fate::InFlight,
+            is_docked: false,
+            is_counted: false,
             is_routine,
             is_parked: false,
-            is_manual: false,
             is_hidden: false,
             has_started: false,
         }
     }
 
-    /// A message as a still picture shows it at this time. `is_manual` is true if it must be delivered by hand.
-    pub(crate) fn at_rest(message: &MessageScene, clock: Micros, is_manual: bool) -> Trip {
-        let mut trip = Trip { is_manual, ..Trip::new(message.clone(), TRAVEL_MS, false) };
-        trip.show(clock);
-        trip
+    /// The messages of a scene as a still picture shows them.
+    pub(crate) fn at_rest(scene: &Scene) -> Vec<Trip> {
+        let at_rest = |message: &MessageScene| {
+            let mut trip = Trip::new(message.clone(), false);
+            trip.show();
+            trip
+        };
+        scene.messages.iter().map(at_rest).collect()
     }
 
     /// The part of its link that it has crossed, in thousandths.
@@ -82,7 +85,7 @@ impl Trip {
 
     /// True if it is drawn now. Otherwise it has not left yet, or is left out.
     pub fn is_drawn(&self) -> bool {
-        self.wait == 0 && !self.is_hidden
+        self.wait == 0 && !self.is_hidden && !self.is_docked
     }
 
     /// True if it is drawn now, or is about to leave.
@@ -138,12 +141,14 @@ impl Trip {
                 self.message = message_scene(world, packet);
                 (self.is_routine, self.is_hidden) = (false, false);
             }
-            self.is_manual = world.network_manual();
-            self.is_parked = self.is_manual
+            self.is_parked = world.network_manual()
                 || packet.due.saturating_sub(world.now()) > longest
                 || packet.to.node().is_some_and(|node| world.host(node).paused);
         } else if self.is_in_flight() {
             self.is_parked = false;
+            if self.is_counted && was_next {
+                self.progress = WHOLE;
+            }
             self.fate = match (is_delivery, was_next) {
                 (true, _) => Fate::Delivered,
                 (false, true) => Fate::Lost { at: WHOLE, stays: STRUCK / 2 },
@@ -158,7 +163,7 @@ impl Trip {
         let mut shown = others.iter().filter(|it| !it.is_hidden && !it.is_struck());
         if self.message.is_reply {
             let request = shown.clone().rfind(|it| it.is_opposite_to(self));
-            self.wait = request.map_or(0, |it| it.time_left(Tempo::new(4)));
+            self.wait = request.map_or(0, Trip::time_until_landing);
             self.is_hidden = shown.any(|it| it.is_routine && it.has_link_of(self));
         } else if !is_healthy {
             self.is_hidden =
@@ -168,12 +173,13 @@ impl Trip {
 
     /// The real time at normal speed until it has been on its way for this long.
     pub(super) fn time_until_ahead_by(&self, lead: u64) -> u64 {
-        (self.wait + lead).saturating_sub(self.progress * self.travel / 1_000)
+        (self.wait + lead).saturating_sub(self.progress * TRAVEL / WAITING)
     }
 
     /// Lets the message go on to its receiver, because it arrives in the next step.
     pub(super) fn release(&mut self, is_by_hand: bool) {
         self.is_parked = false;
+        self.is_counted = false;
         self.is_routine &= !is_by_hand;
         self.is_hidden &= !is_by_hand;
     }
@@ -183,68 +189,101 @@ impl Trip {
         !self.is_routine || (follows_heartbeats && !self.is_hidden && !self.message.is_reply)
     }
 
-    /// How long it takes to cross its link at this tempo, in real microseconds.
-    fn duration(&self, tempo: Tempo) -> u64 {
-        let least = if tempo.shows_cards() { TRAVEL_MS_MIN } else { 1 };
-        (self.travel * 4 / tempo.quarters).max(least) * 1_000
+    /// How long it takes from its waiting place to its receiver.
+    fn last_leg(&self) -> u64 {
+        1_000 * if self.is_counted { COUNTED_ARRIVAL_MS } else { ARRIVAL_MS }
     }
 
-    /// The real time until it reaches its receiver.
-    pub(super) fn time_left(&self, tempo: Tempo) -> u64 {
-        (self.wait * 4).div_ceil(tempo.quarters)
-            + ((WHOLE - self.progress) * self.duration(tempo)).div_ceil(WHOLE)
-    }
-
-    pub(super) fn begin_frame(&mut self) {
-        self.has_started = self.wait == 0;
-    }
-
-    pub(super) fn pass(&mut self, passed: u64, tempo: Tempo) {
-        let watched = (passed * tempo.quarters).div_ceil(4);
-        self.wait = self.wait.saturating_sub(watched);
-        let limit = match &mut self.fate {
-            Fate::Lost { at, stays } if self.progress >= *at && self.has_started => {
-                *stays = stays.saturating_sub(watched);
-                *at
-            }
-            Fate::Lost { at, .. } => *at,
-            _ if self.is_parked => HALF,
-            _ => WHOLE,
-        };
-        if self.has_started && self.progress < limit {
-            self.progress =
-                limit.min(self.progress + (passed * WHOLE).div_ceil(self.duration(tempo)));
+    /// The progress at which its step is taken. Arrivals overlap, unless they change the tally.
+    fn progress_at_step(&self) -> u64 {
+        match (self.is_counted, self.is_routine) {
+            (true, _) => WHOLE,
+            (false, false) => WAITING.midpoint(WHOLE),
+            (false, true) => WAITING,
         }
     }
 
-    /// Where a still picture shows it at this simulated time.
-    fn resting_progress(&self, clock: Micros) -> u64 {
-        let MessageScene { sent, due, .. } = self.message;
-        let whole = due.saturating_sub(sent).0.max(1);
-        let done = u128::from(clock.saturating_sub(sent).0.min(whole));
-        if self.is_manual { HALF } else { (done * u128::from(WHOLE) / u128::from(whole)) as u64 }
+    fn time_until_waiting(&self) -> u64 {
+        self.wait + (WAITING.saturating_sub(self.progress) * TRAVEL).div_ceil(WAITING)
+    }
+
+    /// How long it still takes from its waiting place to this progress.
+    fn time_beyond_waiting(&self, goal: u64) -> u64 {
+        let distance = goal.saturating_sub(self.progress.max(WAITING));
+        (distance * self.last_leg()).div_ceil(WHOLE - WAITING)
+    }
+
+    /// The time from the start of its turn to its step.
+    pub(super) fn time_of_arrival(&self) -> u64 {
+        self.time_beyond_waiting(self.progress_at_step())
+    }
+
+    /// The time until its step, given the time until its turn.
+    pub(super) fn time_until_step(&self, turn: u64) -> u64 {
+        turn.max(self.time_until_waiting()) + self.time_of_arrival()
+    }
+
+    /// The time until it touches its receiver, if it does not have to wait for its turn.
+    pub(super) fn time_until_landing(&self) -> u64 {
+        self.time_until_waiting() + self.time_beyond_waiting(WHOLE)
+    }
+
+    pub(super) fn begin_frame(&mut self) {
+        self.has_started = self.wait == 0 && !self.is_docked;
+    }
+
+    /// Lets time pass. `turn` is the time until its turn, if it is the next to arrive.
+    pub(super) fn pass(&mut self, passed: u64, turn: Option<u64>) {
+        if self.is_docked {
+            return;
+        }
+        self.wait = self.wait.saturating_sub(passed);
+        if !self.has_started {
+            return;
+        }
+
+        let (limit, turn) = match self.fate {
+            Fate::InFlight => turn.map_or((WAITING, 0), |turn| (self.progress_at_step(), turn)),
+            Fate::Delivered => (WHOLE, 0),
+            Fate::Lost { at, .. } => (at, 0),
+        };
+        if let Fate::Lost { at, stays } = &mut self.fate
+            && self.progress >= *at
+        {
+            *stays = stays.saturating_sub(passed);
+        }
+
+        let arriving = passed.saturating_sub(turn.max(self.time_until_waiting()));
+        let traveled = WAITING.min(self.progress + (passed * WAITING).div_ceil(TRAVEL));
+        let beyond = (arriving * (WHOLE - WAITING)).div_ceil(self.last_leg());
+        self.progress = self.progress.max(limit.min(traveled.max(self.progress) + beyond));
     }
 
     /// Shows the message in a paused picture. A message that is already on the screen stays where it is.
-    pub(super) fn show(&mut self, clock: Micros) {
+    pub(super) fn show(&mut self) {
+        if self.is_docked {
+            return;
+        }
         if !self.has_started || self.is_hidden {
-            self.progress = self.resting_progress(clock);
+            self.progress = WAITING;
         }
         (self.wait, self.is_hidden, self.has_started) = (0, false, true);
     }
 
-    pub(super) fn glide(&mut self, clock: Micros, (is_forward, arrives): (bool, bool), share: u64) {
-        let resting = self.resting_progress(clock);
+    pub(super) fn glide(&mut self, is_forward: bool, arrives: bool, share: u64) {
+        if is_forward {
+            (self.is_docked, self.wait, self.has_started) = (false, 0, true);
+        }
         let goal = match (arrives, is_forward) {
             (true, _) => WHOLE,
-            (false, true) => resting.max(self.progress),
-            (false, false) => resting,
+            (false, true) => WAITING.max(self.progress),
+            (false, false) => WAITING,
         };
         self.progress = (self.progress * (1_000 - share) + goal * share) / 1_000;
     }
 
     pub(super) fn stand_still(&mut self) {
-        self.show(Micros::ZERO);
-        self.progress = HALF;
+        self.has_started = false;
+        self.show();
     }
 }

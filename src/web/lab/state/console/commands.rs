@@ -175,8 +175,12 @@ fn run(state: &mut LabState, line: String) {
     let is_automatic = !state.playback.is_playing && !state.run.shown.scene.network_manual;
     if is_automatic && state.run.session().position() > from {
         let start = state.run.session().position().min(from + 1);
-        await_reply(state.run.session_mut(), client);
-        state.replay_from(start);
+        let has_reply = await_reply(state.run.session_mut(), client);
+        // A request plays from its beginning. Only the end of a long wait is worth watching.
+        match is_request && has_reply {
+            true => state.playback.replay_last(u64::MAX, &mut state.run, start),
+            false => state.replay_from(start),
+        }
     }
 }
 
@@ -209,7 +213,8 @@ fn perform(state: &mut LabState, statement: String) -> Result<(), Rejection> {
 }
 
 /// Runs until a client has its reply and the cluster has settled, or until an invariant is violated.
-fn await_reply(session: &mut Session, client: NodeId) {
+/// Returns false if the client is still waiting.
+fn await_reply(session: &mut Session, client: NodeId) -> bool {
     let breaches = session.world().breaches().len();
     let mut run_while = |limit: Micros, goes_on: &dyn Fn(&Session) -> bool| {
         let end = session.now() + limit;
@@ -221,15 +226,18 @@ fn await_reply(session: &mut Session, client: NodeId) {
             }
         }
     };
-    run_while(REPLY_WAIT, &|session| {
+    let is_waiting = |session: &Session| {
         let world = session.world();
         // A recipe has no reply, but it cannot start before the cluster has a leader.
         let waits =
             |it: &Terminal| it.is_waiting() || (it.runs_recipe() && world.leader().is_none());
         let is_awake = !world.host(client).paused;
         is_awake && Terminal::all(world).iter().any(|it| it.node == client && waits(it))
-    });
+    };
+
+    run_while(REPLY_WAIT, &is_waiting);
     run_while(AFTERMATH_WAIT, &|session| !is_settled(session.world()));
+    !is_waiting(session)
 }
 
 /// True if no message is in flight, every running member knows of the last commit, and the programs have nothing left to do.

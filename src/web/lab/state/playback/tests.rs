@@ -1,9 +1,12 @@
 //! What a viewer sees of a run that plays. The frames are simulated, so nothing here depends on the machine's speed.
 
+mod key_moments;
+
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
 use quorarium_core::presets::PRESETS;
+use quorarium_core::protocol::headline::Count;
 use quorarium_core::session::runner::end_of_scenario;
 use quorarium_core::session::scene::MessageEnd;
 use std::collections::BTreeMap;
@@ -16,8 +19,29 @@ struct Viewer {
     at: f64,
     /// The kind of each message that was drawn, and the times at which it appeared and was gone.
     messages: BTreeMap<u64, (&'static str, f64, f64)>,
-    /// Each caption, and the time at which it appeared. An empty one follows a caption that has been cleared.
-    captions: Vec<(String, f64)>,
+    captions: Spans<String>,
+    headlines: Spans<String>,
+    tallies: Spans<Option<Count>>,
+    /// The step at which playback holds, if it does.
+    holds: Spans<Option<u64>>,
+}
+
+/// What one part of the screen has shown, and for how many milliseconds each time.
+#[derive(Debug, Default)]
+struct Spans<T>(Vec<(T, f64)>);
+
+impl<T: PartialEq> Spans<T> {
+    fn add_frame(&mut self, shown: T) {
+        match self.0.last_mut().filter(|(last, _)| *last == shown) {
+            Some((_, length)) => *length += FRAME_MS,
+            None => self.0.push((shown, FRAME_MS)),
+        }
+    }
+
+    /// The spans whose beginning and end have both been seen.
+    fn complete(&self) -> &[(T, f64)] {
+        self.0.get(1..self.0.len().saturating_sub(1)).unwrap_or_default()
+    }
 }
 
 impl Viewer {
@@ -28,7 +52,15 @@ impl Viewer {
     fn of(mut lab: LabState) -> Viewer {
         lab.playback.pauses_at_consequences = false;
         lab.apply(UiAction::TogglePlay);
-        Viewer { lab, at: 0.0, messages: BTreeMap::new(), captions: vec![(String::new(), 0.0)] }
+        Viewer {
+            lab,
+            at: 0.0,
+            messages: BTreeMap::new(),
+            captions: Spans::default(),
+            headlines: Spans::default(),
+            tallies: Spans::default(),
+            holds: Spans::default(),
+        }
     }
 
     fn act(&mut self, statement: &str) {
@@ -46,17 +78,29 @@ impl Viewer {
             let seen = (trip.message.kind, clock, clock);
             self.messages.entry(trip.message.number).or_insert(seen).2 = self.at;
         }
-        let caption = lab.playback.caption().unwrap_or_default();
-        if self.captions.last().is_some_and(|(last, _)| last != caption) {
-            self.captions.push((caption.to_string(), clock));
-        }
+
+        let scene = lab.on_stage().0;
+        // Late replies change a tally's rows, but not its number.
+        let number = |Count { kind, owner, what, known, of, quorum, .. }| Count {
+            kind,
+            owner,
+            what,
+            known,
+            of,
+            quorum,
+            ..Count::default()
+        };
+        self.captions.add_frame(lab.playback.caption().unwrap_or_default().to_string());
+        self.headlines.add_frame(scene.headline.clone());
+        self.tallies.add_frame(scene.count.clone().map(number));
+        self.holds.add_frame(lab.playback.hold().map(|_| scene.step));
     }
 
     /// Watches until something is true, and returns how many seconds that took.
     fn until(&mut self, is_reached: impl Fn(&Viewer) -> bool) -> f64 {
         let start = self.at;
         while !is_reached(self) {
-            assert!(self.at < start + 120_000.0, "stuck at step {}", self.lab.run.step());
+            assert!(self.at < start + 300_000.0, "stuck at step {}", self.lab.run.step());
             self.frame();
         }
         (self.at - start) / 1_000.0
@@ -73,34 +117,40 @@ impl Viewer {
     }
 
     fn has_read(&self, words: &str) -> bool {
-        self.captions.iter().any(|(caption, _)| caption.contains(words))
+        self.headlines.0.iter().any(|(headline, _)| headline.contains(words))
     }
 
-    /// Checks that every message and caption that is gone was there for long enough.
+    fn has_replies(&self) -> bool {
+        self.lab.run.shown.scene.clients.iter().all(|client| client.heard.is_some())
+    }
+
+    fn is_holding(&self) -> bool {
+        self.lab.playback.hold().is_some()
+    }
+
+    /// Checks that every message and headline that is gone was there for long enough.
     fn check_durations(&self, what: &str) {
         let gone = self.messages.iter().filter(|(_, (.., end))| *end < self.at);
         for (number, (kind, start, end)) in gone {
             assert!(end - start > 599.9, "{what}: {kind} #{number} lasts {} ms", end - start);
         }
-        for pair in self.captions.windows(2).filter(|pair| !pair[0].0.is_empty()) {
-            let ((caption, start), (_, end)) = (&pair[0], &pair[1]);
-            let is_over = !self.lab.playback.is_playing && Some(&pair[1]) == self.captions.last();
-            assert!(is_over || end - start > 1_999.9, "{what}: {caption} lasts {} ms", end - start);
+        for (headline, length) in self.headlines.complete() {
+            assert!(length + FRAME_MS > 999.9, "{what}: \"{headline}\" lasts {length} ms");
         }
     }
 }
 
 #[test]
 fn a_failover_can_be_followed_and_is_over_soon() {
-    for (protocol, limit) in [("raft", 10.0), ("multi-paxos", 10.0), ("zab", 20.0)] {
+    for (protocol, limit) in [("raft", 10.0), ("multi-paxos", 10.0), ("zab", 30.0)] {
         for seed in 1..=2 {
             let what = format!("{protocol}, seed {seed}");
             let mut viewer = Viewer::new(&format!("cluster {protocol} 5\nseed {seed}\n"));
             viewer.until(|it| it.leader().is_some());
-            viewer.watch(4.0);
+            viewer.watch(6.0);
             viewer.act("request x=1");
-            viewer.until(|it| it.has_read("x←1 is c"));
-            viewer.watch(3.0);
+            viewer.until(Viewer::has_replies);
+            viewer.watch(6.0);
             viewer.act(&format!("crash {}", viewer.leader().expect("a leader")));
             let seconds = viewer.until(|it| it.leader().is_some());
             assert!(seconds <= limit, "{what}: {seconds} s");
@@ -129,27 +179,48 @@ fn a_round_of_heartbeats_takes_about_a_second_and_all_of_it_is_drawn() {
         let numbers: Vec<u64> = viewer.messages.keys().copied().collect();
         assert!(numbers.windows(2).all(|pair| pair[0] + 1 == pair[1]), "{protocol}: {numbers:?}");
         assert!((80..=88).contains(&numbers.len()), "{protocol}: {}", numbers.len());
-        assert_eq!(viewer.captions.len(), 1, "{protocol}: {:?}", viewer.captions);
+        assert_eq!(viewer.captions.0.len(), 1, "{protocol}: {:?}", viewer.captions);
     }
 }
 
 #[test]
-fn pacing_never_changes_a_run() {
-    let text = "cluster raft 5\nset loss 10%\nrun until leader != none\nrequest x=1\nrequest y=2";
-    let mut plain = end_of_scenario(text, "test").expect("a scenario");
-    for (speed, reduced_motion) in
-        Speed::ALL.map(|it| (it, false)).into_iter().chain([(Speed(4), true)])
-    {
-        let mut viewer = Viewer::new(text);
-        viewer.lab.playback.reduced_motion = reduced_motion;
-        viewer.lab.apply(UiAction::Speed(speed));
-        viewer.until(|it| it.lab.run.step() >= 60);
-        while plain.last_step() < viewer.lab.run.step() {
-            plain.step();
+fn a_trace_is_identical_at_every_speed() {
+    let texts = [
+        "cluster raft 5\nset loss 10%\nrun until leader != none\nrequest x=1\nrequest y=2",
+        "cluster paxos 3\npropose P1 tea\npropose P2 coffee",
+        "cluster pbft 4\nrequest x=1",
+    ];
+    let tempos = Speed::ALL.map(|it| (it, false)).into_iter().chain([(Speed(4), true)]);
+    for text in texts {
+        let mut plain = end_of_scenario(text, "test").expect("a scenario");
+        while plain.last_step() < 40 && plain.step() {}
+        let last = plain.last_step();
+
+        for (speed, reduced_motion) in tempos.clone() {
+            let mut viewer = Viewer::new(text);
+            viewer.lab.playback.reduced_motion = reduced_motion;
+            viewer.lab.apply(UiAction::Speed(speed));
+            viewer.until(|it| it.lab.run.step() >= last);
+            viewer.lab.apply(UiAction::Seek(last));
+
+            assert_eq!(viewer.lab.run.session().tell(1, last), plain.tell(1, last), "{speed:?}");
+            assert_eq!(viewer.lab.run.shown.fingerprint, plain.fingerprint(), "{speed:?}");
         }
-        plain.seek(viewer.lab.run.step());
-        assert_eq!(viewer.lab.run.shown.fingerprint, plain.fingerprint(), "{speed:?}");
     }
+}
+
+#[test]
+fn an_action_resumes_a_lab_that_was_idle_but_not_one_that_was_paused() {
+    let mut viewer = Viewer::new("cluster paxos 3\n");
+    for proposal in ["propose P1 tea", "propose P2 coffee"] {
+        viewer.until(|it| !it.lab.playback.is_playing);
+        viewer.act(proposal);
+        assert!(viewer.lab.playback.is_playing, "{proposal}");
+    }
+
+    viewer.lab.apply(UiAction::TogglePlay);
+    viewer.act("propose P1 milk");
+    assert!(!viewer.lab.playback.is_playing);
 }
 
 #[test]
@@ -160,15 +231,17 @@ fn a_step_down_is_always_announced() {
         let old = viewer.leader().expect("a leader");
         viewer.act(&format!("isolate {old}"));
         viewer.until(|it| it.leader().is_some_and(|new| new != old));
+        viewer.watch(2.0);
+        viewer.until(|it| it.headlines.0.last().is_some_and(|(_, length)| *length > 1_000.0));
         viewer.act("heal");
-        viewer.watch(8.0);
-        assert!(viewer.has_read("steps down"), "{protocol}: {:?}", viewer.captions);
+        viewer.watch(12.0);
+        assert!(viewer.has_read("steps down"), "{protocol}: {:?}", viewer.headlines);
         viewer.check_durations(protocol);
     }
 }
 
 #[test]
-fn captions_have_at_most_twelve_words() {
+fn the_captions_of_actions_have_at_most_twelve_words() {
     let mut all = Vec::new();
     for preset in PRESETS.iter().step_by(9) {
         let mut session = end_of_scenario(preset.text, "preset").expect("it holds");
@@ -179,7 +252,8 @@ fn captions_have_at_most_twelve_words() {
         for step in 1..=last {
             lab.run.take_step();
             lab.run.refresh(true);
-            if captions.follow(&lab.run, step as f64 * 10_000.0) {
+            captions.follow(&lab.run, step as f64 * 10_000.0);
+            if lab.run.shown.scene.moment.is_none() && !captions.shown().is_empty() {
                 all.push(captions.shown().to_string());
             }
         }
@@ -188,7 +262,7 @@ fn captions_have_at_most_twelve_words() {
 }
 
 #[test]
-fn with_reduced_motion_one_wave_stands_in_the_middle_of_its_links() {
+fn with_reduced_motion_one_wave_stands_at_its_waiting_places() {
     let mut viewer = Viewer::new("cluster raft 5\nset latency 1ms\ntimeout A");
     viewer.lab.playback.reduced_motion = true;
     let mut waves = Vec::new();
@@ -196,7 +270,7 @@ fn with_reduced_motion_one_wave_stands_in_the_middle_of_its_links() {
         viewer.watch(0.8);
         let lab = &mut viewer.lab;
         let trips = lab.playback.flights(&lab.run, None).1.trips;
-        assert!(trips.iter().all(|trip| trip.progress() == 500));
+        assert!(trips.iter().filter(|it| it.is_drawn()).all(|trip| trip.progress() == 750));
         waves.push(trips.last().map(|trip| trip.message.kind));
         viewer.watch(0.8);
     }
@@ -211,8 +285,9 @@ fn a_pause_shows_exactly_the_messages_in_flight() {
         viewer.lab.apply(UiAction::TogglePlay);
         let lab = &mut viewer.lab;
         let trips = lab.playback.flights(&lab.run, None).1.trips;
-        let drawn: Vec<u64> =
-            trips.iter().filter(|it| it.is_drawn()).map(|it| it.message.number).collect();
+        let next = lab.run.shown.scene.moment.as_ref().map_or(&[][..], |it| &it.next);
+        let shown = trips.iter().filter(|it| it.is_drawn() || next.contains(&it.message.number));
+        let drawn: Vec<u64> = shown.map(|it| it.message.number).collect();
         assert_eq!(
             drawn,
             lab.run.shown.scene.messages.iter().map(|it| it.number).collect::<Vec<_>>()

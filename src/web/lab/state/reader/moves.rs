@@ -113,7 +113,8 @@ fn play_to(state: &mut LabState, index: Option<usize>) {
 
 /// Brings the reader up to date. It is called after every change.
 pub fn follow(state: &mut LabState) {
-    let LabState { reader, run, view_options, .. } = state;
+    let LabState { reader, run, view_options, playback, .. } = state;
+    playback.hides_captions = false;
     if !reader.is_on && !view_options.is_presenting {
         return reader.first_branch.clear();
     }
@@ -139,6 +140,7 @@ pub fn follow(state: &mut LabState) {
     let (is_story, at) =
         (!place.cues.is_empty(), if is_kept { state.reader.at } else { place.index_at(step) });
     (state.reader.is_on, state.reader.at) = (state.reader.is_on && is_story, at);
+    state.playback.hides_captions = Place::of(state).hides_counts();
     announce(state);
 }
 

@@ -1,7 +1,7 @@
 //! The fifth button of lessons, exercises and embeds. It does whatever the run is waiting for: a delivery, a retry, a timeout or
-//! the next action on a lock.
+//! the next action on a lock. Otherwise an embed offers the protocol's main action in its place.
 
-use super::Suggestion;
+use super::{Suggestion, main_action};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use quorarium_core::language::{lookup, tr};
@@ -25,7 +25,8 @@ pub(super) fn button(state: &LabState) -> Suggestion {
         || state.asked_for.as_ref().is_some_and(|it| it.starts_with(RECIPE));
     let button = (messages(scene).or_else(|| deliver(scene)).or_else(|| retry(state)))
         .or_else(|| time_out(scene))
-        .or_else(|| lock(scene).filter(|_| is_about_locks));
+        .or_else(|| lock(scene).filter(|_| is_about_locks))
+        .or_else(|| main_action::button(state).filter(|_| state.sharing.is_embedded));
     Suggestion {
         opens: "messages",
         ..button.unwrap_or_else(|| Suggestion::unavailable("", "", "", ""))

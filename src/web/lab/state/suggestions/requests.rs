@@ -123,7 +123,7 @@ fn recipients(state: &LabState, is_read: bool) -> NodeSet {
 
 /// A client that is not waiting, so that earlier requests stay pending. If all are waiting, one that waits for the same
 /// node gives up its request.
-pub(super) fn free_client(scene: &Scene, node: NodeId) -> String {
+pub(crate) fn free_client(scene: &Scene, node: NodeId) -> String {
     let cost = |name: &String| {
         let waiting = scene.clients.iter().find(|it| it.name == *name && it.heard.is_none());
         waiting.map(|client| client.node != node.index())

@@ -1,11 +1,12 @@
 //! The sheet for a client's request, or for a value that is proposed.
 
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::suggestions::next_proposal;
+use crate::web::lab::state::suggestions::{free_client, next_proposal};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::tr;
+use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::render::stage::default_server;
 use yew::prelude::*;
 
@@ -22,6 +23,7 @@ pub fn request(state: &LabState) -> Html {
     let leads = find_protocol(state.run.session().protocol()).is_some_and(|entry| entry.leads);
     let asked = state.view_options.request_to;
     let usual = default_server(state.run.session().protocol());
+    let free = free_client(scene, NodeId(asked.or(scene.leader()).unwrap_or_default() as u8));
     html! {
         <>
             <form data-do="do request {command}{to} as {client}">
@@ -49,7 +51,7 @@ pub fn request(state: &LabState) -> Html {
                 <label>
                     <span>{ tr!("Client") }</span>
                     <select name="client" class="field">
-                        { for (1..=5).map(|number| format!("c{number}")).map(|name| html! { <option selected={name == "c1"}>{ name.clone() }</option>
+                        { for (1..=5).map(|number| format!("c{number}")).map(|name| html! { <option selected={name == free}>{ name.clone() }</option>
                         }) }
                     </select>
                 </label>
