@@ -30,6 +30,31 @@ fn a_reader_makes_the_primary_lie_but_cannot_forge_a_request() {
 }
 
 #[test]
+fn the_lie_button_pauses_at_the_message_of_a_liar_on_a_laptop_and_on_a_phone() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        for (width, height) in [(1366, 650), (390, 844)] {
+            page.viewport(width, height).await?;
+            page.lab_of("pbft", "speed 8").await?;
+            let verbs = "[...document.querySelectorAll('.acts-now b')]";
+            let fit = "it.scrollWidth <= it.clientWidth && it.getBoundingClientRect().right <= innerWidth";
+            assert!(page.is_true(&format!("{verbs}.filter(it => {fit}).length === 5")).await?);
+
+            page.press_labeled(".acts-now button", "Lie as D").await?;
+            page.sees(".lies", "Change this message").await?;
+            page.reach_control(".transport .play", "Play").await?;
+
+            let before = page.fingerprint().await?;
+            page.press(".lies button:enabled").await?;
+            page.changed(&before, "the lie").await?;
+            page.sees(".brief", "D lies to A").await?;
+        }
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn a_link_in_a_lesson_opens_the_message_to_change() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

@@ -34,6 +34,29 @@ fn the_view_menu_shows_the_history_and_it_follows_the_run_both_ways() {
 }
 
 #[test]
+fn read_uses_a_free_client_and_an_action_resumes_an_idle_lab() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1366, 768).await?;
+        page.lab_of("quorum-register", "speed 64").await?;
+        page.press_labeled(".acts-now button", "Write").await?;
+        page.press_labeled(".acts-now button", "Read x from").await?;
+        page.sees(BAND, "c2").await?;
+
+        let before = page.step().await?;
+        page.press(".transport .play").await?;
+        let step = "Number(document.querySelector('[data-step]').dataset.step)";
+        let is_paused = "document.querySelector('.play').ariaLabel.startsWith('Play')";
+        page.until("an idle lab", &format!("{step} > {before} && {is_paused}")).await?;
+
+        page.press_labeled(".acts-now button", "Read x from").await?;
+        let reads = "[...document.querySelectorAll('.client-call')].filter(it => it.textContent.includes('get x →'))";
+        page.until("both replies", &format!("{reads}.length === 2")).await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

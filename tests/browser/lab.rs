@@ -36,6 +36,25 @@ impl Page {
 }
 
 #[test]
+fn playback_holds_at_an_election_and_why_pauses_there() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        // At half speed, the hold outlasts the clicks on a slow machine too.
+        page.lab_of("raft", "do timeout A\nspeed 2").await?;
+        page.toggle_play().await?;
+        page.sees(".run-status", "Holding at a key moment").await?;
+        assert!(page.is_true("document.querySelector('.play .hold-ring')").await?);
+
+        page.press(".brief .cite").await?;
+        page.reach_control(".transport .play", "Play").await?;
+        page.sees(".headline", "A wins term 1.").await?;
+        assert!(page.is_true("document.querySelector('.timeline .present-moment')").await?);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn the_lab_plays_and_pauses() {
     in_every_lab(async |page, lab| {
         lab.open(page).await?;

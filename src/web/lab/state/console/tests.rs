@@ -60,6 +60,26 @@ fn assert_replays(state: &LabState) {
 }
 
 #[test]
+fn the_first_apply_plays_from_its_beginning_and_skips_no_step() {
+    let mut state = lab(
+        "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n",
+    );
+    state.playback.reduced_motion = false;
+    let start = state.run.step();
+    enter(&mut state, &["kubectl apply -f web.yaml"]);
+    assert_eq!(state.run.step(), start + 1);
+
+    let mut at = 0.0;
+    while state.playback.is_replaying() {
+        let step = state.run.step();
+        state.tick(at);
+        at += 20.0;
+        assert!(at > 500.0 || state.run.step() <= start + 3, "step {step} after {at} ms");
+    }
+    assert!((15_000.0..60_000.0).contains(&at), "{at} ms");
+}
+
+#[test]
 fn a_watch_survives_the_leader_and_sees_its_key_expire() {
     let state = &mut lab("cluster etcd 3\ntimeout A\n");
     enter(state, &["lease grant 2", "put x 1 --lease=1", "watch x", "crash A", "sleep 4"]);

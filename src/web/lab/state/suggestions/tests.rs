@@ -4,6 +4,7 @@ use super::*;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::splits;
+use crate::web::pace::Speed;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::open::open_within;
 
@@ -23,7 +24,7 @@ fn label(button: &Suggestion) -> String {
     format!("{} {}", button.verb, button.target).trim().to_string()
 }
 
-/// The labels of the lab's four buttons.
+/// The labels of the lab's buttons.
 fn labels(lab: &LabState) -> Vec<String> {
     suggestions(lab, false).iter().map(label).collect()
 }
@@ -35,8 +36,8 @@ fn extra(lab: &LabState) -> String {
 
 /// Presses a button of the bar or an item of the Write menu.
 fn press(lab: &mut LabState, wanted: &str) {
-    let button =
-        suggestions(lab, true).into_iter().chain(requests(lab)).find(|it| label(it) == wanted);
+    let buttons = [suggestions(lab, true), suggestions(lab, false), requests(lab)].concat();
+    let button = buttons.into_iter().find(|it| label(it) == wanted);
     let button = button.unwrap_or_else(|| panic!("{wanted} is not in {:?}", labels(lab)));
     act(lab, &button.action.expect("an enabled button"));
 }
@@ -131,6 +132,69 @@ fn a_read_can_go_to_the_selected_node() {
 }
 
 #[test]
+fn read_uses_a_client_that_is_not_busy_and_the_key_of_the_last_request() {
+    let mut lab = lab("cluster quorum-register 3");
+    assert_eq!(labels(&lab)[..3], ["Write at A", "Read x from C", "Crash node A"]);
+    act(&mut lab, "do request seat=ann to A");
+    act(&mut lab, "do crash C");
+    press(&mut lab, "Read seat from B");
+
+    let clients = lab.run.shown.scene.clients.iter().map(|it| (&*it.name, &*it.command));
+    assert_eq!(clients.collect::<Vec<_>>(), [("c1", "seat=ann"), ("c2", "get seat")]);
+}
+
+/// Presses a Lie button, plays until playback stops, and returns the message whose menu is open.
+fn lie(lab: &mut LabState, button: &str) -> Option<String> {
+    press(lab, button);
+    for frame in 0..6_000 {
+        lab.tick(f64::from(frame) * 50.0);
+    }
+    assert!(!lab.playback.is_playing);
+
+    let scene = &lab.run.shown.scene;
+    let is_open = |number| lab.view_options.is_about(Target::Message(number));
+    let message = scene.messages.iter().find(|it| is_open(it.number))?;
+    assert!(!lab.run.session().world().lies(message.number).is_empty());
+    let [from, to] = [&message.from, &message.to].map(|end| scene.name_of(end));
+    Some(format!("{} {from}->{to}", message.kind))
+}
+
+#[test]
+fn lie_picks_a_backup_and_pauses_at_each_of_its_messages_in_turn() {
+    let mut lab = lab("cluster pbft 4");
+    assert_eq!(lie(&mut lab, "Lie as D").as_deref(), Some("Prepare D->A"));
+    act(&mut lab, "do change D->A Prepare request=x=9");
+    assert_eq!(lie(&mut lab, "Lie as D").as_deref(), Some("Prepare D->B"));
+
+    let scene = &lab.run.shown.scene;
+    assert_eq!((scene.requests, scene.nodes_where(|it| it.is_byzantine).len()), (1, 1));
+}
+
+#[test]
+fn the_selected_node_lies_and_stays_the_liar() {
+    let mut lab = lab("cluster pbft 4");
+    lab.apply(UiAction::Speed(Speed(64)));
+    act(&mut lab, "select node-0");
+    assert_eq!(lie(&mut lab, "Lie as A").as_deref(), Some("PrePrepare A->B"));
+    assert_eq!(labels(&lab)[1], "Lie as A");
+}
+
+#[test]
+fn lie_says_what_it_waits_for_if_messages_are_delivered_by_hand() {
+    let mut lab = lab("cluster pbft 4; network manual; timers manual");
+    lab.apply(UiAction::Lie(3));
+    assert!(lab.refusal.starts_with("Messages are waiting"), "{}", lab.refusal);
+}
+
+#[test]
+fn an_embed_offers_the_main_action_in_its_fifth_button() {
+    let mut lab = lab("cluster pbft 4");
+    assert_eq!(extra(&lab), "");
+    lab.sharing.is_embedded = true;
+    assert_eq!((&*extra(&lab), suggestions(&lab, true).len()), ("Lie as D", 5));
+}
+
+#[test]
 fn the_menu_fits_the_cluster() {
     let cases: [(&str, &[&str]); 5] = [
         (RAFT, &["Isolate the leader: B | A C D E", "Leader in the minority: A B | C D E"]),
@@ -188,7 +252,8 @@ fn waiting_messages_are_named_and_the_advice_mentions_them() {
 fn statements(lab: &LabState) -> Vec<String> {
     let scene = &lab.run.shown.scene;
     let menu = splits::offered(scene).into_iter().filter_map(|it| splits::groups(scene, it.1));
-    let buttons = suggestions(lab, true).into_iter().chain(requests(lab));
+    let main = main_action::button(lab);
+    let buttons = suggestions(lab, true).into_iter().chain(main).chain(requests(lab));
     let repairs = repairs(scene).into_iter().map(|(_, statement)| format!("do {statement}"));
     let buttons = buttons.filter_map(|it| it.action.ok()).chain(repairs).chain(manual_step(scene));
     let buttons = buttons.filter(|action| action.starts_with("do "));
