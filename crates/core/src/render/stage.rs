@@ -87,7 +87,8 @@ impl Stage {
         let mut all = (self.beside)(scene, &layout, seen);
         let selected = seen.selected.and_then(Target::message);
         let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
-        let flights = Flights { trips: &Trip::at_rest(scene), selected, shows_cards: true };
+        let flights =
+            Flights { trips: &Trip::at_rest(scene, look.clock), selected, shows_cards: true };
         all.extend(compose(scene, &layout, look, (&mut Board::default(), flights), (&all, &marks)));
         all
     }
@@ -95,7 +96,8 @@ impl Stage {
     /// The nodes, the links and the messages.
     pub fn shapes(&self, scene: &Scene, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let flights = Flights { trips: &Trip::at_rest(scene), selected: None, shows_cards: true };
+        let flights =
+            Flights { trips: &Trip::at_rest(scene, look.clock), selected: None, shows_cards: true };
         compose(scene, &layout, look, (&mut Board::default(), flights), (&[], &|_| Vec::new()))
     }
 

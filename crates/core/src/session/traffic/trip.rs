@@ -2,6 +2,7 @@
 //!
 //! Times are in real microseconds at normal speed.
 
+use crate::protocol::time::Micros;
 use crate::session::scene::{MessageScene, Scene, message_scene};
 use crate::session::watching::{ARRIVAL_MS, COUNTED_ARRIVAL_MS, TRAVEL_MS};
 use crate::sim::network::Packet;
@@ -68,12 +69,16 @@ impl Trip {
         }
     }
 
-    /// The messages of a scene as a still picture shows them.
-    pub(crate) fn at_rest(scene: &Scene) -> Vec<Trip> {
+    /// The messages of a scene at a simulated time. At the scene's own time, they are at their waiting
+    /// places. Later, as on the even clock of a comparison, they are as far as that time has taken them.
+    pub(crate) fn at_rest(scene: &Scene, clock: Micros) -> Vec<Trip> {
+        let is_moving = clock > scene.now && !scene.network_manual;
         let at_rest = |message: &MessageScene| {
-            let mut trip = Trip::new(message.clone(), false);
-            trip.show();
-            trip
+            let whole = u128::from(message.due.saturating_sub(message.sent).0.max(1));
+            let done = u128::from(clock.saturating_sub(message.sent).0).min(whole);
+            let progress =
+                if is_moving { (done * u128::from(WHOLE) / whole) as u64 } else { WAITING };
+            Trip { progress, has_started: true, ..Trip::new(message.clone(), false) }
         };
         scene.messages.iter().map(at_rest).collect()
     }
