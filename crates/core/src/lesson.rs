@@ -166,7 +166,7 @@ impl Part {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Detail {
-    /// The marks and the bracket that count nodes.
+    /// The tally, and the signs in the rows.
     Count,
     /// Time, and the buttons that step and play.
     Clock,

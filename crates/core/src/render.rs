@@ -48,6 +48,7 @@ pub mod still;
 pub mod stylesheet;
 pub mod svg;
 mod table;
+pub(crate) mod tally;
 pub mod target;
 #[cfg(test)]
 pub(crate) mod test_support;

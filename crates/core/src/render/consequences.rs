@@ -22,7 +22,7 @@ const COMMAND: usize = 12;
 const LABEL: usize = 40;
 
 /// The width of the card about a lost write.
-const CARD: i32 = 1_960;
+const CARD: i32 = 1_800;
 
 /// The distances between the spots that are tried for a tag.
 const ACROSS: usize = 200;
@@ -127,7 +127,8 @@ impl Room<'_> {
             }
             Form::Text { text, anchor } => {
                 let (height, letter) = match () {
-                    () if has("of") => (520, 360),
+                    () if has("of") && has("tiny") => (140, 92),
+                    () if has("of") => (380, 215),
                     () if has("sum") || has("nm") => (170, 150),
                     () if has("m") || has("lab2") => (100, LETTER),
                     () => (120, 86),
@@ -259,11 +260,12 @@ impl Tag<'_> {
 /// Says that a write is lost, in the space of the count.
 fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
     let lost = scene.consequences.lost_write()?;
-    let left = tenths(layout.frame.width) - CARD - 100;
-    if layout.rows.table.tally != Tally::LargeColumn || !scene.tallies().is_empty() {
+    let table = layout.rows.table;
+    let left = table.tally_area.left + 90;
+    if table.tally != Tally::Column || !scene.tallies().is_empty() {
         return None;
     }
-    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 22);
+    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 21);
     let height = 660 + 200 * count(lines.len());
     let form = Form::Rect { width: Length(CARD), height: Length(height), corner: Length(140) };
     let text = |line: usize, class, y, text: String| {

@@ -58,7 +58,7 @@ fn line(
     let room = rows.pitch - rows.cell();
     // Until some node has an entry, the gauges take the place of the logs.
     let has_logs = scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty());
-    let between = if room >= 290 { 190 } else { room / 2 };
+    let between = if room >= 290 { 155 } else { room / 2 };
     let below = if has_logs || x > rows.log.0 { rows.cell() / 2 + between } else { 0 };
     let y = (rows.middle(index) + below).min(tenths(layout.frame.height) - 50);
     let full = match has_logs || layout.frame.is_narrow() {

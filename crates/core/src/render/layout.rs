@@ -3,7 +3,7 @@
 use super::client::Spot;
 use super::key::Footer;
 use super::partition::Areas;
-use super::table::Table;
+use super::table::{self, Table};
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
 use crate::scenario::phrase::NODES_MAX;
@@ -67,7 +67,7 @@ pub struct Rows {
     pub log: (i32, i32),
     /// The middle of the marks of those that are counted.
     pub mark: i32,
-    /// The bracket that holds them together.
+    /// The left edge of the tally's column, or the right edge of the picture if there is none.
     pub bracket: i32,
     /// The line of the key, if there is room for it.
     pub footer: Option<Footer>,
@@ -144,6 +144,26 @@ impl Rows {
     /// The upper edge of the entries in the top row.
     pub(super) fn head(self) -> i32 {
         self.first - self.cell() / 2
+    }
+
+    /// The space between the entries of two rows.
+    pub(super) fn gap(self) -> i32 {
+        self.pitch - self.cell()
+    }
+
+    /// True if there is room for a label above the entry where a term begins.
+    pub(super) fn has_term_labels(self) -> bool {
+        self.gap() >= table::LABELED_GAP
+    }
+
+    /// The baseline of the indexes above the logs.
+    pub(super) fn indexes(self) -> i32 {
+        self.head() - 80 - if self.has_term_labels() { table::TERM_LABEL } else { 0 }
+    }
+
+    /// The radius of a tick.
+    pub(super) fn sign(self) -> i32 {
+        self.table.sign.min(self.pitch * 2 / 5)
     }
 
     /// The radius of the nodes.

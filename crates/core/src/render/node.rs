@@ -3,7 +3,7 @@
 use super::attachment::Attachment;
 use super::layout::{Bounds, Layout, SMALL, count, letters};
 use super::selection::{self, Mark};
-use super::table::ROLES;
+use super::table::{ROLES, ROLES_SHORT};
 use super::{Anchor, Form, Length, Point, Shape, px};
 use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
@@ -364,13 +364,14 @@ pub fn caption(
     let is_bold = node.view.as_deref().is_none_or(stands_out);
     // The second line must end before the entries begin.
     let width = if layout.is_ring() { layout.rows.table.roles } else { ROLES + 160 };
-    let (is_short, fit) = (width < ROLES, ((width - 80) / 60) as usize);
+    let fit = ((width - 80) / 60) as usize;
+    let is_small = width < ROLES && (width <= ROLES_SHORT || 88 * letters(role_name(node)) > width);
     let class = ["role", "role now", "role small", "role now small"];
-    let class = class[usize::from(is_bold) + 2 * usize::from(is_short)];
-    let role = shortened(role_name(node), if is_short { fit } else { 14 });
+    let class = class[usize::from(is_bold) + 2 * usize::from(is_small)];
+    let role = shortened(role_name(node), if is_small { (width / 64) as usize } else { 14 });
     let (more_class, more) = status(node, scene, clock, fit);
-    let has_more =
-        !more.is_empty() && layout.rows.pitch >= 440 && (!is_short || more.chars().count() <= fit);
+    let has_room = width >= ROLES || more.chars().count() <= fit;
+    let has_more = !more.is_empty() && layout.rows.pitch >= 440 && has_room;
     let base = if has_more { -20 } else { 45 };
     let mut parts = vec![Shape::text("role", class, Point::new(0, base), anchor, role)];
     if has_more {

@@ -7,7 +7,7 @@ mod tests;
 
 pub(super) use areas::{Areas, grouped, sort_rows};
 
-use super::count::{enough, share, subject, wrapped};
+use super::count::{share, subject};
 use super::layout::{Beside, Bounds, Layout, count, letters, tenths};
 use super::{Anchor, Form, Frame, Length, Point, Shape};
 use crate::language::{lookup, tr};
@@ -34,7 +34,7 @@ pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<
     for (side, bounds) in boxes {
         area(&sides[*side], *bounds, &mut parts);
         match labels {
-            Labels::Beside => label_beside(scene, layout, *side, *bounds, &mut parts),
+            Labels::Large => large_label(scene, layout, *side, *bounds, &mut parts),
             Labels::AboveLogs | Labels::AboveNodes => {
                 label_above(scene, layout, *side, *bounds, &mut parts);
             }
@@ -210,7 +210,9 @@ fn counts_in<'s>(scene: &'s Scene, layout: &Layout, place: usize) -> Vec<&'s Cou
     let is_here = |counted: &&Count| {
         let hub = counted.owner.map_or(NodeSet::EMPTY, NodeSet::from);
         let weight = |it: &&Side| ((it.nodes & hub).len(), (it.nodes & counted.known).len());
-        layout.beside == Beside::All && sides.iter().max_by_key(weight) == sides.get(place)
+        layout.beside == Beside::All
+            && layout.partition.replaces_count()
+            && sides.iter().max_by_key(weight) == sides.get(place)
     };
     scene.tallies().iter().filter(is_here).collect()
 }
@@ -227,9 +229,9 @@ fn label_above(
     bounds: Bounds,
     parts: &mut Vec<Shape>,
 ) {
-    let (side, table) = (&layout.partition.sides[place], layout.rows.table);
+    let side = &layout.partition.sides[place];
     let is_left = layout.partition.labels == Labels::AboveNodes;
-    let left = if is_left { bounds.left + 100 } else { table.left };
+    let left = if is_left { bounds.left + 100 } else { layout.rows.table.left };
     let text = |class, is_left, text: String| {
         let (x, anchor) =
             if is_left { (left, Anchor::Start) } else { (bounds.right - 100, Anchor::End) };
@@ -242,48 +244,28 @@ fn label_above(
     let shortest = counts.first().map(|it| share(it));
     let choices = [Some(lines.join(", ")), lines.first().cloned(), shortest];
     let fitting = choices.into_iter().flatten().find(|it| 62 * letters(it) <= room);
-    if let Some(line) = fitting.filter(|it| !it.is_empty() && !table.is_stacked) {
+    if let Some(line) = fitting.filter(|it| !it.is_empty()) {
         parts.push(text("subject small", !is_left, line));
     }
 }
 
-/// Draws a large label in the count's column. Each count becomes a line in the side that does the counting.
-fn label_beside(
+/// Draws a side's verdict in large letters above its logs, followed by its size.
+fn large_label(
     scene: &Scene,
     layout: &Layout,
     place: usize,
     bounds: Bounds,
     parts: &mut Vec<Shape>,
 ) {
-    let (side, left) = (&layout.partition.sides[place], layout.rows.bracket - 40);
-    let (room, width) = (bounds.bottom - bounds.top - 40, bounds.right - left - 60);
-    let mut lines = Vec::new();
-    let mut add = |class, (letter, height): (i32, i32), text: &str| {
-        let wrapped = wrapped(text, (width / letter) as usize);
-        lines.extend(wrapped.into_iter().map(|line| (class, height, line)));
-    };
-    match verdict(scene, side).unwrap_or_default() {
-        verdict if room >= 900 => add("side-label huge", (140, 300), verdict),
-        verdict => add("side-label large", (90, 200), verdict),
+    let side = &layout.partition.sides[place];
+    let base = bounds.top + 230;
+    let mut x = layout.rows.table.left;
+
+    if let Some(verdict) = verdict(scene, side) {
+        let at = Point::new(x, base);
+        parts.push(Shape::text("", "side-label large", at, Anchor::Start, verdict));
+        x += 112 * letters(verdict) + 150;
     }
-    add("side-label", (LETTER, 200), &size(scene, side));
-    let counts = counts_in(scene, layout, place);
-    for counted in &counts {
-        add("subject", (74, 190), &count_line(scene, counted));
-    }
-    if let Some(counted) = counts.first() {
-        add("enough small", (62, 170), &enough(scene, counted));
-    }
-    let height = |lines: &[(&str, i32, String)]| lines.iter().map(|line| line.1).sum::<i32>();
-    // A sentence that does not fit is left out as a whole.
-    while let [_, .., (last, ..)] = lines[..]
-        && height(&lines) > room
-    {
-        lines.retain(|line| line.0 != last);
-    }
-    let mut y = (bounds.top + bounds.bottom - height(&lines)) / 2;
-    for (class, height, text) in lines {
-        y += height;
-        parts.push(Shape::text("", class, Point::new(left, y - height / 4), Anchor::Start, text));
-    }
+    let at = Point::new(x, base);
+    parts.push(Shape::text("", "side-label", at, Anchor::Start, size(scene, side)));
 }

@@ -41,7 +41,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let (sides, stacked) = (scene.sides(), table::stacked(scene, frame, beside));
     let usual = stacked.unwrap_or_else(|| table::beside(scene, frame, beside));
     let in_bands = || {
-        let bands = |rows| Areas::bands(&sides, rows, frame, beside);
+        let bands = |rows| Areas::bands(&sides, rows, frame, beside, scene.tallies().len() > 1);
         bands(usual).or_else(|| bands(table::beside(scene, frame, beside)))
     };
     let radius = usual_radius(usual, frame);

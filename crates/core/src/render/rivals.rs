@@ -3,6 +3,7 @@
 use super::count::{share, signs};
 use super::layout::{Beside, Layout, count, letters};
 use super::node::shortened;
+use super::table::Tally;
 use super::{Anchor, Form, Point, Shape};
 use crate::language::tr;
 use crate::protocol::headline::Count;
@@ -21,21 +22,26 @@ pub(super) fn have_columns(scene: &Scene, layout: &Layout) -> bool {
     scene.tallies().len() > 1
         && layout.is_ring()
         && layout.beside == Beside::All
-        && !layout.partition.replaces_count(layout.rows)
+        && !layout.partition.replaces_count()
 }
 
-/// The number of columns, and the width of each.
+/// The number of columns, and the width of each. They replace the tally's column if it has one, and
+/// otherwise take their room from the logs.
 fn columns(scene: &Scene, layout: &Layout) -> (i32, i32) {
-    let room = layout.rows.table.right - layout.rows.log.0 - LOGS;
+    let table = layout.rows.table;
+    let room = match table.tally {
+        Tally::Column => table.tally_area.right - table.tally_area.left - 3 * GAP,
+        Tally::Above => table.right - layout.rows.log.0 - LOGS,
+    };
     let columns = count(scene.tallies().len()).min(room / COLUMN.0).max(2);
-    // The columns take room from the logs only until they are wide enough for a large count.
-    let unused = (layout.rows.table.right - layout.rows.mark + 240) / columns;
-    (columns, (room / 2 / columns).max(unused).clamp(COLUMN.0, COLUMN.1))
+
+    let share = if table.tally == Tally::Column { room } else { room / 2 };
+    (columns, (share / columns).clamp(COLUMN.0, COLUMN.1))
 }
 
 /// Shortens the logs by the room that the columns need.
 pub(super) fn make_room(scene: &Scene, layout: &mut Layout) {
-    if have_columns(scene, layout) {
+    if have_columns(scene, layout) && layout.rows.table.tally == Tally::Above {
         let (columns, width) = columns(scene, layout);
         let rows = &mut layout.rows;
         rows.log.1 = rows.log.1.min(rows.table.right - columns * width - GAP);
@@ -57,11 +63,18 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, before: Option<&Scene>) -> 
     if left_out(scene, layout) > 0 {
         sort_by_number(&mut tallies, |it| (it.of - it.known.len()) as u64);
     }
-    let (top, mut all) = (rows.head() - 420, Vec::new());
-    let height =
-        rows.first + rows.pitch * (count(scene.nodes.len()) - 1) + rows.cell() / 2 + 40 - top;
+
+    let top = rows.head() - 420;
+    let lowest = (0..scene.nodes.len()).map(|row| rows.middle(row)).max().unwrap_or_default();
+    let height = lowest + rows.cell().max(2 * rows.sign()) / 2 + 40 - top;
+    let start = match rows.table.tally {
+        Tally::Column => rows.table.tally_area.left + GAP,
+        Tally::Above => rows.log.1,
+    };
+
+    let mut all = Vec::new();
     for (place, counted) in (0..columns).zip(tallies) {
-        let left = rows.log.1 + 2 * GAP + width * place;
+        let left = start + 2 * GAP + width * place;
         let (middle, whole) = ((width - GAP) / 2, tr!("for {node}", node = counted.what));
         let fit = width / 68;
         let subject =

@@ -2,15 +2,18 @@
 //! the entries shows which of them the node knows to be committed.
 
 mod columns;
+mod conflict;
+mod counted;
 mod entry;
+mod pointers;
 
 pub(super) use entry::{glow, memory_tag, struck_key};
 
-use super::layout::{Beside, Layout, Rows, count};
+use super::layout::{Beside, Layout, Rows, count, letters};
 use super::node::{latest_view, shortened};
 use super::selection::{self, Mark::Selected};
 use super::stage::Seen;
-use super::table::Tally;
+use super::table::TERM_LABEL;
 use super::target::Target;
 use super::{Anchor, Form, Point, Shape, count as tally, key, values};
 use crate::language::{lookup, tr};
@@ -26,7 +29,10 @@ pub(super) const DISK: &str =
     "M-5-3.5c0-2.6 10-2.6 10 0s-10 2.6-10 0v7c0 2.6 10 2.6 10 0v-7M-5 0c0 2.6 10 2.6 10 0";
 
 /// The least and the greatest height of an overwritten entry.
-const STRUCK: (i32, i32) = (150, 240);
+const STRUCK: (i32, i32) = (150, 200);
+
+/// The height of the word above an overwritten entry.
+const STRUCK_WORD: i32 = 150;
 
 /// All rows, with the tally and the key.
 pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
@@ -39,6 +45,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let (font, columns) = columns::of(scene, layout, right, seen.selected);
     let logs = Logs { scene, layout, seen, font, columns, right };
     let mut all = lines(scene, layout);
+    all.extend(logs.highlights());
     all.extend(tally::of_ring(scene, layout, seen.before));
     all.extend(scene.has_log.then(|| logs.head()));
     all.extend(values::shapes(scene, seen.before, layout, right));
@@ -78,7 +85,7 @@ pub(super) fn row(
 
 /// Draws the gray tray of a crashed node, around entries that end at `end`.
 pub(super) fn tray(rows: Rows, height: i32, end: i32) -> Shape {
-    let (left, margin) = (rows.log.0, ((rows.pitch - height) / 2 - 10).clamp(10, 70));
+    let (left, margin) = (rows.log.0, ((rows.pitch - height) / 2 - 10).clamp(10, 40));
     let side = margin.min(50);
     let form = Form::rect(end - left + 2 * side, height + 2 * margin, 70);
     Shape::new("tray", "tray", Point::new(left - side, -margin), form)
@@ -194,9 +201,8 @@ pub(super) fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     if table.is_stacked {
         return vec![line("line".to_string(), table.network.bottom + 20)];
     }
-    let has_lines =
-        rows.pitch - rows.cell() >= 380 && !layout.is_partitioned() && !scene.extras.favors_logs;
-    let between = |row| line(format!("line{row}"), rows.middle(row) - rows.pitch / 2 + 60);
+    let has_lines = rows.gap() >= 420 && !layout.is_partitioned() && !scene.extras.favors_logs;
+    let between = |row| line(format!("line{row}"), rows.middle(row) - rows.pitch / 2 + 30);
     (1..scene.nodes.len()).filter(|_| has_lines).map(between).collect()
 }
 
@@ -218,9 +224,53 @@ struct Struck<'a> {
     height: i32,
     /// The height that it takes from the entry below it, because the rows are close together.
     overlap: i32,
+    /// True if there is room above it to say what happened.
+    has_word: bool,
+}
+
+impl Struck<'_> {
+    /// How far it reaches above its row's entries.
+    fn reach(&self) -> i32 {
+        self.height - self.overlap + if self.has_word { STRUCK_WORD } else { 0 }
+    }
 }
 
 impl Logs<'_> {
+    /// The last index of any log.
+    fn last_index(&self) -> u64 {
+        self.columns.last().map_or(0, |column| column.last)
+    }
+
+    /// The middle of the space after the last column, where the next entry will be.
+    fn after_last_column(&self) -> i32 {
+        let last = self.columns.last().map(|column| column.x + column.width + GAP);
+        last.unwrap_or(self.layout.rows.log.0) + columns::SPARE / 2
+    }
+
+    /// The columns up to the end of a node's log.
+    fn own_columns(&self, place: usize) -> &[Column] {
+        let end = end(&self.scene.nodes[place]);
+        &self.columns[..self.columns.partition_point(|it| it.first <= end)]
+    }
+
+    /// True if a node's row has a gauge that is not a leader's.
+    fn has_gauges(&self, place: usize) -> bool {
+        self.scene.extras.timeouts || self.scene.nodes[place].fsync.is_some()
+    }
+
+    /// True if no value, gauge or overwritten entry needs the line below a row.
+    fn is_line_below_free(&self, place: usize) -> bool {
+        let Logs { scene, layout, .. } = *self;
+        is_free_below(scene, layout.rows, place)
+            && !self.has_gauges(place)
+            && !values::is_right_below(scene, layout)
+    }
+
+    /// True if a learner's nodes show the variables that explain an election, until there are entries.
+    fn shows_variables(&self) -> bool {
+        self.columns.is_empty() && self.scene.code.is_some()
+    }
+
     fn shown(&self) -> impl DoubleEndedIterator<Item = &Column> {
         self.columns.iter().filter(|column| !column.is_folded)
     }
@@ -248,32 +298,67 @@ impl Logs<'_> {
             return None;
         };
         let column = *self.shown().find(|column| column.first == *index)?;
-        let gap = rows.pitch - rows.cell();
-        let has_header = rows.table.tally == Tally::Above
-            && (self.layout.is_partitioned() || !scene.tallies().is_empty());
+
+        let label = if rows.has_term_labels() { TERM_LABEL } else { 0 };
         let free = match neighbor(scene, rows, place, -1) {
-            Some(_) => gap - if self.shows_knowledge() { 100 } else { 20 },
-            None if rows.middle(place) != rows.first => gap / 2 + 40,
-            // The indexes move up to make room, unless the count stands above them.
-            None if has_header => 0,
-            None => (rows.head() - 220).min(230),
+            Some(_) => rows.gap() - if self.shows_knowledge() { 70 } else { 20 },
+            None if rows.middle(place) != rows.first => rows.gap() / 2 + 40,
+            // The indexes move up to make room, unless the tally or a side's label stands above them.
+            None if self.layout.is_partitioned() || rows.table.is_stacked => label,
+            None if !scene.tallies().is_empty() && rows.bracket >= rows.table.right => label,
+            None => rows.head() - 220,
         };
-        let height = free.clamp(STRUCK.0, STRUCK.1);
+
+        let has_word = free >= STRUCK.0 + STRUCK_WORD;
+        let height = (free - if has_word { STRUCK_WORD } else { 0 }).clamp(STRUCK.0, STRUCK.1);
         let overlap = height - free.clamp(0, height);
-        (rows.cell() - overlap >= STRUCK.0 - 10).then_some(Struck { mark, column, height, overlap })
+        let struck = Struck { mark, column, height, overlap, has_word };
+        (rows.cell() - overlap >= STRUCK.0 - 10).then_some(struck)
     }
 
-    /// The indexes.
+    /// The indexes. That of the counted entry is bold.
     fn head(&self) -> Shape {
         let rows = self.layout.rows;
         let top = (0..self.scene.nodes.len()).find(|place| rows.middle(*place) == rows.first);
-        let raised = top.and_then(|it| self.struck(it)).map_or(0, |it| it.height - it.overlap);
-        let index = |Column { first, x, width, .. }: &Column| {
-            let at = Point::new(x + width / 2, rows.head() - 80 - raised);
-            Shape::text(format!("index{first}"), "axis m", at, Anchor::Middle, first.to_string())
+        let reach = top.and_then(|it| self.struck(it)).map_or(0, |it| it.reach());
+        let base = rows.indexes().min(rows.head() - 80 - reach);
+
+        let index = |index: u64, x: i32| {
+            let class = if self.counted_entry() == Some(index) { "axis subject" } else { "axis" };
+            let at = Point::new(x, base);
+            Shape::text(format!("index{index}"), class, at, Anchor::Middle, index.to_string())
         };
-        let parts = self.shown().map(index).collect();
+        let mut parts: Vec<Shape> =
+            self.shown().map(|it| index(it.first, it.x + it.width / 2)).collect();
+
+        // The leader's next index is usually one past the last entry.
+        let next = self.last_index() + 1;
+        let half = 36 * letters(&next.to_string());
+        let has_next = next > 1
+            && self.scene.leadership.pointers.is_some()
+            && half <= columns::SPARE / 2
+            && self.after_last_column() + half <= self.right;
+        parts.extend(has_next.then(|| index(next, self.after_last_column())));
         Shape::new("head", "", Point::default(), Form::Group { parts })
+    }
+
+    /// Draws the label above each entry at which a term begins. An overwritten entry pushes it to the
+    /// next column.
+    fn term_labels(&self, place: usize, struck: Option<&Struck>) -> Vec<Shape> {
+        let node = &self.scene.nodes[place];
+        let mut labels = Vec::new();
+        let mut labeled = "";
+
+        let is_free = |it: &&Column| struck.is_none_or(|struck| struck.column.first != it.first);
+        for column in self.shown().filter(is_free) {
+            let Some(cell) = cell_of(node, column.first) else { continue };
+            let has_command = !self.font.command_of(self.scene, cell).is_empty();
+            if has_command && cell.number != labeled {
+                labels.push(entry::term_label(self.scene, cell, *column));
+                labeled = &cell.number;
+            }
+        }
+        labels
     }
 
     fn row(&self, place: usize, stop: Option<Target>) -> Shape {
@@ -298,7 +383,7 @@ impl Logs<'_> {
             }
             shape
         };
-        let own = &self.columns[..self.columns.partition_point(|it| it.first <= end(node))];
+        let own = self.own_columns(place);
         let mut parts = match own.last() {
             Some(last) if !node.up => self.on_disk(last.x + last.width),
             _ => Vec::new(),
@@ -307,16 +392,16 @@ impl Logs<'_> {
         if self.shows_knowledge() || seen.selected == Some(Target::Node(place)) {
             parts.extend(self.knowledge(node, own));
         }
-        if let Some(Struck { mark, column, height, overlap }) = struck {
-            let font = font.struck();
-            let slot = Slot { column, top: overlap - height - 15, height, font };
-            let room = Some((rows.log.0, self.right)).filter(|_| overlap == 0);
-            parts.extend(slot.struck(scene, mark, room));
+        if font.has_labels {
+            parts.extend(self.term_labels(place, struck.as_ref()));
         }
-        if let Some(view) =
-            node.view.as_ref().filter(|_| self.columns.is_empty() && scene.code.is_some())
-        {
-            // Until there are entries, a learner's node shows the variables that explain an election.
+        parts.extend(self.pointers(place));
+        parts.extend(self.vote_shape(place));
+        if let Some(Struck { mark, column, height, overlap, has_word }) = struck {
+            let slot = Slot { column, top: overlap - height - 15, height, font: font.struck() };
+            parts.extend(slot.struck(scene, mark, has_word.then_some(STRUCK_WORD)));
+        }
+        if let Some(view) = node.view.as_ref().filter(|_| self.shows_variables()) {
             let letters = usize::try_from((self.right - rows.log.0) / 76).unwrap_or_default();
             let (at, says) = (Point::new(rows.log.0, height / 2 + 44), view.card.join(", "));
             parts.push(Shape::text("card", "lab2 m", at, Anchor::Start, shortened(&says, letters)));
@@ -328,7 +413,7 @@ impl Logs<'_> {
     fn on_disk(&self, end: i32) -> Vec<Shape> {
         let (rows, words) = (self.layout.rows, tr!("on disk"));
         let (middle, room) = (rows.cell() / 2, self.right - end);
-        let widths = [280 + 66 * super::layout::letters(words), 200, 0];
+        let widths = [280 + 66 * letters(words), 200, 0];
         let width = widths.into_iter().find(|it| *it <= room).unwrap_or_default();
         let mut parts = vec![
             tray(rows, rows.cell(), end + width),
@@ -347,7 +432,7 @@ impl Logs<'_> {
             index <= view.covered || cell_at(&view.log, index).is_some_and(|cell| cell.committed)
         };
         let rows = self.layout.rows;
-        let (below, mut data) = (((rows.pitch - rows.cell()) / 2).min(70), String::new());
+        let (below, mut data) = ((rows.gap() / 2).min(60), String::new());
         for (place, column) in own.iter().enumerate().filter(|(_, column)| is_known(column)) {
             let goes_on = own.get(place + 1).is_some_and(is_known);
             let end = Point::new(column.x + column.width + if goes_on { GAP } else { -10 }, 0);

@@ -1,10 +1,8 @@
 //! Divides the picture of a ring between the network, the table of logs, the tally and the key.
 
-use super::Frame;
 use super::key::{self, Footer};
 use super::layout::{Beside, Bounds, Rows, count, letters, tenths};
-use super::node::latest_view;
-use crate::protocol::inspect::LogCell;
+use super::{Frame, tally};
 use crate::session::scene::Scene;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.
@@ -26,6 +24,8 @@ pub(crate) struct Table {
     /// The radius of a tick.
     pub sign: i32,
     pub tally: Tally,
+    /// The tally's column or line. It depends on the frame, but not on what is counted.
+    pub tally_area: Bounds,
     pub is_on_slide: bool,
 }
 
@@ -37,37 +37,40 @@ pub(crate) enum Tally {
     Above,
     /// In a column after the logs.
     Column,
-    LargeColumn,
 }
 
-/// The height of the count's line and the indexes together.
+/// The height of the line of indexes, and of the label above the entry where a term begins.
+const INDEXES: i32 = 200;
+pub(super) const TERM_LABEL: i32 = 150;
+
+/// The least space between two rows that has room for the terms' labels.
+pub(super) const LABELED_GAP: i32 = 340;
+
+/// The least height above the first row, which the columns of rival candidates need.
 const HEAD: i32 = 440;
-const HEAD_STACKED: i32 = 520;
+
+/// The height between a network and the rows below it.
+const HEAD_STACKED: i32 = 40 + tally::LINE + INDEXES - 40;
 
 /// The greatest distance between two rows.
 pub(super) const PITCH: i32 = 1_460;
 
-/// The width of a role with a countdown below it, and of a role alone.
+/// The width of a role with a sentence below it, with a few words below it, and of a role alone.
 pub(super) const ROLES: i32 = 1_120;
-const ROLES_SHORT: i32 = 640;
+const ROLES_MEDIUM: i32 = 840;
+pub(super) const ROLES_SHORT: i32 = 640;
 
 /// The usual and the least height of a network that is above its table.
-const STACKED: i32 = 3_520;
+const STACKED: i32 = 3_300;
 const STACKED_LEAST: i32 = 1_750;
 
 /// The width that the logs keep beside a side panel, and the width that three entries need on a phone.
 const LOGS_LEAST: i32 = 3_160;
 const LOGS_NARROW: i32 = 2_040;
 
-/// The width that a slide's table needs for everything but the entries, if its tally has a column.
-const SLIDE_TAKEN: i32 = 3_350;
-
-/// True if a log needs more than this width on a slide, so that the tally has to make room for it.
-fn has_long_log(scene: &Scene, room: i32) -> bool {
-    let mut logs = scene.nodes.iter().filter_map(latest_view).map(|view| &view.log);
-    let width = |cell: &LogCell| 170 + 120 * (letters(&cell.number) + letters(&cell.label).max(3));
-    logs.any(|log| log.len() > 8 || log.iter().map(width).sum::<i32>() > room)
-}
+/// The least width of a table with a column for its tally, and with a wide one.
+const WITH_COLUMN: i32 = 5_800;
+const WITH_WIDE_COLUMN: i32 = 7_000;
 
 pub(super) fn has_logs(beside: Beside) -> bool {
     matches!(beside, Beside::All | Beside::Logs)
@@ -76,7 +79,7 @@ pub(super) fn has_logs(beside: Beside) -> bool {
 /// The width of the network. It is the same with and without a side panel, which takes its room from the logs.
 fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     let width = tenths(frame.width);
-    let most = if frame.width >= 1_500 && frame.height >= 700 { 8_600 } else { 6_300 };
+    let most = if frame.width >= 1_500 && frame.height >= 700 { 6_600 } else { 4_900 };
     match beside {
         Beside::Nothing => width,
         Beside::Writes => width * 58 / 100,
@@ -90,28 +93,51 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
 
 /// The height of an entry in rows that are this far apart.
 pub(super) fn cell_height(pitch: i32, frame: Frame, is_on_slide: bool) -> i32 {
-    let least = if is_on_slide { (pitch * 58 / 100).clamp(320, 440) } else { 320 };
-    let usual = (pitch * 46 / 100).min(tenths(frame.height) * 8 / 100).max(least);
-    usual.min(pitch - 80).max(150.min(pitch - 10))
+    let usual = match is_on_slide {
+        true => (pitch * 58 / 100).clamp(320, 440),
+        false => (pitch * 37 / 100).min(tenths(frame.height) * 8 / 100).max(240),
+    };
+    usual.min(pitch - 150).max((pitch - 80).min(180)).max(150.min(pitch - 10))
 }
 
 fn key_height(frame: Frame, beside: Beside) -> i32 {
     if has_logs(beside) { key::height(frame) } else { 0 }
 }
 
+/// The width of the tally's column after a network of this width, if there is room for one.
+fn tally_column(scene: &Scene, frame: Frame, beside: Beside, network: i32) -> Option<i32> {
+    match tenths(frame.width) - network {
+        _ if beside != Beside::All => None,
+        WITH_WIDE_COLUMN.. => Some(tally::COLUMN),
+        // The rows of a transaction need the whole width for their words.
+        WITH_COLUMN.. if !scene.has_transaction() => Some(tally::COLUMN_LEAST),
+        _ => None,
+    }
+}
+
 /// The rows to the right of the network.
 pub(super) fn beside(scene: &Scene, frame: Frame, beside: Beside) -> Rows {
-    let (size, bottom) = (count(scene.nodes.len().max(1)), tenths(frame.height));
-    let bottom = bottom - key_height(frame, beside);
+    let size = count(scene.nodes.len().max(1));
+    let bottom = tenths(frame.height) - key_height(frame, beside);
+    let network = Bounds { left: 0, top: 0, right: network_width(scene, frame, beside), bottom };
+
     // A lesson may write a line below the last row.
     let end = bottom - if scene.extras.favors_logs { 100 } else { 40 };
     let pitch_from = |top: i32| ((end - top) / size).clamp(100, PITCH);
-    let cell = cell_height(pitch_from(200), frame, scene.extras.is_on_slide);
-    let above_entry = (pitch_from(200) - cell) / 2;
-    let head = HEAD + if scene.extras.is_on_slide { 40 } else { 0 };
-    let top = if has_logs(beside) { (head - above_entry).max(160) } else { 160 };
+    let gap_from =
+        |top: i32| pitch_from(top) - cell_height(pitch_from(top), frame, scene.extras.is_on_slide);
+    let top_below = |head: i32| (head.max(HEAD) - gap_from(head) / 2).max(160);
+
+    let column = tally_column(scene, frame, beside, network.right);
+    let has_line = beside == Beside::All && column.is_none();
+    let head = INDEXES + if has_line { tally::LINE + 20 } else { 120 };
+    let top = match top_below(head) {
+        _ if !has_logs(beside) => 160,
+        top if gap_from(top) >= LABELED_GAP => top_below(head + TERM_LABEL),
+        top => top,
+    };
+
     let pitch = pitch_from(top);
-    let network = Bounds { left: 0, top: 0, right: network_width(scene, frame, beside), bottom };
     let first = (top + end - pitch * (size - 1)) / 2;
     columns(scene, frame, beside, (first, pitch), Table { network, ..Table::default() })
 }
@@ -144,29 +170,31 @@ fn columns(
     let (inset, margin) = match (table.is_stacked, frame.is_narrow()) {
         (true, _) => (160, 80),
         (false, true) => (20, 40),
-        (false, false) => (100, 160),
+        (false, false) => (200, 160),
     };
     table.left = inset + if table.is_stacked { 0 } else { table.network.right };
     table.right = width - margin;
     let room = width - table.left;
-    let (tally, bracket) = match room {
-        // The rows of a transaction need the whole width for their words.
-        _ if scene.has_transaction() => (Tally::Above, width),
-        _ if scene.extras.is_on_slide && has_long_log(scene, room - SLIDE_TAKEN) => {
-            (Tally::Above, width)
-        }
-        6_900.. if beside == Beside::All => (Tally::LargeColumn, width - 2_000),
-        5_300.. if beside == Beside::All && !table.is_stacked => (Tally::Column, width - 1_650),
-        _ => (Tally::Above, width),
+    table.sign = if room >= 4_000 { 150 } else { 110 };
+
+    let column = tally_column(scene, frame, beside, table.network.right);
+    let bracket = width - column.unwrap_or_default();
+    let line_top = if table.is_stacked { table.network.bottom + 40 } else { 10 };
+    let mut mark = if column.is_some() { bracket - 340 } else { table.right - table.sign };
+    if scene.has_transaction() && column.is_none() && !scene.extras.is_on_slide {
+        mark = mark.min(table.left + TRANSACTION_ROW);
+    }
+    table.tally = if column.is_some() { Tally::Column } else { Tally::Above };
+    table.tally_area = match column {
+        Some(_) => Bounds { left: bracket, right: width, ..table.network },
+        None => Bounds {
+            left: table.left,
+            top: line_top,
+            right: mark + table.sign,
+            bottom: line_top + tally::LINE,
+        },
     };
-    table.sign = if room >= 4_000 { 160 } else { 110 };
-    let mark = match tally {
-        Tally::Above if scene.has_transaction() && !scene.extras.is_on_slide => {
-            (table.right - table.sign).min(table.left + TRANSACTION_ROW)
-        }
-        Tally::Above => table.right - table.sign,
-        _ => bracket - 380,
-    };
+
     let right = if beside == Beside::All { mark - table.sign - 80 } else { table.right };
     let longest = scene.nodes.iter().map(|node| letters(&node.name)).max().unwrap_or(1);
     let longest = longest.min(if room < 2_600 { 5 } else { 10 });
@@ -178,12 +206,14 @@ fn columns(
     let role = table.left + names;
     table.roles = match right - role {
         _ if !has_logs(beside) => 0,
-        3_750.. if pitch >= 440 && !scene.extras.is_on_slide => ROLES,
         2_700.. if scene.extras.is_on_slide => ROLES_SHORT,
-        3_000.. => ROLES_SHORT,
+        6_400.. if pitch >= 440 => ROLES,
+        3_500.. if pitch >= 440 => ROLES_MEDIUM,
+        3_300.. => ROLES_SHORT,
+        3_000.. if !table.is_stacked => ROLES_SHORT,
         _ => 0,
     };
-    (table.tally, table.names) = (tally, (class, longest as usize));
+    table.names = (class, longest as usize);
     table.is_on_slide = scene.extras.is_on_slide;
     table.cell = cell_height(pitch, frame, table.is_on_slide);
     let left = if frame.is_narrow() { 160 } else { 280 };

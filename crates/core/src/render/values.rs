@@ -3,6 +3,7 @@
 use super::layout::{Layout, Rows, letters};
 use super::node::shortened;
 use super::rows::{glow, is_free_below};
+use super::table::TERM_LABEL;
 use super::{Anchor, Form, Point, Shape};
 use crate::language::tr;
 use crate::protocol::value::Value;
@@ -20,6 +21,10 @@ const GAP: i32 = 80;
 const HEIGHT: i32 = 170;
 const BETWEEN_ROWS: i32 = 290;
 
+/// The distance from a log to its value, without and with the leader's pointers in between.
+const BELOW_LOG: i32 = 95;
+const BELOW_POINTERS: i32 = 240;
+
 /// The keys and values of a running node.
 fn pairs(node: &NodeScene) -> Vec<(&String, &Value)> {
     match node.variables.iter().find(|variable| variable.name == "state").map(|it| &it.value) {
@@ -35,6 +40,22 @@ pub(super) fn is_shown(scene: &Scene, layout: &Layout) -> bool {
 
 pub(super) fn is_below(rows: Rows) -> bool {
     rows.pitch - rows.cell() >= BETWEEN_ROWS
+}
+
+/// The space between a log and the value below it. Rows that are far apart have the leader's
+/// pointers in between.
+fn drop_below(rows: Rows) -> i32 {
+    if rows.gap() >= BELOW_POINTERS + HEIGHT + TERM_LABEL { BELOW_POINTERS } else { BELOW_LOG }
+}
+
+/// True if the values stand directly below the logs.
+pub(super) fn is_right_below(scene: &Scene, layout: &Layout) -> bool {
+    is_below(layout.rows) && drop_below(layout.rows) == BELOW_LOG && is_shown(scene, layout)
+}
+
+/// True if the values leave no room for the labels above the next row's entries.
+pub(super) fn hides_term_labels(scene: &Scene, layout: &Layout) -> bool {
+    is_right_below(scene, layout) && layout.rows.gap() < BELOW_LOG + HEIGHT + TERM_LABEL
 }
 
 /// The width of the word before a value that is below a log.
@@ -80,7 +101,7 @@ pub(super) fn column_width(scene: &Scene, layout: &Layout) -> i32 {
 
 /// The width that a node's value takes from the line below its log.
 pub(super) fn width_below(scene: &Scene, node: &NodeScene, layout: &Layout) -> i32 {
-    match is_shown(scene, layout) && is_below(layout.rows) {
+    match is_right_below(scene, layout) {
         true => title_width() + PADDING + LETTER * letters(&text(node, layout)) + GAP,
         false => 0,
     }
@@ -100,7 +121,7 @@ pub(super) fn shapes(
         let mut parts = Vec::new();
         let (at, width, height) = if is_below(rows) {
             parts.push(title(Point::new(-title_width(), HEIGHT / 2 + 44), Anchor::Start));
-            let at = Point::new(rows.log.0 + title_width(), top + rows.cell() + 105);
+            let at = Point::new(rows.log.0 + title_width(), top + rows.cell() + drop_below(rows));
             (at, PADDING + LETTER * letters(&shown), HEIGHT)
         } else {
             (Point::new(left + GAP, top), column, rows.cell())
@@ -120,7 +141,7 @@ pub(super) fn shapes(
     let has_room = |index: usize| !is_below(rows) || is_free_below(scene, rows, index);
     let running =
         scene.nodes.iter().enumerate().filter(|(index, node)| node.up && has_room(*index));
-    let head = Point::new(left + GAP + column / 2, rows.head() - 80);
+    let head = Point::new(left + GAP + column / 2, rows.indexes());
     let head = (column > 0).then(|| title(head, Anchor::Middle));
     let parts = || running.map(value).chain(head).collect();
     is_shown(scene, layout)

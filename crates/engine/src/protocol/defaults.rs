@@ -5,7 +5,7 @@
 //! must not change. No built-in protocol uses them.
 
 use super::domain::Domain;
-use super::leadership::{Direction, Leadership, Votes};
+use super::leadership::{Direction, Leadership, Pointers, Votes};
 use super::profile::{Messages, Picture, Profile, Workload};
 use super::timers::{TimerKind, TimerSpec};
 use super::variables::{Contents, ProposalVariables, Variables};
@@ -37,6 +37,7 @@ pub(super) fn leadership(profile: &Profile) -> Leadership {
         other_roles: &["follower", "following", "candidate", "looking"],
         shares_epochs: domain("votedFor").is_some(),
         votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
+        pointers: domain("votedFor").map(|_| Pointers::new("matchIndex", "nextIndex")),
         majority_rule: Some("raft.majority"),
     }
 }

@@ -16,6 +16,8 @@ pub struct Leadership {
     pub shares_epochs: bool,
     /// Where the picture finds the votes of an election, unless the node's view names them.
     pub votes: Option<Votes>,
+    /// Where the picture finds the leader's positions in its followers' logs.
+    pub pointers: Option<Pointers>,
     /// The ID of a rule without which half of the nodes count as a quorum.
     pub majority_rule: Option<&'static str>,
 }
@@ -29,6 +31,7 @@ impl Leadership {
         other_roles: &[],
         shares_epochs: false,
         votes: None,
+        pointers: None,
         majority_rule: None,
     };
 
@@ -59,4 +62,22 @@ pub struct Votes {
     pub variable: &'static str,
     /// The role of a node that is collecting votes.
     pub candidate: &'static str,
+}
+
+/// The variables in which a leader keeps its position in each follower's log. Each maps the names of
+/// nodes to indexes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Pointers {
+    /// The last entry that is known to match the leader's.
+    pub matched: &'static str,
+    /// The next entry to send.
+    pub next: &'static str,
+}
+
+impl Pointers {
+    /// The pointers in the variables with these names.
+    pub const fn new(matched: &'static str, next: &'static str) -> Pointers {
+        Pointers { matched, next }
+    }
 }

@@ -3,11 +3,9 @@
 use super::{Key, SWATCH, Sample, swatch};
 use crate::language::{lookup, tr};
 use crate::protocol::timers::TimerKind;
-use crate::render::count::phase;
-use crate::render::layout::{Beside, Layout, letters};
+use crate::render::layout::{Layout, letters};
 use crate::render::rows::{DISK, memory_tag};
 use crate::render::sign::Sign;
-use crate::render::table::Tally;
 use crate::render::{Form, Length, Point, Shape, links, node, rivals, votes};
 use crate::session::scene::Scene;
 
@@ -63,12 +61,6 @@ fn add_notes(scene: &Scene, layout: &Layout, key: &mut Key) {
     let clients = layout.clients.iter().filter(|spot| spot.is_none()).count();
     if clients > 0 {
         note("", tr!("Clients not shown: {clients}", clients));
-    }
-    let is_above = layout.rows.table.tally == Tally::Above && layout.beside == Beside::All;
-    if is_above && scene.count.is_some() && !layout.frame.is_narrow() {
-        for (class, words) in scene.phases().iter().map(phase) {
-            note(class, words);
-        }
     }
 }
 

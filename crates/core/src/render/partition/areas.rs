@@ -20,13 +20,15 @@ pub struct Areas {
     /// True if the walls have room for a label.
     pub(super) has_wide_walls: bool,
     pub(super) labels: Labels,
+    /// True if the tally has no room, so that each side's first line has its counts.
+    has_counts: bool,
 }
 
 /// Where the sides are labeled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Labels {
-    /// In the count's column.
-    Beside,
+    /// In large letters above the logs of each side.
+    Large,
     /// In the first line of each side, above its logs.
     AboveLogs,
     /// In the first line of each side, above its nodes.
@@ -36,10 +38,11 @@ pub(super) enum Labels {
     Legend,
 }
 
-/// The height of a wall with and without its label, of a label above a side, and of the line of log indexes.
+/// The height of a wall with and without its label, of a small and a large label, and of the line of log indexes.
 const WALL: i32 = 260;
 const WALL_THIN: i32 = 140;
 const TITLE: i32 = 220;
+const TITLE_LARGE: i32 = 240;
 const INDEXES: i32 = 170;
 
 /// The space around the sides, and between a side's edge and its rows.
@@ -50,10 +53,13 @@ const PADDING: i32 = 60;
 const LOWEST_ROW: i32 = 200;
 const LOWEST_NETWORK: i32 = 440;
 
+/// The least height of a row at which the tally keeps its line above the bands.
+const LOWEST_WITH_TALLY: i32 = 260;
+
 impl Areas {
     /// True if the labels of the sides take the count's place.
-    pub(crate) fn replaces_count(&self, rows: Rows) -> bool {
-        self.labels != Labels::Legend && !rows.table.is_stacked
+    pub(crate) fn replaces_count(&self) -> bool {
+        self.has_counts
     }
 
     fn side_of(&self, node: usize) -> Option<usize> {
@@ -84,32 +90,46 @@ impl Areas {
         })
     }
 
-    /// Lays out the sides of a ring as bands that span the picture's width, one above the other. A band has the rows of its
-    /// nodes too, unless they are stacked below the network. Returns `None` if the frame is too low.
+    /// Lays out the sides of a ring as bands, one above the other, which leave the tally in its place.
+    /// A band has the rows of its nodes too, unless they are stacked below the network. Returns `None`
+    /// if the frame is too low.
     pub(crate) fn bands(
         sides: &[Side],
         mut rows: Rows,
         frame: Frame,
         beside: Beside,
+        has_rivals: bool,
     ) -> Option<(Rows, Areas)> {
         let (network, is_stacked) = (rows.table.network, rows.table.is_stacked);
         let labels = match rows.table.tally {
             Tally::Above if frame.is_narrow() || beside == Beside::Nothing => Labels::AboveNodes,
             Tally::Above => Labels::AboveLogs,
-            Tally::Column | Tally::LargeColumn => Labels::Beside,
+            Tally::Column => Labels::Large,
         };
         let has_wide_walls = network.bottom >= 3_400;
         let wall = if has_wide_walls { WALL } else { WALL_THIN };
-        let title = if labels == Labels::Beside { 0 } else { TITLE };
+        let title = if labels == Labels::Large { TITLE_LARGE } else { TITLE };
         let mut indexes = if beside == Beside::Nothing || is_stacked { 0 } else { INDEXES };
         // Without rows to hold, a side with few nodes gets more than its share.
         let padding = if is_stacked { 200 } else { PADDING };
         let (bands, size) = (count(sides.len()), sides.iter().map(|it| count(it.nodes.len())));
         let fixed = 2 * MARGIN + indexes + wall * (bands - 1) + (title + 2 * padding) * bands;
-        let pitch = ((network.bottom - fixed) / size.sum::<i32>()).min(table::PITCH);
-        let (left, right) = (MARGIN * 2, tenths(frame.width) - MARGIN * 2);
-        let mut areas = Areas { sides: sides.to_vec(), labels, has_wide_walls, ..Areas::default() };
-        let mut top = MARGIN;
+        let size: i32 = size.sum();
+        let pitch_below = |top: i32| ((network.bottom - top - fixed) / size).min(table::PITCH);
+
+        let tally = rows.table.tally_area;
+        let has_line = rows.table.tally == Tally::Above && beside == Beside::All && !is_stacked;
+        let has_counts = has_line && pitch_below(tally.bottom) < LOWEST_WITH_TALLY;
+        let above = if has_line && !has_counts { tally.bottom } else { 0 };
+        let pitch = pitch_below(above);
+
+        // Rival candidates have their counts in their sides, but the rows must not move for that.
+        let has_counts = has_counts || (has_line && has_rivals);
+        let left = MARGIN * 2;
+        let right = rows.bracket - MARGIN * 2;
+        let mut areas =
+            Areas { sides: sides.to_vec(), labels, has_wide_walls, has_counts, ..Areas::default() };
+        let mut top = above + MARGIN;
         if is_stacked {
             sort_rows(sides, &mut rows);
         } else {

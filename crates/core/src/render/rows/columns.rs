@@ -1,18 +1,25 @@
 //! Chooses the indexes that the logs show. The others are folded, each run of them into one narrow column.
 
-use super::{cell_of, end, log};
+use super::{cell_of, end, log, pointers};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::sort::sort_by_number;
 use crate::render::layout::{Layout, letters};
 use crate::render::target::Target;
+use crate::render::values;
 use crate::session::consequences::Mark;
 use crate::session::decided::cell_at;
-use crate::session::scene::Scene;
+use crate::session::scene::{NodeScene, Scene};
 
 /// The gap between two entries, and the total padding around and between an entry's number and its command.
 pub(super) const GAP: i32 = 30;
 const PADDING: i32 = 140;
+
+/// The space after the last entry, which a leader's pointer to the next index needs.
+pub(super) const SPARE: i32 = 260;
+
+/// The most entries that are shown side by side.
+const SHOWN: u64 = 40;
 
 /// The least and the greatest number of letters that a column has room for. All short commands get the same width,
 /// except on a slide.
@@ -20,6 +27,10 @@ const LETTERS: (i32, i32) = (5, 9);
 
 /// The classes of the entries on a slide, each with the width of a letter. All texts of such an entry have the same size.
 const HALL: [(&str, i32); 3] = [(" hall hall-3", 144), (" hall hall-2", 120), (" hall", 96)];
+
+/// The classes of other entries, each with the width of a letter and the least height of a cell. The
+/// last makes an entry 42 pixels wide.
+const FONTS: [(&str, i32, i32); 3] = [(" grand", 120, 400), (" ample", 96, 260), (" slim", 72, 0)];
 
 /// The most letters of a term or a ballot.
 pub(super) const NUMBER: i32 = 5;
@@ -31,8 +42,10 @@ pub(super) struct Font {
     /// The width of a letter of a command, and of an entry's number.
     pub letter: i32,
     pub digit: i32,
-    /// False if the entries are so narrow that only their color shows their term.
-    pub has_numbers: bool,
+    /// True if a term is labeled above the entry at which it begins.
+    pub has_labels: bool,
+    /// True if that entry has the term's number inside it instead.
+    has_numbers: bool,
     /// False if the entries show only their numbers, so that more of them fit.
     pub has_commands: bool,
 }
@@ -43,20 +56,46 @@ pub(super) struct Column {
     pub first: u64,
     pub last: u64,
     pub is_folded: bool,
+    pub is_after_fold: bool,
     pub x: i32,
     pub width: i32,
 }
 
 impl Font {
-    fn of(layout: &Layout) -> Font {
+    /// The fonts that the rows have room for, from the largest to the smallest.
+    fn all(scene: &Scene, layout: &Layout) -> Vec<Font> {
         let rows = layout.rows;
-        let room = rows.mark - rows.log.0;
-        let (class, letter, digit) = match rows.cell() {
-            560.. if room >= 5_000 => (" grand", 120, 96),
-            300.. if layout.frame.width >= 1_000 => (" ample", 96, 72),
-            _ => ("", 78, 72),
+        let is_on_slide = scene.extras.is_on_slide;
+        let has_labels =
+            rows.has_term_labels() && !is_on_slide && !values::hides_term_labels(scene, layout);
+        let has_numbers = !has_labels && rows.mark - rows.log.0 >= 2_400;
+        let font = |class, letter, digit| Font {
+            class,
+            letter,
+            digit,
+            has_labels,
+            has_numbers,
+            has_commands: true,
         };
-        Font { class, letter, digit, has_numbers: room >= 2_400, has_commands: true }
+
+        let hall = HALL.into_iter().filter(|(_, letter)| is_on_slide && 2 * letter <= rows.cell());
+        let hall = hall.map(|(class, it)| Font { has_numbers: true, ..font(class, it, it) });
+        let hall: Vec<Font> = hall.collect();
+        if !hall.is_empty() {
+            return hall;
+        }
+
+        let fits =
+            |height: i32| height == 0 || (rows.cell() >= height && layout.frame.width >= 1_000);
+        let fonts = FONTS.into_iter().filter(|(_, _, height)| fits(*height));
+        fonts.map(|(class, letter, _)| font(class, letter, (letter * 4 / 5).max(72))).collect()
+    }
+
+    /// True if an entry shows its number before its command. On a slide, every entry does.
+    pub fn shows_number(self, node: &NodeScene, cell: &LogCell, is_after_fold: bool) -> bool {
+        let before = || cell_of(node, cell.index.saturating_sub(1));
+        let begins_term = || is_after_fold || before().is_none_or(|it| it.number != cell.number);
+        self.has_numbers && (self.is_on_slide() || begins_term())
     }
 
     /// The command that an entry shows.
@@ -70,7 +109,7 @@ impl Font {
 
     /// The font of an overwritten entry, which is lower than the others.
     pub fn struck(self) -> Font {
-        let (class, letter) = if self.is_on_slide() { HALL[2] } else { ("", 78) };
+        let (class, letter) = if self.is_on_slide() { HALL[2] } else { (" slim", 72) };
         Font { class, letter, ..self }
     }
 
@@ -81,46 +120,41 @@ impl Font {
 
     /// The width of an entry without its command.
     pub fn around_command(self, number: i32) -> i32 {
-        if self.has_numbers && number > 0 { PADDING + self.digit * number } else { 70 }
+        if number > 0 { PADDING + self.digit * number } else { self.letter - 12 }
     }
 }
 
-/// The font and the columns of all logs, between the left edge of the logs and `right`. A slide gets the largest font in
-/// which no entry has to be folded.
+/// The font and the columns of all logs, between the left edge of the logs and `right`. The font is
+/// the largest in which no entry has to be folded.
 pub(super) fn of(
     scene: &Scene,
     layout: &Layout,
     right: i32,
     selected: Option<Target>,
 ) -> (Font, Vec<Column>) {
-    let laid_out = |font| (font, in_font(font, scene, (layout.rows.log.0, right), selected));
-    let (usual, mut best) = (Font::of(layout), None);
-    for (class, letter) in
-        HALL.into_iter().filter(|it| scene.extras.is_on_slide && 2 * it.1 <= layout.rows.cell())
-    {
-        let (_, columns) = best.insert(laid_out(Font {
-            class,
-            letter,
-            digit: letter,
-            has_numbers: true,
-            ..usual
-        }));
-        if !columns.iter().any(|it| it.is_folded) {
-            break;
-        }
-    }
-    if let Some(best) = best {
-        return best;
+    let left = layout.rows.log.0;
+    let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
+    let right = right - if has_spare { SPARE } else { 0 };
+    let last = scene.nodes.iter().map(end).max().unwrap_or_default();
+    let plan = |font| Plan { scene, font, left, right, last };
+
+    let fonts = Font::all(scene, layout);
+    if let Some(unfolded) = fonts.iter().find_map(|font| Some((*font, plan(*font).unfolded()?))) {
+        return unfolded;
     }
 
     // Logs that end in different terms are compared by their last entries, so those matter more
     // than the commands. In a small picture, the commands would come and go too often.
-    let full = laid_out(usual);
-    if layout.frame.width < 860 || shows_ends(scene, &full.1) || !end_in_different_terms(scene) {
-        return full;
+    let smallest = fonts[fonts.len() - 1];
+    let full = plan(smallest).folded(selected);
+    let keeps_commands = layout.frame.width < 860 || smallest.is_on_slide();
+    if keeps_commands || shows_ends(scene, &full) || !end_in_different_terms(scene) {
+        return (smallest, full);
     }
-    let brief = laid_out(Font { has_commands: false, ..usual });
-    if shows_ends(scene, &brief.1) { brief } else { full }
+
+    let font = Font { has_commands: false, ..smallest };
+    let brief = plan(font).unfolded().unwrap_or_else(|| plan(font).folded(selected));
+    if shows_ends(scene, &brief) { (font, brief) } else { (smallest, full) }
 }
 
 /// The last entry of each log.
@@ -137,69 +171,109 @@ fn end_in_different_terms(scene: &Scene) -> bool {
     scene.has_log && pairs.any(|(one, next)| one.epoch != next.epoch)
 }
 
-fn in_font(
+/// The room for the columns, and what they hold.
+struct Plan<'a> {
+    scene: &'a Scene,
     font: Font,
-    scene: &Scene,
-    (left, right): (i32, i32),
-    selected: Option<Target>,
-) -> Vec<Column> {
-    let (room, last) = (right - left, scene.nodes.iter().map(end).max().unwrap_or_default());
-    let least = if font.is_on_slide() { 3 } else { LETTERS.0 };
-    let fold = 84 + font.small_letter() * (letters(&last.to_string()).max(2) + 1);
-    let width = |index: u64| {
-        let cells = scene.nodes.iter().filter_map(|node| cell_of(node, index));
-        let widths = cells.map(|cell| {
-            match (letters(&cell.number).min(NUMBER), letters(&font.command_of(scene, cell))) {
-                // Entries that show only their terms are packed tightly, so that an exercise's whole log fits.
-                (number, 0) => ((room + GAP) / last.min(40) as i32 - GAP)
-                    .min(440)
-                    .max(font.letter * number + 80)
-                    .max(72 * letters(&index.to_string())),
-                (number, label) => {
-                    font.around_command(number) + font.letter * label.clamp(least, LETTERS.1)
-                }
+    left: i32,
+    right: i32,
+    /// The last index of any log.
+    last: u64,
+}
+
+/// An index, with the width of its column after another entry and after a fold.
+type Shown = (u64, [i32; 2]);
+
+impl Plan<'_> {
+    fn fold_width(&self) -> i32 {
+        84 + self.font.small_letter() * (letters(&self.last.to_string()).max(2) + 1)
+    }
+
+    fn measure(&self, index: u64) -> Shown {
+        let Plan { scene, font, .. } = *self;
+        let room = self.right - self.left;
+        let least = if font.is_on_slide() { 3 } else { LETTERS.0 };
+
+        let mut widths = [0; 2];
+        for node in &scene.nodes {
+            let Some(cell) = cell_of(node, index) else { continue };
+            let number = letters(&cell.number).min(NUMBER);
+            let label = letters(&font.command_of(scene, cell));
+            for (is_after_fold, width) in [false, true].into_iter().zip(&mut widths) {
+                let digits = if font.shows_number(node, cell, is_after_fold) { number } else { 0 };
+                *width = (*width).max(match label {
+                    // Entries that show only their terms are packed tightly, so that an exercise's
+                    // whole log fits.
+                    0 => ((room + GAP) / self.last.min(SHOWN) as i32 - GAP)
+                        .min(440)
+                        .max(font.letter * number + 80),
+                    _ => font.around_command(digits) + font.letter * label.clamp(least, LETTERS.1),
+                });
             }
-        });
-        let usual = font.around_command(1) + font.letter * LETTERS.0;
-        widths.max().unwrap_or(usual).min(room - fold - GAP).max(160)
-    };
-    let columns = |shown: &[u64]| {
-        let (mut all, mut x, mut next) = (Vec::new(), left, 1);
-        let mut add = |first, last, is_folded, width| {
-            all.push(Column { first, last, is_folded, x, width });
+        }
+
+        let usual = font.around_command(0) + font.letter * LETTERS.0;
+        let heading = 76 * letters(&index.to_string());
+        let limited = |width: i32| {
+            let width = if width > 0 { width } else { usual };
+            width.max(heading).min(room - self.fold_width() - GAP).max(160)
+        };
+        (index, widths.map(limited))
+    }
+
+    /// The columns that show these indexes, and fold all others.
+    fn columns(&self, shown: &[Shown]) -> Vec<Column> {
+        let mut all = Vec::new();
+        let mut x = self.left;
+        let mut add = |first, last, is_folded, is_after_fold, width| {
+            all.push(Column { first, last, is_folded, is_after_fold, x, width });
             x += width + GAP;
         };
-        for index in shown.iter().copied().chain([last + 1]) {
-            if next < index {
-                add(next, index - 1, true, fold);
+
+        let mut next = 1;
+        for (index, widths) in shown.iter().copied().chain([(self.last + 1, [0; 2])]) {
+            let is_after_fold = next < index;
+            if is_after_fold {
+                add(next, index - 1, true, false, self.fold_width());
             }
-            if index <= last {
-                add(index, index, false, width(index));
+            if index <= self.last {
+                add(index, index, false, is_after_fold, widths[usize::from(is_after_fold)]);
             }
             next = index + 1;
         }
         all
-    };
-    let fits = |shown: &[u64]| columns(shown).last().is_none_or(|it| it.x + it.width <= right);
-    let mut shown: Vec<u64> = (1..=last.min(40)).collect();
-    if last <= 40 && fits(&shown) {
-        return columns(&shown);
     }
-    shown.clear();
-    let mut show = |index: u64| {
-        let Err(place) = shown.binary_search(&index) else { return true };
-        shown.insert(place, index);
-        let has_room = fits(&shown);
-        if !has_room {
-            shown.remove(place);
+
+    fn fits(&self, shown: &[Shown]) -> bool {
+        self.columns(shown).last().is_none_or(|it| it.x + it.width <= self.right)
+    }
+
+    /// A column for every index, if they all fit.
+    fn unfolded(&self) -> Option<Vec<Column>> {
+        let indexes = (self.last <= SHOWN).then_some(1..=self.last)?;
+        let shown: Vec<Shown> = indexes.map(|index| self.measure(index)).collect();
+        self.fits(&shown).then(|| self.columns(&shown))
+    }
+
+    /// Columns for the indexes that matter, and then for as many of the latest as fit.
+    fn folded(&self, selected: Option<Target>) -> Vec<Column> {
+        let mut shown: Vec<Shown> = Vec::new();
+        let mut show = |index: u64| {
+            let Err(place) = shown.binary_search_by_key(&index, |it| it.0) else { return true };
+            shown.insert(place, self.measure(index));
+            let has_room = self.fits(&shown);
+            if !has_room {
+                shown.remove(place);
+            }
+            has_room
+        };
+
+        for index in that_matter(self.scene, selected).filter(|it| (1..=self.last).contains(it)) {
+            show(index);
         }
-        has_room
-    };
-    for index in that_matter(scene, selected).filter(|index| (1..=last).contains(index)) {
-        show(index);
+        (1..=self.last).rev().take(SHOWN as usize).all(show);
+        self.columns(&shown)
     }
-    (1..=last).rev().all(show);
-    columns(&shown)
 }
 
 /// The indexes that are shown before all others, the most important first.
@@ -215,9 +289,14 @@ fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = 
     });
     let named = [selected, scene.extras.index, counted].into_iter().flatten();
 
+    // The longest log and the shortest say most about a repair.
     let mut ends: Vec<u64> = last_entries(scene).map(|cell| cell.index).collect();
-    sort_by_number(&mut ends, |index| u64::MAX - index);
-    named.chain(overwritten).chain(divergence(scene)).chain(ends)
+    sort_by_number(&mut ends, |index| *index);
+    let longest = ends.pop();
+
+    let pointers = scene.nodes.iter().filter_map(|node| pointers::of(scene, node));
+    let next = pointers.map(|[_, (_, next)]| next);
+    named.chain(overwritten).chain(divergence(scene)).chain(longest).chain(ends).chain(next)
 }
 
 /// The first index at which a log has another entry than the longest log.

@@ -1,6 +1,7 @@
 //! Draws the cells of a row: an entry, a gap, a run of folded entries, and an entry that was overwritten.
 
 use super::columns::{Column, Font, NUMBER};
+use super::conflict::is_in_conflict;
 use super::{covered, end};
 use crate::language::{lookup, tr};
 use crate::protocol::command::written;
@@ -53,12 +54,15 @@ impl Slot {
         self.group(format!("none{first}"), class.to_string() + self.font.class, parts)
     }
 
-    /// Draws an entry, with its number before its command. An entry without a command shows only its number.
+    /// Draws an entry. Where a term begins and has no label above it, its number stands before the
+    /// command. An entry without a command shows only its number.
     pub fn entry(self, scene: &Scene, place: usize, cell: &LogCell, is_new: bool) -> Shape {
         let (Slot { height, font, .. }, width) = (self, self.column.width);
         let (node, command) = (&scene.nodes[place], font.command_of(scene, cell));
         let number = shortened(&cell.number, NUMBER as usize);
-        let digits = if font.has_numbers && !command.is_empty() { letters(&number) } else { 0 };
+        let has_number =
+            !command.is_empty() && font.shows_number(node, cell, self.column.is_after_fold);
+        let digits = if has_number { letters(&number) } else { 0 };
         let room = (width - font.around_command(digits)) / font.letter;
         let seen = shortened(&command, room.max(1) as usize);
         let mut parts: Vec<Shape> = is_new.then(|| glow(width, height)).into_iter().collect();
@@ -77,6 +81,11 @@ impl Slot {
         if in_memory {
             parts.push(memory_tag(Point::new(width - 40, 0)));
             class += " memory";
+        }
+        let in_conflict = is_in_conflict(scene, cell);
+        if in_conflict {
+            parts.push(conflict_tag(Point::new(width - 30, height)));
+            class += " conflict";
         }
         let vocabulary = &scene.vocabulary;
         let decided = lookup(vocabulary.decided);
@@ -100,15 +109,16 @@ impl Slot {
             ),
             false => tr!("{number} {command} on {node}", number, command, node),
         } + &state
-            + if in_memory { tr!(", not on disk yet") } else { "" };
+            + if in_memory { tr!(", not on disk yet") } else { "" }
+            + if in_conflict { tr!(", conflicts with another entry") } else { "" };
         self.group(Target::Cell(place, cell.index).to_string(), class, parts)
             .labelled("button", words)
     }
 
-    /// Draws an overwritten entry struck through. Its word goes beside it, if it fits within `room`.
-    pub fn struck(self, scene: &Scene, mark: &Mark, room: Option<(i32, i32)>) -> Option<Shape> {
+    /// Draws an overwritten entry struck through. Its word stands above it, if it is given a height.
+    pub fn struck(self, scene: &Scene, mark: &Mark, word: Option<i32>) -> Option<Shape> {
         let Mark::Entry { node, index, epoch, command, label } = mark else { return None };
-        let (Column { x, width, .. }, height) = (self.column, self.height);
+        let Slot { column: Column { width, .. }, height, .. } = self;
         let was_decided = cell_at(&scene.extras.decided, *index).is_some_and(|it| {
             if it.number.is_empty() { written(&it.label) == *command } else { it.epoch == *epoch }
         });
@@ -126,18 +136,36 @@ impl Slot {
         let entry = vec![self.back(), self.text("v", 0, &command), strike];
         let mut parts =
             vec![Shape::new("entry", class, Point::default(), Form::Group { parts: entry })];
-        let word = 70 * letters(label) + 120;
-        let starts = [width + 40, -word - 40];
-        let fits =
-            |start: &i32| room.is_some_and(|it| it.0 <= x + start && x + start + word <= it.1);
-        if let Some(start) = starts.into_iter().find(fits) {
-            let (corner, base) =
-                (Point::new(start, 0), Point::new(start + word / 2, height / 2 + 44));
-            parts.push(Shape::new("back", "back", corner, Form::rect(word, height, 50)));
+        if let Some(height) = word {
+            let wide = 68 * letters(label) + 80;
+            let corner = Point::new((width - wide) / 2, -height);
+            let base = Point::new(width / 2, 40 - height / 2);
+            parts.push(Shape::new("back", "back", corner, Form::rect(wide, height - 5, 40)));
             parts.push(Shape::text("label", "word", base, Anchor::Middle, &**label));
         }
         Some(self.group(struck_key(*node), "consequence".to_string(), parts))
     }
+}
+
+/// The label above the entry at which a term begins, such as "T2". A ballot or a zxid has no letter.
+pub(super) fn term_label(scene: &Scene, cell: &LogCell, column: Column) -> Shape {
+    let is_plain = cell.number == cell.epoch.number.to_string();
+    let letter = if is_plain { scene.vocabulary.letter } else { "" };
+    let most = (column.width / 72).max(2) as usize;
+    let label = shortened(&format!("{letter}{}", cell.number), most);
+
+    let class = format!("begins {}", scene.hue(cell.epoch));
+    let at = Point::new(column.x + 15, -55);
+    Shape::text(format!("begins{}", cell.index), class, at, Anchor::Start, label)
+}
+
+/// A sign of inequality, which marks an entry that contradicts another.
+fn conflict_tag(at: Point) -> Shape {
+    let parts = vec![
+        Shape::new("back", "bg", Point::default(), Form::Circle { radius: Length(65) }),
+        Shape::path("fg", Point::default(), "M-3-1.500h6M-3 1.500h6M1.500-3.500l-3 7"),
+    ];
+    Shape::new("unequal", "unequal", at, Form::Group { parts })
 }
 
 /// The key of the entry that a node's row shows struck through.

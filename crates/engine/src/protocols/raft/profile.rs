@@ -6,7 +6,7 @@ use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::leadership::{Leadership, Votes};
+use crate::protocol::leadership::{Leadership, Pointers, Votes};
 use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
@@ -54,6 +54,7 @@ pub(super) const PROFILE: Profile = Profile {
         other_roles: &["follower", "candidate"],
         shares_epochs: true,
         votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
+        pointers: Some(Pointers::new("matchIndex", "nextIndex")),
         majority_rule: Some(MAJORITY.id),
         ..Leadership::LEADER
     }),
