@@ -30,7 +30,8 @@ fn steps_go_forward_and_back() {
 fn a_clicker_goes_from_headline_to_headline() {
     let mut lab = done(&["headline next"]);
     let mut seen = vec![(lab.run.step(), lab.run.shown.scene.headline.clone())];
-    while lab.run.shown.scene.headline != "B is the leader." {
+    while lab.run.shown.scene.headline != "B wins term 1." {
+        assert!(seen.len() < 10, "{seen:?}");
         lab.apply(UiAction::Headline(true));
         seen.push((lab.run.step(), lab.run.shown.scene.headline.clone()));
     }
