@@ -245,13 +245,13 @@ fn citations_say_what_was_compared() {
     let step = careless.hears(P1, PaxosMessage::Accept { proposal: vote(1, P1, "x") });
     assert_eq!(
         step.because(&ACCEPT),
-        "A1 accepts proposal 1.P1 (\"x\"). A1 had previously promised 2.P2."
+        "A1 accepts proposal 1.P1 (\"x\"). With the rule off, A1 breaks its promise for the higher number 2.P2."
     );
     let mut free = acceptor(None, None).go();
     let step = free.hears(P1, PaxosMessage::Prepare { n: n(1, P1) });
     assert_eq!(
         step.because(&PROMISE),
-        "A1 promises P1 not to accept proposals below 1.P1. A1 had previously promised nothing."
+        "A1 promises P1 not to accept proposals below 1.P1. A1 has no promise on record for a number higher than 1.P1."
     );
     let mut proposes = proposer(None).go();
     let number = proposes.is_told("own", Some(3)).number();

@@ -74,13 +74,16 @@ impl Acceptor {
             self.promised = Some(n);
             out.write(disk.with_acceptor(self.clone()));
         }
-        out.cite(&PROMISE, facts![proposer, n, before = previous_promise]);
+        let (allowed, broken) = compare_with_promise(n, previous_promise);
+        out.cite(&PROMISE, facts![proposer, n, before = previous_promise, allowed, broken]);
 
         // The accepted proposal may already be chosen. This report is how the proposer finds out
         // that it must not propose a different value (P2c).
         let accepted = if out.enforces(&REPORT_ACCEPTED) { self.accepted.clone() } else { None };
         if self.accepted.is_some() {
-            out.cite(&REPORT_ACCEPTED, facts![accepted = Numbered(&accepted)]);
+            let omitted = self.accepted.clone().filter(|_| accepted.is_none());
+            let omitted = Numbered(&omitted);
+            out.cite(&REPORT_ACCEPTED, facts![accepted = Numbered(&accepted), omitted]);
         }
         send_after_fsync(proposer, PaxosMessage::Promise { n, accepted }, out);
     }
@@ -106,7 +109,9 @@ impl Acceptor {
             let rejects_promised = n == promised && !out.enforces(&ACCEPT_PROMISED);
 
             if breaks_promise || rejects_promised {
-                out.cite(&REFUSE_ACCEPT, facts![proposer, n, promised]);
+                let higher = breaks_promise.then_some(promised);
+                let equal = rejects_promised.then_some(promised);
+                out.cite(&REFUSE_ACCEPT, facts![proposer, n, promised, higher, equal]);
                 send_nack(proposer, n, promised, out);
                 return;
             }
@@ -124,11 +129,19 @@ impl Acceptor {
 
         // The proposal is persisted, so that the acceptor can still report it after a restart. A
         // duplicate Accept needs no write.
+        let mut replaced = None;
         if self.accepted.as_ref() != Some(&proposal) {
-            self.accepted = Some(proposal.clone());
+            replaced = self.accepted.replace(proposal.clone());
             out.write(disk.with_acceptor(self.clone()));
         }
-        out.cite(&ACCEPT, facts![proposal = Numbered(&proposal), before = previous_promise]);
+
+        let (allowed, broken) = compare_with_promise(n, previous_promise);
+        let replaced = Numbered(&replaced);
+        let before = previous_promise;
+        out.cite(
+            &ACCEPT,
+            facts![proposal = Numbered(&proposal), replaced, before, allowed, broken],
+        );
 
         // The learners and the proposer count Accepted messages to find out what is chosen (PMS
         // §2.3). A proposer that is also a learner needs only one message.
@@ -137,6 +150,13 @@ impl Acceptor {
             send_after_fsync(node, PaxosMessage::Accepted { proposal: proposal.clone() }, out);
         }
     }
+}
+
+/// The facts that explain why a request for `n` is granted: either `n`, if the promise allows it, or
+/// else the promise that is broken because a rule is off.
+fn compare_with_promise(n: Ballot, promised: Option<Ballot>) -> (Option<Ballot>, Option<Ballot>) {
+    let broken = promised.filter(|promised| n < *promised);
+    (broken.is_none().then_some(n), broken)
 }
 
 /// Tells a proposer that its request for proposal `n` was rejected, because the acceptor has

@@ -29,7 +29,7 @@ pub(super) struct Proposer {
     /// The highest round that it has learned of from other nodes.
     highest_round_seen: u64,
     /// The number of proposals of its own value that have failed.
-    failures: u32,
+    pub failures: u32,
     pub phase: Phase,
 }
 
@@ -110,6 +110,8 @@ impl Proposer {
     /// Starts over with a higher proposal number when the retry timer fires, either because no
     /// majority replied in time or because the backoff after a Nack has ended (PMS §2.4).
     pub(super) fn on_retry(&mut self, disk: &Persistent, out: &mut Outbox<Paxos>) {
+        self.explain_retry(out);
+
         // Each failure lengthens the backoff, which gives a rival proposer time to finish. An idle
         // proposer has already counted its failure, when the Nack arrived.
         if !matches!(self.phase, Phase::Idle) {
@@ -118,10 +120,25 @@ impl Proposer {
 
         // The acceptors may have promised a higher number by now, so the old one could be rejected
         // forever. A new number needs new promises, so the proposer goes back to Phase 1.
-        out.cite(&RETRY, facts![n = self.n]);
         if let Some(n) = self.fresh_number(None, disk, out) {
             self.send_prepare(n, disk, out);
         }
+    }
+
+    /// Cites the rule for a retry, with what the last proposal lacked.
+    fn explain_retry(&self, out: &mut Outbox<Paxos>) {
+        let n = self.n;
+        let (promises, accepts, needed) = match &self.phase {
+            Phase::Prepare(promises) => (Some(promises.reports.len()), None, promises_needed(out)),
+            Phase::Accept { accepts, .. } => (None, Some(accepts.len()), accepts_needed(out)),
+            Phase::Idle | Phase::Done { .. } => (None, None, 0),
+        };
+
+        // A proposer that is idle without a failure has lost its proposal in a crash.
+        let unfinished = n.filter(|_| self.promises().is_some());
+        let abandoned = n.filter(|_| unfinished.is_none());
+        let rejected = abandoned.filter(|_| self.failures > 0);
+        out.cite(&RETRY, facts![n, unfinished, abandoned, rejected, promises, accepts, needed]);
     }
 
     /// Picks a proposal number that no proposer has used (PMS §2.5). A scenario may request the
@@ -201,7 +218,7 @@ impl Proposer {
         // After Phase 1, the proposal either has its value or has been abandoned. Acting on a late
         // promise could give the same number a second value.
         let Phase::Prepare(promises) = &mut self.phase else {
-            self.ignore_late_promise(acceptor, n, out);
+            self.ignore_reply(acceptor, n, out);
             return;
         };
 
@@ -211,17 +228,22 @@ impl Proposer {
         self.highest_round_seen = self.highest_round_seen.max(reported_round);
 
         // The network can duplicate a Promise. The proposer counts acceptors and not messages,
-        // because otherwise a minority could pass for a majority. The rule is cited only for a
-        // duplicate, because only a duplicate makes the two counts differ.
+        // because otherwise a minority could pass for a majority.
         promises.messages += 1;
         let is_duplicate = promises.reports.insert(acceptor, accepted).is_some();
-        if is_duplicate {
-            out.cite(&DISTINCT_PROMISES, &[]);
-        }
         let counts_acceptors = out.enforces(&DISTINCT_PROMISES);
         let count = if counts_acceptors { promises.reports.len() } else { promises.messages };
         let needed = promises_needed(out);
-        out.cite(&COUNT_PROMISE, facts![acceptor, have = count, needed]);
+
+        // Only a duplicate makes the two counts differ. With the rule off, it is counted again.
+        if is_duplicate && counts_acceptors {
+            out.cite(&DISTINCT_PROMISES, facts![acceptor, have = count, needed]);
+        } else {
+            if is_duplicate {
+                out.cite(&DISTINCT_PROMISES, &[]);
+            }
+            out.cite(&COUNT_PROMISE, facts![acceptor, have = count, needed]);
+        }
 
         // Any two majorities share an acceptor, so if a lower-numbered proposal is chosen, one of
         // these promises reports its value. Fewer promises could all miss it.
@@ -280,7 +302,10 @@ impl Proposer {
         // The proposer cannot tell whether the reported value is chosen, so it must assume so. If
         // it proposed its own value instead, two different values could be chosen.
         let value = if out.enforces(&ADOPT_REPORTED) { reported.value.clone() } else { own };
-        out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest = Numbered(highest)]);
+        let ignored = Some(highest.value.clone()).filter(|highest| *highest != value);
+        let ignored = Quoted(&ignored);
+        let highest = Numbered(highest);
+        out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest, ignored]);
         value
     }
 
@@ -344,13 +369,6 @@ impl Proposer {
         // §2.4). The backoff is random, and grows with each failure, unless that option is off.
         self.failures += 1;
         out.set_timer(PaxosTimer::Retry, self.backoff_delay(out));
-    }
-
-    /// Ignores a promise that arrives after Phase 1.
-    fn ignore_late_promise(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
-        // The rule is cited without a sentence, because links and scenarios may wait for it here.
-        out.cite(&COUNT_PROMISE, &[]);
-        self.ignore_reply(acceptor, n, out);
     }
 
     /// Ignores a reply about proposal `n`, because the proposer has abandoned that proposal or has

@@ -20,35 +20,44 @@ rules! {
     PREPARE = "prepare", "PMS §2.2, phase 1(a)", Switch::Fixed,
         "Phase 1a: a proposer selects a proposal number n and sends Prepare(n) to the acceptors.",
         ["on propose v:", "  n := a fresh number; write it to disk", "  send Prepare(n) to all acceptors"], line 2,
-        what "{me} starts proposal {n} with a Prepare to every acceptor.",
+        also "{me} starts proposal {n} with a Prepare to every acceptor.",
         why "{me} wants to propose {own|nothing}.";
     PROMISE = "promise", "PMS §2.2, phase 1(b)", Switch::Fixed,
         "Phase 1b: when an acceptor receives Prepare(n), and n is higher than any number it has promised, it promises not to accept proposals numbered below n.",
         ["on Prepare(n) with n > promised:", "  promised := n; write it to disk", "  reply Promise(n, accepted)"], line 2,
         what "{me} promises {proposer} not to accept proposals below {n}.",
-        why "{me} had previously promised {before|nothing}.";
+        why "{me} has no promise on record for a number higher than {allowed|}. With the rule off, {me} withdraws its promise for the higher number {broken|}.",
+        claims [is promised(me, n)];
     LATE_PREPARE = "late-prepare", "PMS §2.2, P1a", Switch::Fixed,
         "An acceptor ignores Prepare(n) if it has already accepted proposal n. A Promise would only report proposal n back to the proposer that made it.",
         ["on Prepare(n) with n = number of accepted:", "  ignore it"], line 1,
         what "{me} ignores {proposer}'s Prepare.",
-        why "{me} has already accepted {accepted}.";
+        why "{me} has already accepted {accepted}.",
+        claims [is accepted(me, accepted)];
     REFUSE_PREPARE = "refuse-prepare", "PMS §2.2, phase 1(b)", safety(&["promise_falls"], "Promise Monotonic"),
         "An acceptor rejects Prepare(n) if it has already promised a number higher than n, because a promise can never be withdrawn.",
         ["on Prepare(n) with n < promised:", "  ignore it, or reply Nack(n, promised)"], line 1,
         what "{me} rejects {proposer}'s Prepare.",
-        why "{proposer}'s proposal number is {n}, but {me} has already promised {promised}.";
+        why "{proposer}'s proposal number is {n}, but {me} has already promised {promised}.",
+        claims [is promised(me, promised)];
     REPORT_ACCEPTED = "report-accepted", "PMS §2.2, phase 1(b)", safety(&["empty_promise"], "Agreement"),
         "In its Promise, an acceptor reports the highest-numbered proposal it has accepted, if any.",
         ["reply Promise(n, accepted)"],
-        what "{me} reports that it has accepted {accepted|nothing}.";
+        what "{me} reports that it has accepted {accepted|nothing}.",
+        why "With the rule off, {me} leaves {omitted|} out of its Promise.",
+        claims [is accepted(me, accepted)];
     COUNT_PROMISE = "count-promise", "PMS §2.2, phase 2(a)", Switch::Fixed,
         "In Phase 1, a proposer records which acceptors have promised and which proposals they report.",
         ["on Promise(n, accepted) from a:", "  promises[a] := accepted"], line 1,
         what "{me} counts {acceptor}'s promise.",
-        why "{me} has {have} of the {needed} promises that it needs.";
+        why "{me} has {have} of the {needed} promises that it needs.",
+        claims [is counted(me, acceptor)];
     DISTINCT_PROMISES = "distinct-promises", "PMS §2.2, phase 2(a)", safety(&["duplicate_promise_counts"], "Agreement"),
         "A proposer counts each acceptor's promise only once, even if the Promise message is duplicated.",
-        ["promises[a] := accepted, whether or not a has promised before"];
+        ["promises[a] := accepted, whether or not a has promised before"],
+        what "{me} does not count {acceptor}'s promise a second time.",
+        why "{me} still has {have} of the {needed} promises that it needs.",
+        claims [is counted(me, acceptor)];
     PROMISES_OF_THIS_NUMBER = "promises-of-this-number", "PMS §2.2, phase 2(a)", safety(&["count_stale_promises"], "P2c"),
         "A proposer counts a Promise toward proposal n only if that Promise is a reply to Prepare(n).",
         ["on Promise(m, …) with m != n:", "  ignore it"], line 1,
@@ -61,7 +70,7 @@ rules! {
         "If any promise reports an accepted proposal, the proposer must propose a reported value instead of its own value.",
         ["if some promise reports a proposal:", "  value := the value of the highest-numbered one"], line 1,
         what "{me} will propose {value}.",
-        why "The highest-numbered proposal reported in the promises is {highest}.";
+        why "The highest-numbered proposal reported in the promises is {highest}. With a rule off, {me} does not adopt {ignored|}.";
     HIGHEST_NUMBERED = "highest-numbered", "PMS §2.2, P2c(b)", safety(&["lowest_ballot_value", "any_reported_value"], "Agreement"),
         "If the promises report several accepted proposals, the proposer adopts the value of the highest-numbered proposal, because the lower-numbered proposals may have been superseded.",
         ["value := the value of the highest-numbered reported proposal"];
@@ -74,25 +83,29 @@ rules! {
         "Phase 2a: once a proposer has promises for proposal n from a majority, it asks the acceptors to accept that proposal. The proposer sends this request only once per proposal, with a single value.",
         ["when promises are a majority:", "  send Accept(n, value) to all acceptors"], line 1,
         what "{me} starts Phase 2 by asking every acceptor to accept {proposal}.",
-        why "{acceptors} promised not to accept proposals below {n}.",
+        why "{me} has counted promises from {acceptors}.",
+        claims [is counted(me, acceptors)],
         counts acceptors through COUNT_PROMISE: "prepared {n}";
     ACCEPT = "accept", "PMS §2.2, phase 2(b)", Switch::Fixed,
         "Phase 2b: an acceptor accepts proposal n unless it has promised a number higher than n. An acceptor can accept a proposal even if it never received the Prepare for that proposal.",
         ["on Accept(n, v) with n >= promised:", "  promised := n; accepted := (n, v)", "  write both to disk", "  send Accepted(n, v) to the proposer and all learners"], line 1,
-        what "{me} accepts proposal {proposal}.",
-        why "{me} had previously promised {before|nothing}.";
+        what "{me} accepts proposal {proposal}. This replaces {replaced|}, which {me} had accepted before.",
+        why "{me} has no promise on record for a number higher than {allowed|}. With the rule off, {me} breaks its promise for the higher number {broken|}.",
+        claims [is accepted(me, proposal)];
     REFUSE_ACCEPT = "refuse-accept", "PMS §2.2, P1a", safety(&["accept_ignores_promise"], "Agreement"),
         "An acceptor rejects proposal n if it has already promised a number higher than n.",
         ["on Accept(n, v) with n < promised:", "  ignore it, or reply Nack(n, promised)"], line 1,
         what "{me} rejects {proposer}'s Accept.",
-        why "{proposer}'s proposal number is {n}, but {me} has already promised {promised}.";
+        why "{proposer}'s proposal number is {n}, but {me} has already promised {higher|}. With the rule off, {me} rejects even {equal|}, the number that it promised.",
+        claims [is promised(me, promised)];
     ACCEPT_PROMISED = "accept-promised", "PMS §2.2, phase 2(b)", Switch::Liveness { flags: &["strict_accept"] },
         "An acceptor that has promised number n can still accept proposal n, because the promise only rules out proposals numbered below n.",
         ["n >= promised, not n > promised"];
     RAISE_ON_ACCEPT = "raise-on-accept", "Paxos.tla, Phase2b", safety(&["no_raise_on_accept"], "Agreement"),
         "By accepting proposal n, an acceptor also promises not to accept lower-numbered proposals.",
         ["promised := n"],
-        what "{me} will no longer accept proposals below {n}.";
+        what "{me} raises its promise to {n}.",
+        claims [is promised(me, n)];
     NACK = "nack", "PMS §2.2, end", Switch::Fixed,
         "If an acceptor has promised a higher number than the one in a request, it rejects the request with a Nack. The Nack is only an optimization, so Paxos is safe without it.",
         ["on rejecting n:", "  reply Nack(n, promised)"], line 1,
@@ -123,20 +136,22 @@ rules! {
         "A learner learns the chosen value when it receives Accepted for the same proposal from a majority of the acceptors.",
         ["when accepts[n, v] is a majority:", "  learned := v"], line 1,
         what "{me} concludes that {value} is chosen.",
-        why "{acceptors} accepted {value}.",
+        why "{me} has counted Accepted messages for {value} from {acceptors}.",
+        claims [is chosen(at, me, value)],
         counts acceptors through COUNT_ACCEPTED: "chosen {value}";
     KNOW_CHOSEN = "know-chosen", "PMS §2.3", Switch::Fixed,
         "A proposer is done once it has received Accepted for its proposal from a majority of the acceptors.",
         ["when accepts[n, v] is a majority:", "  stop"], line 1,
         what "{me} concludes that {value} is chosen.",
-        why "{acceptors} accepted {value}.",
+        why "{me} has counted Accepted messages for {value} from {acceptors}.",
+        claims [is chosen(at, me, value)],
         counts acceptors through COUNT_ACCEPTED: "chosen {value}";
 
     RETRY = "retry", "PMS §2.4", Switch::Fixed,
         "If a proposer times out or receives a Nack, it retries with a higher proposal number. If the timing is unlucky, two proposers can keep preempting each other forever.",
         ["on retry timer:", "  start Phase 1 with a fresh number"],
-        what "{me} retries.",
-        why "{me} has not seen a majority accept proposal {n}.";
+        what "{me} times out waiting for replies to proposal {unfinished|}, and retries. {me} retries after abandoning proposal {abandoned|}.",
+        why "{me} had only {promises|} of the {needed} promises that it needed. {me} had only {accepts|} of the {needed} replies that it needed in Phase 2. An acceptor rejected proposal {rejected|}, and {me}'s backoff has ended.";
 
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
         "When a node starts, it recovers only the state that it wrote to stable storage.",
@@ -149,11 +164,13 @@ rules! {
     PERSIST_PROMISE = "persist-promise", "PMS §2.5", safety(&["promise_not_persisted"], "Agreement"),
         "An acceptor persists its promise, so that it still honors the promise after a restart.",
         ["write promised to disk", "before sending Promise"],
-        why "Based on what is on its disk, {me} will reject proposals below {promised}.";
+        why "{me} recovers its promise for {promised} from disk.",
+        claims [is promised(me, promised)];
     PERSIST_ACCEPTED = "persist-accepted", "PMS §2.5", safety(&["accepted_not_persisted"], "Agreement"),
         "An acceptor persists the proposal it has accepted, so that it can still report the proposal after a restart.",
         ["write accepted to disk", "before sending Accepted"],
-        why "{me} recovers its accepted proposal, {accepted}, from disk.";
+        why "{me} recovers its accepted proposal, {accepted}, from disk.",
+        claims [is accepted(me, accepted)];
     SYNC_BEFORE_REPLY = "sync-before-reply", "PMS §2.5", safety(&["reply_before_fsync"], "Learned Is Chosen"),
         "An acceptor writes its new state to stable storage before it sends a Promise or Accepted message.",
         ["write to disk; wait for fsync", "reply"];
