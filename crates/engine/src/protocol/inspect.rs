@@ -291,6 +291,9 @@ pub struct NodeView {
     /// Its part in a transaction, if the protocol commits one.
     #[doc(hidden)]
     pub transaction: Option<Box<TransactionView>>,
+    /// Its latest proposal, if it is a proposer that has made one.
+    #[doc(hidden)]
+    pub proposal: Option<Box<ProposalView>>,
     /// The certificates that it is collecting or has collected last, if the protocol signs its messages.
     #[doc(hidden)]
     pub certificates: Option<Vec<Signatures>>,
@@ -376,6 +379,7 @@ impl NodeView {
             covered: 0,
             members: None,
             transaction: None,
+            proposal: None,
             certificates: None,
         }
     }
@@ -428,6 +432,25 @@ pub enum PhaseState {
     Now,
     /// It has not begun.
     Ahead,
+}
+
+/// What a proposer knows about its latest proposal.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ProposalView {
+    /// The proposal's number.
+    pub epoch: Epoch,
+    /// The value that it was asked to propose.
+    pub own: Option<String>,
+    /// The value that it has picked for Phase 2.
+    pub value: Option<String>,
+    /// The accepted proposals in the promises that it has counted, each with its acceptor's index.
+    pub reports: Vec<(usize, LogCell)>,
+    /// True while it is in Phase 1 or Phase 2.
+    pub is_running: bool,
+    /// True once it has counted a quorum of acceptances.
+    pub is_done: bool,
 }
 
 /// A ballot, and the progress of its requests at each acceptor.

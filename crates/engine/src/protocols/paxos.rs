@@ -39,6 +39,7 @@
 
 mod about;
 pub mod acceptor;
+mod counts;
 pub mod design_choices;
 mod given;
 mod headlines;
@@ -47,6 +48,7 @@ pub mod invariants;
 pub mod learner;
 mod lies;
 pub mod message;
+mod moments;
 pub mod node;
 pub mod options;
 mod phase;

@@ -9,7 +9,7 @@ use super::proposer::Proposer;
 use crate::protocol::cluster::{Cluster, NodeSet};
 use crate::protocol::command::{Command, Operation};
 use crate::protocol::digest::Digest;
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Variable};
+use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, ProposalView, Variable};
 use crate::protocol::value::Value;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::ballot::Ballot;
@@ -222,11 +222,35 @@ fn proposing(proposer: &Proposer, blank: NodeView, cluster: &Cluster) -> NodeVie
         Phase::Idle => (Some(tr!("Idle after {ballot}", ballot)), wants),
         Phase::Prepare(_) => (Some(tr!("Phase 1 of {ballot}", ballot)), wants),
         Phase::Accept { value, .. } => {
-            (Some(tr!("Phase 2 of {ballot}", ballot)), tr!("proposes {value}", value))
+            let doing = match proposer.own.as_ref().filter(|own| *own != value) {
+                Some(own) => tr!("wanted {own}, proposes {value}", own, value),
+                None => tr!("proposes {value}", value),
+            };
+            (Some(tr!("Phase 2 of {ballot}", ballot)), doing)
         }
         Phase::Done { value, .. } => {
             (Some(tr!("Done with {ballot}", ballot)), tr!("{value} is chosen", value))
         }
     };
-    NodeView { phase, doing, badge: ballot, ..blank }
+    let proposal = proposal(proposer, cluster).map(Box::new);
+    NodeView { phase, doing, badge: ballot, proposal, ..blank }
+}
+
+fn proposal(proposer: &Proposer, cluster: &Cluster) -> Option<ProposalView> {
+    let value = match &proposer.phase {
+        Phase::Idle | Phase::Prepare(_) => None,
+        Phase::Accept { value, .. } | Phase::Done { value, .. } => Some(value.to_string()),
+    };
+
+    let promises = proposer.promises().into_iter().flat_map(|it| it.reports.iter());
+    let reports = promises
+        .filter_map(|(from, vote)| Some((from.index(), cell(vote.as_ref()?, cluster, false))));
+    Some(ProposalView {
+        epoch: proposer.n?.epoch(),
+        own: proposer.own.as_ref().map(Command::to_string),
+        value,
+        reports: reports.collect(),
+        is_running: proposer.promises().is_some(),
+        is_done: matches!(proposer.phase, Phase::Done { .. }),
+    })
 }

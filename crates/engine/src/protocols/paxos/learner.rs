@@ -44,6 +44,12 @@ impl Accepts {
         self.by_number.iter().flat_map(|(_, proposals)| proposals)
     }
 
+    /// The acceptors of a proposal.
+    pub fn acceptors(&self, proposal: &Vote) -> NodeSet {
+        let mut proposals = self.by_number.get(&proposal.n).into_iter().flatten();
+        proposals.find(|(known, _)| known == proposal).map_or(NodeSet::EMPTY, |it| it.1)
+    }
+
     /// Adds an acceptor to a proposal, and returns all acceptors of that proposal.
     fn add(&mut self, acceptor: NodeId, proposal: &Vote) -> NodeSet {
         let proposals = self.by_number.get_or_insert_with(proposal.n, Vec::new);

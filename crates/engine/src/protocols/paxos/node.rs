@@ -13,13 +13,15 @@ use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
-use crate::protocol::headline::Headline;
+use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{BallotRow, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
+use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
@@ -168,6 +170,7 @@ impl Timer for PaxosTimer {
 
 impl Protocol for Paxos {
     const PROFILE: Profile = super::profile::PROFILE;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
     const ABOUT: About = super::about::ABOUT;
     const QUESTIONS: Questions = super::questions::QUESTIONS;
 
@@ -335,6 +338,14 @@ impl Protocol for Paxos {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
+    }
+
+    fn counts(now: &Moment<Self>) -> Vec<Count> {
+        super::counts::all(now)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

@@ -33,6 +33,8 @@ pub struct Ghost {
     acceptors: LiteMap<NodeId, Past>,
     /// The proposals that a commit quorum has accepted, in the order in which they were chosen.
     pub(super) chosen: SharedVec<Vote>,
+    /// The number of chosen proposals before the last step of a node.
+    chosen_before: usize,
     /// The chosen values by number. A number has several values only if a rule is off.
     chosen_by_number: SharedMap<Ballot, Vec<Command>>,
     /// Each chosen value, with the lowest number under which it was chosen.
@@ -79,6 +81,36 @@ impl Ghost {
         self.chosen.get(0)
     }
 
+    /// The proposal that the last step of a node has made chosen, if any.
+    pub(in crate::protocols::paxos) fn just_chosen(&self) -> Option<&Vote> {
+        self.chosen.get(self.chosen_before)
+    }
+
+    /// The highest number under which a value was chosen.
+    pub(in crate::protocols::paxos) fn highest_chosen(&self) -> Option<Ballot> {
+        self.chosen_by_number.iter().next_back().map(|(n, _)| *n)
+    }
+
+    /// The acceptors that have persisted a proposal, even if they have replaced it since.
+    pub(in crate::protocols::paxos) fn voters(
+        &self,
+        proposal: &Vote,
+        cluster: &Cluster,
+    ) -> NodeSet {
+        let has_voted = |node: &NodeId| self.has_voted(*node, proposal.n, &proposal.value);
+        acceptors(cluster).filter(has_voted).collect()
+    }
+
+    /// The promises for a number that its proposer has counted.
+    pub(in crate::protocols::paxos) fn counted_promises(&self, n: Ballot) -> NodeSet {
+        self.requests.counted_for(n)
+    }
+
+    /// True if some proposer has been told to propose a value.
+    pub(in crate::protocols::paxos) fn has_proposed_values(&self) -> bool {
+        !self.proposed.is_empty()
+    }
+
     /// The values that were chosen under a number.
     pub(super) fn chosen_in(&self, n: Ballot) -> Option<&Vec<Command>> {
         self.chosen_by_number.get(&n)
@@ -91,7 +123,7 @@ impl Ghost {
         self.chosen.iter().find(is_against)
     }
 
-    pub(super) fn is_chosen(&self, value: &Command) -> bool {
+    pub(in crate::protocols::paxos) fn is_chosen(&self, value: &Command) -> bool {
         self.lowest_chosen.iter().any(|vote| vote.value == *value)
     }
 
@@ -126,7 +158,10 @@ impl Ghost {
     }
 
     /// The values that were proposed under a number: the one from before the beginning, and the one from this run.
-    pub(super) fn values_of(&self, n: Ballot) -> impl Iterator<Item = &Command> {
+    pub(in crate::protocols::paxos) fn values_of(
+        &self,
+        n: Ballot,
+    ) -> impl Iterator<Item = &Command> {
         self.old_proposals.get(&n).into_iter().chain(self.proposals.get(&n))
     }
 
@@ -187,8 +222,7 @@ impl Ghost {
         self.old_proposals.insert(vote.n, vote.value.clone());
         self.add_proposed(&vote.value);
 
-        let voters = acceptors(cluster).filter(|node| self.has_voted(*node, vote.n, &vote.value));
-        if voters.count() >= commit_quorum(cluster) {
+        if self.voters(vote, cluster).len() >= commit_quorum(cluster) {
             self.add_chosen(vote.clone());
         }
     }
@@ -206,10 +240,14 @@ pub fn observe(ghost: &mut Ghost, witness: Seen) {
     let node = witness.changed();
     let cluster = witness.cluster();
 
-    if witness.disk(node).acceptor().is_some() {
-        if ghost.acceptor(node).is_none() {
-            ghost.record_given_disk(node, witness.disk(node), cluster);
-        }
+    let is_acceptor = witness.disk(node).acceptor().is_some();
+    if is_acceptor && ghost.acceptor(node).is_none() {
+        ghost.record_given_disk(node, witness.disk(node), cluster);
+    }
+
+    // A value that a given disk has chosen is no news of this step.
+    ghost.chosen_before = ghost.chosen.len();
+    if is_acceptor {
         observe_acceptor(ghost, witness);
     }
 

@@ -119,7 +119,7 @@ impl Requests {
         });
     }
 
-    fn counted_for(&self, n: Ballot) -> NodeSet {
+    pub fn counted_for(&self, n: Ballot) -> NodeSet {
         self.counted.get(&n).copied().unwrap_or(NodeSet::EMPTY)
     }
 

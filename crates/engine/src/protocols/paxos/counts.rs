@@ -1,0 +1,97 @@
+//! The tallies: the promises at a proposer, the true acceptances of a proposal, and the Accepted
+//! messages at a node that learns. Each names its proposal number as the thing that it counts.
+
+use super::message::Vote;
+use super::node::{ACCEPTORS, Paxos};
+use super::phase::Phase;
+use super::quorums::{commit_quorum, election_quorum};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::headline::{Checklist, Count, CountKind, Moment};
+use crate::protocols::ballot::Ballot;
+use crate::translation::{msg, tr};
+
+const PHASES: &[&str] =
+    &[msg!("Prepare"), msg!("Promise"), msg!("Pick the value"), msg!("Accept"), msg!("Accepted")];
+
+/// The counts of every node that has learned a value, and of every proposer's latest proposal.
+pub fn all(now: &Moment<Paxos>) -> Vec<Count> {
+    let mut counts: Vec<Count> = now.running().flat_map(|(me, it)| learned(now, me, it)).collect();
+
+    for me in now.cluster().nodes() {
+        let disk = now.witness.node(me).map_or(now.witness.disk(me), |node| &node.stable);
+        let Some(n) = disk.number() else { continue };
+        counts.push(promises(now, me, n));
+
+        let proposal = now.ghost.values_of(n).next().map(|value| Vote { n, value: value.clone() });
+        counts.extend(proposal.map(|proposal| acceptances(now, &proposal)));
+    }
+    counts
+}
+
+fn size(now: &Moment<Paxos>) -> usize {
+    now.cluster().with_role(&ACCEPTORS).count()
+}
+
+fn checklist(number: &str, phase: usize) -> Checklist {
+    Checklist::new(tr!("Proposal {number}", number), PHASES, phase)
+}
+
+/// The promises that a proposer has counted for a number. The ghost remembers them after the
+/// proposer has moved on.
+pub fn promises(now: &Moment<Paxos>, me: NodeId, n: Ballot) -> Count {
+    let proposer = now.witness.node(me).and_then(Paxos::proposer);
+    let known = match proposer.and_then(|it| it.promises()) {
+        Some(promises) => promises.who(),
+        None => now.ghost.counted_promises(n),
+    };
+    let given = now.disks(|disk| disk.acceptor().is_some_and(|it| it.promised == Some(n)));
+
+    let has_value = now.ghost.values_of(n).next().is_some();
+    let phase = if has_value { 2 } else { usize::from(!(known | given).is_empty()) };
+
+    let number = n.shown(now.cluster());
+    let quorum = (election_quorum(now.cluster()), size(now));
+    Count::toward_quorum(&number, known, given, quorum, msg!("{n} needed to start Phase 2."))
+        .of_kind(CountKind::Promises, me)
+        .with_label(tr!("promises for {number}", number))
+        .with_checklist(checklist(&number, phase))
+}
+
+/// The acceptors that have persisted a proposal. Its value is chosen exactly when they are a quorum.
+pub fn acceptances(now: &Moment<Paxos>, proposal: &Vote) -> Count {
+    let voters = now.ghost.voters(proposal, now.cluster());
+    let count = toward_choice(now, proposal, voters, 3);
+    Count { is_observed: true, owner: proposal.n.proposer(), ..count }
+}
+
+/// The Accepted messages for a proposal that a node has received.
+pub fn replies(now: &Moment<Paxos>, me: NodeId, proposal: &Vote, known: NodeSet) -> Count {
+    toward_choice(now, proposal, known, 4).of_kind(CountKind::Accepts, me)
+}
+
+/// The replies from which a node has learned a value, if it has.
+pub fn learned(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Count> {
+    if let Some(learner) = node.learner()
+        && let Some(proposal) = &learner.learned
+    {
+        return Some(replies(now, me, proposal, learner.accepts.acceptors(proposal)).reached());
+    }
+
+    let proposer = node.proposer()?;
+    let Phase::Done { value, accepts } = &proposer.phase else { return None };
+    let proposal = Vote { n: proposer.n?, value: value.clone() };
+    Some(replies(now, me, &proposal, *accepts).reached())
+}
+
+/// A count of acceptors that ends this phase of the checklist once it is a quorum.
+fn toward_choice(now: &Moment<Paxos>, proposal: &Vote, known: NodeSet, phase: usize) -> Count {
+    let number = proposal.n.shown(now.cluster());
+    let needed = commit_quorum(now.cluster());
+    let voters = now.ghost.voters(proposal, now.cluster());
+    let enough = msg!("{n} needed to choose a value.");
+
+    let count = Count::toward_quorum(&number, known, voters, (needed, size(now)), enough)
+        .with_label(tr!("acceptances of {number}", number))
+        .with_checklist(checklist(&number, phase + usize::from(known.len() >= needed)));
+    Count { kind: CountKind::Accepts, ..count }
+}
