@@ -20,6 +20,7 @@ const SINCE_E84B297B: &[Correction] = &[
         it.has(&["two-phase-commit", "two-phase-commit-raft"])
             && (can_lose_request || it.has(&["decision", "vote", "disk"]))
     }),
+    ("`count-promise`", |it| it.has(&["count-promise"])),
     ("the values in `change`", |it| it.has(&["change"])),
     ("the values that `given` assumes", |it| {
         it.has(&["given"]) && it.has(&["currentTerm", "votedFor", "currentEpoch", "acceptedEpoch"])

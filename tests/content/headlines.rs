@@ -143,7 +143,7 @@ fn each_is_true_where_a_simpler_reading_would_be_wrong() {
             "gaps",
             126,
             "A's uncommitted entry is overwritten.",
-            "B receives A's Accepted and takes no action.",
+            "B counts A's Accepted message for slot 1.",
         ),
         (
             "zab",

@@ -25,7 +25,7 @@ fn a_promise_reports_what_was_accepted_from_that_slot_on() {
     assert_eq!(step.sent_to(C), [promise(ballot(2, C), &["-", "-", "1.B:x=3"])]);
     assert_eq!(
         step.because(&PROMISE),
-        "A promises ballot 2.C. A had previously promised 1.B. A tells C what it has accepted from slot 2 onward: slot 3."
+        "A promises ballot 2.C. A has no promise on record for a ballot higher than 2.C. Its Promise reports the values that it has accepted in slot 3."
     );
 }
 
@@ -143,7 +143,7 @@ fn a_preempted_leader_is_passive() {
     let step = node.hears(C, nack);
     assert_eq!(
         step.because(&PREEMPTED),
-        "A abandons ballot 1.A and becomes a follower. A has seen a higher ballot, 3.C."
+        "A abandons ballot 1.A and becomes a follower. A has seen a higher ballot, 3.C. It was the leader for ballot 1.A, so it steps down."
     );
     assert!(step.sent_to(B).is_empty() && step.sets(PaxosTimer::Election).is_some());
     node.fires(PaxosTimer::Election);

@@ -17,7 +17,7 @@ fn an_acceptor_accepts_what_it_was_never_prepared_for() {
     assert_eq!((node.see("promised"), node.see("log")), ("1.B".into(), "[- - 1.B:x=1]".into()));
     assert_eq!(
         step.because(&ACCEPT),
-        "A accepts x←1 in slot 3. The Accept is for ballot 1.B, and A had promised nothing."
+        "A accepts x←1 in slot 3. A has no promise on record for a ballot higher than 1.B."
     );
 }
 

@@ -53,7 +53,9 @@ impl MultiPaxos {
         let log_suffix = self.stable.log.from(from_slot);
         let accepted: Slots<Vote> = log_suffix.map(|(slot, vote)| (slot, vote.clone())).collect();
         let slots = Filled(&accepted);
-        out.cite(&PROMISE, facts![proposer, ballot, had = previous_promise, from_slot, slots]);
+        let empty_from = (accepted.last() == 0).then_some(from_slot);
+        let had = previous_promise;
+        out.cite(&PROMISE, facts![proposer, ballot, had, from_slot, slots, empty_from]);
         self.reply(proposer, PaxosMessage::Promise { ballot, accepted }, out);
     }
 
@@ -81,10 +83,15 @@ impl MultiPaxos {
         let promised = self.stable.promised;
         self.follow_leader(leader, ballot, out);
 
+        // The explanation says whether the promise allows this ballot, or is broken with the rule off.
+        let broken = promised.filter(|promised| ballot < *promised);
+        let allowed = broken.is_none().then_some(ballot);
+
         let vote = Vote { ballot, decree };
         let old_vote = self.stable.log.get(slot).cloned();
         let command = Quoted(&vote.decree);
-        out.cite(&ACCEPT, facts![slot, command, ballot, promised, had = Numbered(&old_vote)]);
+        let had = Numbered(&old_vote);
+        out.cite(&ACCEPT, facts![slot, command, ballot, promised, allowed, broken, had]);
 
         // Overwriting a different value is safe: if that value were chosen, the leader would have
         // adopted it in Phase 1. The note only lets the lab show what was overwritten.

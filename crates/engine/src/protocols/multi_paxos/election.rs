@@ -24,7 +24,12 @@ impl MultiPaxos {
         // Acceptors reject ballots below their promise, so the new ballot is higher than any that
         // this node has seen. It includes the node's ID, so no other node can pick the same one.
         let ballot = self.next_ballot(out);
-        out.cite(&START_BALLOT, facts![ballot, heard = self.ballot]);
+        let promises = match &self.role {
+            Role::Candidate { promises, .. } => Some(promises.len()),
+            Role::Follower | Role::Leader(_) => None,
+        };
+        let needed = promises_needed(out);
+        out.cite(&START_BALLOT, facts![ballot, heard = self.ballot, promises, needed]);
 
         // One Prepare to each node covers every slot that this node has not executed (PMS §3).
         self.send_prepare(ballot, out);
@@ -99,9 +104,13 @@ impl MultiPaxos {
 
         // The acceptors form a set, so duplicated messages cannot make a minority pass for a
         // majority.
+        let repeated = promises.contains(acceptor).then_some(ballot);
+        let counted = repeated.is_none().then_some(ballot);
         promises.insert(acceptor);
+
         let whose = Whose(self.me, acceptor);
-        out.cite(&COUNT_PROMISE, facts![whose, ballot, count = promises.len(), needed]);
+        let count = promises.len();
+        out.cite(&COUNT_PROMISE, facts![whose, ballot, counted, repeated, count, needed]);
 
         // A reported value may already be chosen, so the new leader will have to propose it again.
         merge_reports(reported, &accepted, out);
@@ -219,10 +228,6 @@ impl MultiPaxos {
     /// leader has picked its values by then. If it acted on another report, it could propose a
     /// second value for the same slot in the same ballot.
     fn ignore_late_promise(&self, acceptor: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
-        // Only a candidate counts promises, and this node is no longer one, so nothing is counted.
-        // The counting rule is cited only to mark that a Promise for this ballot has arrived.
-        out.cite(&COUNT_PROMISE, &[]);
-
         out.cite(&LATE_PROMISE, facts![whose = Whose(self.me, acceptor), ballot]);
     }
 

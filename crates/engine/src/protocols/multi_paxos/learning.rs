@@ -28,21 +28,24 @@ impl MultiPaxos {
         // chosen one. The leader will resend the slot after a later heartbeat.
         let vote = self.stable.log.get(slot).cloned();
         let is_same_ballot = vote.as_ref().is_some_and(|vote| vote.ballot == ballot);
-        if !is_same_ballot {
-            out.cite(&COMMIT_SAME_BALLOT, facts![leader, slot, ballot, vote = Numbered(&vote)]);
-            if out.enforces(&COMMIT_SAME_BALLOT) {
-                return;
-            }
-        }
+        let is_usable = is_same_ballot || !out.enforces(&COMMIT_SAME_BALLOT);
 
         // Even with that rule off, an empty slot has no value to learn.
-        let Some(vote) = vote else { return };
+        let Some(vote) = vote.clone().filter(|_| is_usable) else {
+            out.cite(&COMMIT_SAME_BALLOT, facts![leader, slot, ballot, vote = Numbered(&vote)]);
+            return;
+        };
+        if !is_same_ballot {
+            out.cite(&COMMIT_SAME_BALLOT, &[]);
+        }
 
         // A ballot has only one value for each slot, so the accepted value is the chosen one. A
         // duplicate Commit changes nothing.
         let command = Quoted(&vote.decree);
-        out.cite(&LEARN, facts![leader, slot, command, voted = vote.ballot, ballot]);
-        if !self.decided.has(slot) {
+        let learned = self.decided.has(slot).then_some(slot);
+        let new = learned.is_none().then_some(slot);
+        out.cite(&LEARN, facts![leader, slot, new, learned, command, voted = vote.ballot, ballot]);
+        if learned.is_none() {
             self.decide(slot, vote.decree, out);
         }
     }

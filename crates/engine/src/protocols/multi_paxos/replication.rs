@@ -83,15 +83,13 @@ impl MultiPaxos {
         // The acceptors form a set, so a duplicated message cannot count twice.
         proposal.accepted_by.insert(acceptor);
 
-        let is_undecided = !self.decided.has(slot);
-        if is_undecided {
-            let count = proposal.accepted_by.len();
-            out.cite(&COUNT_ACCEPTED, facts![whose, slot, count, needed]);
+        // If a majority has replied before, this reply must not commit the slot a second time.
+        let learned = self.decided.has(slot).then_some(slot);
+        let count = learned.is_none().then_some(proposal.accepted_by.len());
+        out.cite(&COUNT_ACCEPTED, facts![whose, slot, count, needed, learned]);
+        if learned.is_none() {
             let proposal = proposal.clone();
             self.commit_if_chosen(slot, proposal, needed, out);
-        } else {
-            // A majority has replied before, so this reply must not commit the slot a second time.
-            out.cite(&COUNT_ACCEPTED, &[]);
         }
     }
 

@@ -12,11 +12,13 @@ rules! {
         "A node starts as a follower. It recovers its promise and its accepted values from disk, but does not know which values are chosen.",
         ["on start:", "  read promised, log", "  decided := empty; executed := 0", "  become follower"],
         what "{me} starts as a follower.",
-        why "{me} does not yet know which values are chosen. It will execute the log from slot {next}.";
+        why "{me} does not yet know which values are chosen. It will execute the log from slot {next}.",
+        claims [mentions chosen()];
     PERSIST_PROMISE = "persist-promise", "PMS §2.5", safety(&["promise_not_persisted"], "Agreement"),
         "An acceptor persists its promise before it replies, so that it still honors the promise after a restart.",
         ["write promised to disk", "before sending the Promise"],
-        why "{me} recovers its promise for ballot {promised} from disk.";
+        why "{me} recovers its promise for ballot {promised} from disk.",
+        claims [is promised(me, promised)];
     PERSIST_ACCEPT = "persist-accept", "PMS §2.5", safety(&["accepted_not_persisted"], "Agreement"),
         "An acceptor persists an accepted value before it replies, so that it can still report the value after a restart.",
         ["write log[slot] to disk", "before sending the Accepted"],
@@ -34,7 +36,7 @@ rules! {
         "Phase 1a: when a node times out waiting for a leader, it picks a ballot higher than any it has seen and sends Prepare to every node.",
         ["on election timeout:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
         what "{me} starts ballot {ballot}.",
-        why "{me} has timed out, so it assumes that there is no leader. The new ballot must be higher than {heard|}, the highest that {me} has seen.";
+        why "{me} has timed out, so it assumes that there is no leader. Its last ballot got only {promises|} of the {needed} promises that it needed. The new ballot must be higher than {heard|}, the highest that {me} knows of.";
     BALLOT_A_COMMAND = "ballot-a-command", "Our own rule, after PMS §3", Switch::Fixed,
         "Without a stable leader, every command needs its own ballot and goes through both phases.",
         ["stable-leader off, on a command:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
@@ -44,16 +46,18 @@ rules! {
         "Phase 1b: an acceptor replies to a Prepare for ballot b by promising to reject ballots below b in every slot. The Promise also reports the values that the acceptor has accepted.",
         ["on Prepare(b, from):", "  if b >= promised:", "    promised := b", "    send Promise(b, log from slot from on)"], line 3,
         also "{me} promises ballot {ballot}.",
-        why "{me} had previously promised {had|nothing}. {me} tells {proposer} what it has accepted from slot {from_slot} onward: {slots|nothing}.";
+        why "{me} has no promise on record for a ballot higher than {ballot}. Its Promise reports the values that it has accepted in {slots|}. It has no accepted value to report from slot {empty_from|} onward.",
+        claims [is promised(me, ballot)];
     REFUSE_PREPARE = "refuse-prepare", "PMS §2.2, Phase 1 (b)", Switch::Fixed,
         "An acceptor rejects a Prepare for ballot b if it has already promised a ballot higher than b. The acceptor may reply with a Nack, but does not have to.",
         ["on Prepare(b, from) with b < promised:", "  send Nack(b, promised)"],
         what "{me} rejects {proposer}'s Prepare.",
-        why "The message is for ballot {ballot}, but {me} has already promised {promised}.";
+        why "The message is for ballot {ballot}, but {me} has already promised {promised}.",
+        claims [is promised(me, promised)];
     COUNT_PROMISE = "count-promise", "PMMC, Scout", Switch::Fixed,
         "A candidate counts the acceptors that have promised its ballot. Each acceptor counts only once, even if its Promise is duplicated.",
         ["on Promise(ballot, accepted):", "  promises := promises + {from}", "  merge accepted into reported"], line 1,
-        also "{me} counts {whose} promise for ballot {ballot}.",
+        also "{me} counts {whose} promise for ballot {counted|}. {me} has already counted {whose} promise for ballot {repeated|}.",
         why "{me} has {count} of the {needed} promises that it needs.";
     LATE_PROMISE = "late-promise", "PMMC, Scout", Switch::Fixed,
         "A node ignores a Promise for its ballot if Phase 1 of that ballot has already ended.",
@@ -76,7 +80,8 @@ rules! {
         "A candidate becomes the leader once a majority has promised its ballot. The new leader completes the unfinished proposals of earlier leaders, and then handles new commands.",
         ["when promises is a majority:", "  become leader", "  nextSlot := last slot reported or decided, + 1", "  propose reported values; fill gaps", "  send Heartbeat to all others"],
         what "{me} becomes the leader for ballot {ballot}.",
-        why "Ballot {ballot} reached a quorum with the promises of {promises} ({count} of {size} nodes).",
+        why "{me} has counted promises for ballot {ballot} from {promises} ({count} of {size} nodes).",
+        claims [is elected(me, ballot)],
         counts promises through COUNT_PROMISE: "elected {me}";
     ADOPT_REPORTED = "adopt-reported", "PMS §2.2, P2c", safety(&["own_value", "empty_promise"], "Agreement"),
         "If a promise reports an accepted value for a slot, the new leader proposes that value again in its own ballot.",
@@ -92,7 +97,7 @@ rules! {
         "If a candidate or leader sees a ballot higher than its own, it steps down and becomes a follower. The node does not immediately start a new ballot.",
         ["on any message with b > ballot:", "  ballot := b", "  become follower"], line 2,
         also "{me} abandons ballot {had} and becomes a follower.",
-        why "{me} has seen a higher ballot, {ballot}.", ends leadership;
+        why "{me} has seen a higher ballot, {ballot}. It was the leader for ballot {led|}, so it steps down.", ends leadership;
 
     PROPOSE = "propose", "PMS §3", Switch::Fixed,
         "Phase 2a: the leader assigns a client's command to the next free slot and sends Accept immediately, because Phase 1 already covers that slot.",
@@ -103,17 +108,19 @@ rules! {
         "Phase 2b: an acceptor accepts a value in ballot b unless it has promised a ballot higher than b. When the acceptor accepts the value, it also raises its promise to b.",
         ["on Accept(b, slot, v):", "  if b >= promised:", "    promised := b; log[slot] := (b, v)", "    send Accepted(b, slot)"], line 2,
         also "{me} accepts {command} in slot {slot}.",
-        why "The Accept is for ballot {ballot}, and {me} had promised {promised|nothing}. {me} had previously accepted {had|} in slot {slot}.";
+        why "{me} has no promise on record for a ballot higher than {allowed|}. With the rule off, {me} breaks its promise for the higher ballot {broken|}. {me} had previously accepted {had|} in slot {slot}.",
+        claims [is accepted(me, slot, command)];
     REFUSE_ACCEPT = "refuse-accept", "PMS §2.2, Phase 2 (b)", safety(&["accept_ignores_promise"], "Agreement"),
         "An acceptor rejects an Accept for ballot b if it has already promised a ballot higher than b.",
         ["on Accept(b, slot, v) with b < promised:", "  send Nack(b, promised)"],
         what "{me} rejects {proposer}'s Accept.",
-        why "The message is for ballot {ballot}, but {me} has already promised {promised}.";
+        why "The message is for ballot {ballot}, but {me} has already promised {promised}.",
+        claims [is promised(me, promised)];
     COUNT_ACCEPTED = "count-accepted", "PMMC, Commander", Switch::Fixed,
         "For each slot, the leader counts the acceptors that have accepted its proposal.",
         ["on Accepted(ballot, slot):", "  acceptedBy[slot] := acceptedBy[slot] + {from}"], line 1,
         also "{me} counts {whose} Accepted message for slot {slot}.",
-        why "{me} has {count} of the {needed} replies that it needs.";
+        why "{me} has {count|} of the {needed} replies that it needs. The reply changes nothing, because {me} has already learned a value for slot {learned|}.";
     VOTES_OF_THIS_BALLOT = "votes-of-this-ballot", "PMS §2.2", safety(&["keep_old_ballot_on_repropose"], "Decided Is Chosen"),
         "If a leader proposes a value again in a new ballot, a majority must accept the value again. The leader does not count Accepted messages from an older ballot toward the new one.",
         ["on Accepted(b, slot) with b < ballot:", "  ignore it"], line 1,
@@ -126,14 +133,16 @@ rules! {
         "Once a majority accepts a value in the leader's ballot, the value is chosen and the leader sends Commit to the other nodes.",
         ["when acceptedBy[slot] is a majority:", "  decided[slot] := value", "  send Commit(ballot, slot) to all others"], line 1,
         what "{me} concludes that {command} is chosen in slot {slot}.",
-        why "Slot {slot} reached a quorum when {acceptors} had accepted it in ballot {ballot} ({count} of {size} nodes).",
+        why "{me} has counted Accepted messages for slot {slot} from {acceptors} ({count} of {size} nodes).",
+        claims [is chosen(at, me, slot, command)],
         counts acceptors through COUNT_ACCEPTED: "chosen {slot}";
 
     LEARN = "learn", "Our own rule, after PMS §2.3", Switch::Fixed,
         "A Commit carries a slot and a ballot. If a node has accepted a value for that slot in that ballot, it learns that the value is chosen.",
         ["on Commit(b, slot):", "  if log[slot].ballot = b:", "    decided[slot] := log[slot].value"], line 2,
-        what "{me} learns that {command} is chosen in slot {slot}.",
-        why "{me} accepted {command} in ballot {voted}, and {leader}'s Commit is for ballot {ballot}.";
+        what "{me} concludes that {command} is chosen in slot {new|}. {me} has already learned a value for slot {learned|}.",
+        why "{me} accepted {command} in ballot {voted}, and {leader}'s Commit is for ballot {ballot}.",
+        claims [is chosen(at, me, new, command)];
     COMMIT_SAME_BALLOT = "commit-same-ballot", "Our own rule", safety(&["commit_without_ballot"], "Agreement"),
         "A Commit carries no value, so a node can learn the chosen value only if it accepted that value in the Commit's ballot. If the node cannot learn the value, its next HeartbeatReply shows the leader that the node is behind.",
         ["on Commit(b, slot) with log[slot].ballot != b:", "  do not decide"], line 1,
@@ -143,7 +152,7 @@ rules! {
         "A node executes the chosen commands in slot order.",
         ["while decided[executed + 1]:", "  executed := executed + 1", "  execute decided[executed]"],
         also "{me} executes {places}.",
-        why "{me} now knows what was chosen in {places}.";
+        why "{me} has learned what to execute in {places}.";
     CONTIGUOUS = "contiguous", "PMMC, Replica", safety(&["execute_out_of_order"], "No Gap Executed"),
         "A node never skips a slot: it executes a chosen command only after it has executed the commands in all earlier slots.",
         ["on decided[slot] with slot > executed + 1:", "  wait"], line 1,
@@ -151,7 +160,7 @@ rules! {
     HEARTBEAT = "heartbeat", "DSLabs, lab 3", Switch::Fixed,
         "The leader sends periodic heartbeats, so that no other node times out and starts a new ballot.",
         ["leader, on heartbeat timer:", "  send Heartbeat(ballot) to all others"],
-        what "{me} sends heartbeats to {others|}.",
+        what "{me} starts a round of heartbeats to {others|}.",
         why "{me} is the leader for ballot {ballot}.";
     HEED_LEADER = "heed-leader", "DSLabs, lab 3", Switch::Fixed,
         "When a node receives a Heartbeat from the current leader, it resets its election timer and replies with the number of the last slot it has executed.",
@@ -167,11 +176,12 @@ rules! {
         "If a node has promised a higher ballot than the one in a Heartbeat, it rejects the Heartbeat and sends a Nack to the stale leader.",
         ["on Heartbeat(b) with b < promised:", "  send Nack(b, promised)"],
         what "{me} rejects {proposer}'s Heartbeat.",
-        why "The message is for ballot {ballot}, but {me} has already promised {promised}.";
+        why "The message is for ballot {ballot}, but {me} has already promised {promised}.",
+        claims [is promised(me, promised)];
     SEND_AGAIN = "send-again", "PMS §3; DSLabs, lab 3", Switch::Liveness { flags: &["no_retransmit"] },
         "The leader resends a value if, after a full heartbeat interval, a follower has still not accepted it, or if the value is chosen and the follower has still not executed it.",
         ["leader, on HeartbeatReply(ballot, e):", "  for each slot older than one heartbeat interval:", "    not decided, not accepted by sender: send Accept", "    decided, and above e: send Accept and Commit"],
-        what "{me} retransmits {slots} to {follower}.",
+        what "{me} starts to retransmit {slots} to {follower}.",
         why "As far as {me} knows, {follower} still needs to accept or execute {slots}.";
 
     REDIRECT = "redirect", "Raft §8", Switch::Fixed,
