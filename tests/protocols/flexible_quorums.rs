@@ -111,7 +111,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             "multi-paxos",
             ("4", "2"),
             "timeout A".to_string(),
-            "A needs three more promises.",
+            "A asks for promises for 1.A.",
             Some(4),
         ),
         ("multi-paxos", ("4", "2"), "crash D; crash E".to_string(), no_quorum, None),
@@ -134,7 +134,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             "multi-paxos",
             ("2", "4"),
             led("request x=1; deliver A->B; deliver A->C"),
-            "A needs three more replies for x←1.",
+            "x←1 is not chosen yet.",
             Some(4),
         ),
         (
@@ -152,7 +152,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             "A and E can both choose values.",
             Some(3),
         ),
-        ("paxos", ("4", "2"), promised.to_string(), "P1 needs three more promises.", Some(4)),
+        ("paxos", ("4", "2"), promised.to_string(), "P1 asks for promises for 1.P1.", Some(4)),
         (
             "paxos",
             ("2", "4"),

@@ -139,7 +139,7 @@ impl Extras {
     /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may
     /// have too few for an entry that was committed before its time, and then the replicas are counted instead.
     pub(super) fn acknowledged(&self, count: Count, world: &World, nodes: &[NodeScene]) -> Count {
-        let Some(index) = count.entry else { return count };
+        let Some(index) = count.entry.filter(|_| !count.is_observed) else { return count };
         let is_learned = cell_at(&self.decided, index).is_some_and(|cell| cell.committed);
         if is_learned && count.known.len() < count.needed() {
             let known = count.known | count.unheard;

@@ -52,6 +52,7 @@ pub mod inspect;
 pub mod invariants;
 pub mod learning;
 pub mod message;
+mod moments;
 pub mod node;
 pub mod options;
 mod profile;

@@ -3,7 +3,7 @@
 use super::counts;
 use super::node::{MultiPaxos, Proposal, Role};
 use super::slots::{Decree, Vote};
-use crate::protocol::cluster::NodeSet;
+use crate::protocol::assertion::{Assertion, claims};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::translation::msg;
@@ -12,13 +12,14 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
     ("{one} and {other} can both choose values.", both_can_commit),
     ("{candidates} compete for promises.", are_rivals),
-    ("{candidate} needs {promises}.", needs_promises),
+    ("{candidate} asks for promises for {ballot}.", asks_for_promises),
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
     ("Slot {later} is waiting for slot {gap}.", waits_for_a_gap),
+    ("{leader} proposes {value} again.", is_repeated),
     ("{value} is chosen, but no node knows it.", is_unknown),
     ("{value} needs a new quorum.", is_accepted_anew),
-    ("{leader} needs {replies} for {value}.", needs_replies),
+    ("{value} is not chosen yet.", is_being_accepted),
     ("{count} leaders, but only {leader} is current.", has_a_stale_leader),
     ("{value} is chosen.", is_chosen),
     ("{leader} is the leader.", leads),
@@ -39,11 +40,10 @@ fn are_rivals(now: &Moment<MultiPaxos>) -> Option<Claim> {
     compete(now, candidates(now).iter().map(|node| node.me).collect())
 }
 
-fn needs_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
+fn asks_for_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let candidate = *candidates(now).first()?;
-    let count = counts::promises(now, candidate)?;
-    let promises = count.missing("promise")?;
-    now.count(facts![candidate = candidate.me, promises], count)
+    let claim = now.claim(facts![candidate = candidate.me, ballot = candidate.ballot])?;
+    Some(Claim { count: counts::promises(now, candidate), ..claim })
 }
 
 /// A stale leader may still learn that one of its earlier commands was chosen, and then that is the news.
@@ -72,7 +72,7 @@ fn open<'a>(now: &Moment<'a, MultiPaxos>) -> Option<(&'a MultiPaxos, u64, &'a Pr
 }
 
 /// True if some node knows what is chosen in a slot, or has told a client.
-fn is_known(now: &Moment<MultiPaxos>, slot: u64) -> bool {
+pub fn is_known(now: &Moment<MultiPaxos>, slot: u64) -> bool {
     now.ghost.executed.has(slot) || now.running().any(|(_, node)| node.decided.has(slot))
 }
 
@@ -82,33 +82,27 @@ fn is_new(now: &Moment<MultiPaxos>, slot: u64, decree: &Decree) -> bool {
     is_news(&decree.command, before.map(|(_, decree)| &decree.command))
 }
 
-/// A value, and the nodes that have a matching vote for it on disk.
-fn accepted(
-    now: &Moment<MultiPaxos>,
-    (slot, decree): (u64, &Decree),
-    known: Option<NodeSet>,
-    counts: impl Fn(&Vote) -> bool,
-) -> Option<Claim> {
-    let has = |vote: &Vote| vote.decree == *decree && counts(vote);
-    let accepted = now.disks(|disk| disk.log.get(slot).is_some_and(has));
-    let (known, size) = (known.unwrap_or(accepted), now.cluster().size());
-    let count = Count::toward_quorum(
-        &Named(&decree.command, msg!("slot"), Some(slot)).to_string(),
-        known,
-        accepted,
-        (now.commit_quorum(), size),
-        msg!("{n} needed to choose a value."),
-    );
+/// The facts and the tally of a headline about a slot's value.
+fn about(now: &Moment<MultiPaxos>, slot: u64, decree: &Decree, count: Count) -> Option<Claim> {
     let value = Named(&decree.command, msg!("Slot"), Some(slot));
-    now.count(facts![value], Count { kind: CountKind::Accepts, ..count.of_entry(slot) })
+    Some(Claim { count: Some(count), ..now.claim(facts![value, slot, command = decree.command])? })
 }
 
-/// A commit quorum has accepted the value under some ballot, but no node knows that yet.
+/// The value was chosen under an earlier ballot, but the leader can learn that only from a quorum in its own.
+fn is_repeated(now: &Moment<MultiPaxos>) -> Option<Claim> {
+    let (leader, slot, proposal) = open(now).filter(|(_, slot, _)| now.ghost.chosen.has(*slot))?;
+    let count = counts::acceptances(now, slot, leader.ballot?, &proposal.decree);
+    (count.known.len() < count.needed()).then_some(())?;
+    in_progress(now, msg!("slot"), claims![is proposed(leader, slot, command)])
+}
+
+/// A commit quorum has accepted the value under the leader's ballot, but no node knows that yet.
 fn is_unknown(now: &Moment<MultiPaxos>) -> Option<Claim> {
-    let (_, slot, proposal) = open(now)?;
-    now.ghost.chosen.get(slot)?;
-    let accepted = accepted(now, (slot, &proposal.decree), Some(proposal.accepted_by), |_| true);
-    accepted.filter(is_held)
+    let (leader, slot, _) = open(now)?;
+    let decree = now.ghost.chosen.get(slot)?;
+    let count = counts::acceptances(now, slot, leader.ballot?, decree);
+    let claim = about(now, slot, decree, count);
+    asserting(claim, claims![is chosen(slot, command), not known(slot)])
 }
 
 /// A node has accepted the same value under an older ballot, which does not count.
@@ -116,35 +110,44 @@ fn is_accepted_anew(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let (leader, slot, proposal) = open(now)?;
     let is_older = |it: &Vote| Some(it.ballot) < leader.ballot && it.decree == proposal.decree;
     let older = now.disks(|disk| disk.log.get(slot).is_some_and(is_older));
-    if older.is_empty() { None } else { is_on_its_way(now) }
+    if older.is_empty() { None } else { is_being_accepted(now) }
 }
 
-fn is_on_its_way(now: &Moment<MultiPaxos>) -> Option<Claim> {
-    let (leader, slot, proposal) = open(now)?;
-    let is_of_this_ballot = |vote: &Vote| Some(vote.ballot) == leader.ballot;
-    let known = Some(proposal.accepted_by);
-    accepted(now, (slot, &proposal.decree), known, is_of_this_ballot)
+fn is_being_accepted(now: &Moment<MultiPaxos>) -> Option<Claim> {
+    in_progress(now, msg!("Slot"), claims![not chosen(slot, command)])
 }
 
-/// The headline counts the replies that have reached the leader, because more nodes may have accepted the value by now.
-fn needs_replies(now: &Moment<MultiPaxos>) -> Option<Claim> {
-    let (leader, slot, proposal) = open(now)?;
-    let count = is_on_its_way(now)?.count?;
-    let value = Named(&proposal.decree.command, msg!("slot"), Some(slot));
-    let replies = count.missing("reply")?;
-    now.count(facts![leader = leader.me, replies, value], count)
+/// The facts and the true acceptances of the leader's open proposal. `noun` stands in for a long value.
+fn in_progress(
+    now: &Moment<MultiPaxos>,
+    noun: &'static str,
+    asserts: &'static [Assertion],
+) -> Option<Claim> {
+    let (leader, slot, Proposal { decree, .. }) = open(now)?;
+    let count = counts::acceptances(now, slot, leader.ballot?, decree);
+    let value = Named(&decree.command, noun, Some(slot));
+
+    // A key moment lasts until these facts change, so the tally of a takeover yields to this one
+    // when the first follower accepts.
+    let has_spread = !(count.known - leader.me.into()).is_empty();
+    let facts = facts![leader = leader.me, value, slot, command = decree.command, has_spread];
+    Some(Claim { count: Some(count), asserts, ..now.claim(facts)? })
 }
 
 /// The last command that some node knows to be chosen, unless the leader's election is more recent.
 fn is_chosen(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
-    let Role::Leader(leading) = &leader.role else { return None };
     let mut chosen = now.ghost.chosen.iter().rev();
     let (slot, decree) =
         chosen.find(|(slot, decree)| is_known(now, *slot) && is_new(now, *slot, decree))?;
-    // A leader does not propose what it knew to be chosen when it was elected.
-    if !leading.proposals.has(slot) && leader.decided.has(slot) {
+
+    // A leader does not propose what it knew to be chosen when it was elected. It does propose such
+    // a value for a follower that is behind, but a quorum need not accept it again.
+    let replies = counts::replies(now, leader, slot).filter(|it| it.known.len() >= it.needed());
+    if leader.decided.has(slot) && replies.is_none() {
         return None;
     }
-    accepted(now, (slot, decree), None, |_| true).filter(is_held)
+
+    let count = replies.or_else(|| counts::choice(now, slot))?;
+    asserting(about(now, slot, decree, count), claims![is chosen(slot, command)])
 }

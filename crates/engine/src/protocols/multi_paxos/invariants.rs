@@ -25,6 +25,10 @@ pub struct Ghost {
     also_chosen: Vec<(u64, Decree)>,
     /// The value first executed in each slot.
     pub(super) executed: Slots<Decree>,
+    /// The last slot that got its first chosen value in the last step of a node, if any.
+    pub(super) just_chosen: Option<u64>,
+    /// The last slot whose value that node was the first to learn, if any.
+    pub(super) just_learned: Option<u64>,
     /// The state of each node after its last event.
     nodes: LiteMap<NodeId, Remembered>,
 }
@@ -168,10 +172,22 @@ impl Ghost {
         self.votes.get(slot)?.get(&ballot)
     }
 
+    /// The nodes that have persisted this value in a slot under a ballot, even if they have replaced it since.
+    pub(super) fn voters(&self, slot: u64, ballot: Ballot, decree: &Decree) -> NodeSet {
+        let cast = self.cast(slot, ballot).filter(|cast| cast.decree == *decree);
+        cast.map_or(NodeSet::EMPTY, |cast| cast.voters)
+    }
+
+    /// The lowest ballot in which a quorum of this size has voted for the slot's chosen value.
+    pub(super) fn choosing_ballot(&self, slot: u64, quorum: usize) -> Option<Ballot> {
+        let chosen = self.chosen.get(slot)?;
+        let mut ballots = self.votes.get(slot)?.keys().copied();
+        ballots.find(|ballot| self.voters(slot, *ballot, chosen).len() >= quorum)
+    }
+
     /// The number of votes for this value in a slot under a ballot, counting `more` as an additional voter.
     fn count(&self, slot: u64, ballot: Ballot, decree: &Decree, more: Option<NodeId>) -> usize {
-        let cast = self.cast(slot, ballot).filter(|cast| cast.decree == *decree);
-        let mut voters = cast.map_or(NodeSet::EMPTY, |cast| cast.voters);
+        let mut voters = self.voters(slot, ballot, decree);
         if let Some(node) = more {
             voters.insert(node);
         }
@@ -382,7 +398,10 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
     let me = witness.changed();
     let disk = witness.disk(me);
+    let is_new_node = !ghost.nodes.contains_key(&me);
     let mut before = std::mem::take(ghost.nodes.entry(me).or_default());
+    ghost.just_chosen = None;
+    ghost.just_learned = None;
 
     let Some(node) = witness.node(me) else {
         // Its durable state still binds it. State that was lost in the crash was never sent to
@@ -396,6 +415,10 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
     let new = New::of(node, Some(&before), witness);
     let is_new = |(slot, decree): &(u64, &Decree)| ghost.chosen.get(*slot) != Some(*decree);
     for (slot, decree) in new.chosen(ghost, witness).filter(is_new).collect::<Vec<_>>() {
+        // A value that a given disk has chosen is no news of this step.
+        if !ghost.chosen.has(slot) && !is_new_node {
+            ghost.just_chosen = Some(slot);
+        }
         ghost.chosen.change(slot, |first| first.unwrap_or_else(|| decree.clone()));
         let is_recorded = ghost.chosen.get(slot) == Some(decree)
             || ghost.also_chosen.iter().any(|it| (it.0, &it.1) == (slot, decree));
@@ -403,6 +426,11 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
             ghost.also_chosen.push((slot, decree.clone()));
         }
     }
+
+    let is_known = |slot: &u64| {
+        ghost.executed.has(*slot) || ghost.nodes.values().any(|other| other.decided.has(*slot))
+    };
+    ghost.just_learned = new.learned.iter().map(|(slot, _)| *slot).rfind(|it| !is_known(it));
 
     for &(slot, vote) in &new.cast {
         ghost.votes.change(slot, |ballots| {

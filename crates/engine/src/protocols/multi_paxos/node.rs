@@ -14,9 +14,11 @@ use crate::protocol::given::Stated;
 use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
+use crate::protocol::rule::Rule;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
@@ -125,6 +127,7 @@ impl Timer for PaxosTimer {
 
 impl Protocol for MultiPaxos {
     const PROFILE: Profile = super::profile::PROFILE;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
     const ABOUT: About = super::about::ABOUT;
     const QUESTIONS: Questions = super::questions::QUESTIONS;
 
@@ -294,6 +297,10 @@ impl Protocol for MultiPaxos {
         HEADLINES
     }
 
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
+    }
+
     fn counts(now: &Moment<Self>) -> Vec<Count> {
         super::counts::all(now)
     }
@@ -337,7 +344,8 @@ impl MultiPaxos {
         // a new ballot at once, the two nodes could preempt each other forever (PMS §2.4), so it
         // becomes a follower until its election timeout.
         if !matches!(self.role, Role::Follower) {
-            out.cite(&PREEMPTED, facts![had = old_ballot, ballot]);
+            let led = old_ballot.filter(|_| matches!(self.role, Role::Leader(_)));
+            out.cite(&PREEMPTED, facts![had = old_ballot, ballot, led]);
             self.become_follower(out);
         }
     }
