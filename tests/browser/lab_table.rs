@@ -132,7 +132,7 @@ pub const LABS: [Lab; 7] = [
     Lab {
         name: "paxos",
         begin: &["do propose P1 red"],
-        goal: "/learned/.test(document.querySelector('.headline').textContent)",
+        goal: "/learns|learned/.test(document.querySelector('.headline').textContent)",
         // Below the stage stand ballots: a table to read.
         logs: false,
         ready: &[],
@@ -176,13 +176,13 @@ pub const LABS: [Lab; 7] = [
     Lab {
         name: "quorum-register",
         begin: &["do request x=1 to A"],
-        goal: "/Every replica has/.test(document.querySelector('.headline').textContent)",
+        goal: "/The write is complete/.test(document.querySelector('.headline').textContent)",
         counts: false,
         ready: &[],
         asks: ["request x=1 to A", "request x=2 to B"],
         role: "replica",
         faults: &[],
-        notable: &["c1 sends", "stores", "completes"],
+        notable: &["c1 sends", "picks", "adopts", "complete"],
         mutant: "last_arrival_wins",
         preset: Some(Preset {
             name: "stale-read",

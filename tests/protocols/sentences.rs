@@ -62,7 +62,7 @@ fn sentences_fit_a_cluster_of_one() {
         ("zab", write, "with the ACKs of A (1 of 1 server)"),
         ("raft", write, "there is nothing to do"),
         ("register", write, "timestamp"),
-        ("quorum-register", write, "A stores x←1 with timestamp 1.A."),
+        ("quorum-register", write, "A picks timestamp 1.A for c1's write of x←1."),
         ("two-phase-commit", "given P1 vote=no; propose C1 commit", "The decision is final."),
     ];
     let wrong = [" to no ", "pings no", "other replicas", "1 nodes", "1 servers", "1 acceptors"];

@@ -9,11 +9,13 @@
 //! before a write, so that there can be several writers.
 
 mod about;
+mod counts;
 mod design_choices;
 mod headlines;
 mod inspect;
 mod invariants;
 mod message;
+mod moments;
 mod node;
 mod operation;
 mod profile;

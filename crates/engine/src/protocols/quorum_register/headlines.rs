@@ -1,10 +1,11 @@
 //! The headlines, in order of priority.
 
-use super::message::Version;
+use super::counts;
 use super::node::QuorumRegister;
 use super::operation::{Pending, Phase};
+use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Fact, facts};
 use crate::protocol::headline::*;
 use crate::translation::msg;
 
@@ -14,11 +15,11 @@ pub const HEADLINES: &[Headline<QuorumRegister>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
     ("{node} cannot reach a read quorum.", |now| is_cut_off(now, true)),
     ("{node} cannot reach a write quorum.", |now| is_cut_off(now, false)),
-    ("{client}'s {kind} needs {more}.", queries),
+    ("{node} queries the replicas for {client}'s {kind}.", queries),
     ("{node} is writing {write} back.", |now| stores(now, false)),
-    ("{write} needs {more}.", |now| stores(now, true)),
-    ("Every replica has {write}.", |now| is_stored(now, true)),
-    ("{write} is on {have} of {all} replicas.", |now| is_stored(now, false)),
+    ("{node} waits for acknowledgments of {write}.", |now| stores(now, true)),
+    ("{write} is on a write quorum.", |now| is_stored(now, true)),
+    ("{write} is not on a write quorum.", |now| is_stored(now, false)),
     ("No replica has a value yet.", otherwise),
 ];
 
@@ -28,25 +29,9 @@ fn pending<'a>(now: &Now<'a>) -> Option<(NodeId, &'a Pending)> {
     all.max_by_key(|(node, _)| *node == now.ghost.busy)
 }
 
-/// The replies that an operation has in its current phase.
-fn replies(now: &Now, node: NodeId, pending: &Pending) -> Count {
-    let (known, sizes) = (pending.replied, (pending.needed(now.cluster()), now.cluster().size()));
-    match &pending.phase {
-        Phase::Query(_) => {
-            Count::toward_quorum("", known, known, sizes, msg!("{n} needed for a read quorum."))
-                .of_kind(CountKind::Replies, node)
-        }
-        Phase::Store(version) => {
-            let what = Named(&version.write, msg!("the write"), None).to_string();
-            Count::toward_quorum(&what, known, known, sizes, msg!("{n} needed for a write quorum."))
-                .of_kind(CountKind::Acknowledgments, node)
-        }
-    }
-}
-
-/// The replicas that have this version of a key on disk.
-fn holders(now: &Now, key: &str, version: &Version) -> NodeSet {
-    now.disks(|disk| disk.timestamp(key) == Some(version.timestamp))
+/// A headline about an operation, with the replies that it has in its current phase.
+fn about(now: &Now, node: NodeId, pending: &Pending, facts: &[Fact]) -> Option<Claim> {
+    Some(Claim { count: Some(counts::running(now, node, pending)), ..now.claim(facts)? })
 }
 
 fn is_cut_off(now: &Now, is_query: bool) -> Option<Claim> {
@@ -56,36 +41,39 @@ fn is_cut_off(now: &Now, is_query: bool) -> Option<Claim> {
         |other: &NodeId| !now.cuts.contains(&(node, *other)) && !now.cuts.contains(&(*other, node));
     let reached: NodeSet = now.running().map(|(other, _)| other).filter(is_linked).collect();
     let is_short = (reached | pending.replied).len() < pending.needed(now.cluster());
-    now.count(facts![node], replies(now, node, pending)).filter(|_| is_short)
+    about(now, node, pending, facts![node]).filter(|_| is_short)
 }
 
 fn queries(now: &Now) -> Option<Claim> {
     let (node, pending) = pending(now).filter(|(_, it)| matches!(it.phase, Phase::Query(_)))?;
-    let count = replies(now, node, pending);
-    let more = count.missing("reply")?;
-    now.count(facts![client = pending.call.client, kind = pending.kind(), more], count)
+    about(now, node, pending, facts![node, client = pending.call.client, kind = pending.kind()])
 }
 
 fn stores(now: &Now, is_write: bool) -> Option<Claim> {
     let (node, pending) = pending(now).filter(|(_, it)| it.write.is_some() == is_write)?;
     let Phase::Store(version) = &pending.phase else { return None };
-    let noun = if is_write { msg!("The write") } else { msg!("the value") };
-    let count = replies(now, node, pending);
-    let more = count.missing("acknowledgment")?;
-    now.count(facts![node, more, write = Named(&version.write, noun, None)], count)
+    let noun = if is_write { msg!("the write") } else { msg!("the value") };
+
+    // A key moment lasts until these facts change, so the tally of the query yields to this one when
+    // the first acknowledgment arrives.
+    let has_replies = pending.replied.len() > 1;
+    about(now, node, pending, facts![node, write = Named(&version.write, noun, None), has_replies])
 }
 
 /// Counts the disks that hold the version with the highest timestamp among those that were stored last.
-fn is_stored(now: &Now, is_everywhere: bool) -> Option<Claim> {
+fn is_stored(now: &Now, is_on_quorum: bool) -> Option<Claim> {
     let disks = now.cluster().nodes().map(|node| now.witness.disk(node));
     let last = disks.filter_map(|disk| Some((&disk.last_key, disk.versions.get(&disk.last_key)?)));
     let (key, version) = last.max_by_key(|(_, version)| version.timestamp)?;
-    let (known, size) = (holders(now, key, version), now.cluster().size());
-    let what = Named(&version.write, msg!("the write"), None).to_string();
-    let sizes = (now.commit_quorum(), size);
-    let count =
-        Count::toward_quorum(&what, known, known, sizes, msg!("{n} needed for a write quorum."));
-    let noun = if is_everywhere { msg!("the write") } else { msg!("The write") };
-    now.count(facts![write = Named(&version.write, noun, None)], count)
-        .filter(|_| (known.len() == size) == is_everywhere)
+
+    let count = counts::holders(now, key, version);
+    ((count.known.len() >= count.needed()) == is_on_quorum).then_some(())?;
+
+    let write = Named(&version.write, msg!("The write"), None);
+    let claim = now.claim(facts![write, key = *key, timestamp = version.timestamp])?;
+    let asserts = match is_on_quorum {
+        true => claims![is on_quorum(key, timestamp)],
+        false => claims![not on_quorum(key, timestamp)],
+    };
+    Some(Claim { count: Some(count), asserts, ..claim })
 }

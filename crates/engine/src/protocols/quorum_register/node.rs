@@ -7,13 +7,15 @@ use super::operation::Pending;
 use super::replica::{Persistent, apply};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::headline::Headline;
+use crate::protocol::headline::{Headline, Moment};
 use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec};
 use crate::protocol::outbox::{Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
+use crate::protocol::rule::Rule;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::translation::msg;
 
@@ -46,6 +48,7 @@ pub(super) static RESEND_AFTER: OptionSpec = OptionSpec {
 
 impl Protocol for QuorumRegister {
     const PROFILE: Profile = super::profile::PROFILE;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
     const ABOUT: About = super::about::ABOUT;
     const REFUSALS: Refusals = super::profile::REFUSALS;
 
@@ -111,6 +114,10 @@ impl Protocol for QuorumRegister {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

@@ -5,7 +5,7 @@ use super::node::{QuorumRegister, RESEND_AFTER, ResendTimer};
 use super::rules::*;
 use crate::machine::key_value::written_key;
 use crate::protocol::Message;
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Reply};
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::{Outbox, Request};
@@ -41,6 +41,14 @@ impl Pending {
         match self.phase {
             Phase::Query(_) => cluster.quorums().election(cluster.size()),
             Phase::Store(_) => cluster.quorums().commit(cluster.size()),
+        }
+    }
+
+    /// The version that it is storing, or else the newest that has been reported.
+    pub fn version(&self) -> Option<&Version> {
+        match &self.phase {
+            Phase::Query(newest) => newest.as_ref(),
+            Phase::Store(version) => Some(version),
         }
     }
 
@@ -241,11 +249,14 @@ impl QuorumRegister {
         let kind = pending.kind();
         let write = Quoted(&version.write);
         let replicas = pending.replied;
-        out.cite(&COMPLETE, facts![client, kind, write, key = pending.key, replicas]);
+        let key = pending.key.clone();
+        let timestamp = version.timestamp;
+        let value = value(version).filter(|_| pending.write.is_none());
+        out.cite(&COMPLETE, facts![client, kind, write, key, timestamp, value, replicas]);
 
         let reply = match pending.write {
             Some(_) => Reply::Done,
-            None => Reply::Value(value(version)),
+            None => Reply::Value(value),
         };
         self.reply_to_client(pending.call, reply, out);
     }
@@ -260,15 +271,13 @@ impl QuorumRegister {
 
         let version = match (&write, newest) {
             // A write stores its own value, with a timestamp above the newest one.
-            (Some(write), newest) => self.new_version(&key, write, newest, replicas, out),
+            (Some(write), newest) => self.new_version(client, &key, write, newest, replicas, out),
 
             // The newest value may come from an unfinished write that only a few replicas have. If
             // the read returned it at once, a later read could miss it and return an older value,
             // which violates linearizability. So the read first stores it on a write quorum.
             (None, Some(newest)) if out.enforces(&WRITE_BACK) => {
-                let needed = out.cluster().quorums().commit(out.cluster().size());
-                let write = Quoted(&newest.write);
-                out.cite(&WRITE_BACK, facts![client, replicas, needed, write]);
+                self.explain_write_back(client, &key, &newest, replicas, out);
                 newest
             }
 
@@ -276,7 +285,8 @@ impl QuorumRegister {
             // so there is nothing to write back. With the rule off, every read ends here.
             (None, newest) => {
                 let value = newest.as_ref().and_then(value);
-                out.cite(&RETURN_NEWEST, facts![client, replicas, value]);
+                let empty = newest.is_none().then_some(key);
+                out.cite(&RETURN_NEWEST, facts![client, replicas, value, empty]);
                 self.reply_to_client(call, Reply::Value(value), out);
                 return;
             }
@@ -290,10 +300,34 @@ impl QuorumRegister {
         self.advance(pending, out);
     }
 
+    /// Cites the rule for a write-back. The replica keeps only the newest reply, so all that it
+    /// knows about the other replies is whether one of them was newer than its own value.
+    fn explain_write_back(
+        &self,
+        client: ClientId,
+        key: &str,
+        newest: &Version,
+        replicas: NodeSet,
+        out: &mut Outbox<Self>,
+    ) {
+        let is_stale = self.stable.timestamp(key) < Some(newest.timestamp);
+        let stale = is_stale.then(|| key.to_string());
+
+        // Only quorums that overlap keep a later read from missing the value.
+        let size = out.cluster().size();
+        let quorums = out.cluster().quorums();
+        let overlapping = quorums.intersect(size).then(|| quorums.election(size));
+
+        let needed = quorums.commit(size);
+        let write = Quoted(&newest.write);
+        out.cite(&WRITE_BACK, facts![client, replicas, needed, write, stale, overlapping]);
+    }
+
     /// Gives a write its timestamp. `newest` is the newest version that the `replicas` of the read
     /// quorum have reported. The caller then sends the result to every replica in a Store.
     fn new_version(
         &self,
+        client: ClientId,
         key: &String,
         write: &Command,
         newest: Option<Version>,
@@ -314,8 +348,16 @@ impl QuorumRegister {
         // `empty` only chooses the wording for a key that none of these replicas has stored.
         let empty = highest.is_none().then_some(replicas);
         let others = out.cluster().founders() - self.me.into();
-        let facts =
-            facts![key = *key, timestamp, highest, replicas, empty, others, write = Quoted(write)];
+        let facts = facts![
+            client,
+            key = *key,
+            timestamp,
+            highest,
+            replicas,
+            empty,
+            others,
+            write = Quoted(write)
+        ];
         out.cite(&CHOOSE_TIMESTAMP, facts);
 
         Version { timestamp, write: write.clone() }
