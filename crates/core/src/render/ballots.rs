@@ -1,9 +1,12 @@
 //! The stage for a protocol with member roles. Proposers face the acceptors across the network, and a table shows what each
-//! acceptor did with each ballot.
+//! acceptor did with each ballot. The tally follows the table.
 //!
 //! Lengths in this module are in whole pixels.
 
+mod counted;
+mod key;
 mod labels;
+mod outcome;
 mod plan;
 mod table;
 #[cfg(test)]
@@ -12,7 +15,7 @@ mod tests;
 use super::layout::Layout;
 use super::pen::Pen;
 use super::stage::{Seen, Stage};
-use super::{Shape, node, partition};
+use super::{Shape, node, partition, tally};
 use crate::language::tr;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::session::scene::Scene;
@@ -28,9 +31,15 @@ pub static BALLOTS: Stage = Stage {
 };
 
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
-    let (plan, mut pen) = (Plan::new(scene, layout.frame), Pen::default());
+    let plan = Plan::new(scene, layout.frame);
+    let mut pen = Pen::default();
     labels::draw(&plan, layout, &mut pen);
     table::draw(&plan, layout, seen.before, &mut pen);
+
+    let area = plan.tally.bounds();
+    pen.0.extend((plan.tally.left > plan.rows.right).then(|| tally::divider(area)));
+    pen.0.extend(scene.count.iter().map(|count| tally::shape(scene, count, area)));
+    pen.0.extend(key::shapes(&plan));
     pen.0
 }
 

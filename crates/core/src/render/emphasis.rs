@@ -41,7 +41,6 @@ use crate::session::scene::{NodeScene, Scene};
 /// | `range r1` | the replicas of this range, marked among all others (Multi-Raft) |
 ///
 /// Leases, fsyncs in progress, entries that are only in memory, ZAB's sync messages and quiesced ranges are always drawn.
-/// Basic Paxos has a count under each ballot, so only `promises`, `accepts` and `none` change its picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Emphasis {
     count: Counted,

@@ -1,74 +1,144 @@
-//! The words in the network: the roles, what each proposer wants, each acceptor's promise, and each learner's value.
+//! The words in the network: the roles, what each proposer wants, and what each node knows.
 
 use super::abbreviated;
 use super::plan::Plan;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Glyph;
+use crate::protocol::inspect::{Glyph, NodeView};
 use crate::render::area::{Area, center};
 use crate::render::layout::{Layout, count};
-use crate::render::node::{latest_view, shortened};
+use crate::render::node::shortened;
 use crate::render::pen::{Pen, fitted_words};
-use crate::session::scene::Scene;
+use crate::render::tally;
+use crate::session::scene::{MessageEnd, NodeScene, Scene};
+
+/// The width of a value in a label.
+const VALUE: i32 = 72;
+
+/// The least width of a network that has a title above each of its columns.
+const WITH_BOTH_TITLES: i32 = 210;
 
 pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
     if !plan.is_ring {
-        titles(plan, pen);
+        titles(plan, layout, pen);
     }
-    for node in 0..plan.scene.nodes.len() {
-        if let Some(area) = plan.label(layout, node) {
-            label(plan, node, center(layout, node).0, area, pen);
+
+    for (index, node) in plan.scene.nodes.iter().enumerate() {
+        if plan.has_asides && plan.left.contains(&index) {
+            aside(plan, layout, index, pen);
         }
-    }
-    if let Some((area, counted)) = plan.quorum_line().zip(plan.scene.count.as_ref()) {
-        pen.before("enough", area.right, area.bottom - 4, &shortened(&counted.enough, 44));
+
+        let Some(area) = plan.label(layout, index) else { continue };
+        let x = center(layout, index).0;
+        let is_adopting = plan.scene.moment.as_ref().is_some_and(|it| it.node == Some(index));
+        match (node.view.as_deref().and_then(wish), knowledge(node)) {
+            (_, Some(knows)) if !plan.has_asides => line(&knows, x, area, pen),
+            (Some((Some(wanted), proposes)), _) => {
+                adoption((&wanted, &proposes), is_adopting, x, area, pen)
+            }
+            (Some((None, words)), _) => line(&words, x, area, pen),
+            (None, _) => {}
+        }
     }
 }
 
-fn titles(plan: &Plan, pen: &mut Pen) {
+fn titles(plan: &Plan, layout: &Layout, pen: &mut Pen) {
     let y = plan.whole.top + 13;
-    let has_learners = plan.left.iter().any(|node| *node > plan.acceptors[0]);
-    let left = if has_learners { tr!("Proposers, learners") } else { tr!("Proposers") };
-    pen.text("lab2", plan.network.left + 6, y, left);
-    pen.before("lab2", plan.network.right - 6, y, tr!("Acceptors"));
-    if !plan.right.is_empty() {
-        pen.before("lab2", plan.whole.right - 6, y, tr!("Learners"));
+    if !plan.has_asides && plan.network.width() >= WITH_BOTH_TITLES {
+        let has_learners = plan.left.iter().any(|node| *node > plan.acceptors[0]);
+        let left = if has_learners { tr!("Proposers, learners") } else { tr!("Proposers") };
+        pen.text("lab2", plan.network.left + 6, y, left);
+    }
+
+    let right = plan.acceptors.iter().map(|node| center(layout, *node).0).max().unwrap_or(0);
+    let y = if plan.is_aligned { plan.rows.top - 10 } else { y };
+    pen.before("lab2", (right + 28).min(plan.network.right - 2), y, tr!("Acceptors"));
+}
+
+/// Draws a node's role and knowledge to its left. A proposer's card takes that place while it has one.
+fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
+    let node = &plan.scene.nodes[index];
+    if plan.scene.messages.iter().any(|it| it.from == MessageEnd::Node(index)) && node.up {
+        return;
+    }
+
+    let (x, y) = center(layout, index);
+    let right = x - layout.outer() / 10 - 6;
+    let role = node.part.map_or("", |part| lookup(part.name));
+    match knowledge(node) {
+        Some(knows) => {
+            pen.before("role", right, y - 2, role);
+            pen.before("lab2", right, y + 14, &fitted_words(&knows, right - plan.whole.left));
+        }
+        None => pen.before("role", right, y + 5, role),
     }
 }
 
-/// Draws the label of a node whose center is at `x`.
-fn label(plan: &Plan, index: usize, x: i32, area: Area, pen: &mut Pen) {
-    let (scene, node) = (plan.scene, &plan.scene.nodes[index]);
-    let Some(view) = latest_view(node) else { return };
-    // The label is centered below its node if it can be, and otherwise kept inside its area.
-    let middle = |width: i32| x.max(area.left + width / 2).min(area.right - width / 2);
-    if !plan.is_ring && plan.acceptors.contains(&index) {
-        if view.epoch.number == 0 {
-            return;
+/// What a node knows about the outcome. A server that is still proposing says that instead.
+fn knowledge(node: &NodeScene) -> Option<String> {
+    let Some(view) = &node.view else { return Some(tr!("crashed").to_string()) };
+    let learned = view.log.first().filter(|cell| cell.committed).map(|cell| &cell.label);
+
+    match (view.proposal.as_deref(), learned) {
+        (Some(proposal), _) if proposal.is_done => {
+            let value = abbreviated(proposal.value.as_ref()?, VALUE);
+            Some(tr!("knows {value} is chosen", value))
         }
-        let name = view.epoch.proposer.map_or("", |place| &scene.nodes[usize::from(place)].name);
-        let number = scene.vocabulary.number(view.epoch.number, name);
-        return badge(scene, (view.epoch, &number), (x, area.top), area.width(), pen);
+        (_, Some(value)) => Some(tr!("has learned {value}", value = abbreviated(value, VALUE))),
+        _ if view.glyph == Glyph::Eye => Some(tr!("no value yet").to_string()),
+        _ => None,
     }
-    if let Some(cell) = view.log.first().filter(|cell| cell.committed) {
-        let (value, mut parts) = (abbreviated(&cell.label, area.width() - 8), Pen::default());
-        let width = count(value.chars().count()) * 75 / 10 + 12;
-        parts.rect("c", (middle(width) - width / 2, area.top), (width, area.height()), 4);
-        parts.centred("v", middle(width), area.bottom - 5, &value);
-        return pen.group(&format!("cell ok {}", scene.hue(cell.epoch)), parts, None, "");
-    }
-    let words = match view.glyph {
-        _ if !node.up => tr!("crashed"),
-        Glyph::Eye => tr!("no value yet"),
-        _ => &view.doing,
+}
+
+/// What a proposer is trying to get chosen. It is preceded by what it wanted, if that is different.
+fn wish(view: &NodeView) -> Option<(Option<String>, String)> {
+    let proposal = view.proposal.as_deref()?;
+    let own = proposal.own.as_ref().map(|own| abbreviated(own, VALUE));
+    let Some(value) = &proposal.value else {
+        let words = own.map(|own| tr!("wants {own}", own));
+        return Some((None, words.unwrap_or_else(|| tr!("no value to propose").to_string())));
     };
+
+    let wanted = own.filter(|_| proposal.own != proposal.value);
+    let value = abbreviated(value, VALUE);
+    let words = match proposal.is_done {
+        true if wanted.is_none() => return None,
+        true => tr!("proposed {value}", value),
+        false => tr!("proposes {value}", value),
+    };
+    Some((wanted.map(|own| tr!("wanted {own},", own)), words))
+}
+
+fn width_of(words: &str) -> i32 {
+    count(words.chars().count()) * 65 / 10
+}
+
+/// The left end of a label of this width, which is centered below its node as far as its area allows.
+fn start(width: i32, x: i32, area: Area) -> i32 {
+    (x - width / 2).min(area.right - width).max(area.left)
+}
+
+fn line(words: &str, x: i32, area: Area, pen: &mut Pen) {
     let words = fitted_words(words, area.width() + 2);
-    pen.centred(
-        "lab2 wish",
-        middle(count(words.chars().count()) * 65 / 10),
-        area.bottom - 5,
-        &words,
-    );
+    let width = width_of(&words);
+    pen.centred("lab2 wish", start(width, x, area) + width / 2, area.bottom - 6, &words);
+}
+
+/// Draws both values of a proposer that has adopted one, on a highlight while that is the key moment.
+fn adoption((wanted, proposes): (&str, &str), is_lit: bool, x: i32, area: Area, pen: &mut Pen) {
+    let first = width_of(wanted);
+    let width = first + 4 + width_of(proposes) * 21 / 20;
+    if width > area.width() + 2 {
+        return line(proposes, x, area, pen);
+    }
+
+    let left = start(width, x, area);
+    if is_lit {
+        let band = Area { left: left - 6, right: left + width + 6, ..area };
+        pen.0.push(tally::highlight("decisive-wish".to_string(), band.bounds()));
+    }
+    pen.before("wish", left + first, area.bottom - 6, wanted);
+    pen.text("wish strong", left + first + 4, area.bottom - 6, proposes);
 }
 
 /// Draws a ballot's number in its color, centered below a point.
@@ -79,8 +149,10 @@ pub fn badge(
     room: i32,
     pen: &mut Pen,
 ) {
-    let (number, mut parts) = (shortened(number, ((room - 8) * 10 / 72) as usize), Pen::default());
+    let number = shortened(number, ((room - 8) * 10 / 72) as usize);
     let width = count(number.chars().count()) * 72 / 10 + 14;
+
+    let mut parts = Pen::default();
     parts.rect("", (x - width / 2, top - 1), (width, 21), 10);
     parts.centred("", x, top + 14, &number);
     pen.group(&format!("bdg {}", scene.hue(epoch)), parts, None, "");

@@ -1,9 +1,11 @@
 //! What the table of ballots counts and shows, and that new ballots move nothing.
 
 use super::BALLOTS;
-use super::table::{Outcome, outcome, shown};
+use super::counted::{deciding, sign};
+use super::outcome::{Outcome, outcome, shown};
 use crate::render::Frame;
 use crate::render::layout::Beside;
+use crate::render::sign::Sign;
 use crate::session::open::open_within;
 use crate::session::scene::Scene;
 
@@ -14,18 +16,49 @@ fn scene(script: &str) -> Scene {
 const PREPARED: &str = "cluster paxos proposers=2 acceptors=3 learners=1\ntimers manual\nnetwork manual\n\
     propose P1 tea\ndeliver P1->* Prepare all\n";
 
+/// What each acceptor did with a ballot, in a form that outlives the scene.
+fn outcomes(scene: &Scene, number: &str) -> Vec<String> {
+    let ballot = scene.ballots.iter().find(|it| it.number == number).unwrap();
+    let words = |cell| match outcome(scene, ballot, cell).unwrap() {
+        Outcome::Reports(Some(report)) => format!("{} {}", report.number, report.label),
+        Outcome::Reports(None) => "nothing".to_string(),
+        other => format!("{other:?}"),
+    };
+    ballot.cells.iter().map(words).collect()
+}
+
+fn signs(scene: &Scene) -> Vec<Option<Sign>> {
+    super::acceptors(scene).map(|acceptor| sign(scene, acceptor)).collect()
+}
+
 #[test]
 fn a_promise_is_ticked_only_if_its_proposer_has_counted_it() {
-    let outcomes = |more: &str| {
-        let scene = scene(&format!("{PREPARED}deliver A1->P1\ndrop A2->P1\n{more}"));
-        let ballot = scene.ballots.last().unwrap();
-        ballot.cells.iter().map(|cell| outcome(&scene, ballot, cell).unwrap()).collect::<Vec<_>>()
-    };
-    let expected = [Outcome::Counted, Outcome::Uncounted, Outcome::Promising];
-    assert_eq!(outcomes(""), expected);
+    let counted = format!("{PREPARED}deliver A1->P1\ndrop A2->P1\n");
+    let waiting = scene(&counted);
+    assert_eq!(signs(&waiting), [Some(Sign::Yes), None, Some(Sign::Pending)]);
+    assert_eq!(outcomes(&waiting, "1.P1"), ["nothing", "Uncounted", "nothing"]);
+
     // The proposer forgets its promises when it retries or crashes, but the table does not.
-    assert_eq!(outcomes("timeout P1"), expected);
-    assert_eq!(outcomes("crash P1"), expected);
+    for action in ["timeout P1", "crash P1"] {
+        let later = scene(&format!("{counted}{action}"));
+        assert_eq!(outcomes(&later, "1.P1"), ["Promised", "Uncounted", "nothing"]);
+    }
+}
+
+#[test]
+fn an_adoption_shows_every_report_and_highlights_the_one_that_was_counted() {
+    let scene = scene(
+        "cluster paxos proposers=2 acceptors=5 learners=1\npropose P1 X\nrun until sent.Accept = 5\n\
+        drop P1->A4 P1->A5 Accept\nrun 10ms\npropose P2 Y\nrun until cited paxos.adopt-reported",
+    );
+    assert_eq!(outcomes(&scene, "1.P2"), ["1.P1 X", "1.P1 X", "1.P1 X", "nothing", "nothing"]);
+    assert_eq!(
+        signs(&scene),
+        [Sign::Pending, Sign::Pending, Sign::Yes, Sign::Yes, Sign::Yes].map(Some)
+    );
+
+    let lit: Vec<&str> = deciding(&scene).iter().map(|node| &*scene.nodes[*node].name).collect();
+    assert_eq!(lit, ["A3"]);
 }
 
 #[test]
@@ -51,9 +84,8 @@ fn ballots_move_nothing() {
 fn a_promise_is_in_flight_only_after_its_fsync() {
     let first = |more: &str| {
         let slow = PREPARED.replace("propose P1 tea", "set disk 10ms\npropose P1 tea\nsync P1");
-        let scene = scene(&format!("{slow}{more}"));
-        outcome(&scene, &scene.ballots[0], &scene.ballots[0].cells[0])
+        outcomes(&scene(&format!("{slow}{more}")), "1.P1").remove(0)
     };
-    assert_eq!(first(""), Some(Outcome::Writing));
-    assert_eq!(first("sync A1"), Some(Outcome::Promising));
+    assert_eq!(first(""), "Writing");
+    assert_eq!(first("sync A1"), "nothing");
 }
