@@ -23,6 +23,8 @@ pub mod explore;
 mod export;
 pub mod extras;
 pub mod facts;
+#[doc(hidden)]
+pub mod falsified;
 pub mod fleet;
 mod given;
 mod impossible_start;

@@ -2,6 +2,7 @@
 
 use super::consequences::Consequences;
 use super::extras::Extras;
+use super::falsified::{self, Falsified};
 use super::moment::{self, MomentScene};
 use super::older_ballots;
 use super::partition::quorum_size;
@@ -343,6 +344,9 @@ pub struct MessageScene {
     pub due: Micros,
     /// True if its Byzantine sender has changed it.
     pub is_changed: bool,
+    /// The values that its Byzantine sender has changed.
+    #[doc(hidden)]
+    pub falsified: Vec<Falsified>,
 }
 
 /// The sender or the receiver of a message.
@@ -586,7 +590,7 @@ pub(super) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
     let (number, sent, due) = (packet.number, packet.sent, packet.due);
     let card = card(world, packet, &summary);
     let can_duplicate = !world.arrives_once(packet);
-    MessageScene {
+    let told = MessageScene {
         number,
         kind,
         from,
@@ -601,7 +605,12 @@ pub(super) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
         sent,
         due,
         is_changed: packet.is_changed,
-    }
+        falsified: Vec::new(),
+    };
+
+    let Some(body) = packet.honest.as_deref().cloned() else { return told };
+    let honest = message_scene(world, &Packet { body, honest: None, ..packet.clone() });
+    MessageScene { falsified: falsified::of(&told, &honest), ..told }
 }
 
 fn card(world: &World, packet: &Packet, summary: &str) -> Card {
@@ -612,9 +621,13 @@ fn card(world: &World, packet: &Packet, summary: &str) -> Card {
             let is_routine = packet.made_in > world.last_notable_step()
                 && card.verdict == Some(true)
                 && message.epoch().number > 0;
-            if is_routine { Card::heartbeat(true) } else { card }
+            let hides_nothing = !packet.is_changed && !card.reports_value();
+            if is_routine && hides_nothing { Card::heartbeat(true) } else { card }
         }
         Body::Request { .. } => Card::new(summary),
+        Body::Reply { reply: Reply::Value(_), .. } => {
+            Card::reply(true, tr!("Result")).with_label(summary)
+        }
         Body::Reply { reply, .. } => Card::reply(!matches!(reply, Reply::NotLeader(_)), summary),
     }
 }

@@ -1,10 +1,11 @@
 //! What a picture shows of a message.
 
-use super::cluster::NodeSet;
+use super::cluster::{NodeId, NodeSet};
 use super::inspect::LogCell;
 use crate::translation::tr;
 
-/// The content of a message's card. The picture adds the term, ballot or epoch of the message.
+/// The content of a message's token, and of the card that explains the token. The picture adds the
+/// term, ballot or epoch of the message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
     /// The message's name, or what a reply says in up to three words.
@@ -13,7 +14,8 @@ pub struct Card {
     pub short_name: String,
     /// `Some(true)` for a reply that grants or acknowledges, and `Some(false)` for a rejection.
     pub verdict: Option<bool>,
-    /// The first entries that the message carries or reports. An entry whose index is unknown has the index 0.
+    /// The first entries that the message carries or reports, of which the token shows one. An entry
+    /// whose index is unknown has the index 0.
     pub cells: Vec<LogCell>,
     /// The number of further entries.
     pub more_cells: usize,
@@ -23,8 +25,26 @@ pub struct Card {
     pub is_heartbeat: bool,
     /// The nodes whose signatures the message carries as proof.
     pub signers: NodeSet,
-    /// True if a small card keeps its name instead of its badge, because several kinds of message carry the same entry.
+    /// Has no effect.
+    #[deprecated(note = "a card always shows its name")]
     pub keeps_name: bool,
+    /// The words on the token, if it shows something other than its first entry.
+    pub label: String,
+    /// True if a message that is not a reply reports a value that its receiver compares with others.
+    pub is_report: bool,
+    /// Set if the token is a node's signature.
+    #[doc(hidden)]
+    pub signature: Option<Signature>,
+}
+
+/// A signed vote, which looks like the signature that it adds to a certificate.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Signature {
+    pub signer: NodeId,
+    /// True in the last phase, whose signatures are solid.
+    pub is_solid: bool,
 }
 
 /// The maximum number of entries on a card.
@@ -46,7 +66,7 @@ impl Card {
         Card {
             is_heartbeat: true,
             verdict: is_reply.then_some(true),
-            ..Card::new(tr!("heartbeat"))
+            ..Card::new(tr!("Heartbeat"))
         }
     }
 
@@ -58,6 +78,17 @@ impl Card {
     /// Adds a detail.
     pub fn with_note(self, note: String) -> Card {
         Card { note, ..self }
+    }
+
+    /// Sets the words on the token.
+    pub fn with_label(self, label: &str) -> Card {
+        Card { label: label.to_string(), ..self }
+    }
+
+    /// True if the message reports a value, which a picture must never hide.
+    pub fn reports_value(&self) -> bool {
+        let has_value = !self.cells.is_empty() || !self.label.is_empty();
+        has_value && (self.is_report || self.verdict.is_some())
     }
 
     /// Adds the first few of `count` entries.

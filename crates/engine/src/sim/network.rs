@@ -11,6 +11,7 @@ use crate::protocol::time::Micros;
 use litemap::LiteMap;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 /// One-way message delay.
 pub static LATENCY: OptionSpec = OptionSpec {
@@ -216,6 +217,9 @@ pub struct Packet {
     pub doomed: bool,
     /// True if its sender is Byzantine, and has changed it.
     pub is_changed: bool,
+    /// The content before its first change, if it has been changed.
+    #[doc(hidden)]
+    pub honest: Option<Rc<Body>>,
 }
 
 impl Packet {

@@ -188,7 +188,9 @@ impl Message for PaxosMessage {
                 .with_cell(cell(*slot, *ballot, decree))
                 .with_note(tr!("slot {slot}", slot)),
             PaxosMessage::Accepted { .. } => Card::reply(true, kind).with_note(self.summary()),
-            PaxosMessage::Commit { .. } => Card::new(kind).with_note(self.summary()),
+            PaxosMessage::Commit { .. } => {
+                Card::new(kind).with_label("commit").with_note(self.summary())
+            }
             PaxosMessage::Nack { promised, .. } => promised.nack(cluster),
             PaxosMessage::Heartbeat { .. } | PaxosMessage::HeartbeatReply { .. } => {
                 Card::heartbeat(self.is_reply())

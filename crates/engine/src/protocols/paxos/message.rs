@@ -144,11 +144,16 @@ impl Message for PaxosMessage {
 
         match self {
             PaxosMessage::Prepare { .. } => Card::new(kind),
-            PaxosMessage::Promise { accepted: None, .. } => Card::reply(true, kind),
-            PaxosMessage::Promise { accepted: Some(vote), .. } => {
-                Card::reply(true, kind).with_cell(cell(vote)).with_note(tr!("accepted").to_string())
+            PaxosMessage::Promise { accepted: None, .. } => {
+                Card::reply(true, kind).with_note(self.summary())
             }
-            PaxosMessage::Accept { proposal } => Card::new(kind).with_cell(cell(proposal)),
+            PaxosMessage::Promise { accepted: Some(vote), .. } => {
+                let note = tr!("reports {value}", value = vote.value);
+                Card::reply(true, kind).with_cell(cell(vote)).with_note(note)
+            }
+            PaxosMessage::Accept { proposal } => {
+                Card::new(kind).with_cell(cell(proposal)).with_note(self.summary())
+            }
             PaxosMessage::Accepted { proposal } => {
                 Card::reply(true, kind).with_cell(cell(proposal))
             }

@@ -1,9 +1,10 @@
 //! What the picture shows of each message.
 
-use super::certificate::{Assignment, Certificate};
+use super::certificate::{Assignment, Certificate, Phase};
 use super::message::PbftMessage;
 use crate::protocol::Message;
-use crate::protocol::card::Card;
+use crate::protocol::card::{Card, Signature};
+use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::translation::tr;
 
@@ -25,25 +26,35 @@ impl Assignment {
 /// Adds the last certificate with its signatures, and the number of the others.
 fn with_certificates(card: Card, certificates: &[Certificate]) -> Card {
     let Some(last) = certificates.last() else { return card };
-    let card = card.with_cell(last.assignment.cell(false));
-    Card { more_cells: certificates.len() - 1, signers: last.signers, ..card }
+    let card = card.with_cell(carried(&last.assignment));
+    Card { more_cells: certificates.len() - 1, signers: last.signers, is_report: true, ..card }
+}
+
+/// A request as a token shows it. Its view is left out, because a number there would be taken for
+/// the sequence number.
+fn carried(assignment: &Assignment) -> LogCell {
+    LogCell { number: String::new(), ..assignment.cell(false) }
 }
 
 impl PbftMessage {
     pub(super) fn to_card(&self) -> Card {
-        let card = Card { keeps_name: true, ..Card::new(self.kind()) };
+        let card = Card::new(self.kind());
         match self {
-            PbftMessage::PrePrepare(it) | PbftMessage::Vote(_, it, _) => {
-                // The view is on the badge, and a second number here would be taken for the sequence number.
-                let cell = LogCell { number: String::new(), ..it.cell(false) };
-                card.with_cell(cell).with_note(format!("n = {}", it.sequence))
+            PbftMessage::PrePrepare(it) => {
+                card.with_cell(carried(it)).with_note(format!("n = {}", it.sequence))
+            }
+            PbftMessage::Vote(phase, it, signer) => {
+                let cell = carried(it);
+                let note = format!("n = {} · {}", it.sequence, written(&cell.label));
+                let signature = Signature { signer: *signer, is_solid: *phase == Phase::Commit };
+                Card { signature: Some(signature), ..card.with_cell(cell).with_note(note) }
             }
             PbftMessage::ViewChange(change) if change.prepared.is_empty() => {
                 card.with_note(tr!("nothing prepared").to_string())
             }
             PbftMessage::ViewChange(change) => with_certificates(card, &change.prepared),
             PbftMessage::NewView(new) => {
-                let mut cells = new.pre_prepares.iter().map(|it| it.cell(false));
+                let mut cells = new.pre_prepares.iter().map(carried);
                 Card {
                     signers: new.signers(),
                     ..card.with_cells(new.pre_prepares.len(), &mut cells)
@@ -53,7 +64,8 @@ impl PbftMessage {
                 Card { signers: state.checkpoint.signers, ..card.with_note(self.summary()) }
             }
             PbftMessage::State(state) => with_certificates(card, &state.committed),
-            PbftMessage::Forward(_) | PbftMessage::Checkpoint { .. } | PbftMessage::Status(_) => {
+            PbftMessage::Forward(_) => card.with_label(&self.summary()),
+            PbftMessage::Checkpoint { .. } | PbftMessage::Status(_) => {
                 card.with_note(self.summary())
             }
         }

@@ -113,8 +113,10 @@ impl Message for RegisterMessage {
         let card = match self {
             Query { key, .. } => Card::new(self.kind()).with_note(key.clone()),
             Store { .. } => Card::new(self.kind()),
-            QueryReply { version: Some(_), .. } => Card::reply(true, tr!("has")),
-            QueryReply { .. } | StoreReply { .. } => Card::reply(true, &self.summary()),
+            QueryReply { version: Some(_), .. } | StoreReply { .. } => {
+                Card::reply(true, self.kind())
+            }
+            QueryReply { .. } => Card::reply(true, self.kind()).with_note(self.summary()),
         };
         self.version().into_iter().fold(card, |card, it| card.with_cell(it.cell(0, cluster)))
     }

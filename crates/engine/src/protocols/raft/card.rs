@@ -14,30 +14,33 @@ impl RaftMessage {
                 named.or_short(tr!("Vote?")).with_note(end_of_log(*last))
             }
             RaftMessage::PreVote { last, .. } => named.with_note(end_of_log(*last)),
-            RaftMessage::RequestVoteReply { granted, .. } => {
-                Card::reply(*granted, if *granted { tr!("vote") } else { tr!("no vote") })
+            RaftMessage::RequestVoteReply { granted: true, .. } => {
+                Card::reply(true, tr!("Vote granted"))
             }
-            RaftMessage::PreVoteReply { granted, .. } => {
-                Card::reply(*granted, if *granted { tr!("would vote") } else { tr!("no vote") })
+            RaftMessage::PreVoteReply { granted: true, .. } => Card::reply(true, tr!("Would vote")),
+            RaftMessage::RequestVoteReply { .. } | RaftMessage::PreVoteReply { .. } => {
+                rejected(tr!("no vote").to_string())
             }
             RaftMessage::AppendEntries { prev, entries, .. } => Entry::card(prev.index, entries),
             RaftMessage::AppendEntriesReply { term, request_term, .. } if term > request_term => {
-                Card::reply(false, tr!("stale term"))
+                rejected(tr!("stale term").to_string())
             }
             RaftMessage::AppendEntriesReply { outcome, .. } => match *outcome {
-                Outcome::Matches { match_index: 0 } => Card::reply(true, tr!("ack")),
-                Outcome::Matches { match_index } => {
-                    Card::reply(true, &tr!("has {indexes}", indexes = range(1, match_index)))
-                }
+                Outcome::Matches { match_index: 0 } => Card::reply(true, tr!("Success")),
+                Outcome::Matches { match_index } => Card::reply(true, tr!("Success"))
+                    .with_note(tr!("has {indexes}", indexes = range(1, match_index))),
                 Outcome::Conflicts { prev_log_index: index, .. } => {
-                    Card::reply(false, &tr!("no match at {index}", index)).or_short(tr!("no match"))
+                    rejected(tr!("no match at {index}", index))
                 }
             },
             RaftMessage::InstallSnapshot(_) => {
                 named.or_short(tr!("Snapshot")).with_note(self.summary())
             }
-            RaftMessage::InstallSnapshotReply { term, request_term, .. } => {
-                Card::reply(term <= request_term, &self.summary())
+            RaftMessage::InstallSnapshotReply { term, request_term, .. } if term > request_term => {
+                rejected(tr!("stale term").to_string())
+            }
+            RaftMessage::InstallSnapshotReply { .. } => {
+                Card::reply(true, tr!("Success")).with_note(self.summary())
             }
             RaftMessage::TimeoutNow { .. } => named,
         }
@@ -62,10 +65,14 @@ impl Entry {
     }
 }
 
+fn rejected(reason: String) -> Card {
+    Card::reply(false, tr!("Rejected")).with_note(reason)
+}
+
 fn end_of_log(Position { term, index }: Position) -> String {
     match index {
         0 => tr!("log is empty").to_string(),
-        _ => tr!("log ends at {index}, term {term}", index, term),
+        _ => tr!("log ends at {index} (T{term})", index, term),
     }
 }
 

@@ -60,7 +60,9 @@ impl Message for CommitMessage {
 
     fn card(&self, _: &Cluster) -> Card {
         match self {
-            CommitMessage::Vote { is_yes } => Card::reply(*is_yes, &self.summary()),
+            CommitMessage::Vote { is_yes } => {
+                Card::reply(*is_yes, self.kind()).with_note(self.summary())
+            }
             CommitMessage::Ack => Card::reply(true, self.kind()),
             CommitMessage::DecisionRequest => Card::new(tr!("Decision?")),
             _ => Card::new(self.kind()),

@@ -18,10 +18,14 @@ impl ZabMessage {
                 let leader = cluster.name(notification.vote.leader);
                 let zxid = notification.vote.zxid;
                 match notification.state {
-                    ServerState::Looking => Card::new(&tr!("Vote for {leader}", leader))
-                        .or_short(&tr!("for {leader}", leader))
-                        .with_note(tr!("last zxid {zxid}", zxid)),
-                    _ => Card::new(&tr!("leader is {leader}", leader)),
+                    ServerState::Looking => Card {
+                        is_report: true,
+                        ..Card::new(&tr!("Vote for {leader}", leader))
+                            .or_short(tr!("Vote"))
+                            .with_label(&format!("{leader} {zxid}"))
+                            .with_note(format!("zxid {zxid}"))
+                    },
+                    _ => Card::new(&tr!("leader is {leader}", leader)).with_label(leader),
                 }
             }
             ZabMessage::FollowerInfo { accepted_epoch, .. } => {
@@ -30,18 +34,23 @@ impl ZabMessage {
             ZabMessage::LeaderInfo { epoch, .. } => {
                 named.with_note(tr!("the epoch is {epoch}", epoch))
             }
-            ZabMessage::AckEpoch { last, .. } => {
-                acknowledged.with_note(tr!("last zxid {zxid}", zxid = last))
-            }
+            ZabMessage::AckEpoch { last, .. } => acknowledged
+                .with_label(&last.to_string())
+                .with_note(tr!("last zxid {zxid}", zxid = last)),
             ZabMessage::NewLeader { history: Some(history), .. } | ZabMessage::Snap { history } => {
                 with_history(named, history)
             }
             ZabMessage::Diff { zxid } => named.with_note(tr!("catch up to {zxid}", zxid)),
             ZabMessage::Trunc { zxid } => named.with_note(tr!("truncate after {zxid}", zxid)),
-            ZabMessage::Propose { transaction, .. } => named.with_cell(transaction.cell(0, false)),
-            ZabMessage::Ack { zxid } => Card::reply(true, &format!("ACK {zxid}")).or_short("ACK"),
+            ZabMessage::Propose { transaction, .. } => {
+                let cell = transaction.cell(0, false);
+                named.with_note(format!("zxid {}", cell.number)).with_cell(cell)
+            }
+            ZabMessage::Ack { zxid } => Card::reply(true, "ACK").with_note(format!("zxid {zxid}")),
             ZabMessage::AckLeader { .. } => acknowledged,
-            ZabMessage::Commit { zxid } => Card::new(&format!("COMMIT {zxid}")).or_short("COMMIT"),
+            ZabMessage::Commit { zxid } => {
+                Card::new("COMMIT").with_label("commit").with_note(format!("zxid {zxid}"))
+            }
             ZabMessage::Ping { is_answer, .. } => Card::heartbeat(*is_answer),
             ZabMessage::Sync { is_answer: true, .. } => acknowledged,
             ZabMessage::NewLeader { .. }

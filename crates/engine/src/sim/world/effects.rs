@@ -381,6 +381,7 @@ impl World {
             sent_in: self.steps,
             doomed,
             is_changed: false,
+            honest: None,
         };
         let doubled = !self.network_manual
             && self.options.duplicate > 0

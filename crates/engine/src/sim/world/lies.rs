@@ -144,7 +144,9 @@ impl World {
         };
         let packet = &mut self.in_flight[place];
         let MessageLabel { kind, from, to, .. } = label(packet);
-        (packet.body, packet.is_changed) = (body, true);
+        let before = std::mem::replace(&mut packet.body, body);
+        packet.honest.get_or_insert_with(|| Rc::new(before));
+        packet.is_changed = true;
         let message = Some(label(packet));
         let event =
             Event { message, ..self.begin(EventKind::Change, from.node(), Cause::You, true) };
