@@ -18,7 +18,7 @@ fn a_reader_makes_the_primary_lie_but_cannot_forge_a_request() {
         page.sees(".lies p", "A cannot forge a client's signature").await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         page.press_labeled(".lies button", "Use sequence number 2").await?;
-        page.until("the lie", "document.querySelector('[data-key=message-4].lie .liar')").await?;
+        page.until("the lie", "document.querySelector('[data-key=message-4].lie')").await?;
 
         page.change("do settle").await?;
         page.sees(".headline", "x←1 is executed on three of four nodes.").await?;

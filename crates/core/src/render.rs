@@ -16,6 +16,7 @@ pub mod count;
 mod css;
 #[doc(hidden)]
 pub mod diagram;
+mod docks;
 pub mod emphasis;
 pub mod etcd;
 mod figures;

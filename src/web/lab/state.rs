@@ -152,6 +152,12 @@ impl LabState {
         self.playback.on_stage(&self.run)
     }
 
+    /// True if the token or the card of this message stands for other messages too.
+    pub fn is_stack(&self, message: u64) -> bool {
+        let selected = self.view_options.selected.and_then(Target::message);
+        self.playback.drawn(selected).is_stack(self.on_stage().0, message)
+    }
+
     /// The spacing of the steps in the space-time view. With manual delivery, all steps may have the same timestamp, so the
     /// default is to space them evenly.
     pub fn spacing(&self) -> Spacing {

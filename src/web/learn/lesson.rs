@@ -275,7 +275,7 @@ impl Playable for LabLesson {
             // A Byzantine node's message opens its menu instead, so that the reader can change it first.
             UiAction::Press(Target::Message(number)) | UiAction::Open(Target::Message(number))
                 if player.delivers()
-                    && !self.lab.state.playback.is_stack(number)
+                    && !self.lab.state.is_stack(number)
                     && self.lab.state.run.session().world().lies(number).is_empty() =>
             {
                 return self.lab.apply(UiAction::Statement(format!("deliver #{number}")));

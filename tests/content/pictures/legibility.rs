@@ -1,5 +1,7 @@
 //! Checks that no text is too small, leaves the picture, or overlaps other text or a node.
 
+use super::fonts::Text;
+use super::messages::tokens;
 use super::walk::Picture;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::render::layout::Bounds;
@@ -9,7 +11,10 @@ use quorarium::render::target::Target;
 const SMALLEST: f32 = 12.0;
 
 pub fn check(picture: &Picture) -> Vec<String> {
-    let (texts, layout) = (picture.fonts.texts(&picture.shapes, picture.class), picture.layout());
+    let texts = picture.fonts.texts(&picture.shapes, picture.class);
+    let layout = picture.layout();
+    // A token passes over whatever is in its way.
+    let is_on_token = |text: &Text| tokens(&picture.shapes).any(|it| it.key == text.owner);
     // This square lies inside every figure, even a diamond.
     let side = layout.radius * 11 / 10;
     let figures: Vec<(usize, Bounds)> = (layout.places.iter().enumerate())
@@ -28,7 +33,12 @@ pub fn check(picture: &Picture) -> Vec<String> {
         if !one.bounds.is_in(picture.params.frame) {
             complain("leaves the picture");
         }
-        for other in texts[..number].iter().filter(|other| other.bounds.meets(&one.bounds)) {
+        if is_on_token(one) {
+            continue;
+        }
+
+        let overlaps = |other: &&Text| other.bounds.meets(&one.bounds) && !is_on_token(other);
+        for other in texts[..number].iter().filter(overlaps) {
             complain(&format!("overlaps \"{}\"", other.text));
         }
         for (node, _) in figures.iter().filter(|(_, figure)| figure.meets(&one.bounds)) {

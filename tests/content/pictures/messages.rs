@@ -1,44 +1,81 @@
-//! Checks that every message has a labeled card, and that no card covers a node, a text or another card.
+//! Checks that every message has a token that shows its value, and that the cards cover nothing.
 
 use super::fonts::Fonts;
 use super::walk::Picture;
 use quorarium::protocol::cluster::NodeId;
+use quorarium::protocol::command::written;
 use quorarium::protocol::time::Micros;
-use quorarium::render::emphasis::Emphasis;
-use quorarium::render::layout::{Beside, Bounds, Layout};
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::{Form, Frame, Shape};
-use quorarium::session::open::open_within;
-use quorarium::session::scene::{MessageEnd, MessageScene, Scene};
+use quorarium::render::layout::{Bounds, Layout};
+use quorarium::render::{Form, Point, Shape};
+use quorarium::session::scene::{MessageScene, Scene};
+
+/// The most cards in a picture.
+const CARDS_MAX: usize = 4;
+
+/// The number of letters of a value that a token always has room for.
+const LETTERS: usize = 9;
 
 /// Checks a paused picture at its step, and halfway to the next one.
 pub fn check(picture: &Picture) -> Vec<String> {
-    let (scene, layout) = (picture.scene, picture.layout());
+    let scene = picture.scene;
+    let layout = picture.layout();
     let look = Look { scene, layout: &layout, fonts: picture.fonts, class: picture.class };
-    let mut wrong = look.check(&picture.shapes, scene.messages.len());
-    let next =
-        picture.session.next_due().filter(|due| *due > scene.now && !scene.messages.is_empty());
+    let messages: Vec<&MessageScene> = scene.messages.iter().collect();
+    let mut wrong = look.check(&picture.shapes, &messages);
+
+    let next = picture.session.next_due().filter(|due| *due > scene.now && !messages.is_empty());
     if let Some(next) = next {
         let halfway = picture.shapes_at(Micros(scene.now.0.midpoint(next.0)));
-        wrong.extend(look.check(&halfway, scene.messages.len()));
+        wrong.extend(look.check(&halfway, &messages));
     }
     wrong
 }
 
+fn has_class(shape: &Shape, class: &str) -> bool {
+    shape.class.split(' ').any(|it| it == class)
+}
+
+/// The tokens among these shapes.
+pub fn tokens(shapes: &[Shape]) -> impl Iterator<Item = &Shape> {
+    shapes.iter().filter(|shape| has_class(shape, "msg"))
+}
+
 /// The cards among these shapes, each with its bounds.
 pub fn cards(shapes: &[Shape]) -> Vec<(&Shape, Bounds)> {
-    let bounds = |card: &Shape| {
-        let Form::Group { parts } = &card.form else { return None };
-        match parts.iter().find(|part| part.class == "bx")?.form {
-            Form::Rect { width, height, .. } => Some(Bounds::around(card.at, width.0, height.0)),
-            _ => None,
-        }
-    };
-    let cards = shapes.iter().filter(|shape| shape.key.starts_with("message-"));
+    let cards = shapes.iter().filter(|shape| has_class(shape, "docked"));
     cards.map(|card| (card, bounds(card).expect("a card has a box"))).collect()
 }
 
-/// What is needed to judge the cards of a picture.
+fn bounds(shape: &Shape) -> Option<Bounds> {
+    let Form::Group { parts } = &shape.form else { return None };
+    let Shape { at: Point { x, y }, form, .. } = parts.iter().find(|part| part.class == "bx")?;
+    let Form::Rect { width, height, .. } = form else { return None };
+    let left = shape.at.x.0 + x.0;
+    let top = shape.at.y.0 + y.0;
+    Some(Bounds { left, top, right: left + width.0, bottom: top + height.0 })
+}
+
+/// The texts of a shape, each followed by a bar.
+pub fn words(shape: &Shape) -> String {
+    match &shape.form {
+        Form::Text { text, .. } => format!("{text}|"),
+        Form::Group { parts } => parts.iter().map(words).collect(),
+        _ => String::new(),
+    }
+}
+
+/// The values of a message that must be visible.
+fn values(message: &MessageScene) -> Vec<String> {
+    let card = &message.card;
+    match card.cells.first() {
+        _ if message.is_changed => message.falsified.iter().map(|it| it.told.clone()).collect(),
+        _ if !card.reports_value() => Vec::new(),
+        Some(cell) if card.label.is_empty() => vec![written(cell.name())],
+        _ => vec![card.label.clone()],
+    }
+}
+
+/// What is needed to judge the messages of a picture.
 pub struct Look<'a> {
     pub scene: &'a Scene,
     pub layout: &'a Layout,
@@ -47,30 +84,63 @@ pub struct Look<'a> {
 }
 
 impl Look<'_> {
-    /// Checks shapes that should show this many messages.
-    pub fn check(&self, shapes: &[Shape], messages: usize) -> Vec<String> {
-        let (cards, mut wrong, mut shown) = (cards(shapes), Vec::new(), 0);
-        let texts =
-            if cards.is_empty() { Vec::new() } else { self.fonts.texts(shapes, self.class) };
-        for (number, (card, bounds)) in cards.iter().enumerate() {
-            let own = || texts.iter().filter(|text| text.owner == card.key);
-            let label = own().map(|text| &*text.text).collect::<Vec<_>>().join(" ");
-            let mut complain = |what: &str| wrong.push(format!("the card \"{label}\" {what}"));
-            shown += own().find_map(|text| stack_size(&text.text)).unwrap_or(1);
-            if label.is_empty() {
-                complain("has no label");
+    /// Checks shapes that should show these messages.
+    pub fn check(&self, shapes: &[Shape], messages: &[&MessageScene]) -> Vec<String> {
+        let mut wrong = self.check_cards(shapes);
+
+        // At a key moment, the deciding message has a token of its own, and the step's may be docked.
+        let moment = self.scene.moment.as_ref().filter(|moment| moment.is_now);
+        let deciding = moment.and_then(|it| it.deciding.as_ref()).map(|it| it.number);
+        let is_next = |it: &MessageScene| moment.is_some_and(|now| now.next.contains(&it.number));
+        let others = || messages.iter().filter(|it| Some(it.number) != deciding);
+        let expected = others().filter(|it| !is_next(it)).count()..=others().count();
+        let moving = tokens(shapes).filter(|it| it.key != "deciding");
+        let shown: usize = moving.map(|token| stack_size(&words(token))).sum();
+        if !expected.contains(&shown) {
+            wrong.push(format!("the tokens show {shown} of {} messages", messages.len()));
+        }
+
+        let docked =
+            cards(shapes).into_iter().map(|(card, _)| card).filter(|it| it.label.is_some());
+        let visible: String = tokens(shapes).chain(docked).map(words).collect();
+        for value in messages.iter().flat_map(|message| values(message)) {
+            if !visible.contains(&value.chars().take(LETTERS).collect::<String>()) {
+                wrong.push(format!("no token shows \"{value}\""));
             }
+        }
+        wrong
+    }
+
+    fn check_cards(&self, shapes: &[Shape]) -> Vec<String> {
+        let cards = cards(shapes);
+        if cards.is_empty() {
+            return Vec::new();
+        }
+
+        let mut texts = self.fonts.texts(shapes, self.class);
+        texts.retain(|text| !tokens(shapes).any(|token| token.key == text.owner));
+        let mut wrong = Vec::new();
+        if cards.len() > CARDS_MAX {
+            wrong.push(format!("there are {} cards", cards.len()));
+        }
+
+        for (number, (card, bounds)) in cards.iter().enumerate() {
+            let label = words(card);
+            let mut complain = |what: &str| wrong.push(format!("the card \"{label}\" {what}"));
             if !bounds.is_in(self.layout.frame) {
                 complain("leaves the picture");
-            }
-            if own().any(|it| it.bounds.left < bounds.left || it.bounds.right > bounds.right) {
-                complain("is too narrow for its text");
             }
             if cards[..number].iter().any(|(_, other)| other.meets(bounds)) {
                 complain("covers another card");
             }
-            for text in texts.iter().filter(|it| it.owner != card.key && it.bounds.meets(bounds)) {
-                complain(&format!("covers \"{}\"", text.text));
+            for text in &texts {
+                let is_inside =
+                    text.bounds.left >= bounds.left && text.bounds.right <= bounds.right;
+                if text.owner == card.key && !is_inside {
+                    complain("is too narrow for its text");
+                } else if text.owner != card.key && text.bounds.meets(bounds) {
+                    complain(&format!("covers \"{}\"", text.text));
+                }
             }
             for (index, node) in self.scene.nodes.iter().enumerate() {
                 let has_figure = !self.layout.without_figure.contains(NodeId(index as u8));
@@ -79,54 +149,12 @@ impl Look<'_> {
                 }
             }
         }
-        if shown != messages {
-            wrong.push(format!("the cards show {shown} of {messages} messages"));
-        }
         wrong
     }
 }
 
-/// The number of messages in a stack that is marked "×3" or "+2 more".
-fn stack_size(mark: &str) -> Option<usize> {
-    let others = || mark.strip_prefix('+')?.strip_suffix(" more")?.parse::<usize>().ok();
-    mark.strip_prefix('×').and_then(|all| all.parse().ok()).or_else(|| Some(others()? + 1))
-}
-
-#[test]
-fn a_card_is_never_drawn_ahead_of_an_earlier_one_on_its_link() {
-    let text = "cluster zab 3\nrun until leader != none\nsettle\nnetwork manual\nrequest x=1\nrequest x=2 as c2\n";
-    let mut scene = open_within(text, None).unwrap().session.scene();
-    let mut on_slide = Emphasis::default();
-    (on_slide.favors_logs, on_slide.is_on_slide) = (true, true);
-    on_slide.apply(&mut scene);
-    let (stage, mut pairs) = (stage::of(&scene), 0);
-    for height in (300..=540).step_by(10) {
-        let params = StageParams {
-            frame: Frame { width: 960, height },
-            clock: scene.now,
-            selected: None,
-            beside: Beside::All,
-        };
-        let shapes = stage.picture(&scene, Seen { selected: None, before: None }, params);
-        let places = (stage.layout)(&scene, params.frame, params.beside).places;
-        let way = |message: &MessageScene| {
-            let MessageEnd::Node(from) = message.from else { return None };
-            let at = shapes.iter().find(|it| it.key == format!("message-{}", message.number))?.at;
-            Some((at.x.0 - places[from].x.0).pow(2) + (at.y.0 - places[from].y.0).pow(2))
-        };
-        for (first, second) in
-            scene.messages.iter().flat_map(|it| scene.messages.iter().map(move |other| (it, other)))
-        {
-            if first.number < second.number
-                && (&first.from, &first.to) == (&second.from, &second.to)
-            {
-                pairs += 1;
-                assert!(
-                    way(second).is_none() || way(second) <= way(first),
-                    "at a height of {height}"
-                );
-            }
-        }
-    }
-    assert!(pairs > 0);
+/// The number of messages on a token with these words, which end in "×3" for a stack.
+fn stack_size(words: &str) -> usize {
+    let last = words.trim_end_matches('|').rsplit('|').next();
+    last.and_then(|it| it.strip_prefix('×')?.parse().ok()).unwrap_or(1)
 }

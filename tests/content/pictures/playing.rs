@@ -1,37 +1,33 @@
-//! Plays each run at normal speed, and checks the cards while they move.
+//! Plays each run at normal speed, and checks that only its tokens move.
 
 use super::fonts::Fonts;
-use super::messages::{Look, cards};
+use super::messages::{Look, cards, words};
 use super::runs::{self, Run};
 use crate::full_run::repetitions;
-use quorarium::render::Shape;
-use quorarium::render::layout::length;
-use quorarium::render::message::{Board, Flights};
+use quorarium::render::layout::{Bounds, Layout};
+use quorarium::render::message::Flights;
 use quorarium::render::stage::{self, Seen, StageParams};
+use quorarium::render::{Form, Shape};
 use quorarium::session::traffic::{Tempo, Traffic};
 use std::collections::BTreeSet;
 use std::env;
 
-/// The real time from one frame to the next, in microseconds. This is a slow device, on which cards take long strides.
+/// The real time from one frame to the next, in microseconds. This is a slow device, on which tokens take long strides.
 const FRAME: u64 = 50_000;
 
-/// The cards move in every frame, and one in this many frames is checked.
+/// One in this many frames gets the checks of a paused picture too.
 const CHECKED: usize = 5;
-
-/// A card that moves farther than this in one frame jumps, in tenths of a pixel.
-const JUMP: i32 = 1_000;
 
 /// What has been seen in all runs so far.
 #[derive(Default)]
 struct Findings {
     complaints: BTreeSet<String>,
-    /// How often a card was drawn in two consecutive frames, and how often it jumped between them.
-    moves: usize,
-    jumps: usize,
+    /// How often a card was drawn in two consecutive frames.
+    stays: usize,
 }
 
 #[test]
-fn moving_cards_cover_nothing_and_rarely_jump() {
+fn cards_and_the_key_stand_still_while_a_run_plays() {
     let word = env::var("TEST_PICTURES").ok();
     let (one_in, frames) = repetitions((if word.is_some() { 1 } else { 23 }, 100), (1, 400));
     let (fonts, mut findings) = (Fonts::new(), Findings::default());
@@ -45,10 +41,63 @@ fn moving_cards_cover_nothing_and_rarely_jump() {
             }
         }
     }
-    let Findings { complaints, moves, jumps } = findings;
-    println!("{jumps} of {moves} moves of a card are jumps");
+    let Findings { complaints, stays } = findings;
     assert!(complaints.is_empty(), "{} complaints: {complaints:#?}", complaints.len());
-    assert!(moves > 0 && jumps * 100 < moves, "{jumps} of {moves} moves of a card are jumps");
+    assert!(stays > 0, "no card was seen");
+}
+
+/// The parts of a frame that must stand still.
+#[derive(Default)]
+struct Fixed {
+    /// Each card's words and bounds, and whether it is highlighted.
+    cards: Vec<(String, bool, Bounds)>,
+    /// The items of each part of the key.
+    key: Vec<Shape>,
+    /// True if a note or the speed meter takes the end of the key's line.
+    has_notes: bool,
+    layout: Option<Layout>,
+}
+
+impl Fixed {
+    fn of(shapes: &[Shape], layout: &Layout) -> Fixed {
+        let card = |(card, bounds): (&Shape, Bounds)| {
+            let is_lit = matches!(&card.form, Form::Group { parts } if parts[0].class == "decides");
+            (words(card), is_lit, bounds)
+        };
+        let key = shapes.iter().filter(|it| it.class == "looks" && it.key != "notes");
+        Fixed {
+            cards: cards(shapes).into_iter().map(card).collect(),
+            key: key.cloned().collect(),
+            has_notes: shapes.iter().any(|it| it.key == "notes" || it.key == "meter"),
+            layout: Some(layout.clone()),
+        }
+    }
+
+    /// Compares a frame with the one before, unless the nodes have regrouped in between.
+    fn changes_since(&self, before: &Fixed, stays: &mut usize) -> Vec<String> {
+        let Some((new, old)) = self.layout.as_ref().zip(before.layout.as_ref()) else {
+            return Vec::new();
+        };
+        if (&new.places, new.frame, new.beside) != (&old.places, old.frame, old.beside) {
+            return Vec::new();
+        }
+
+        let mut wrong = Vec::new();
+        for card in &self.cards {
+            let has_left = |it: &&(String, bool, Bounds)| {
+                (&it.0, it.1) == (&card.0, card.1) && !self.cards.contains(it)
+            };
+            if before.cards.contains(card) {
+                *stays += 1;
+            } else if before.cards.iter().any(|it| has_left(&it)) {
+                wrong.push(format!("the card \"{}\" has moved", card.0));
+            }
+        }
+        if self.key != before.key && !self.has_notes && !before.has_notes {
+            wrong.push("the key has changed".to_string());
+        }
+        wrong
+    }
 }
 
 /// Plays up to this many frames of a run at one of its sizes.
@@ -61,8 +110,8 @@ fn play(
 ) {
     let (frame, tempo) = (run.frames[size], Tempo::new(4));
     let Run { session, stretches, .. } = run;
-    let (mut traffic, mut board, mut drawn) =
-        (Traffic::default(), Board::default(), Vec::<Shape>::new());
+    let mut traffic = Traffic::default();
+    let mut before = Fixed::default();
     session.seek(*stretches[0].steps.start());
     let mut still = None;
     for number in 0..frames {
@@ -87,25 +136,19 @@ fn play(
         });
         let params =
             StageParams { frame, clock: scene.now, selected: None, beside: stretch.beside };
-        let flights = Flights { trips: traffic.trips(), selected: None, shows_cards: true };
-        let shapes = stage::of(scene).frame(scene, params, &mut board, flights, beside);
-        for (card, _) in cards(&shapes) {
-            if let Some(before) = drawn.iter().find(|it| it.key == card.key) {
-                findings.moves += 1;
-                findings.jumps += usize::from(
-                    length(card.at.x.0 - before.at.x.0, card.at.y.0 - before.at.y.0) > JUMP,
-                );
-            }
-        }
+        let moving = stage::frame(scene, layout, params, Flights::new(traffic.trips()), beside);
+        let shapes = [&beside[..], &moving].concat();
+
+        let fixed = Fixed::of(&shapes, layout);
+        let mut complaints = fixed.changes_since(&before, &mut findings.stays);
         if number % CHECKED == 0 {
             let look = Look { scene, layout, fonts, class: &stretch.class };
-            let messages = traffic.trips().iter().filter(|trip| trip.is_drawn()).count();
-            for complaint in look.check(&[&beside[..], &shapes].concat(), messages) {
-                findings
-                    .complaints
-                    .insert(format!("{name}, {}x{}: {complaint}", frame.width, frame.height));
-            }
+            let drawn = traffic.trips().iter().filter(|trip| trip.is_drawn());
+            let messages: Vec<_> = drawn.map(|trip| &trip.message).collect();
+            complaints.extend(look.check(&shapes, &messages));
         }
-        drawn = shapes;
+        let named = |it| format!("{name}, {}x{}: {it}", frame.width, frame.height);
+        findings.complaints.extend(complaints.into_iter().map(named));
+        before = fixed;
     }
 }

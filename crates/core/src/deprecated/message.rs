@@ -50,7 +50,7 @@ const STRIDE: i32 = 60;
 
 impl Flight<'_> {
     /// Picks the current position, with a label if it fits. Otherwise the message is a dot at the nearest free position.
-    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as tokens")]
     pub fn spot(&self, clock: Micros, taken: &[Bounds]) -> Spot {
         let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
         let (least, most) = (whole * SEEN.0 / 100, whole * SEEN.1 / 100);
@@ -122,7 +122,7 @@ impl Flight<'_> {
     }
 
     /// Draws the traveled part of the path, in the color of the message's term.
-    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as tokens")]
     pub fn trail(&self, spot: Spot) -> Shape {
         let first = self.messages[0];
         let form = self.layout.way(self.from, self.to, self.place(spot), self.share(spot));
@@ -132,7 +132,7 @@ impl Flight<'_> {
     }
 
     /// Draws the message. `way` names its sender and receiver.
-    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as tokens")]
     pub fn shape(&self, spot: Spot, way: &str) -> Shape {
         let first = self.messages[0];
         let (width, height) = self.size(spot);

@@ -1,5 +1,6 @@
 //! Rectangles in whole pixels, for the stages that divide a frame into a network and its tables.
 
+use super::docks::Docks;
 use super::layout::{Beside, Bounds, Layout, Rows, count};
 use super::partition::Areas;
 use super::pen::at;
@@ -94,6 +95,7 @@ pub fn blank_layout(frame: Frame, beside: Beside, nodes: usize, radius: i32) -> 
         without_figure: NodeSet::EMPTY,
         partition: Areas::default(),
         clients: Vec::new(),
+        docks: Docks::Anywhere,
     }
 }
 

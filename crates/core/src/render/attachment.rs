@@ -1,4 +1,4 @@
-//! The shapes that belong to a node or a message without being a target themselves, and their keys.
+//! The shapes that belong to a node without being a target themselves, and their keys.
 
 use super::Shape;
 use super::target::Target;
@@ -9,18 +9,16 @@ pub(super) enum Attachment {
     Badge,
     Caption,
     Timer,
-    Trail,
 }
 
 impl Attachment {
-    const ALL: [Attachment; 4] =
-        [Attachment::Badge, Attachment::Caption, Attachment::Timer, Attachment::Trail];
+    const ALL: [Attachment; 3] = [Attachment::Badge, Attachment::Caption, Attachment::Timer];
 
     fn name(self) -> &'static str {
-        ["badge", "caption", "timer", "trail"][self as usize]
+        ["badge", "caption", "timer"][self as usize]
     }
 
-    /// The key of the shape that belongs to the node or the message with this number.
+    /// The key of the shape that belongs to the node with this index.
     pub fn key(self, owner: impl Display) -> String {
         format!("{}-{owner}", self.name())
     }
@@ -37,7 +35,6 @@ impl Shape {
     #[doc(hidden)]
     pub fn owner(&self) -> Option<Target> {
         match self.attachment() {
-            Some((Attachment::Trail, number)) => number.parse().ok().map(Target::Message),
             Some((_, index)) => index.parse().ok().map(Target::Node),
             None => self.key.parse().ok(),
         }

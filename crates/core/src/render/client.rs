@@ -5,6 +5,7 @@ use super::node::{self, shortened};
 use super::{Anchor, Form, Point, Shape};
 use crate::language::tr;
 use crate::protocol::command::written;
+use crate::protocol::sort::sort_by_number;
 use crate::session::scene::{ClientScene, Scene};
 
 /// The side of a client's square, and the width of a letter of its status.
@@ -68,7 +69,7 @@ pub(super) fn in_line(scene: &Scene, width: i32, bottom: i32) -> Vec<Option<Spot
 
 /// Places each client at the edge of the network, as near to its node as there is room.
 pub(super) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
-    let mut taken = Vec::new();
+    let mut taken: Vec<Bounds> = layout.docks.rooms().collect();
     for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {
         taken.extend(node::claims(place, node, scene, layout));
     }
@@ -87,7 +88,9 @@ pub(super) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
             // The best distance leaves a link that is long enough to see.
             let distance = |spot: &Spot| length(spot.at.x.0 - node.x.0, spot.at.y.0 - node.y.0);
             let spots = along_edges(area, Spot { at: Point::default(), room, is_below });
-            spots.filter(is_free).min_by_key(|it| (distance(it) - 4 * layout.outer()).abs())
+            let mut spots: Vec<Spot> = spots.collect();
+            sort_by_number(&mut spots, |it| distance(it).abs_diff(4 * layout.outer()).into());
+            spots.into_iter().find(is_free)
         })?;
         taken.push(spot.bounds());
         Some(spot)

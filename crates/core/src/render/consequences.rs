@@ -72,7 +72,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         let label = format!("{names}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
         let tag = if sharing.is_empty() { tag } else { named };
-        // The messages need the links of a ring, so a tag covers one only if there is no other place.
+        // The messages need the links and the docks of a ring, so a tag covers one only if there is no other place.
         let mut spot = |spares_links| {
             room.spares_links = spares_links;
             let corners = around(scene, owner, tag.width(), layout.frame);
@@ -146,9 +146,10 @@ impl Room<'_> {
     }
 
     fn is_free(&self, spot: Bounds) -> bool {
+        let is_in_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
         spot.is_in(self.layout.frame)
             && self.taken.iter().all(|it| !it.meets(&spot))
-            && !(self.spares_links && self.layout.is_on_a_link(spot))
+            && !(self.spares_links && (self.layout.is_on_a_link(spot) || is_in_dock()))
     }
 
     /// Takes the first free rectangle with one of these upper left corners.

@@ -1,10 +1,10 @@
-//! Draws the nodes and the clients with everything around them, and tells messages which places to keep clear.
+//! Draws the nodes and the clients with everything around them, and tells marks which places to keep clear.
 
 use super::client::{self, Spot};
 use super::layout::{Bounds, Layout, tenths};
 use super::node::{self, Attention};
 use super::stage::StageParams;
-use super::{Anchor, Point, Shape, key, links, votes};
+use super::{Anchor, Point, Shape, key, links};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::session::scene::{NodeScene, Scene};
@@ -45,17 +45,9 @@ fn meter(scene: &Scene, layout: &Layout) -> Option<Shape> {
     fits.then(|| Shape::text("meter", class, corner, Anchor::End, text))
 }
 
-/// The places that no message may cover: the nodes with their arcs and badges, the clients with their status, the marks of
-/// cut links, and the labels of votes. The labels of a partition's sides are among the layout's lettered areas.
+/// The places that no mark may cover: the nodes with their arcs and badges, the clients with their
+/// status, and the marks of cut links.
 pub(super) fn obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds> {
-    let mut all = fixed_obstacles(scene, layout);
-    let labels = votes::labels(scene, layout, &all);
-    all.extend(labels.into_iter().map(|(_, bounds)| bounds));
-    all
-}
-
-/// The obstacles that the labels of votes have to avoid too.
-pub(super) fn fixed_obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds> {
     let mut all = Vec::new();
     for (at, node) in figures(scene, layout) {
         let has_arc = layout.is_ring() || node::timeout(node).is_some();
@@ -79,9 +71,15 @@ fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize
 
 fn attention(index: usize, node: &NodeScene, scene: &Scene, look: StageParams) -> Attention {
     let is_touched = |node: &NodeScene| node.variables.iter().any(|it| it.written_in == scene.step);
+    // At a key moment, only the node that counts has a halo.
+    let moment = scene.moment.as_ref().filter(|moment| moment.is_now);
+    let owner = scene.count.as_ref().and_then(|count| count.owner).map(NodeId::index);
     Attention {
         is_selected: look.selected == Some(index),
-        is_touched: scene.step > 0 && is_touched(node),
+        is_touched: match moment {
+            Some(moment) => owner.or(moment.node) == Some(index),
+            None => scene.step > 0 && is_touched(node),
+        },
         is_tab_stop: look.selected.unwrap_or_default() == index,
     }
 }

@@ -1,4 +1,4 @@
-//! The key: the last line of a picture, which explains the looks that are in view.
+//! The key: the last line of a picture, which explains its looks.
 
 mod looks;
 
@@ -11,7 +11,7 @@ use crate::language::tr;
 
 /// The width of a letter, and the space between two items.
 const LETTER: i32 = 62;
-const SPACE: i32 = 180;
+const SPACE: i32 = 140;
 
 /// The size of a sample of a cell.
 pub(crate) const SWATCH: (i32, i32) = (220, 140);
@@ -67,10 +67,21 @@ impl Key {
     fn add_as(&mut self, class: &'static str, sample: Sample, words: String) {
         let (parts, width) = match sample {
             Sample::Cell(look) => (vec![swatch(look)], SWATCH.0),
-            Sample::Sign(it) => (vec![sign::shape("sign", it, "t1", Point::new(80, 0), 80)], 160),
+            Sample::Sign(it) => (vec![sign::shape("sign", it, "t0", Point::new(80, 0), 80)], 160),
             Sample::Own(parts, width) => (parts, width),
         };
         self.0.push(Item { class, parts, start: if width > 0 { width + 60 } else { 0 }, words });
+    }
+
+    /// The width of all items, with the space before each.
+    fn width(&self) -> i32 {
+        self.0.iter().map(|item| SPACE + item.start + LETTER * letters(&item.words)).sum()
+    }
+
+    /// Draws the items as notes, which come and go while the key holds still.
+    fn notes(self, left: i32, right: i32, frame: Frame) -> Option<Shape> {
+        let shape = self.shape(left + SPACE, right, frame)?;
+        Some(Shape { key: "notes".to_string(), ..shape })
     }
 
     /// Draws the items that fit between `left` and `right`, in the last line of the frame.
@@ -78,14 +89,16 @@ impl Key {
         let (mut x, mut items, mut spoken) = (left, Vec::new(), Vec::new());
         for Item { class, mut parts, start, words } in self.0 {
             let end = x + start + LETTER * letters(&words);
-            if end <= right {
-                let at = Point::new(start, 43);
-                parts.push(Shape::text("words", "lab2", at, Anchor::Start, &*words));
-                let (key, at) = (format!("item{}", items.len()), Point::new(x, 0));
-                items.push(Shape::new(key, class, at, Form::Group { parts }));
-                spoken.push(words);
-                x = end + SPACE;
+            if end > right {
+                break;
             }
+
+            let at = Point::new(start, 43);
+            parts.push(Shape::text("words", "lab2", at, Anchor::Start, &*words));
+            let key = format!("item{}", items.len());
+            items.push(Shape::new(key, class, Point::new(x, 0), Form::Group { parts }));
+            spoken.push(words);
+            x = end + SPACE;
         }
         let at = Point::new(0, tenths(frame.height) - height(frame) / 2);
         let whole = Shape::new(format!("key{left}"), "looks", at, Form::Group { parts: items });

@@ -1,6 +1,7 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
 use super::client::Spot;
+use super::docks::Docks;
 use super::key::Footer;
 use super::partition::Areas;
 use super::table::{self, Table};
@@ -33,12 +34,14 @@ pub struct Layout {
     pub ports: Vec<Port>,
     /// Nodes that are left out, or drawn as something else.
     pub without_figure: NodeSet,
-    /// Places with words, which a message crosses without its own.
+    /// Places with words, which a dock keeps off.
     pub lettered: Vec<Bounds>,
     /// The sides of a network partition.
     pub partition: Areas,
     /// The place of each client, or `None` if there is no room for it.
     pub(crate) clients: Vec<Option<Spot>>,
+    /// The places of the messages' cards.
+    pub(crate) docks: Docks,
 }
 
 /// The end of a link.

@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, along};
 use super::target::Target;
-use super::{Form, Length, Point, Shape, client, figures, votes};
+use super::{Form, Length, Point, Shape, client, votes};
 use crate::language::tr;
 use crate::session::scene::Scene;
 
@@ -11,8 +11,10 @@ pub(super) const SCISSORS: i32 = 110;
 
 /// The links and the votes, which lie under everything else.
 pub(super) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
-    let votes = votes::shapes(scene, layout, &|| figures::fixed_obstacles(scene, layout));
-    links(scene, layout).chain(to_clients(scene, layout)).chain(votes).collect()
+    links(scene, layout)
+        .chain(to_clients(scene, layout))
+        .chain(votes::shapes(scene, layout))
+        .collect()
 }
 
 /// The line from each client of a ring to the node that it talks to.

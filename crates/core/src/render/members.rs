@@ -1,6 +1,7 @@
 //! The stage for membership changes. The nodes form a row, with the focused entry below each node. Below the entries is a
 //! bracket for each group that must reach a majority. Learners are outside the brackets.
 
+use super::docks::Docks;
 use super::key::{self, Footer};
 use super::layout::{AROUND, Beside, Bounds, Layout, Rows, count, tenths};
 use super::node::latest_view;
@@ -132,6 +133,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
             tenths(frame.width),
             tenths(frame.height) - key_height(scene, frame),
         ),
+        docks: Docks::Anywhere,
         without_figure: NodeSet::EMPTY,
         partition: partition::Areas::default(),
     }
@@ -176,7 +178,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             groups.map(|(at, group)| bracket(scene, (at, group), is_asked, layout, &heights)),
         );
     }
-    all.extend(key::of_cluster(scene, layout, &all));
+    all.extend(key::of_cluster(scene, layout));
     all
 }
 

@@ -1,6 +1,7 @@
 //! Draws a node. The shape shows its role, the color and number show its term, and an arc shows its timer.
 
 use super::attachment::Attachment;
+use super::docks::Docks;
 use super::layout::{Bounds, Layout, SMALL, count, letters};
 use super::selection::{self, Mark};
 use super::table::{ROLES, ROLES_SHORT};
@@ -90,7 +91,8 @@ pub(super) fn figure_in(
     parts.push(name);
     let corner = radius * 3 / 4;
     parts.extend((node.up && node.paused).then(|| pause_tag(Point::new(corner, corner))));
-    parts.extend(node.is_byzantine.then(|| mask(Point::new(-corner, corner))));
+    let outside = layout.outer() * 3 / 4;
+    parts.extend(node.is_byzantine.then(|| mask(Point::new(-outside, outside))));
     let form = Form::Group { parts };
     let mut shape = Shape::new(format!("node-{place}"), class, layout.places[place], form)
         .labelled("button", describe(node, vocabulary));
@@ -112,7 +114,7 @@ pub(super) fn pause_tag(at: Point) -> Shape {
     Shape::new("paused", "token", at, Form::Group { parts })
 }
 
-/// The sign of a Byzantine node, and of a message that it has changed.
+/// The sign of a Byzantine node.
 pub(super) fn mask(at: Point) -> Shape {
     const MASK: &str = "M-7-3Q0-5 7-3Q7 4 2.500 4Q1 4 0 2Q-1 4-2.500 4Q-7 4-7-3zM-5-1.200Q-4 2-1.500.6zM5-1.200Q4 2 1.500.6z";
     let parts = vec![
@@ -292,10 +294,14 @@ fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
             && (2 * x.0 - area.left - area.right).abs() < (area.right - area.left) / 3;
         // Above the lowest node is the inside of the ring, which the messages need.
         let (aside, up) = match is_at_bottom && layout.radius < SMALL {
+            // The node's dock is above or below it.
+            _ if matches!(layout.docks, Docks::AtNodes(_)) => {
+                (layout.outer() * 88 / 100 + half - 10, layout.outer() * 55 / 100)
+            }
             true => (layout.outer() + half, -layout.radius / 2),
             false => (layout.outer() * 72 / 100 + half - 10, layout.outer() * 85 / 100),
         };
-        let x = if 2 * x.0 + 100 < area.left + area.right { x.0 - aside } else { x.0 + aside };
+        let x = if 2 * x.0 < area.left + area.right + 100 { x.0 - aside } else { x.0 + aside };
         Point::new(
             x.min(area.right - half).max(area.left + half + 10),
             (y.0 - up).max(area.top + 110),

@@ -1,8 +1,10 @@
 //! The stage of a protocol whose nodes are all alike: a ring of nodes, and a table with a row for each of them.
 
+mod polygon;
 #[cfg(test)]
 mod tests;
 
+use super::docks::{Dock, Docks};
 use super::layout::{
     AROUND, Beside, Bounds, Layout, Rows, SMALL, count, letters, outer_radius, tenths,
 };
@@ -11,6 +13,7 @@ use super::stage::Stage;
 use super::{Anchor, Frame, Point, client, node, rivals, rows, table};
 use crate::protocol::cluster::NodeSet;
 use crate::session::scene::Scene;
+use polygon::Polygon;
 
 /// The ring, the logs, and what counts.
 pub static RING: Stage = Stage {
@@ -41,18 +44,32 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let (sides, stacked) = (scene.sides(), table::stacked(scene, frame, beside));
     let usual = stacked.unwrap_or_else(|| table::beside(scene, frame, beside));
     let in_bands = || {
-        let bands = |rows| Areas::bands(&sides, rows, frame, beside, scene.tallies().len() > 1);
+        let bands = |rows: Rows| {
+            let network = rows.table.network;
+            let dock = Dock::under(Bounds { right: rows.bracket, ..network });
+            let dock = Dock { middle: network.right / 2, ..dock };
+            let bands = Areas::bands(
+                &sides,
+                rows,
+                frame,
+                beside,
+                scene.tallies().len() > 1,
+                dock.ceiling() + 40,
+            )?;
+            Some((bands, dock))
+        };
         bands(usual).or_else(|| bands(table::beside(scene, frame, beside)))
     };
     let radius = usual_radius(usual, frame);
     let mut layout = if sides.is_empty() {
-        rings(scene, frame, beside, (usual, Areas::default()), radius)
-    } else if let Some(bands) = in_bands() {
-        rings(scene, frame, beside, bands, radius)
+        connected(scene, frame, beside, usual)
+    } else if let Some((bands, dock)) = in_bands() {
+        in_sides(scene, frame, beside, bands, (radius, dock))
     } else {
         let mut layout = partition::grouped(scene, frame, &|frame| {
             let rows = table::beside(scene, frame, beside);
-            rings(scene, frame, beside, (rows, Areas::default()), radius)
+            let dock = Dock::under(rows.table.network);
+            in_sides(scene, frame, beside, (rows, Areas::default()), (radius, dock))
         });
         partition::sort_rows(&sides, &mut layout.rows);
         layout
@@ -68,21 +85,42 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 /// The radius of the nodes, unless they have to be smaller to fit.
 fn usual_radius(rows: Rows, frame: Frame) -> i32 {
     let least = if rows.table.is_stacked { 210 } else { 200 };
-    (rows.pitch / 3).min(tenths(frame.height) / 11).clamp(least, LARGEST)
+    (rows.pitch / 3).min(tenths(frame.height) / 16).clamp(least, LARGEST)
 }
 
-/// Lays out the nodes as one ring, or as one ring in each side of a partition.
-fn rings(
+/// Half the width, and the height, of the longest name that stands below its node.
+fn long_name(scene: &Scene) -> (i32, i32) {
+    let long_names = scene.nodes.iter().filter(|it| node::is_long(&it.name, 200));
+    long_names.map(|it| (40 * letters(&it.name), NAME)).max().unwrap_or_default()
+}
+
+/// Lays out the nodes of a network without a partition.
+fn connected(scene: &Scene, frame: Frame, beside: Beside, rows: Rows) -> Layout {
+    let room = polygon::Room {
+        area: rows.table.network,
+        size: scene.nodes.len(),
+        radius: usual_radius(rows, frame),
+        name: long_name(scene),
+    };
+    // The start page's picture is narrow only because it has no logs.
+    let may_have_docks = !frame.is_narrow() || beside == Beside::Writes;
+    let polygon = polygon::with_own_docks(room).filter(|_| may_have_docks);
+    let polygon = polygon.unwrap_or_else(|| polygon::with_shared_dock(room));
+    complete(scene, frame, beside, (rows, Areas::default()), polygon)
+}
+
+/// Lays out the nodes of a partitioned network above their shared dock: as one ring in each band, or
+/// without bands as one ring in which no two nodes are level, so that walls fit between them.
+fn in_sides(
     scene: &Scene,
     frame: Frame,
     beside: Beside,
     (rows, areas): (Rows, Areas),
-    radius: i32,
+    (radius, dock): (i32, Dock),
 ) -> Layout {
-    let (size, network) = (scene.nodes.len(), rows.table.network);
-    let long_names = scene.nodes.iter().filter(|it| node::is_long(&it.name, 200));
-    let half_name = long_names.map(|it| 40 * letters(&it.name)).max().unwrap_or_default();
-    let name = if half_name > 0 { NAME } else { 0 };
+    let size = scene.nodes.len();
+    let network = Bounds { bottom: dock.ceiling(), ..rows.table.network };
+    let (half_name, name) = long_name(scene);
     let in_side = areas != Areas::default();
     let area = |node| areas.network_of(node).unwrap_or(network);
     let rank = |node| areas.rank(node).unwrap_or((node, size));
@@ -104,6 +142,21 @@ fn rings(
         let x = span.left + excess / 2 + (width - excess) * x / 1_000;
         Point::new(x, span.top + height * y / 1_000)
     };
+    let places = (0..size).map(place).collect();
+    let polygon = Polygon { places, radius, docks: Docks::Shared(dock) };
+    complete(scene, frame, beside, (rows, areas), polygon)
+}
+
+/// Adds the links to the places of the nodes.
+fn complete(
+    scene: &Scene,
+    frame: Frame,
+    beside: Beside,
+    (rows, areas): (Rows, Areas),
+    Polygon { places, radius, docks }: Polygon,
+) -> Layout {
+    let size = places.len();
+    let network = rows.table.network;
     let whole = Bounds { right: tenths(frame.width), bottom: tenths(frame.height), ..network };
     let (right, below) =
         (Bounds { left: network.right, ..whole }, Bounds { top: network.bottom, ..whole });
@@ -112,7 +165,7 @@ fn rings(
     Layout {
         frame,
         beside,
-        places: (0..size).map(place).collect(),
+        places,
         radius,
         links,
         rows,
@@ -124,6 +177,7 @@ fn rings(
         without_figure: NodeSet::EMPTY,
         partition: areas,
         clients: Vec::new(),
+        docks,
     }
 }
 
@@ -179,7 +233,7 @@ fn position(rank: usize, size: usize, in_side: bool) -> (i32, i32) {
 }
 
 /// The distance from the upright axis of a ring of radius 1000 to its line, so far above or below its middle.
-pub(super) fn half_chord(height: i32) -> i32 {
+fn half_chord(height: i32) -> i32 {
     f64::from(1_000_000 - height * height).sqrt() as i32
 }
 

@@ -5,7 +5,7 @@ mod columns;
 mod conflict;
 mod counted;
 mod entry;
-mod pointers;
+pub(super) mod pointers;
 
 pub(super) use entry::{glow, memory_tag, struck_key};
 
@@ -51,7 +51,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all.extend(values::shapes(scene, seen.before, layout, right));
     let stop = logs.stop();
     all.extend((0..scene.nodes.len()).map(|place| logs.row(place, stop)));
-    all.extend(key::of_cluster(scene, layout, &all));
+    all.extend(key::of_cluster(scene, layout));
     all
 }
 

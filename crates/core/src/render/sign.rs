@@ -43,6 +43,13 @@ pub(crate) fn shape(key: &str, sign: Sign, hue: &str, at: Point, radius: i32) ->
     Shape::new(key, format!("tallied {} {hue}", sign.class()), at, Form::Group { parts })
 }
 
+/// The letter that stands for a node in its signature. Numbered names, such as S1 and S2, differ only
+/// at their end.
+pub(super) fn initial(name: &str) -> String {
+    let digit = name.chars().next_back().filter(char::is_ascii_digit);
+    digit.or(name.chars().next()).into_iter().collect()
+}
+
 /// The width of a signature, including the gap after it.
 pub(super) const SIGNATURE: i32 = 185;
 
@@ -52,13 +59,12 @@ pub(super) fn signatures(scene: &Scene, signers: NodeSet, places: usize) -> Vec<
     let signature = |place: usize| {
         let mut parts =
             vec![Shape::new("disc", "disc", Point::default(), Form::Circle { radius: Length(85) })];
-        // Numbered names, such as S1 and S2, differ only at their end.
-        let initial = names.next().and_then(|name| {
-            name.chars().next_back().filter(char::is_ascii_digit).or(name.chars().next())
-        });
-        parts.extend(initial.map(|it| {
-            Shape::text("initial", "", Point::new(0, 42), Anchor::Middle, it.to_string())
-        }));
+        let initial = names.next().map(|name| initial(name));
+        parts.extend(
+            initial
+                .as_ref()
+                .map(|it| Shape::text("initial", "", Point::new(0, 42), Anchor::Middle, it)),
+        );
         let class = if initial.is_some() { "signature" } else { "signature unsigned" };
         let at = Point::new(85 + SIGNATURE * place as i32, 0);
         Shape::new(format!("signature{place}"), class, at, Form::Group { parts })

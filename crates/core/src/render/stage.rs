@@ -6,13 +6,13 @@ mod fetched;
 pub use fetched::beside_console;
 pub use fetched::{default_server, fetch};
 
-use super::layout::{Beside, Bounds, Layout};
+use super::layout::{Beside, Layout};
 use super::members::MEMBERS;
-use super::message::{Board, Flights};
+use super::message::{self, Flights};
 use super::ring::RING;
 use super::target::Target;
 use super::timeline::Lane;
-use super::{Form, Frame, Point, Shape, figures, links};
+use super::{Frame, Shape, consequences, figures, links};
 use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::profile::Picture;
@@ -86,72 +86,53 @@ impl Stage {
         let layout = (self.layout)(scene, look.frame, look.beside);
         let mut all = (self.beside)(scene, &layout, seen);
         let selected = seen.selected.and_then(Target::message);
-        let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
-        let flights =
-            Flights { trips: &Trip::at_rest(scene, look.clock), selected, shows_cards: true };
-        all.extend(compose(scene, &layout, look, (&mut Board::default(), flights), (&all, &marks)));
+        let trips = Trip::at_rest(scene, look.clock);
+        let flights = Flights { selected, ..Flights::new(&trips) };
+        all.extend(frame(scene, &layout, look, flights, &all));
         all
     }
 
     /// The nodes, the links and the messages.
     pub fn shapes(&self, scene: &Scene, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let flights =
-            Flights { trips: &Trip::at_rest(scene, look.clock), selected: None, shows_cards: true };
-        compose(scene, &layout, look, (&mut Board::default(), flights), (&[], &|_| Vec::new()))
-    }
-
-    /// One frame of a moving picture: the nodes, the links, the messages, and the marks of consequences, which keep off
-    /// the shapes `beside` them. The board carries the places of the messages from frame to frame.
-    #[doc(hidden)]
-    pub fn frame(
-        &self,
-        scene: &Scene,
-        look: StageParams,
-        board: &mut Board,
-        flights: Flights,
-        beside: &[Shape],
-    ) -> Vec<Shape> {
-        let layout = (self.layout)(scene, look.frame, look.beside);
-        let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
-        compose(scene, &layout, look, (board, flights), (beside, &marks))
+        let trips = Trip::at_rest(scene, look.clock);
+        let flights = Flights::new(&trips);
+        compose(scene, &layout, look, flights, None)
     }
 }
 
-/// Draws the marks of consequences, given the shapes that they must keep off.
-type PlaceMarks<'a> = &'a dyn Fn(&[&Shape]) -> Vec<Shape>;
+/// One frame of a moving picture: the nodes, the links, the messages, and the marks of consequences,
+/// which keep off the shapes `beside` them.
+#[doc(hidden)]
+pub fn frame(
+    scene: &Scene,
+    layout: &Layout,
+    look: StageParams,
+    flights: Flights,
+    beside: &[Shape],
+) -> Vec<Shape> {
+    compose(scene, layout, look, flights, Some(beside))
+}
 
-/// Stacks the layers. The marks are placed before the messages, which would otherwise push them around.
+/// Stacks the layers. The marks of consequences are drawn only if the shapes `beside` are known.
 fn compose(
     scene: &Scene,
     layout: &Layout,
     look: StageParams,
-    (board, flights): (&mut Board, Flights),
-    (beside, place_marks): (&[Shape], PlaceMarks),
+    flights: Flights,
+    beside: Option<&[Shape]>,
 ) -> Vec<Shape> {
-    let (mut all, figures) = (links::shapes(scene, layout), figures::shapes(scene, layout, look));
-    let marks = match scene.consequences.marks.is_empty() {
-        true => Vec::new(),
-        false => place_marks(&beside.iter().chain(&all).chain(&figures).collect::<Vec<_>>()),
-    };
-    let mut obstacles = figures::obstacles(scene, layout);
-    add_rectangles(&marks, Point::default(), &mut obstacles);
-    let (trails, cards) = board.draw(scene, layout, flights, obstacles);
-    [trails, figures, marks, cards].into_iter().for_each(|layer| all.extend(layer));
-    all
-}
+    let mut all = links::shapes(scene, layout);
+    let figures = figures::shapes(scene, layout, look);
+    let beside = beside.filter(|_| !scene.consequences.marks.is_empty());
+    let marks = beside.map_or_else(Vec::new, |beside| {
+        let fixed: Vec<&Shape> = beside.iter().chain(&all).chain(&figures).collect();
+        consequences::marks(scene, layout, &fixed)
+    });
 
-fn add_rectangles(shapes: &[Shape], origin: Point, found: &mut Vec<Bounds>) {
-    for shape in shapes {
-        let (left, top) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
-        match &shape.form {
-            Form::Group { parts } => add_rectangles(parts, Point::new(left, top), found),
-            Form::Rect { width, height, .. } => {
-                found.push(Bounds { left, top, right: left + width.0, bottom: top + height.0 });
-            }
-            _ => {}
-        }
-    }
+    let message::Layers { trails, cards, tokens } = message::draw(scene, layout, flights);
+    all.extend([trails, cards, figures, marks, tokens].into_iter().flatten());
+    all
 }
 
 /// Makes the Tab key stop at the selected target, if it is on the stage; otherwise at the selected node.

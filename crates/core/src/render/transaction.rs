@@ -5,8 +5,9 @@ mod table;
 mod waits;
 
 use super::area::Area;
+use super::docks::{Dock, Docks};
 use super::key::{Key, SWATCH, Sample};
-use super::layout::{Beside, Layout, count};
+use super::layout::{Beside, Bounds, Layout, count};
 use super::node::latest_view;
 use super::ring::RING;
 use super::sign::{self, PADLOCK, Sign};
@@ -55,7 +56,10 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 
 /// Puts the coordinator on the left and the participants on the right, each on a curve so that no link passes behind a node.
 fn face_each_other(scene: &Scene, layout: &mut Layout) {
-    let network = layout.rows.table.network;
+    let dock = Dock::under(layout.rows.table.network);
+    let network = Bounds { bottom: dock.ceiling(), ..layout.rows.table.network };
+    layout.docks = Docks::Shared(dock);
+
     let (left, right): (Vec<usize>, Vec<usize>) =
         (0..scene.nodes.len()).partition(|node| scene.coordinates(&scene.nodes[*node]));
     let (width, height) =

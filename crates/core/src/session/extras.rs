@@ -6,6 +6,7 @@ use super::scene::{NodeScene, Scene};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::protocol::timers::TimerKind;
 use crate::protocols::quorum::majority;
 use crate::sim::history::Palette;
 use crate::sim::local::Local;
@@ -57,6 +58,9 @@ pub struct Extras {
     /// The colors of the run's terms, epochs or ballots.
     #[doc(hidden)]
     pub palette: Palette,
+    /// The purposes of the protocol's timers, whether they are set or not.
+    #[doc(hidden)]
+    pub timer_kinds: Vec<TimerKind>,
 }
 
 /// The details that a picture leaves out.
@@ -133,7 +137,9 @@ impl Extras {
             Local::Loss(from, to, 1..) => Some((from.index(), to.index())),
             _ => None,
         });
-        Extras { counts, rivals, decided, lossy: lossy.collect(), ..Extras::default() }
+        let timers = 0..world.protocol().timer_count();
+        let timer_kinds = timers.map(|timer| world.timer_kind(timer)).collect();
+        Extras { counts, rivals, decided, lossy: lossy.collect(), timer_kinds, ..Extras::default() }
     }
 
     /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may

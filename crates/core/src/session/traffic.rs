@@ -166,6 +166,7 @@ impl Traffic {
             let mut trip = Trip::new(message, is_routine);
             trip.is_docked = docks && packet.sent_in == world.steps() && !world.network_manual();
             trip.follow(Some(packet), world, (false, false));
+            trip.join_replies(&self.trips);
             if is_routine {
                 trip.share_link(&self.trips, is_healthy);
             } else if !seems_routine {

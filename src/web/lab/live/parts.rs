@@ -17,6 +17,7 @@ use crate::web::widgets::svg::Picture;
 use crate::web::widgets::transport::{Speeds, play_button, transport};
 use quorarium_core::language::tr;
 use quorarium_core::link::View;
+use quorarium_core::render::target::Target;
 use quorarium_core::render::{Shape, stage};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -97,13 +98,16 @@ impl LabParts<'_> {
         }
     }
 
-    /// The button that drops the message under the pointer. It travels along with the message's card.
+    /// The button that drops the message under the pointer during playback. It travels along with the token.
     fn drop_button(&self) -> Option<Html> {
-        let (number, card) =
-            self.state.playback.hovered_card().filter(|_| !self.state.is_recording())?;
-        // It overlaps the lower edge of the card, so that the pointer can reach it without leaving the message. It is an SVG
+        let playback = &self.state.playback;
+        let number =
+            playback.hovered.filter(|_| playback.is_playing && !self.state.is_recording())?;
+        let token = self.lab.drawing.place(Target::Message(number))?;
+
+        // It overlaps the lower edge of the token, so that the pointer can reach it without leaving the message. It is an SVG
         // element because the page's security policy forbids inline styles.
-        let at = format!("translate({} {})", (card.left + card.right) / 20, card.bottom / 10 - 6);
+        let at = format!("translate({} {})", token.x.0 / 10, token.y.0 / 10 + 9);
         Some(html! {
             <svg class="drop-message">
                 <g role="button" transform={at} data-do={format!("do drop #{number}")}>

@@ -86,9 +86,7 @@ fn press(lab: &LabState, target: Target) -> Option<UiAction> {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),
         _ if lab.view_options.is_about(target) => Some(UiAction::Close),
-        Target::Message(number) if lab.playback.is_stack(number) => {
-            Some(UiAction::Sheet(Sheet::Messages))
-        }
+        Target::Message(number) if lab.is_stack(number) => Some(UiAction::Sheet(Sheet::Messages)),
         // A reader who clicks the kubectl terminal wants to type a command.
         Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) => {
             Some(UiAction::OpenRequest(place))

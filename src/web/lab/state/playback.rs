@@ -8,8 +8,7 @@ use crate::web::crash;
 use crate::web::pace::{Advance, Pace, STILL_MS, Speed};
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::layout::Bounds;
-use quorarium_core::render::message::{Board, Flights};
+use quorarium_core::render::message::Flights;
 use quorarium_core::session::scene::Scene;
 use quorarium_core::session::traffic::{Tempo, Traffic};
 use quorarium_core::session::watching;
@@ -49,7 +48,6 @@ pub struct Playback {
     /// The node at whose next message playback pauses.
     pub(super) liar: Option<Liar>,
     traffic: Traffic,
-    board: Board,
     captions: Captions,
     /// True on the way to a question, whose answer a caption could give away.
     pub(crate) hides_captions: bool,
@@ -79,7 +77,6 @@ impl Playback {
             is_idle: false,
             liar: None,
             traffic: Traffic::default(),
-            board: Board::default(),
             captions: Captions::default(),
             hides_captions: false,
             hovered: None,
@@ -153,31 +150,27 @@ impl Playback {
         self.is_running().then(|| if self.hides_captions { "" } else { self.captions.shown() })
     }
 
-    /// The messages on the stage, and the board that keeps their places.
-    pub fn flights(&mut self, run: &LabRun, selected: Option<u64>) -> (&mut Board, Flights<'_>) {
+    /// The messages on the stage, brought up to date with the run.
+    pub fn flights(&mut self, run: &LabRun, selected: Option<u64>) -> Flights<'_> {
         if self.transition.is_none() {
             self.follow(run);
         }
-        let shows_cards = !self.is_playing || self.reduced_motion || self.tempo().shows_cards();
-        (&mut self.board, Flights { trips: self.traffic.trips(), selected, shows_cards })
+        self.drawn(selected)
     }
 
-    /// True if this message shares its card with others.
-    pub fn is_stack(&self, message: u64) -> bool {
-        self.board.card_of(message).is_some_and(|(_, messages)| messages > 1)
-    }
-
-    /// The message under the pointer during playback, and the bounds of its card.
-    pub fn hovered_card(&self) -> Option<(u64, Bounds)> {
-        let message = self.hovered.filter(|_| self.is_playing)?;
-        Some((message, self.board.card_of(message)?.0))
+    /// The messages as they were last drawn.
+    pub fn drawn(&self, selected: Option<u64>) -> Flights<'_> {
+        Flights {
+            trips: self.traffic.trips(),
+            selected,
+            hovered: self.hovered,
+            shows_tokens: !self.is_playing || self.reduced_motion || self.tempo().shows_cards(),
+        }
     }
 
     /// Brings the messages up to date with the run.
     fn follow(&mut self, run: &LabRun) {
-        if self.traffic.follow(run.session()) && self.reduced_motion {
-            self.board = Board::default();
-        }
+        self.traffic.follow(run.session());
         match self.is_running() {
             true if self.reduced_motion => self.traffic.stand_still(),
             true => {}
@@ -237,7 +230,6 @@ impl Playback {
 
     /// Puts the messages where a still picture shows them.
     fn place_messages(&mut self, run: &LabRun) {
-        self.board = Board::default();
         self.traffic.clear();
         self.traffic.follow(run.session());
         self.traffic.pause();
@@ -502,7 +494,6 @@ impl Playback {
                 break;
             }
         }
-        self.board = Board::default();
     }
 }
 

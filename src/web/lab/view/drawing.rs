@@ -7,7 +7,7 @@ use super::turns::{Part, Turns};
 use crate::web::lab::state::LabState;
 use quorarium_core::link::View;
 use quorarium_core::render::emphasis::Emphasis;
-use quorarium_core::render::layout::Beside;
+use quorarium_core::render::layout::{Beside, Layout};
 use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Seen, StageParams};
 use quorarium_core::render::target::Target;
@@ -154,20 +154,20 @@ impl Drawing {
         emphasis.has_outlines = state.view_options.shows_quorums;
         let (stage, (scene, clock)) = (state.stage(), state.on_stage());
         let scene = &self.emphasize(scene, emphasis);
+        let layout = (stage.layout)(scene, self.frame, kind);
         if let Some(look) = look {
-            let layout = (stage.layout)(scene, self.frame, kind);
             (look.prepare)(&mut self.views, state, self.frame, &layout);
         }
         if self.turns.is_due(Part::Timeline) {
             self.views.draw(state);
         }
-        self.draw_beside(state, scene, kind, (emphasis, highlights));
+        self.draw_beside(state, scene, (kind, &layout), (emphasis, highlights));
         let options = &state.view_options;
         let selected = options.selected_node();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let message = options.selected.and_then(Target::message);
-        let (board, flights) = state.playback.flights(&state.run, message);
-        let mut shapes = stage.frame(scene, params, board, flights, &self.beside);
+        let flights = state.playback.flights(&state.run, message);
+        let mut shapes = stage::frame(scene, &layout, params, flights, &self.beside);
         let other =
             options.selected.filter(|it| matches!(it, Target::Link(..) | Target::Client(_)));
         selection::mark(&mut shapes, other.as_slice(), Mark::Selected);
@@ -186,7 +186,7 @@ impl Drawing {
         &mut self,
         state: &LabState,
         scene: &Rc<Scene>,
-        kind: Beside,
+        (kind, layout): (Beside, &Layout),
         (emphasis, highlights): (&Emphasis, &Highlights),
     ) {
         let key =
@@ -200,7 +200,7 @@ impl Drawing {
         let before = before.filter(|before| before.step + 1 == scene.step);
         let before = before.map(|before| emphasized(before, emphasis));
         let (stage, seen) = (state.stage(), Seen { selected: key.2, before: before.as_deref() });
-        let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
+        let mut beside = (stage.beside)(scene, layout, seen);
         highlights.apply(&mut beside);
         self.beside = Rc::new(beside);
         self.beside_of = Some(key);

@@ -91,14 +91,15 @@ impl Areas {
     }
 
     /// Lays out the sides of a ring as bands, one above the other, which leave the tally in its place.
-    /// A band has the rows of its nodes too, unless they are stacked below the network. Returns `None`
-    /// if the frame is too low.
+    /// A band has the rows of its nodes too, unless they are stacked below the network. The bands end
+    /// above `floor`. Returns `None` if that is too low.
     pub(crate) fn bands(
         sides: &[Side],
         mut rows: Rows,
         frame: Frame,
         beside: Beside,
         has_rivals: bool,
+        floor: i32,
     ) -> Option<(Rows, Areas)> {
         let (network, is_stacked) = (rows.table.network, rows.table.is_stacked);
         let labels = match rows.table.tally {
@@ -115,7 +116,7 @@ impl Areas {
         let (bands, size) = (count(sides.len()), sides.iter().map(|it| count(it.nodes.len())));
         let fixed = 2 * MARGIN + indexes + wall * (bands - 1) + (title + 2 * padding) * bands;
         let size: i32 = size.sum();
-        let pitch_below = |top: i32| ((network.bottom - top - fixed) / size).min(table::PITCH);
+        let pitch_below = |top: i32| ((floor - top - fixed) / size).min(table::PITCH);
 
         let tally = rows.table.tally_area;
         let has_line = rows.table.tally == Tally::Above && beside == Beside::All && !is_stacked;

@@ -119,10 +119,10 @@ fn no_crash_or_restart_changes_a_solid_cell() {
 fn a_commit_fills_every_copy_but_underlines_only_the_leaders() {
     let written = "cluster raft 3; set no-op off; timeout A; run 20ms; request x=1";
     let before = beside(&session(written).scene());
-    assert!(before.get("cell-0-1").unwrap().has_class("hol") && before.count("known") == 0);
+    // The key has one such line as its sample.
+    assert!(before.get("cell-0-1").unwrap().has_class("hol") && before.count("known") == 1);
     let after = beside(&session(&format!("{written}; run until A.commitIndex = 1")).scene());
     assert!(["cell-0-1", "cell-1-1"].iter().all(|key| after.get(key).unwrap().has_class("ok")));
-    // The other line is the sample in the key.
     assert_eq!(after.count("known"), 2);
 }
 
@@ -181,7 +181,6 @@ fn a_split_vote_has_a_column_and_arrows_for_each_candidate() {
         assert_eq!(drawn.signs(), ["yes", "yes", "no", "yes", "yes"]);
         assert_eq!(drawn.count("vote"), 2);
     }
-    assert!(Drawn::of(&scene, LAB).text().contains("C voted for A|D voted for E|"));
     let decided = session(&format!("{SPLIT}; restart B; timeout A; settle; crash A")).scene();
     assert_eq!(Drawn::of(&decided, LAB).count("vote"), 0);
 }
@@ -291,16 +290,14 @@ fn nodes_and_clients_keep_apart_and_inside_the_network() {
 }
 
 #[test]
-fn the_key_lists_only_the_looks_in_view() {
+fn the_key_depends_only_on_the_protocol() {
     let key = |lines: &str| {
         let drawn = Drawn::of(&session(lines).scene(), EMBED);
         drawn.0.iter().find(|it| it.class == "looks").unwrap().label.clone().unwrap().text
     };
-    assert_eq!(key("cluster raft 3"), "Key to the picture: election timer");
-    assert_eq!(
-        key("cluster raft 3; WRITTEN; crash B"),
-        "Key to the picture: committed; crashed, kept on disk; election timer; counted"
-    );
+    assert!(key("cluster raft 3").contains("committed; not committed; leader's matchIndex"));
+    assert_eq!(key("cluster raft 3; WRITTEN; crash B"), key("cluster raft 3"));
+    assert!(key("cluster pbft 4").contains("timeout; PrePrepare; Prepare; Commit; lie"));
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn time_moves_messages_and_timers_and_nothing_else() {
     };
     let (before, after) = (at(0), at(90));
     for shape in &after {
-        let moves = ["message-", "trail-", "timer-", "caption-"];
+        let moves = ["message-", "card-", "trail-", "timer-", "caption-"];
         let may_move = moves.iter().any(|kind| shape.key.starts_with(kind));
         assert!(may_move || before.contains(shape), "{} moved", shape.key);
     }

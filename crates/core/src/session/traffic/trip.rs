@@ -3,7 +3,7 @@
 //! Times are in real microseconds at normal speed.
 
 use crate::protocol::time::Micros;
-use crate::session::scene::{MessageScene, Scene, message_scene};
+use crate::session::scene::{MessageEnd, MessageScene, Scene, message_scene};
 use crate::session::watching::{ARRIVAL_MS, COUNTED_ARRIVAL_MS, TRAVEL_MS};
 use crate::sim::network::Packet;
 use crate::sim::world::World;
@@ -35,12 +35,14 @@ enum Fate {
 pub struct Trip {
     /// The message.
     pub message: MessageScene,
+    /// The sender of the first of several identical replies, in whose dock their card stays.
+    pub(crate) first_sender: MessageEnd,
     progress: u64,
     /// How long the message waits before it departs.
     pub(super) wait: u64,
     fate: Fate,
     /// True if a key moment has sent it, and it stays with its sender until the hold ends.
-    pub(super) is_docked: bool,
+    pub(crate) is_docked: bool,
     /// True if its arrival changes the tally.
     pub(super) is_counted: bool,
     /// True if it only keeps the cluster alive, and changes nothing.
@@ -56,6 +58,7 @@ pub struct Trip {
 impl Trip {
     pub(super) fn new(message: MessageScene, is_routine: bool) -> Trip {
         Trip {
+            first_sender: message.from.clone(),
             message,
             progress: 0,
             wait: 0,
@@ -78,7 +81,9 @@ impl Trip {
             let done = u128::from(clock.saturating_sub(message.sent).0).min(whole);
             let progress =
                 if is_moving { (done * u128::from(WHOLE) / whole) as u64 } else { WAITING };
-            Trip { progress, has_started: true, ..Trip::new(message.clone(), false) }
+            let is_next = scene.moment.as_ref().is_some_and(|it| it.next.contains(&message.number));
+            let is_docked = is_next && !is_moving && !scene.network_manual;
+            Trip { progress, is_docked, has_started: true, ..Trip::new(message.clone(), false) }
         };
         scene.messages.iter().map(at_rest).collect()
     }
@@ -91,11 +96,6 @@ impl Trip {
     /// True if it is drawn now. Otherwise it has not left yet, or is left out.
     pub fn is_drawn(&self) -> bool {
         self.wait == 0 && !self.is_hidden && !self.is_docked
-    }
-
-    /// True if it is drawn now, or is about to leave.
-    pub(crate) fn takes_room(&self) -> bool {
-        !self.is_hidden
     }
 
     /// True if the message is in flight in the simulation too.
@@ -122,13 +122,25 @@ impl Trip {
     }
 
     /// True if the other message has the same sender and receiver.
-    pub(crate) fn has_link_of(&self, other: &Trip) -> bool {
+    pub(super) fn has_link_of(&self, other: &Trip) -> bool {
         (&self.message.from, &self.message.to) == (&other.message.from, &other.message.to)
     }
 
     /// True if the other message travels on the same link in the opposite direction.
-    pub(crate) fn is_opposite_to(&self, other: &Trip) -> bool {
+    fn is_opposite_to(&self, other: &Trip) -> bool {
         (&self.message.from, &self.message.to) == (&other.message.to, &other.message.from)
+    }
+
+    /// Lets a reply share the card of the identical replies that are already on the screen.
+    pub(super) fn join_replies(&mut self, others: &[Trip]) {
+        let own = &self.message;
+        let is_copy = |other: &&Trip| {
+            let it = &other.message;
+            own.is_reply && (&it.to, it.epoch, &it.card) == (&own.to, own.epoch, &own.card)
+        };
+        if let Some(copy) = others.iter().rfind(is_copy) {
+            self.first_sender = copy.first_sender.clone();
+        }
     }
 
     /// Updates the trip from its packet, or records its end if the packet is gone. The flags are true if it was the next

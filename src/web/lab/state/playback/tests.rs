@@ -74,7 +74,7 @@ impl Viewer {
         lab.tick(clock);
         assert!(lab.playback.clock >= before, "the clock runs backward");
         self.at += FRAME_MS;
-        for trip in lab.playback.flights(&lab.run, None).1.trips.iter().filter(|it| it.is_drawn()) {
+        for trip in lab.playback.flights(&lab.run, None).trips.iter().filter(|it| it.is_drawn()) {
             let seen = (trip.message.kind, clock, clock);
             self.messages.entry(trip.message.number).or_insert(seen).2 = self.at;
         }
@@ -269,7 +269,7 @@ fn with_reduced_motion_one_wave_stands_at_its_waiting_places() {
     for _ in 0..3 {
         viewer.watch(0.8);
         let lab = &mut viewer.lab;
-        let trips = lab.playback.flights(&lab.run, None).1.trips;
+        let trips = lab.playback.flights(&lab.run, None).trips;
         assert!(trips.iter().filter(|it| it.is_drawn()).all(|trip| trip.progress() == 750));
         waves.push(trips.last().map(|trip| trip.message.kind));
         viewer.watch(0.8);
@@ -284,7 +284,7 @@ fn a_pause_shows_exactly_the_messages_in_flight() {
         viewer.watch(0.15);
         viewer.lab.apply(UiAction::TogglePlay);
         let lab = &mut viewer.lab;
-        let trips = lab.playback.flights(&lab.run, None).1.trips;
+        let trips = lab.playback.flights(&lab.run, None).trips;
         let next = lab.run.shown.scene.moment.as_ref().map_or(&[][..], |it| &it.next);
         let shown = trips.iter().filter(|it| it.is_drawn() || next.contains(&it.message.number));
         let drawn: Vec<u64> = shown.map(|it| it.message.number).collect();
@@ -317,7 +317,7 @@ fn another_branch_shows_its_own_messages() {
     for (statement, sender) in [("timeout B", 1), ("switch main", 0)] {
         lab.apply(UiAction::Statement(statement.to_string()));
         assert_eq!(lab.refusal, "");
-        let trips = lab.playback.flights(&lab.run, None).1.trips;
+        let trips = lab.playback.flights(&lab.run, None).trips;
         let senders: Vec<_> = trips.iter().map(|trip| &trip.message.from).collect();
         assert_eq!(senders, [&MessageEnd::Node(sender); 2], "{statement}");
     }

@@ -38,16 +38,16 @@ fn a_tally_awaits_no_reply_from_a_node_that_is_still_writing() {
 
 #[test]
 fn a_one_way_link_has_an_arrow_in_the_direction_that_works() {
-    // A stands above C, and the path of an arrow starts at its tail.
-    for (cut, points_up) in [("A->C", true), ("C->A", false)] {
-        let drawn = drawn(&format!("cluster raft 3; cut {cut}"), LAB);
-        let Form::Group { parts } = &drawn.get("cut-0-2").unwrap().form else { panic!("{cut}") };
+    // A stands above D, and the path of an arrow starts at its tail.
+    for (cut, points_up) in [("A->D", true), ("D->A", false)] {
+        let drawn = drawn(&format!("cluster raft 4; cut {cut}"), LAB);
+        let Form::Group { parts } = &drawn.get("cut-0-3").unwrap().form else { panic!("{cut}") };
         let Form::Path { data } = &parts[1].form else { panic!("{cut}") };
         assert!(data.starts_with(if points_up { "M0 6L0 -6" } else { "M0 -6L0 6" }), "{data}");
-        assert!(drawn.text().contains("one-way link|") && !drawn.text().contains("cut link|"));
+        assert!(drawn.text().contains("one-way link|"));
     }
-    let both = drawn("cluster raft 3; cut A-C", LAB).text();
-    assert!(both.contains("cut link|") && !both.contains("one-way link|"));
+    let both = drawn("cluster raft 3; cut A-C", LAB);
+    assert!(both.get("cut-0-2").is_some() && !both.text().contains("one-way link|"));
 }
 
 #[test]

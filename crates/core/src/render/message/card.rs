@@ -1,0 +1,206 @@
+//! Chooses the messages that get a card, and draws each card in its dock. A card explains a token:
+//! it has a copy of the token, a name and one line.
+
+use super::token::{Face, GLOW};
+use super::{Rank, Shown, words};
+use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::sort::sort_by_number;
+use crate::render::docks::{self, Dock};
+use crate::render::layout::{Beside, Bounds, Layout};
+use crate::render::node::shortened;
+use crate::render::target::Target;
+use crate::render::{Anchor, Form, Point, Shape};
+use crate::session::scene::{MessageEnd, Scene};
+
+/// The most cards in a picture.
+const CARDS_MAX: usize = 4;
+
+/// The space between the edge of a card, its token and its words.
+const PADDING: i32 = 70;
+
+/// The most senders that a card names.
+const SENDERS_MAX: usize = 3;
+
+/// The messages that a card about `shown` covers, starting with that message: the copies of its
+/// broadcast, or the replies that say the same to the same node.
+pub(super) fn copies<'a>(messages: &'a [Shown<'a>], shown: &'a Shown<'a>) -> Vec<&'a Shown<'a>> {
+    let own = shown.message;
+    let is_copy = |other: &&Shown| {
+        let it = other.message;
+        let is_same_round = own.is_reply && own.to == it.to && !shown.is_docked();
+        it.number != own.number
+            && (own.from == it.from || is_same_round)
+            && other.is_docked() == shown.is_docked()
+            && !(own.is_changed || it.is_changed)
+            && (own.kind, own.epoch, &own.card) == (it.kind, it.epoch, &it.card)
+    };
+    std::iter::once(shown).chain(messages.iter().filter(is_copy)).collect()
+}
+
+/// Draws the cards. Also returns the numbers of the messages that they cover.
+pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
+    // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
+    let is_calm = messages.iter().all(|it| it.is_dot);
+    let is_worth_a_card =
+        |it: &&Shown| it.rank != Rank::Heartbeat || (is_calm && !it.message.is_reply);
+    let mut candidates: Vec<&Shown> = messages.iter().filter(is_worth_a_card).collect();
+    sort_by_number(&mut candidates, |it| it.order());
+
+    let most = if layout.beside == Beside::Writes { 1 } else { CARDS_MAX };
+    let mut taken = Vec::new();
+    let mut covered = Vec::new();
+    let mut cards = Vec::new();
+    for shown in candidates {
+        let Some(dock) = docks::of(layout, shown.dock_owner()) else { continue };
+        if taken.contains(&dock) || covered.contains(&shown.message.number) {
+            continue;
+        }
+
+        let copies = copies(messages, shown);
+        covered.extend(copies.iter().map(|it| it.message.number));
+        cards.push(card(scene, dock, &copies));
+        taken.push(dock);
+        if cards.len() == most {
+            break;
+        }
+    }
+    (cards, covered)
+}
+
+/// The heading of a card, given the name of its message.
+fn title(scene: &Scene, dock: Dock, copies: &[&Shown], name: &str) -> String {
+    let message = copies[0].message;
+    let name = match message.is_changed {
+        true => tr!("{name} to {to}", name, to = scene.name_of(&message.to)),
+        false => name.to_string(),
+    };
+
+    // Without a tail that points at its sender, the card has to name it.
+    let named = if copies[0].rank <= Rank::Deciding { &copies[..1] } else { copies };
+    let node = |it: &&Shown| match it.message.from {
+        MessageEnd::Node(index) => Some(NodeId(index as u8)),
+        MessageEnd::Client(_) => None,
+    };
+    let nodes: NodeSet = named.iter().filter_map(node).collect();
+    let senders = match nodes.len() {
+        0 => scene.name_of(&message.from).to_string(),
+        1..=SENDERS_MAX => scene.spelled(nodes).replace(' ', ", "),
+        count => tr!("{count} nodes", count),
+    };
+
+    match (dock.tip, copies[0].is_docked()) {
+        (Some(_), false) => name,
+        (Some(_), true) => tr!("Next: {name}", name),
+        (None, false) => format!("{senders}: {name}"),
+        (None, true) => tr!("{senders} next: {name}", senders, name),
+    }
+}
+
+/// Draws the card of these messages.
+fn card(scene: &Scene, dock: Dock, copies: &[&Shown]) -> Shape {
+    let shown = copies[0];
+    let message = shown.message;
+    let face = Face::of(scene, shown);
+    let indent = face.size.0 + 2 * PADDING;
+    let room = dock.room.right - dock.room.left - indent - PADDING;
+
+    let title = Some(title(scene, dock, copies, &message.card.name))
+        .filter(|title| width(title, TITLE) <= room)
+        .unwrap_or_else(|| {
+            fitted(&title(scene, dock, copies, &message.card.short_name), TITLE, room)
+        });
+    let title_width = width(&title, TITLE);
+    let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
+    let line = fitted(&words::line(scene, message), LINE, room - line_start);
+    let needed = indent + title_width.max(line_start + width(&line, LINE)) + PADDING;
+
+    let bounds = dock.card(needed);
+    let left = bounds.left + indent;
+    let rise = if dock.is_low() || line.is_empty() { 0 } else { 80 };
+    let mut parts = Vec::new();
+    if shown.rank == Rank::Deciding {
+        parts.push(rectangle("decides", bounds, GLOW - 10));
+    }
+    parts.push(rectangle("bx", bounds, 0));
+    parts.extend(dock.tip.map(|tip| tail(bounds, tip)));
+
+    let middle = (bounds.top + bounds.bottom) / 2;
+    let hue = scene.hue(message.epoch);
+    parts.push(face.copy(&hue, Point::new(left - indent / 2, middle)));
+    parts.push(Shape::text(
+        "title",
+        "ht",
+        Point::new(left, middle + 46 - rise),
+        Anchor::Start,
+        title,
+    ));
+    if !line.is_empty() {
+        let at = Point::new(left + line_start, middle + 46 + rise);
+        parts.push(Shape::text("line", "detail", at, Anchor::Start, line));
+    }
+
+    // The parts are relative to the dock, so that the Drop button and a drag find the card there.
+    let center = Point::new(dock.middle, middle);
+    for part in &mut parts {
+        part.at = Point::new(part.at.x.0 - center.x.0, part.at.y.0 - center.y.0);
+    }
+
+    let class = format!("docked {hue}{}", if message.is_changed { " lie" } else { "" });
+    let key = format!("card-{}-{}", center.x.0, center.y.0);
+    let mut shape = Shape::new(key, class, center, Form::Group { parts });
+    if !shown.is_docked() {
+        return shape;
+    }
+
+    // These messages have no tokens yet, so the reader points at their card instead.
+    shape.key = Target::Message(message.number).to_string();
+    shape.class += " cap";
+    let words = words::describe(scene, &shape, copies);
+    shape.labelled("button", words)
+}
+
+fn rectangle(class: &str, Bounds { left, top, right, bottom }: Bounds, margin: i32) -> Shape {
+    let form = Form::rect(right - left + 2 * margin, bottom - top + 2 * margin, 80 + margin);
+    Shape::new(class, class, Point::new(left - margin, top - margin), form)
+}
+
+/// The tail that leads from the edge of a card to a point next to its sender.
+fn tail(card: Bounds, tip: Point) -> Shape {
+    const HALF: i32 = 70;
+    // The tail starts just inside the card, so that it covers the card's outline.
+    let x = tip.x.0.min(card.right - 10).max(card.left + 10);
+    let y = tip.y.0.min(card.bottom - 10).max(card.top + 10);
+    let [one, other] = [-HALF, HALF].map(|side| match y == tip.y.0 {
+        true => Point::new(x - tip.x.0, side),
+        false => Point::new(side, y - tip.y.0),
+    });
+    Shape::path("tail", tip, &format!("M{one}L0 0L{other}"))
+}
+
+/// The sizes of the title and of the line, in percent of the widths in [`letter_width`].
+const TITLE: i32 = 100;
+const LINE: i32 = 92;
+
+fn width(text: &str, size: i32) -> i32 {
+    text.chars().map(letter_width).sum::<i32>() * size / 100
+}
+
+/// The text, or as much of it as fits if it is wider than the whole dock.
+fn fitted(text: &str, size: i32, room: i32) -> String {
+    let cuts = (2..=text.chars().count().min(60)).rev().map(|letters| shortened(text, letters));
+    let mut forms = std::iter::once(text.to_string()).chain(cuts);
+    forms.find(|form| width(form, size) <= room).unwrap_or_default()
+}
+
+/// The width of a letter of a title. It is an estimate, because pictures are the same in every
+/// browser.
+fn letter_width(letter: char) -> i32 {
+    match letter {
+        'i' | 'l' | 'j' | 'I' | ' ' | '.' | ',' | ':' | '·' => 38,
+        'f' | 't' | 'r' | '1' | '/' | '-' => 55,
+        'm' | 'w' | 'M' | 'W' | '←' | '…' | '\u{2e80}'.. => 126,
+        'A'..='Z' => 94,
+        _ => 80,
+    }
+}

@@ -1,0 +1,267 @@
+//! The look of a token: a square for a request, a tick or a cross for a reply, a signature for a
+//! signed vote, and a dot for a heartbeat. A token that carries a value shows it.
+
+use super::lane::{Lane, reach};
+use super::stack::Stack;
+use super::{Rank, Shown, words};
+use crate::protocol::command::written;
+use crate::protocol::inspect::LogCell;
+use crate::render::layout::{along, letters, tenths};
+use crate::render::node::{latest_view, shortened};
+use crate::render::selection::{self, Mark};
+use crate::render::target::Target;
+use crate::render::{Anchor, Form, Length, Point, Shape, sign};
+use crate::session::scene::{MessageScene, Scene};
+
+/// The height of a token, of a heartbeat's dot, and of a value inside a reply.
+const HEIGHT: i32 = 240;
+const DOT: i32 = 80;
+const VALUE: i32 = 190;
+
+/// The width of a letter in the fixed-width font.
+const MONO: i32 = 72;
+
+/// The most letters of a value.
+const LETTERS: usize = 10;
+
+/// The minimum size of a target for a finger.
+const FINGER: i32 = 440;
+
+/// The width of the highlight around the deciding message.
+pub(super) const GLOW: i32 = 50;
+
+const TICK: &str = "M-5 .4-1.5 3.900 5-3.400";
+const CROSS: &str = "M-4-4 4 4M4-4-4 4";
+
+/// A token without its direction, centered on the origin.
+pub(in crate::render) struct Face {
+    /// The class that styles it.
+    class: &'static str,
+    pub size: (i32, i32),
+    corner: i32,
+    /// What lies on its box.
+    parts: Vec<Shape>,
+}
+
+impl Face {
+    pub(super) fn of(scene: &Scene, Shown { message, is_dot, .. }: &Shown) -> Face {
+        let card = &message.card;
+        if message.is_changed {
+            return Face::with_text("lie", &words::falsehood(message), HEIGHT / 2);
+        }
+        if *is_dot {
+            return Face::dot();
+        }
+        if let Some(signature) = card.signature {
+            let name = scene.nodes.get(signature.signer.index()).map_or("", |node| &node.name);
+            return Face::signature(&sign::initial(name), signature.is_solid);
+        }
+
+        match (card.verdict, value(scene, message)) {
+            (Some(is_yes), None) => Face::verdict(is_yes),
+            (Some(is_yes), Some((class, text))) => Face::report(is_yes, &class, &text),
+            (None, Some((class, text))) => {
+                let mut face = Face::request(&text);
+                face.parts = vec![cell(&class, &text, Point::default(), face.size)];
+                face
+            }
+            (None, None) => match words::badge(scene, message.epoch) {
+                _ if scene.extras.omits.epochs => Face::request(""),
+                badge if badge.is_empty() => Face::request(&shortened(&card.short_name, LETTERS)),
+                badge => Face::request(&badge),
+            },
+        }
+    }
+
+    pub fn dot() -> Face {
+        Face { class: "beat", size: (DOT, DOT), corner: DOT / 2, parts: Vec::new() }
+    }
+
+    pub fn request(text: &str) -> Face {
+        Face::with_text("request", text, 40)
+    }
+
+    pub fn signature(initial: &str, is_solid: bool) -> Face {
+        Face::with_text(if is_solid { "signed solid" } else { "signed" }, initial, HEIGHT / 2)
+    }
+
+    pub fn lie() -> Face {
+        Face::with_text("lie", "", HEIGHT / 2)
+    }
+
+    fn with_text(class: &'static str, text: &str, corner: i32) -> Face {
+        let word = Shape::text("word", "word m", Point::new(0, 43), Anchor::Middle, text);
+        let parts = if text.is_empty() { Vec::new() } else { vec![word] };
+        Face { class, size: ((MONO * letters(text) + 120).max(HEIGHT), HEIGHT), corner, parts }
+    }
+
+    fn verdict(is_yes: bool) -> Face {
+        let parts = vec![Shape::path("ink", Point::default(), if is_yes { TICK } else { CROSS })];
+        let class = if is_yes { "granted" } else { "rejected" };
+        Face { class, size: (HEIGHT, HEIGHT), corner: HEIGHT / 2, parts }
+    }
+
+    /// A reply with its tick or cross, followed by the value that it reports.
+    fn report(is_yes: bool, class: &str, text: &str) -> Face {
+        let value = MONO * letters(text) + 80;
+        let width = HEIGHT + value + 90;
+        let center = Point::new((HEIGHT - width) / 2 + 10, 0);
+        let parts = vec![
+            Shape::new("disc", "disc", center, Form::Circle { radius: Length(95) }),
+            Shape::path("ink", center, if is_yes { TICK } else { CROSS }),
+            cell(class, text, Point::new((width - value) / 2 - 80, 0), (value, VALUE)),
+        ];
+        let class = if is_yes { "reports granted" } else { "reports rejected" };
+        Face { class, size: (width, HEIGHT + 20), corner: HEIGHT / 2 + 10, parts }
+    }
+
+    /// A box of the token's form that is larger by `margin` on every side.
+    fn outline(&self, class: &str, margin: i32) -> Shape {
+        let (width, height) = self.size;
+        let corner = Point::new(-width / 2 - margin, -height / 2 - margin);
+        let form = Form::rect(width + 2 * margin, height + 2 * margin, self.corner + margin);
+        Shape::new(class, class, corner, form)
+    }
+
+    /// The same form at the size of the key's samples.
+    pub fn small(self) -> Face {
+        let side = self.size.1.min(160);
+        Face { size: (side, side), corner: self.corner * side / self.size.1, ..self }
+    }
+
+    /// Draws a copy of the token that does not move, for a card or for the key.
+    pub fn copy(self, hue: &str, at: Point) -> Shape {
+        let parts = std::iter::once(self.outline("bx", 0)).chain(self.parts).collect();
+        Shape::new("token", format!("msg {} {hue}", self.class), at, Form::Group { parts })
+    }
+}
+
+/// The value on a message's token, with the classes of its cell.
+fn value(scene: &Scene, message: &MessageScene) -> Option<(String, String)> {
+    let card = &message.card;
+    if !card.label.is_empty() {
+        return Some(("cell".to_string(), shortened(&card.label, LETTERS)));
+    }
+
+    let first = card.cells.first()?;
+    let mut text = shortened(&written(first.name()), LETTERS);
+    let is_numbered = !first.label.is_empty() && !first.number.is_empty();
+    if card.reports_value() && is_numbered && !scene.extras.omits.epochs {
+        text = format!("{} {text}", first.number);
+    }
+    let others = card.cells.len() - 1 + card.more_cells;
+    if others > 0 {
+        text = format!("{text} +{others}");
+    }
+    Some((cell_class(scene, first), text))
+}
+
+/// The classes of a carried entry, which looks like its copies in the logs. If the message does not
+/// know the index, the logs do.
+fn cell_class(scene: &Scene, cell: &LogCell) -> String {
+    let logs = scene.nodes.iter().filter_map(latest_view).map(|view| &view.log);
+    let copy = || logs.filter_map(|log| log.iter().rfind(|it| it.number == cell.number)).next();
+    let copy = (cell.index == 0 && cell.origin.is_some()).then(copy).flatten();
+    scene.cell_class(copy.unwrap_or(cell))
+}
+
+fn cell(class: &str, text: &str, center: Point, (width, height): (i32, i32)) -> Shape {
+    let parts = vec![
+        Shape::new("back", "c", Point::new(-width / 2, -height / 2), Form::rect(width, height, 40)),
+        Shape::text("value", "v", Point::new(0, 43), Anchor::Middle, text),
+    ];
+    Shape::new("value", class, center, Form::Group { parts })
+}
+
+/// Draws the token of a stack at its place on the lane.
+pub(super) fn shape(scene: &Scene, lane: &Lane, stack: &Stack) -> Shape {
+    let top = stack.top();
+    let frame = lane.layout.frame;
+    let mut face = Face::of(scene, top);
+    let (width, height) = face.size;
+    let (at, direction) = lane.place(top.progress(), face.size, stack.behind);
+    let is_in_flight = top.trip.is_some_and(|trip| trip.is_in_flight());
+    let is_struck = top.trip.is_some_and(|trip| trip.is_struck());
+
+    let mut parts = Vec::new();
+    if top.trip.is_none() {
+        parts.push(face.outline("decides", GLOW));
+    } else if !top.is_dot && !is_struck {
+        parts.push(pointer(&face, direction));
+    }
+    if stack.all.len() > 1 {
+        let under = face.outline("under", 0);
+        parts.push(Shape { at: Point::new(under.at.x.0 + 30, under.at.y.0 - 30), ..under });
+    }
+    parts.push(face.outline("bx", 0));
+    parts.append(&mut face.parts);
+
+    let times = if stack.all.len() > 1 { format!("×{}", stack.all.len()) } else { String::new() };
+    if !times.is_empty() {
+        parts.push(Shape::text(
+            "times",
+            "ht",
+            Point::new(width / 2 + 50, 0),
+            Anchor::Start,
+            &*times,
+        ));
+    }
+    if is_struck {
+        let to = Point::new(width / 2 + 40, -height / 2);
+        let from = Point::new(-to.x.0, -to.y.0);
+        parts.push(Shape::new("strike", "strike", from, Form::Line { to }));
+    }
+
+    let least = if frame.is_narrow() || scene.network_manual { FINGER } else { HEIGHT };
+    let target = (width.max(least), height.max(least));
+    if is_in_flight && target != face.size {
+        let corner = Point::new(-target.0 / 2, -target.1 / 2);
+        parts.push(Shape::new("hit", "hit", corner, Form::rect(target.0, target.1, least / 2)));
+    }
+
+    let across = target.0 / 2 + GLOW;
+    let down = target.1 / 2 + GLOW;
+    let right = tenths(frame.width) - across - 90 * letters(&times);
+    let at = Point::new(
+        at.x.0.min(right).max(across),
+        at.y.0.min(tenths(frame.height) - down).max(down),
+    );
+    let class = format!("msg {} {}", face.class, scene.hue(top.message.epoch));
+    finish(scene, stack, Shape::new("deciding", class, at, Form::Group { parts }))
+}
+
+/// Makes a token a target that the reader can point at, as long as its message is in flight.
+fn finish(scene: &Scene, stack: &Stack, mut shape: Shape) -> Shape {
+    let top = stack.top();
+    let Some(trip) = top.trip else {
+        let words = words::describe(scene, &shape, &stack.all);
+        shape.class += " arrived";
+        return shape.labelled("img", words);
+    };
+
+    shape.key = Target::Message(top.message.number).to_string();
+    shape.class += " cap";
+    if !trip.is_in_flight() {
+        shape.class += " arrived";
+        return shape;
+    }
+
+    if stack.all.iter().any(|it| it.rank == Rank::Selected) {
+        selection::frame(&mut shape, Mark::Selected);
+    }
+    let words = words::describe(scene, &shape, &stack.all);
+    shape.labelled("button", words)
+}
+
+/// The tip that points from a token at its receiver.
+fn pointer(face: &Face, direction: Point) -> Shape {
+    let edge = reach(face.size, direction);
+    // A tip that leaves a box at a slant needs more length to be seen.
+    let is_disc = face.size.0 == 2 * face.corner;
+    let tip = along(Point::default(), direction, edge + if is_disc { 90 } else { 120 });
+    let base = along(Point::default(), direction, edge - 60);
+    let side = along(Point::default(), Point::new(-direction.y.0, direction.x.0), 85);
+    let [one, other] =
+        [1, -1].map(|sign| Point::new(base.x.0 + sign * side.x.0, base.y.0 + sign * side.y.0));
+    Shape::path("chev", Point::default(), &format!("M{one}L{tip}L{other}z"))
+}
