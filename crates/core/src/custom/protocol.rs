@@ -5,6 +5,7 @@ use super::disk::Saved;
 use super::headlines::{HEADLINES, headline};
 use super::message::Letter;
 use super::node::{Cause, Node};
+use super::telling::STEP;
 use super::view::applied_cells;
 use super::{ANY, RAFT};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
@@ -16,6 +17,7 @@ use crate::protocol::given::Stated;
 use crate::protocol::headline::Claim;
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
 use crate::protocol::outbox::Effect;
@@ -202,6 +204,22 @@ impl AnyProtocol for Custom {
         _: &[(NodeId, NodeId)],
     ) -> (&'static str, Claim) {
         headline(ghost.read(), witness)
+    }
+
+    /// A learner's code declares no counts, so its election or commit only holds the state's own headline.
+    fn key_moment(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        step: &LastStep,
+    ) -> Option<KeyMoment> {
+        (step.has_elected || step.has_committed).then(|| {
+            let (says, claim) = headline(ghost.read(), witness);
+            let mut moment = step.moment(&STEP, says, &[]);
+            moment.node = step.node;
+            moment.facts = claim.facts;
+            moment
+        })
     }
 
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
