@@ -93,6 +93,7 @@ static IN_ORDER: Rule = Rule {
     counts: None,
     ends_leadership: false,
     asserts: &[],
+    describes_send: false,
 };
 
 static ELECTION: OptionSpec = OptionSpec {

@@ -37,6 +37,7 @@ const RULE: Rule = Rule {
     counts: None,
     ends_leadership: false,
     asserts: &[],
+    describes_send: false,
 };
 
 /// The lines of the learner's code that ran in a step.
@@ -94,6 +95,7 @@ fn cite(step: &mut Step, what: String, why: String, mut facts: Vec<(&'static str
         counted: None,
         names_nodes: 0,
         site: Default::default(),
+        is_unsent: false,
     });
 }
 

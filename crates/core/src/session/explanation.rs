@@ -5,8 +5,8 @@ use super::consequences::{explain, rules_off_label, unsafe_quorums};
 use super::sources::source_name;
 use crate::language::{lookup, tr};
 use crate::protocol::consequence::Consequence;
+use crate::protocol::fact::fill;
 use crate::protocol::rule::Rule;
-use crate::protocol::value::Value;
 use crate::sim::event::EventKind;
 use crate::sim::trace::{SIMULATION, TraceLine};
 use crate::sim::world::{Breach, World};
@@ -42,6 +42,10 @@ impl Session {
     /// of one of its programs. This replays a few steps.
     #[doc(hidden)]
     pub fn cause_of_headline(&self) -> u64 {
+        if let Some(moment) = self.world().key_moment() {
+            return moment.step;
+        }
+
         let last = self.world().last_notable_step();
         let (mut cause, mut of_program, mut headline) = (None, None, None);
         self.context.history.visit(last.saturating_sub(SEARCHED), last, &mut |world, event| {
@@ -60,7 +64,7 @@ impl Session {
         cause.or(of_program).unwrap_or(last)
     }
 
-    /// True if the current step is only a reply that the leader no longer needs, because it already has a quorum.
+    /// True if the current step is only a reply that its receiver no longer needs, because it already has a quorum.
     #[doc(hidden)]
     pub fn is_late_reply(&self, line: &TraceLine) -> bool {
         let (world, event) = (self.world(), &line.event);
@@ -70,13 +74,16 @@ impl Session {
         let has_quorum = || match world.headline().1.count {
             Some(count) => count.known.len() >= count.needed(),
             // A service's headline is not about the replies of the protocol below it.
-            None => world.cluster().has_programs() || explain_stale_leader(world).is_some(),
+            None => world.cluster().has_programs() || caption(world).is_some(),
+        };
+        let is_only_recorded = || line.sentences.iter().all(|it| it.rule.is_none_or(records_reply));
+        let is_late = || match world.key_moment() {
+            Some(moment) => moment.step < event.step && (!event.changed || is_only_recorded()),
+            None => event.node == world.leader() && is_only_recorded() && has_quorum(),
         };
         event.kind == EventKind::Deliver
             && event.message.as_ref().is_some_and(|message| message.is_reply)
-            && event.node == world.leader()
-            && line.sentences.iter().all(|it| it.rule.is_none_or(records_reply))
-            && has_quorum()
+            && is_late()
     }
 
     /// Explains the current step, whose line is `line`. `cause` is the line of [`Session::cause_of_headline`] if the step is
@@ -95,7 +102,11 @@ impl Session {
             }
         });
         let own = own.or_else(|| explain_earlier_violation(world));
-        let own = own.or_else(|| Some((cause?.event.step, explain_stale_leader(world)?)));
+        let own = own.or_else(|| {
+            let (at, says, section) = caption(world)?;
+            let cause = cause.map(|line| at.unwrap_or(line.event.step));
+            Some((cause.or(at.filter(|at| *at == step))?, (says, String::new(), section)))
+        });
         let (about, (says, why, section)) = own.unwrap_or_else(|| {
             let line = cause.unwrap_or(line);
             let (says, why, section) = main_sentence(line);
@@ -120,26 +131,14 @@ impl Session {
     }
 }
 
-/// Explains a headline that names both a stale leader and the current one, because no single step does.
-fn explain_stale_leader(world: &World) -> Option<(String, String, &'static str)> {
-    let facts = world.headline().1.facts;
-    let fact = |wanted: &str| -> Option<&Value> {
-        facts.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value)
-    };
-    let (old, leader) = (fact("old")?, fact("leader")?);
-    // A stale leader can still learn that an earlier write was committed. With a rule off, it may even commit a new one.
-    let why = match world.rules_off().is_empty() {
-        _ if world.cluster().quorums().are_flexible() => tr!(
-            "It still accepts writes, although {leader} has been elected to replace it.",
-            leader
-        ),
-        true => tr!(
-            "It still accepts writes, but it cannot commit new ones, because a majority follows {leader}.",
-            leader
-        ),
-        false => tr!("It still accepts writes, although a majority follows {leader}.", leader),
-    };
-    Some((tr!("{old} is a stale leader.", old), why, ""))
+/// The caption of the key moment or of the headline, with the step that it is about and its section.
+fn caption(world: &World) -> Option<(Option<u64>, String, &'static str)> {
+    if let Some(moment) = world.key_moment() {
+        let caption = Some(moment.caption_at(world.steps())).filter(|it| !it.is_empty())?;
+        return Some((Some(moment.step), caption, lookup(moment.rule.section)));
+    }
+    let claim = world.headline().1;
+    Some((None, fill(claim.caption?.says, &claim.facts), ""))
 }
 
 /// Keeps explaining a violation in the steps after it, until the user acts.

@@ -38,19 +38,33 @@ impl Assertion {
     }
 }
 
+/// True if a text with these claims says that a message is sent.
+#[doc(hidden)]
+pub const fn has_send(claims: &[Assertion]) -> bool {
+    match claims {
+        [] => false,
+        [first, rest @ ..] => {
+            matches!((first.mood, first.verb.as_bytes()), (Mood::Is, b"sent")) || has_send(rest)
+        }
+    }
+}
+
 /// The claims of a text: `claims![is voted(me, candidate), not committed(index), mentions lost()]`.
 /// Only tests read them, so the list is empty in the browser.
 #[macro_export]
 macro_rules! claims {
-    ($($mood:ident $verb:ident($($argument:ident),*)),* $(,)?) => {
+    (@all $($mood:ident $verb:ident($($argument:ident),*)),* $(,)?) => {
+        &const {
+            [$($crate::protocol::assertion::Assertion::new(
+                stringify!($mood),
+                stringify!($verb),
+                &[$(stringify!($argument)),*],
+            )),*]
+        }
+    };
+    ($($claims:tt)*) => {
         const {
-            let all: &[$crate::protocol::assertion::Assertion] = &const {
-                [$($crate::protocol::assertion::Assertion::new(
-                    stringify!($mood),
-                    stringify!($verb),
-                    &[$(stringify!($argument)),*],
-                )),*]
-            };
+            let all: &[$crate::protocol::assertion::Assertion] = $crate::claims![@all $($claims)*];
             if cfg!(target_arch = "wasm32") { &[] } else { all }
         }
     };

@@ -2,6 +2,7 @@
 //!
 //! An outside observer notices them. No node can read them, and they are not part of a world's fingerprint.
 
+use super::assertion::claims;
 use super::cluster::{Cluster, NodeId};
 use super::command::{Command, Origin};
 use super::epoch::Epoch;
@@ -131,6 +132,14 @@ impl Consequence {
                 (msg!("{invariant} is violated."), vec![word("invariant", &title(invariant))])
             }
         };
-        (says, Claim::of(facts))
+        let asserts = match self {
+            Consequence::Overwritten(it) if it.was_committed => claims![is committed(removed)],
+            Consequence::Overwritten(_) => claims![not committed(removed)],
+            Consequence::Violated { invariant, .. } if *invariant == DURABILITY.name => {
+                claims![is lost(data)]
+            }
+            _ => &[],
+        };
+        (says, Claim { asserts, ..Claim::of(facts) })
     }
 }

@@ -24,6 +24,9 @@ pub struct Citation {
     /// The line of code that cited the rule, which Why? shows.
     #[doc(hidden)]
     pub site: Site,
+    /// True if its sentence describes a send, but the message has to wait for an fsync.
+    #[doc(hidden)]
+    pub is_unsent: bool,
 }
 
 /// A place in the source code. Two citations are equal wherever they were made.
@@ -66,7 +69,14 @@ impl Citation {
     pub fn new(rule: &'static Rule, me: NodeId, facts: &[Fact], reader: Option<&Cluster>) -> Self {
         let site = Site(Some(Location::caller()));
         let Some(cluster) = reader.filter(|_| !facts.is_empty()) else {
-            return Citation { rule, facts: Vec::new(), counted: None, names_nodes: 0, site };
+            return Citation {
+                rule,
+                facts: Vec::new(),
+                counted: None,
+                names_nodes: 0,
+                site,
+                is_unsent: false,
+            };
         };
         let mut values = vec![("me", me.value(cluster))];
         values.extend(facts.iter().map(|(name, value)| (*name, value.value(cluster))));
@@ -76,12 +86,19 @@ impl Citation {
         });
         let others =
             facts.iter().rfold(0, |bits, it| bits << 1 | u64::from(!it.1.nodes().is_empty()));
-        Citation { rule, facts: values, counted, names_nodes: others << 1 | 1, site }
+        Citation {
+            rule,
+            facts: values,
+            counted,
+            names_nodes: others << 1 | 1,
+            site,
+            is_unsent: false,
+        }
     }
 
     /// The sentence of the step: "C grants its vote to B." Empty if there is nothing to say.
     pub fn what(&self) -> String {
-        self.fill(self.rule.what)
+        if self.is_unsent { String::new() } else { self.fill(self.rule.what) }
     }
 
     /// The reason, with the numbers compared.

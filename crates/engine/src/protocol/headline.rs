@@ -4,13 +4,14 @@
 //! that condition ends. A headline has at most ten words, and states facts instead of motives.
 
 use super::Protocol;
-use super::assertion::Assertion;
+use super::assertion::{Assertion, claims};
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use super::command::{Command, in_sentence, written};
 use super::digest::Digest;
 use super::fact::{Fact, facts};
 use super::inspect::Variable;
 use super::invariant::Witness;
+use super::key_moment::Phrase;
 use super::value::Value;
 use crate::translation::{fill, is_translating, lookup, msg, tr};
 use std::fmt;
@@ -27,12 +28,19 @@ pub struct Claim {
     pub count: Option<Count>,
     /// What its sentence claims.
     pub asserts: &'static [Assertion],
+    /// The line below it, if no single step explains it.
+    pub caption: Option<Phrase>,
 }
 
 impl Claim {
     /// A claim with these facts, and without a count.
     pub fn of(facts: Vec<(&'static str, Value)>) -> Claim {
         Claim { facts, ..Claim::default() }
+    }
+
+    /// Sets the line below the headline.
+    pub fn with_caption(self, says: &'static str, asserts: &'static [Assertion]) -> Claim {
+        Claim { caption: Some(Phrase { says, asserts }), ..self }
     }
 }
 
@@ -382,7 +390,10 @@ pub fn leads_no_more<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let replies = |node: &NodeId| !now.cuts.contains(&(*node, leader));
     let quorum = (now.hearers(leader) & now.voters()).iter().filter(replies).count();
     let count = capitalised(&in_words(now.leaders().count()));
-    now.claim(facts![old, leader, count]).filter(|_| quorum >= now.commit_quorum())
+    let claim = now.claim(facts![old, leader, count]).filter(|_| quorum >= now.commit_quorum())?;
+    let caption =
+        msg!("{old} is a stale leader. It has not learned that {leader} has replaced it.");
+    Some(claim.with_caption(caption, claims![is stale(old, leader)]))
 }
 
 /// The quorums do not intersect, so a new leader was elected although the old one still has a commit quorum.

@@ -84,7 +84,10 @@ impl KeyMoment {
     /// Its headline, in the form that a protocol's other headlines have.
     pub fn claim(&self) -> (&'static str, Claim) {
         let Phrase { says, asserts } = self.headline;
-        (says, Claim { facts: self.facts.clone(), count: self.count.clone(), asserts })
+        (
+            says,
+            Claim { facts: self.facts.clone(), count: self.count.clone(), asserts, caption: None },
+        )
     }
 
     /// The phrases below the headline at a step.

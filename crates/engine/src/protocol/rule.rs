@@ -30,6 +30,8 @@ pub struct Rule {
     pub ends_leadership: bool,
     /// What its sentence and its reason claim.
     pub asserts: &'static [Assertion],
+    /// True if its sentence claims that a message is sent. It is left out while that message waits for an fsync.
+    pub describes_send: bool,
 }
 
 /// A rule's decision by counting nodes.
@@ -107,6 +109,7 @@ macro_rules! rules {
             })?]),
             ends_leadership: !stringify!($($ended)?).is_empty(),
             asserts: $crate::claims![$($($claims)*)?],
+            describes_send: $crate::protocol::assertion::has_send($crate::claims![@all $($($claims)*)?]),
         };)*
         /// All rules.
         pub static RULES: &[&$crate::protocol::rule::Rule] = &[$(&$name),*];

@@ -13,6 +13,7 @@ mod node_view;
 mod preconditions;
 pub mod queries;
 mod recovery;
+mod remarks;
 mod replies;
 mod requests;
 mod scheduler;
@@ -265,6 +266,8 @@ struct Scratch {
     is_replaying: bool,
     /// The messages that were lost as they were sent. They are collected only if tracing is on.
     stopped: Vec<MessageLabel>,
+    /// Those losses by kind, sender and whether the link is cut, each with its remark's position and its receivers.
+    losses: LiteMap<(&'static str, NodeId, bool), (usize, NodeSet)>,
     /// The message that was delivered. It is kept only if key moments are recorded.
     delivered: Option<Packet>,
 }

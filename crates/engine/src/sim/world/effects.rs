@@ -54,6 +54,8 @@ impl World {
         while let Some((node, input)) = self.next_input() {
             let host = &mut self.hosts[node.index()];
             let time = host.time_at(self.now);
+            let cited_before = self.scratch.citations.len();
+            let held_before = host.held.len();
             if let Some(process) = &mut host.process {
                 let clock = Clock { now: self.now, rate: host.clock, timers: &host.timers };
                 let mut step = Step {
@@ -73,6 +75,7 @@ impl World {
                 self.protocol.handle(&mut **process, input, &mut step);
                 self.mark_changed(node);
                 self.apply_effects(node);
+                self.remark_wait(node, cited_before, held_before);
             }
         }
     }
@@ -349,18 +352,7 @@ impl World {
                 let label = MessageLabel { number, kind: name, from, to, is_reply, sent_in };
                 self.scratch.stopped.push(label);
             }
-            let (from, to) = (self.endpoint_name(from), self.endpoint_name(to));
-            self.remark(|_| {
-                let why =
-                    if is_cut { tr!("the link is cut") } else { tr!("the connection is broken") };
-                tr!(
-                    "The {name} message from {from} to {to} is lost because {why}.",
-                    name,
-                    from,
-                    to,
-                    why
-                )
-            });
+            self.remark_loss(name, sender, receiver, is_cut);
             return;
         }
         let ends = (from.number(), to.number());
@@ -436,13 +428,6 @@ impl World {
     /// The number of messages that nodes have sent to each other, lost ones included.
     pub fn sent(&self) -> u64 {
         self.counts.sent.iter().take(self.protocol.messages().len()).sum()
-    }
-
-    /// Adds the simulation's own sentence about this step. The sentence is built only if tracing is on.
-    pub(super) fn remark(&mut self, words: impl FnOnce(&Cluster) -> String) {
-        if self.scratch.telling {
-            self.scratch.remarks.push(words(&self.environment.cluster));
-        }
     }
 }
 

@@ -25,6 +25,8 @@ struct Recorded {
     message: Option<Packet>,
     /// The headline of the state after its step.
     hides: (&'static str, Vec<(&'static str, Value)>),
+    /// True if its words may promise safety.
+    has_guarantees: bool,
 }
 
 impl KeyMoments {
@@ -60,8 +62,9 @@ impl World {
     /// that it does not describe.
     pub fn key_moment(&self) -> Option<&KeyMoment> {
         let moments = self.moments.as_ref()?;
-        let Recorded { moment, hides, .. } = moments.latest.as_deref()?;
+        let Recorded { moment, hides, has_guarantees, .. } = moments.latest.as_deref()?;
         if moment.step < moments.last_action
+            || *has_guarantees != self.has_guarantees()
             || self.load.is_on()
             || !self.breaches.is_empty()
             || self.headline_consequence().is_some_and(|it| !describes(moment, it))
@@ -133,7 +136,12 @@ impl World {
         };
 
         let (says, claim) = self.state_headline();
-        let latest = Rc::new(Recorded { moment, message, hides: (says, claim.facts) });
+        let latest = Rc::new(Recorded {
+            moment,
+            message,
+            hides: (says, claim.facts),
+            has_guarantees: self.has_guarantees(),
+        });
         self.moments.iter_mut().for_each(|it| it.latest = Some(latest.clone()));
     }
 }

@@ -287,6 +287,9 @@ impl World {
             (true, node) => tr!("{node} had to wait for its fsync, which has now finished.", node),
             (false, node) => tr!("{node}'s fsync finishes.", node),
         });
+        if !has_waited {
+            self.remark_release(node);
+        }
         self.disk_completes(node);
         self.begin_sync(node);
         self.run_inputs();
@@ -384,6 +387,7 @@ impl World {
         event.citations = self.scratch.citations.split_off(0);
         event.stopped = std::mem::take(&mut self.scratch.stopped);
         if !self.scratch.remarks.is_empty() {
+            self.scratch.losses.clear();
             let mut remarks = std::mem::take(&mut self.scratch.remarks);
             if event.kind == EventKind::Request && !event.citations.is_empty() {
                 event.closing_remark = remarks.split_off(1).join(" ");
