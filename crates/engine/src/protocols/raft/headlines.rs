@@ -172,7 +172,9 @@ fn members_are_undecided(now: &Moment<Raft>) -> Option<Claim> {
     let before = now.ghost.config(now.cluster());
     let voters = |config: &Configuration| (config.voters, config.old_voters);
     let is_news = voters(leader.config()) != voters(&before);
-    (is_news && leader.stable.config_index > leader.commit_index).then(Claim::default)
+    let index = leader.stable.config_index;
+    let claim = now.claim(facts![index]).filter(|_| is_news && index > now.ghost.committed());
+    asserting(claim, claims![not committed(index)])
 }
 
 /// New servers lack entries that are committed.

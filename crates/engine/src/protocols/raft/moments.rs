@@ -106,12 +106,12 @@ fn commits(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     })
 }
 
-/// A quorum has an entry from an earlier term, which is not enough (§5.4.2). With a no-op on its
-/// way, that lasts only an instant, and is not worth a moment.
+/// A quorum has an entry from an earlier term, which is not enough (§5.4.2).
 fn cannot_commit(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&COMMIT_CURRENT_TERM)?;
-    let leader = server(now, cited)?;
-    let index = cited.number("index").filter(|index| *index > now.ghost.committed())?;
+    let (_, leader) = now.leader().filter(|(me, _)| Some(*me) == cited.node("me"))?;
+    let index = cited.number("index")?;
+    news(&leader.stable.log, now.ghost.committed() + 1..=index).next()?;
     let is_repeat = step.previous.is_some_and(|it| {
         it.rule == &COMMIT_CURRENT_TERM
             && ["index", "term"].iter().all(|name| it.fact(name) == cited.fact(name))
@@ -157,7 +157,7 @@ fn steps_down(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
 /// The follower of the repair that the previous moment is about.
 fn follower_in_repair(step: &LastStep) -> Option<NodeId> {
     let follower = step.previous.filter(|it| it.rule == &BACK_UP)?.fact("follower")?;
-    step.cluster.nodes().find(|node| step.cluster.name(*node) == follower.to_string())
+    step.cluster.node(&follower.to_string())
 }
 
 /// Only the first rejection of a repair holds playback.

@@ -488,7 +488,8 @@ impl Raft {
     fn adopt_later_term(&mut self, from: NodeId, message: &RaftMessage, out: &mut Outbox<Self>) {
         let term = message.term();
         let old_term = self.stable.current_term;
-        out.cite(&LATER_TERM, facts![sender = from, term, had = old_term]);
+        let voted_for = self.stable.voted_for;
+        out.cite(&LATER_TERM, facts![sender = from, term, had = old_term, voted_for]);
 
         // The new term may already have a leader. Servers in that term reject the old leader's
         // entries, so it would only keep its clients waiting.

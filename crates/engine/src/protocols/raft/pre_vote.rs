@@ -60,6 +60,8 @@ impl Raft {
         } else if term <= current || self.is_more_up_to_date_than(last, out) {
             // The candidate's term would not be a new one, or its log fails the election
             // restriction (§5.4.1). It could not count on this server's real vote.
+            let current = Some(current).filter(|current| term <= *current);
+            let own = Some(own).filter(|_| current.is_none());
             out.cite(&WOULD_NOT_VOTE, facts![candidate, term, last, current, own]);
             false
         } else {

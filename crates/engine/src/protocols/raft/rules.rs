@@ -10,7 +10,7 @@ rules! {
         "If a server receives a message with a higher term than its own, it adopts that term, clears its vote and becomes a follower.",
         ["on any message with term T > currentTerm:", "  currentTerm := T; votedFor := null", "  become follower", "  then handle the message"],
         what "{me} moves to term {term}.",
-        why "{me} was in term {had} when it received a message with term {term} from {sender}.";
+        why "{me} was in term {had} when it received a message with term {term} from {sender}. {me} clears its vote for {voted_for|}, which was valid only in term {had}.";
     STEP_DOWN = "step-down", "Raft §5.1", Switch::Fixed,
         "If a leader sees a term higher than its own, it steps down, because another server may have been elected.",
         ["leader, on any message with term T > currentTerm:", "  stop sending heartbeats", "  become follower"],
@@ -20,7 +20,7 @@ rules! {
         "A server discards a reply to a request from an earlier term, because the reply says nothing about the current term.",
         ["on a reply to a request of a term < currentTerm:", "  ignore it"], line 1,
         what "{me} discards {follower}'s stale reply.",
-        why "{me} sent the request in term {asked}, but is now in term {term}.";
+        why "The reply is to a request from term {asked}, but {me} is now in term {term}.";
     RESTART = "restart", "Raft Figure 2; Raft thesis §3.8", Switch::Fixed,
         "When a server starts, it reads currentTerm, votedFor and its log from disk and becomes a follower. The server's commitIndex and lastApplied start at the last index of its snapshot, or at 0 if it has no snapshot.",
         ["on start:", "  read currentTerm, votedFor, log", "  commitIndex := lastApplied := lastIncludedIndex, or 0", "  become follower"],
@@ -37,18 +37,21 @@ rules! {
     SYNC_BEFORE_REPLY = "sync-before-reply", "Raft Figure 2; Raft thesis §3.8", safety(&["ack_before_fsync"], "Leader Completeness"),
         "A server does not acknowledge an entry or any other state change until the change is on disk. Likewise, a candidate or leader counts itself toward a majority only after its own fsync has finished.",
         ["append entries to log", "wait for fsync", "reply; if leader: matchIndex[me] := last index on disk"], line 2,
-        why "{me} has persisted its own log up to index {on_disk}.";
+        why "{me} has persisted its own log up to index {on_disk}.",
+        claims [is stored(me, on_disk)];
 
     START_ELECTION = "start-election", "Raft §5.2", Switch::Fixed,
         "If a server neither hears from a leader nor grants a vote for a full election timeout, it starts an election. The server increments its term, votes for itself and sends RequestVote to the other servers.",
         ["on election timeout:", "  currentTerm := currentTerm + 1", "  votedFor := me", "  reset election timer", "  send RequestVote to all others"],
         what "{me} becomes a candidate for term {term} and votes for itself.",
-        why "{me}'s election timer fired, so it assumes that there is no leader. {me}'s log ends at {last}.";
+        why "{me}'s election timer fired, so it assumes that there is no leader. {me}'s log ends at {last}.",
+        claims [is voted(me, me)];
     GRANT_VOTE = "grant-vote", "Raft §5.4.1", Switch::Fixed,
         "A server votes for a candidate if it has not voted for a different candidate in the current term and the candidate's log is at least as up to date as its own.",
         ["on RequestVote:", "  if votedFor is null or candidateId", "  and candidate's log is at least as up to date:", "    votedFor := candidateId; grant"], line 3,
         what "{me} grants its vote to {candidate}.",
-        why "{candidate}'s log ends at {last}, and {me}'s log ends at {own}. {me} had already voted for {voted_for|} in term {current}.";
+        why "{candidate}'s log ends at {last}, and {me}'s log ends at {own}. {me} had already voted for {voted_for|} in term {current}.",
+        claims [is voted(me, candidate)];
     REFUSE_VOTE = "refuse-vote", "Raft §5.2", Switch::Fixed,
         "If a server does not grant its vote, it sends the candidate a rejection that carries its own currentTerm.",
         ["on RequestVote, otherwise:", "  reply voteGranted = false"], line 1,
@@ -60,7 +63,8 @@ rules! {
     REFUSE_VOTED = "refuse-voted", "Raft §5.2", safety(&["vote_twice"], "Election Safety"),
         "A server votes for at most one candidate per term, on a first-come, first-served basis.",
         ["on RequestVote:", "  if votedFor is another candidate:", "    reply voteGranted = false"], line 2,
-        why "{me} has already voted for {voted_for} in term {current}.";
+        why "{me} has already voted for {voted_for} in term {current}.",
+        claims [is voted(me, voted_for)];
     REFUSE_LOG = "refuse-log", "Raft §5.4.1", safety(&["no_uptodate_check"], "Leader Completeness"),
         "A server rejects a candidate whose log is less up to date than its own. This election restriction ensures that every new leader has all committed entries.",
         ["on RequestVote:", "  if (lastLogTerm, lastLogIndex) < mine:", "    reply voteGranted = false"], line 2,
@@ -90,7 +94,7 @@ rules! {
         "A candidate counts a vote only in the term in which the vote was granted.",
         ["on a vote requested in a term < currentTerm:", "  ignore it"], line 1,
         what "{me} discards {voter}'s stale reply.",
-        why "{me} sent the request in term {asked}, but is now in term {term}.";
+        why "The reply is to a request from term {asked}, but {me} is now in term {term}.";
     MAJORITY = "majority", "Raft §5.2", safety(&["majority=n/2"], "Election Safety"),
         "A quorum is more than half of the servers. Any two quorums share a server, and that server votes for only one candidate per term.",
         ["majority: at least floor(n/2) + 1 of n"];
@@ -102,6 +106,7 @@ rules! {
         ["when votesGranted is a majority:", "  become leader", "  nextIndex[all] := last index + 1", "  matchIndex[all] := 0", "  send AppendEntries to all others"],
         what "{me} becomes the leader of term {term}.",
         why "{me} reached a quorum with the votes of {voters} ({votes}).",
+        claims [is elected(me, term)],
         counts voters through COUNT_VOTE: "elected {me}";
     LOST_ELECTION = "lost-election", "etcd-io/raft, stepCandidate", Switch::Fixed,
         "If a candidate receives so many rejections that it can no longer win the election, it immediately becomes a follower. In the paper, the candidate waits for its election timeout instead.",
@@ -117,7 +122,7 @@ rules! {
         "If a candidate hears from the leader of its current term, it becomes a follower.",
         ["candidate, on AppendEntries with term = currentTerm:", "  become follower"], line 1,
         what "{me} becomes a follower of {leader}.",
-        why "{leader} has already won term {term}, which is {me}'s current term.";
+        why "{leader} already acts as the leader of term {term}, which is {me}'s current term.";
 
     APPEND_COMMAND = "append-command", "Raft §5.3", Switch::Fixed,
         "The leader appends a client's command to its log and replicates it to the followers. The leader replies to the client after applying the command.",
@@ -133,7 +138,8 @@ rules! {
         "The leader sends AppendEntries periodically so that followers do not time out. Each of these heartbeats is either empty or carries entries that the follower is missing.",
         ["leader, on heartbeat timer:", "  send AppendEntries to all others"],
         what "{me} sends heartbeats to {others|}.",
-        why "{me} is the leader of term {term}.";
+        why "{me} is the leader of term {term}.",
+        claims [is sent(me, others)];
     SEND_MISSING = "send-missing", "Raft §5.3", Switch::Fixed,
         "If a follower is missing entries, the leader sends those entries, starting at its nextIndex for that follower.",
         ["if last index >= nextIndex[f]:", "  send AppendEntries from nextIndex[f]"];
@@ -190,23 +196,27 @@ rules! {
         "An entry from the leader's current term is committed once it is stored on a majority of servers. Committing that entry also commits all earlier entries.",
         ["leader: if N > commitIndex", "  and a majority of matchIndex >= N", "  and log[N].term = currentTerm:", "    commitIndex := N"], line 3,
         what "{me} commits index {index}.",
-        why "{me} reached a quorum for index {index} with the replicas on {holders} ({share}). The entry is from term {of_term}.",
+        why "{me} has counted {holders} for index {index}, and they are a quorum ({share}). The entry is from term {of_term}.",
+        claims [is committed(me, index)],
         counts holders through UPDATE_MATCH: "committed {index}";
     COMMIT_CURRENT_TERM = "commit-current-term", "Raft §5.4.2", safety(&["commit_old_term"], "Leader Completeness"),
         "A leader never commits an entry from an earlier term by counting replicas. Even if a majority stores the entry, a later leader could still overwrite it.",
         ["  and log[N].term = currentTerm"],
         what "{me} does not commit index {index}.",
-        why "{me} knows that index {index} is stored on {holders}, but the entry is from term {of_term} and the current term is {term}.";
+        why "{me} has counted {holders} for index {index}, but the entry is from term {of_term} and the current term is {term}.",
+        claims [not committed(me, index, before)];
     COMMIT_EARLIER = "commit-earlier", "Raft §5.4.2", Switch::Fixed,
         "Committing an entry from the current term also commits all earlier entries, because all logs that contain that entry are identical up to its index.",
         ["on commitIndex := N:", "  all entries before N are committed too"],
         what "This also commits {places}.",
-        why "Entries from earlier terms are committed only indirectly, never by counting replicas.";
+        why "Entries from earlier terms are committed only indirectly, never by counting replicas.",
+        claims [mentions committed()];
     FOLLOWER_COMMIT = "follower-commit", "Raft Figure 2", safety(&["commit_min_lastlog"], "State Machine Safety"),
         "When a follower accepts an AppendEntries, it advances its commitIndex to the leader's commitIndex, but not past the last entry that the message covers.",
         ["if leaderCommit > commitIndex:", "  commitIndex := min(leaderCommit, index of last new entry)"], line 1,
         also "{me} commits up to index {commit}.",
-        why "The message has leaderCommit = {leader_commit} and shows that {me}'s log matches the leader's up to index {last_new}.";
+        why "The message has leaderCommit = {leader_commit} and shows that {me}'s log matches the leader's up to index {last_new}.",
+        claims [is committed(me, commit)];
     COMMIT_WITHIN_LOG = "commit-within-log", "Raft Figure 2", safety(&["commit_unbounded"], "Commit Within Log"),
         "A follower never commits past the end of its own log, even if the leader's commitIndex is higher.",
         ["commitIndex := min(leaderCommit, …)"];
@@ -250,7 +260,7 @@ rules! {
         "A server rejects a PreVote if the candidate is in an earlier term or has a less up-to-date log.",
         ["on PreVote:", "  if term <= currentTerm or candidate's log is behind:", "    reject"], line 2,
         what "{me} rejects {candidate}'s PreVote.",
-        why "{candidate} requests a PreVote for term {term}, and its log ends at {last}. {me} is in term {current}, and its log ends at {own}.";
+        why "{candidate} requests a PreVote for term {term}, but {me} is already in term {current|}. {candidate}'s log ends at {last}, but {me}'s log ends at {own|} and is more up to date.";
     COUNT_PRE_VOTE = "count-pre-vote", "Raft thesis §9.6; etcd-io/raft, stepCandidate", Switch::Fixed,
         "A server starts a real election once a majority has granted its PreVote. If the server can no longer win a majority, it becomes a follower again.",
         ["on a PreVoteReply for currentTerm + 1:", "  count it", "  if a majority grants it: start the election"], line 1,
@@ -260,7 +270,8 @@ rules! {
         "If a majority grants a server's PreVote, the server increments its term and starts a real election.",
         ["when a majority has granted the PreVote:", "  start the election"], line 1,
         what "{me} becomes a candidate for term {term} and votes for itself.",
-        why "A quorum granted {me}'s PreVote. {me}'s log ends at {last}.";
+        why "A quorum granted {me}'s PreVote. {me}'s log ends at {last}.",
+        claims [is voted(me, me)];
     HOLD_TO_LEADER = "hold-to-leader", "Raft thesis §4.2.3", safety(&["vote_despite_leader"], "Linearizability"),
         "When CheckQuorum or leases are enabled, a server ignores a RequestVote if it has heard from its leader within the minimum election timeout. In that case, the server does not even adopt the candidate's term.",
         ["on RequestVote with term >= currentTerm:", "  if heard from a leader recently:", "    ignore it"], line 2,
@@ -300,7 +311,8 @@ rules! {
         "When a server receives TimeoutNow, it starts an election immediately. The server marks its RequestVote as part of a leadership transfer, so voters consider the request even if they have just heard from the leader.",
         ["on TimeoutNow:", "  start an election", "  with leadershipTransfer = true in RequestVote"],
         what "{me} becomes a candidate for term {term} and votes for itself.",
-        why "The leader's TimeoutNow tells {me} to start an election immediately. {me}'s log ends at {last}.";
+        why "The leader's TimeoutNow tells {me} to start an election immediately. {me}'s log ends at {last}.",
+        claims [is voted(me, me)];
     LATE_TIMEOUT_NOW = "late-timeout-now", "etcd-io/raft, raft.go", Switch::Fixed,
         "A server ignores TimeoutNow if it cannot become a candidate or the message is from an earlier term.",
         ["on TimeoutNow with term < currentTerm:", "  ignore it"], line 1,
@@ -333,7 +345,8 @@ rules! {
         "A leader starts a membership change only after it has committed an entry from its own term. Otherwise, an earlier leader's uncommitted membership change could still take effect and conflict with the new change.",
         ["leader, on a membership change:", "  if log[commitIndex].term != currentTerm:", "    reject"], line 2,
         what "{me} rejects the membership change.",
-        why "{me} has not yet committed an entry from term {term}; its commitIndex is {commit}.";
+        why "{me} has not yet committed an entry from term {term}; its commitIndex is {commit}.",
+        claims [not committed(me, term, in_term)];
     CATCH_UP_FIRST = "catch-up-first", "Raft thesis §4.2.1", Switch::Liveness { flags: &["vote_before_caught_up"] },
         "A new server catches up as a learner before it becomes a voter. If the server became a voter immediately, the cluster might be unable to commit entries while the server was catching up.",
         ["leader, on a new voter s:", "  make s a learner", "  promote s when it has caught up"], line 1,
@@ -373,7 +386,8 @@ rules! {
         "If the config-on option is set to \"apply\", a server uses the latest configuration that it has applied, as in etcd. If its log holds two configurations that it has not yet applied, it can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
         ["config := latest C that is applied or precedes another C"],
         what "{me} switches to a configuration in which {voters} can vote.",
-        why "As far as {me} knows, the latest committed configuration comes from {place}.";
+        why "As far as {me} knows, the latest committed configuration comes from {place}.",
+        claims [mentions committed()];
     JOINT_FOR_SEVERAL = "joint-for-several", "Raft thesis §4.1, §4.3", safety(&["arbitrary_one_step_change"], "Leader Completeness"),
         "If the old and new configurations differ by more than one voter, a majority of the old configuration might not overlap a majority of the new one. The leader therefore uses joint consensus, in which every decision needs a majority of each configuration.",
         ["if C_old and C_new differ by more than one voter:", "  append C_old,new first"], line 1;
@@ -386,7 +400,8 @@ rules! {
         "During joint consensus, the leader cannot commit an entry that has reached a majority in only one of the two configurations.",
         ["leader, with C_old,new in log:", "  if only one majority has the entry:", "    wait"], line 2,
         what "{me} does not commit index {index} yet.",
-        why "As far as {me} knows, the entry is stored on {share} members.";
+        why "{me} has counted the entry on {share} members.",
+        claims [not committed(me, index, before)];
     BOTH_MAJORITIES = "both-majorities", "Raft thesis §4.3", Switch::Fixed,
         "During joint consensus, an entry is committed once it is stored on a majority of the old configuration and a majority of the new configuration.",
         ["leader, with C_old,new in log:", "  if both majorities have the entry:", "    commit it"], line 2;
@@ -397,7 +412,8 @@ rules! {
         "A leader that is being removed steps down once the new configuration is committed. The remaining members then elect a new leader.",
         ["leader, not in C_new, on commit of C_new:", "  become follower"], line 1,
         what "{me} steps down.",
-        why "The configuration at index {index} is committed, and it does not include {me}.", ends leadership;
+        why "The configuration at index {index} is committed, and it does not include {me}.",
+        claims [is committed(me, index)], ends leadership;
     REMOVED_TAKES_NOTHING = "removed-takes-nothing", "etcd-io/raft, stepLeader", Switch::Fixed,
         "If the config-on option is set to \"apply\", a leader drops every new command once it has applied a configuration that removes it from the cluster. The leader still replicates the entries that are already in its log.",
         ["leader, not in the applied configuration, on a command:", "  drop it"], line 1,
@@ -428,7 +444,8 @@ rules! {
         "If a follower needs entries that the leader has already compacted, the leader sends its snapshot instead, in chunks.",
         ["if nextIndex[f] <= lastIncludedIndex:", "  send InstallSnapshot to f"], line 1,
         what "{me} sends {follower} a chunk of a snapshot that ends at index {index}.",
-        why "{me} has already compacted the next entry that {follower} needs.";
+        why "{me} has already compacted the next entry that {follower} needs.",
+        claims [is sent(me, follower)];
     REFUSE_OLD_SNAPSHOT = "refuse-old-snapshot", "Raft Figure 13", Switch::Fixed,
         "A server rejects InstallSnapshot from an earlier term.",
         ["on InstallSnapshot with term < currentTerm:", "  reply immediately"], line 1,
@@ -442,7 +459,7 @@ rules! {
     RECEIVE_PIECE = "receive-piece", "Raft Figure 13", Switch::Fixed,
         "A follower stores each chunk of the leader's snapshot and waits until the last chunk has arrived.",
         ["write data at offset", "if done is false: reply, and wait for more"], line 1,
-        what "{me} stores a chunk of {leader}'s snapshot.",
+        what "{me} buffers a chunk of {leader}'s snapshot.",
         why "So far, {me} has received {arrived} of the snapshot's {all} records. The snapshot covers the log up to index {index}.";
     COUNT_PIECE = "count-piece", "Our own rule, after Raft Figure 13", Switch::Fixed,
         "The leader sends the next chunk of a snapshot once the follower has acknowledged the previous chunk.",
@@ -466,7 +483,8 @@ rules! {
         "A new leader delays reads until it has committed an entry from its own term, because only then does it know which entries are committed.",
         ["leader, on a read:", "  wait until log[commitIndex].term = currentTerm"], line 1,
         what "{me} delays {client}'s read.",
-        why "{me} has not yet committed an entry from term {term}. Its commitIndex is {commit}, but later entries may already be committed.";
+        why "{me} has not yet committed an entry from term {term}. Its commitIndex is {commit}, but later entries may already be committed.",
+        claims [not committed(me, term, in_term)];
     READ_CONFIRMS_LEADER = "read-confirms-leader", "Raft thesis §6.4", safety(&["read_without_quorum"], "Linearizability"),
         "Before it serves a read from its state machine, the leader confirms with a majority that it is still the leader. Without this check, the read could miss writes that a newer leader has committed.",
         ["leader, on a read:", "  readIndex := commitIndex", "  send heartbeats, and wait for a majority", "  reply from the state machine"], line 2,
@@ -476,7 +494,7 @@ rules! {
         "After a read arrives, the leader sends a message to its followers and serves the read once a majority has acknowledged that message. These acknowledgments prove that there was no newer leader when the read arrived.",
         ["on replies from a majority:", "  reply from the state machine"], line 1,
         what "{me} serves {client}'s read from its state machine.",
-        why "After {client}'s read arrived, a quorum ({servers}) confirmed that there was no newer leader. {me} has applied entries up to index {commit}.";
+        why "After {client}'s read arrived, a quorum ({servers}) acknowledged {me} as the leader. {me} has applied entries up to index {commit}.";
     ANSWER_READ = "answer-read", "Raft thesis §6.4", Switch::Fixed,
         "If a leader serves a read without confirming its leadership, it may return a stale value.",
         ["leader, on a read:", "  reply from the state machine"], line 1,
@@ -501,7 +519,8 @@ rules! {
         "When a leader starts a leadership transfer, it gives up its lease for the rest of its term, because its successor may be elected at any moment.",
         ["on a transfer:", "  lease := none"], line 1,
         also "{me} gives up its lease.",
-        why "{me}'s successor could be elected at any moment, which would end term {term}.";
+        why "{me}'s successor could be elected at any moment, which would end term {term}.",
+        claims [mentions elected()];
     LEASE_OUTLIVES_RESTART = "lease-outlives-restart", "Our own rule", safety(&["lease_forgotten_in_crash"], "Linearizability"),
         "When leases are enabled, a restarted server does not vote until an election timeout has passed, because it may have helped to renew a leader's lease just before it crashed.",
         ["on start, with leases:", "  ignore candidates for an election timeout"], line 1;

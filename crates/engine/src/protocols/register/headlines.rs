@@ -2,6 +2,7 @@
 
 use super::message::Stamp;
 use super::node::Register;
+use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
@@ -16,7 +17,9 @@ pub const HEADLINES: &[Headline<Register>] = &[
     ("{node} is isolated, but still responds.", answers_alone),
     ("Every node has {write}.", is_everywhere),
     ("{write} is on {have} of {all} nodes.", is_on_its_way),
-    ("No node has persisted a write yet.", otherwise),
+    ("No node has persisted a write yet.", |now| {
+        asserting(otherwise(now), claims![not stored(any)])
+    }),
 ];
 
 /// The newest write on any disk.
@@ -75,7 +78,15 @@ fn answers_alone(now: &Moment<Register>) -> Option<Claim> {
 /// The nodes that have the newest write. No node counts them, because the register has no quorum.
 fn holders(now: &Moment<Register>, Newest { write, holders, .. }: &Newest) -> Count {
     let (of, enough) = (now.cluster().size(), tr!("No quorum is required.").to_string());
-    Count { what: write.to_string(), known: *holders, of, enough, ..Count::default() }
+    Count {
+        what: write.to_string(),
+        known: *holders,
+        of,
+        enough,
+        is_observed: true,
+        has_no_threshold: true,
+        ..Count::default()
+    }
 }
 
 fn is_everywhere(now: &Moment<Register>) -> Option<Claim> {
