@@ -12,6 +12,7 @@ mod histories;
 #[path = "../support/json_digests.rs"]
 mod json_digests;
 
+mod claims;
 mod client_history;
 mod connections;
 mod etcd;

@@ -14,6 +14,7 @@ pub mod schedule;
 pub mod shrink;
 pub mod trial;
 
+use super::action::Action;
 use super::linearize::{self, Verdict};
 use super::world::{Setup, World};
 use super::zookeeper_guarantees;
@@ -290,6 +291,23 @@ pub fn record(
         recover(&mut trial);
     }
     recorder.finish()
+}
+
+/// The setup of a seed's run, and its turns until the faults end: an action, or `None` for the next event.
+#[doc(hidden)]
+pub fn turns(
+    protocol: &'static dyn AnyProtocol,
+    seed: u32,
+    options: &SwarmOptions,
+) -> (Setup, Vec<Option<Action>>) {
+    let (setup, world, mut injector) = begin(protocol, seed, options);
+    let mut turns = Vec::new();
+    let witness = &mut |_: &World, seen: Change<'_>| match seen {
+        Change::Move(action) => turns.push(Some(action.clone())),
+        Change::Event(_) => turns.push(None),
+    };
+    play(&mut Trial::new(world, witness), &mut injector, seed, options);
+    (setup, turns)
 }
 
 /// Turns in a row without an event, after which a run is over: nothing is due, and no action is possible.

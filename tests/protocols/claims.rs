@@ -1,0 +1,62 @@
+//! What we say is true. Every sentence, headline and caption that uses a verb such as "committed"
+//! carries that claim as data, and an oracle checks it against the world.
+//!
+//! `CLAIM_RUNS=300 cargo test --test protocols claims::raft` plays more random runs of one protocol.
+
+mod checker;
+mod oracle;
+mod raft;
+mod register;
+mod runs;
+mod simulator;
+mod texts;
+
+use oracle::Oracle;
+
+/// An oracle is asked before those that follow it, so a service comes before its protocol.
+const ORACLES: &[&Oracle] = &[&raft::ORACLE, &register::ORACLE, &simulator::ORACLE];
+
+macro_rules! protocols {
+    ($($module:ident: $name:literal,)*) => {
+        const PROTOCOLS: &[&str] = &[$($name),*];
+
+        $(mod $module {
+            #[test]
+            fn built_in_runs() {
+                super::runs::built_in($name).assert_all_true();
+            }
+
+            #[test]
+            fn random_runs() {
+                super::runs::random($name).assert_all_true();
+            }
+
+            #[test]
+            #[ignore = "takes long: cargo xtask test --only slow"]
+            fn lessons() {
+                super::runs::lessons($name).assert_none_false();
+            }
+        })*
+    };
+}
+
+protocols! {
+    raft_claims: "raft",
+    register_claims: "register",
+    paxos_claims: "paxos",
+    multi_paxos_claims: "multi-paxos",
+    quorum_register_claims: "quorum-register",
+    zab_claims: "zab",
+    zookeeper_claims: "zookeeper",
+    etcd_claims: "etcd",
+    pbft_claims: "pbft",
+    two_phase_commit_claims: "two-phase-commit",
+    two_phase_commit_raft_claims: "two-phase-commit-raft",
+}
+
+#[test]
+fn every_protocol_is_checked() {
+    let all = quorarium::catalog::loaded().filter(|it| !it.profile().rules.is_empty());
+    let unchecked = all.map(|it| it.profile().name).filter(|name| !PROTOCOLS.contains(name));
+    assert_eq!(Vec::from_iter(unchecked), [""; 0]);
+}
