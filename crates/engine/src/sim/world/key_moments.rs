@@ -14,8 +14,8 @@ pub(super) struct KeyMoments {
     latest: Option<Rc<Recorded>>,
     /// The last step in which the user intervened.
     last_action: u64,
-    /// True once a disk has been wiped, damaged or replaced.
-    has_lost_data: bool,
+    /// True once a step was taken outside the protocol's assumptions, or a disk has lost data.
+    has_lost_guarantees: bool,
 }
 
 #[derive(Debug)]
@@ -54,7 +54,7 @@ impl World {
     pub fn watch_key_moments(&mut self) {
         let rules = self.protocol.key_rules().into();
         self.moments =
-            Some(KeyMoments { rules, latest: None, last_action: 0, has_lost_data: false });
+            Some(KeyMoments { rules, latest: None, last_action: 0, has_lost_guarantees: false });
     }
 
     /// The key moment that holds the headline. It does so until the user acts, the next one comes, or
@@ -101,16 +101,19 @@ impl World {
     /// False if the run is outside the protocol's assumptions, so that its safety is not guaranteed.
     #[doc(hidden)]
     pub fn has_guarantees(&self) -> bool {
-        self.is_sound() && self.moments.as_ref().is_none_or(|it| !it.has_lost_data)
+        self.is_sound() && self.moments.as_ref().is_none_or(|it| !it.has_lost_guarantees)
     }
 
     /// Asks the protocol whether the step was a key moment. Under load, no single request matters.
     pub(super) fn note_key_moment(&mut self, event: &Event) {
+        let is_unsound = self.moments.is_some() && !self.is_sound();
         let Some(moments) = &mut self.moments else { return };
+        moments.has_lost_guarantees |= is_unsound;
         let message = self.scratch.delivered.take();
         if event.by_hand && event.kind.is_intervention() {
             moments.last_action = event.step;
-            moments.has_lost_data |= event.kind.is_on_disk() && event.kind != EventKind::Backup;
+            moments.has_lost_guarantees |=
+                event.kind.is_on_disk() && event.kind != EventKind::Backup;
         }
         let has_key_rule = event.citations.iter().any(|it| moments.rules.contains(&it.rule));
         let is_routine = self.last_notable_step() < event.step && !event.changed && !has_key_rule;
