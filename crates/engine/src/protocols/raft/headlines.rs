@@ -126,7 +126,8 @@ fn is_of_an_older_term(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader().filter(|_| !now.cluster().quorums().are_flexible())?;
     let is_on_majority = |(index, entry): &(u64, &Entry)| {
         let count = counts::replicas(now, leader, *index);
-        entry.term < leader.stable.current_term && count.known.len() >= count.needed()
+        let confirmed = count.known & now.disks(|disk| holds(disk, *index, entry));
+        entry.term < leader.stable.current_term && confirmed.len() >= count.needed()
     };
     let (index, entry) = uncommitted(now, leader).rfind(is_on_majority)?;
     let claim = about_entry(now, leader, index, entry).filter(|_| can_be_lost(now, index, entry));

@@ -54,7 +54,13 @@ impl World {
     pub(super) fn note_overwrite(&mut self, mut overwrite: Overwrite) {
         let is_honest = self.cluster().is_honest(overwrite.node);
         let Some(first) = overwrite.entries.first().filter(|_| is_honest) else { return };
-        overwrite.was_committed = self.observer.is_committed(first);
+        overwrite.was_committed = match first.command.is_internal() {
+            // The observer records only the clients' commands.
+            true => {
+                self.decided().iter().any(|it| (it.index, it.epoch) == (first.index, first.epoch))
+            }
+            false => self.observer.is_committed(first),
+        };
         // A service numbers its calls differently, and its clients time out by themselves.
         if !self.cluster().has_programs() {
             for entry in &overwrite.entries {
