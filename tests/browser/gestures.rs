@@ -182,7 +182,7 @@ fn a_message_can_be_dragged() {
 fn pointing_at_a_moving_message_offers_to_drop_it() {
     in_raft_lab(async |page, _| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
-        // A delayed message waits in the middle of its link while the run plays, so the pointer cannot miss it.
+        // A delayed message waits on its link while the run plays, so the pointer cannot miss it.
         page.lab_of("raft", "").await?;
         for action in ["do timeout A", "do delay #2 by 1000s", "do step 1"] {
             page.act(action).await?;
