@@ -28,17 +28,26 @@ pub const KEY_RULES: &[&Rule] = &[
     &ACTIVATE,
     &COMMIT,
     &DROP_UNKNOWN,
+    &LOSE_QUORUM,
 ];
 
 /// The most important moment of a step.
 pub fn find(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
-    let all = [leads, starts_epoch, commits, discards, changes_vote, has_quorum_of_votes];
+    let all =
+        [steps_down, leads, starts_epoch, commits, discards, changes_vote, has_quorum_of_votes];
     all.iter().find_map(|find| find(now, step))
 }
 
 /// The server that cited a rule.
 fn server<'a>(now: &Moment<'a, Zab>, cited: Cited) -> Option<&'a Zab> {
     now.witness.node(cited.node("me")?)
+}
+
+/// A prospective leader that gives up has never led, and cites the rule without a quorum's size.
+fn steps_down(_: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+    let cited = step.cited(&LOSE_QUORUM).filter(|it| it.number("needed").is_some())?;
+    let caption = msg!("It has not heard from a quorum of followers in time.");
+    Some(cited.moment(msg!("{me} steps down."), &[]).with_caption(caption, &[]))
 }
 
 /// A fact that is a zxid.
