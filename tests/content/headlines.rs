@@ -149,7 +149,7 @@ fn each_is_true_where_a_simpler_reading_would_be_wrong() {
             "zab",
             "late-read",
             13,
-            "C has three of three votes.",
+            "A votes for C, whose ID is higher.",
             "A concludes that C has won the election.",
         ),
     ];
@@ -169,6 +169,6 @@ fn the_phases_are_those_of_the_leader_that_the_headline_names() {
     let mut session = open::open_within(text, None).expect("it opens").session;
     session.seek(36);
     let scene = session.scene();
-    assert_eq!(scene.headline, "B needs one more follower.");
+    assert_eq!(scene.headline, "B is elected, and waits for followers.");
     assert_eq!(scene.hub().map(|place| &*scene.nodes[place].name), Some("B"));
 }

@@ -113,7 +113,7 @@ fn every_protocol_reports_its_losses() {
             "A's uncommitted entry is overwritten.",
         ),
         (lab(&overwrite("etcd", "put x")), "A's uncommitted entry is overwritten."),
-        (preset("zab", "truncate"), "C's last 2 entries are truncated."),
+        (preset("zab", "truncate"), "C discards 1.1 and 1.2."),
         (preset("zookeeper", "paused-holder"), "c1's session expired."),
         (
             lab(

@@ -12,7 +12,7 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
     ("{leader} is elected, and waits for followers.", waits_for_followers),
     ("{leader} asks its followers to promise epoch {epoch}.", asks_for_promises),
-    ("{leader} has the promises for epoch {epoch}.", has_promises),
+    ("{leader} starts epoch {epoch}.", has_promises),
     ("{leader} synchronizes its followers.", synchronizes),
     ("{candidate} wins unless a better vote arrives.", waits_for_better_vote),
     ("{leader} is the leader, but isolated.", leads_alone),

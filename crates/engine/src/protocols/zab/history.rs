@@ -54,7 +54,7 @@ impl Variable for Zxid {
     }
 }
 
-/// A range of transactions, given by its first and last zxid: "1.2", or "1.1 to 1.3". A range that starts at zero is empty.
+/// A range of transactions, given by its first and last zxid: "1.2", "1.1 and 1.2", or "1.1 through 1.3". A range that starts at zero is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Zxids(pub Zxid, pub Zxid);
 
@@ -63,6 +63,11 @@ impl Variable for Zxids {
         match self {
             Zxids(Zxid::ZERO, _) => Value::None,
             Zxids(first, last) if first == last => Value::Word(first.to_string()),
+            Zxids(first, last)
+                if (first.epoch, first.counter + 1) == (last.epoch, last.counter) =>
+            {
+                Value::List(vec![Value::Word(first.to_string()), Value::Word(last.to_string())])
+            }
             Zxids(first, last) => Value::Word(tr!("{first} through {last}", first, last)),
         }
     }

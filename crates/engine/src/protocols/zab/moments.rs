@@ -215,7 +215,8 @@ fn starts_epoch(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
         None => msg!("{me} keeps its own history."),
     };
     let asserts = claims![is promised(servers, epoch), is quorum(servers)];
-    let moment = cited.moment(msg!("{me} starts epoch {epoch}."), asserts);
+    let moment = cited.moment(msg!("{leader} starts epoch {epoch}."), asserts);
+    let moment = moment.with_facts(now.cluster(), facts![leader = leader.me]);
     let moment = decided_by(moment, step, msg!("{sender}'s promise completes the quorum."));
     Some(moment.with_caption(caption, &[]).with_count(counts::promises(now, leader)?))
 }
