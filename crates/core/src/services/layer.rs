@@ -539,6 +539,10 @@ fn nodes<S>(witness: &dyn Witness) -> Nodes<'_, S> {
 struct Members<'w, S>(Nodes<'w, S>);
 
 impl<S: Service> Witness for Members<'_, S> {
+    fn rules_off(&self) -> &[&'static Rule] {
+        self.0.witness.rules_off()
+    }
+
     fn node(&self, node: NodeId) -> Option<&dyn AnyNode> {
         Node::<S>::of(self.0.witness.node(node)?)?.member.as_deref()
     }

@@ -258,6 +258,11 @@ pub trait Witness {
     fn is_late(&self, node: NodeId) -> bool;
     /// The committed command at a zero-based position.
     fn committed(&self, position: usize) -> Option<&(Origin, Command)>;
+    /// The rules that are switched off.
+    #[doc(hidden)]
+    fn rules_off(&self) -> &[&'static Rule] {
+        &[]
+    }
 }
 
 /// The type-erased form of [`Liar`].
@@ -474,6 +479,9 @@ impl<'a, P: Protocol> Typed<'a, P> {
 }
 
 impl<P: Protocol> invariant::Witness<P> for Typed<'_, P> {
+    fn rules_off(&self) -> &[&'static Rule] {
+        self.witness.rules_off()
+    }
     fn cluster(&self) -> &Cluster {
         self.cluster
     }

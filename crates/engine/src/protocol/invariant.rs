@@ -80,4 +80,9 @@ pub trait Witness<P: Protocol> {
     fn node(&self, node: NodeId) -> Option<&P>;
     /// A node's durable state on its disk.
     fn disk(&self, node: NodeId) -> &P::Stable;
+    /// The rules that are switched off.
+    #[doc(hidden)]
+    fn rules_off(&self) -> &[&'static super::rule::Rule] {
+        &[]
+    }
 }

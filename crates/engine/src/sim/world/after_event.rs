@@ -45,7 +45,7 @@ impl World {
     /// Records breaches; an invariant that broke before is not reported again.
     fn check_invariants(&mut self, changed: NodeId) {
         let seen = Seen {
-            cluster: &self.environment.cluster,
+            environment: &self.environment,
             hosts: &self.hosts,
             observer: &self.observer,
             now: (self.steps, self.now),
@@ -70,7 +70,13 @@ impl World {
     /// The world as an observer sees it between two events.
     pub(super) fn witness(&self) -> impl Witness {
         let (now, changed) = ((self.steps, self.now), NodeId::default());
-        Seen { cluster: self.cluster(), hosts: &self.hosts, observer: &self.observer, now, changed }
+        Seen {
+            environment: &self.environment,
+            hosts: &self.hosts,
+            observer: &self.observer,
+            now,
+            changed,
+        }
     }
 
     /// Marks the variables of a node that this step changed.
@@ -92,7 +98,7 @@ fn led_epoch(status: Option<NodeStatus>) -> Option<Epoch> {
 
 /// The world as invariants see it.
 struct Seen<'a> {
-    cluster: &'a Cluster,
+    environment: &'a Environment,
     hosts: &'a [Host],
     observer: &'a Observer,
     now: (u64, Micros),
@@ -100,8 +106,11 @@ struct Seen<'a> {
 }
 
 impl Witness for Seen<'_> {
+    fn rules_off(&self) -> &[&'static Rule] {
+        &self.environment.rules_off
+    }
     fn cluster(&self) -> &Cluster {
-        self.cluster
+        &self.environment.cluster
     }
     fn changed(&self) -> NodeId {
         self.changed
