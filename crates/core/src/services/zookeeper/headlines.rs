@@ -4,15 +4,21 @@ use super::ZooKeeper;
 use super::client::Client;
 use super::handle::{Caller, Handle, State};
 use super::invariants::clients;
+use super::rules::CLOSE_THROUGH_LOG;
 use super::view::{is_outdated, is_unaware};
+use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Claim, capitalised, in_words};
+use crate::protocol::headline::{Claim, asserting, capitalised, in_words};
+use crate::protocol::rule::Rule;
 use crate::services::contract::{Headline, Moment};
 use crate::services::recipe::Kind;
 
 pub const HEADLINES: &[Headline<ZooKeeper>] = &[
     ("No quorum: sessions cannot expire.", |now| {
-        now.claim(now.with_quorum.is_empty() && !now.ghost.tree.sessions.is_empty(), &[])
+        let needs_quorum = |rule: &&Rule| *rule != &CLOSE_THROUGH_LOG && rule.id != "zab.majority";
+        let is_stuck =
+            now.with_quorum.is_empty() && now.nodes.witness.rules_off().iter().all(needs_quorum);
+        now.claim(is_stuck && !now.ghost.tree.sessions.is_empty(), &[])
     }),
     ("The resource rejected {client}'s write.", |now| now.ghost.locks.wrote_late(false, now)),
     ("{client}'s stale write was accepted.", |now| now.ghost.locks.wrote_late(true, now)),
@@ -37,7 +43,9 @@ pub const HEADLINES: &[Headline<ZooKeeper>] = &[
         let locks = &now.ghost.locks;
         locks.lock.as_ref().filter(|it| it.kind == Kind::Controller).and(locks.holder(now))
     }),
-    ("{holder} holds the lock.", |now| now.ghost.locks.holder(now)),
+    ("{holder} holds the lock.", |now| {
+        asserting(now.ghost.locks.holder(now), claims![is holds_lock(holder)])
+    }),
     ("{client}'s view is out of date.", |now| {
         some_client(now, &|client, _| is_outdated(now.ghost, &client.program))
     }),

@@ -58,20 +58,36 @@ fn retell(now: &Moment<ZooKeeper>, moment: KeyMoment, transaction: &Transaction)
     let has_room = path.chars().count() <= PATH_LETTERS;
 
     let is_expiry = packet.xid == EXPIRY_XID;
-    let says = match &packet.request {
-        _ if matches!(outcome, Outcome::Error(_)) => msg!("{client}'s write fails: {outcome}."),
-        Request::CreateSession(_) => msg!("{client}'s session is created."),
-        Request::CloseSession if is_expiry => msg!("{client}'s session expired."),
-        Request::CloseSession => msg!("{client}'s session is closed."),
-        Request::Write(Op::Create { .. }) if has_room => msg!("{path} is created."),
-        Request::Write(Op::Set { .. }) if has_room => msg!("{path} is updated."),
-        Request::Write(Op::Delete { .. }) if has_room => msg!("{path} is deleted."),
-        _ => msg!("{client}'s write is committed."),
+    let (says, asserts) = match &packet.request {
+        _ if matches!(outcome, Outcome::Error(_)) => {
+            (msg!("{client}'s write fails: {outcome}."), claims![is logged(zxid, error, outcome)])
+        }
+        Request::CreateSession(_) => (
+            msg!("{client}'s session is created."),
+            claims![is logged(zxid, createSession, client)],
+        ),
+        Request::CloseSession if is_expiry => {
+            (msg!("{client}'s session expired."), claims![is logged(zxid, closeSession, client)])
+        }
+        Request::CloseSession => {
+            (msg!("{client}'s session is closed."), claims![is logged(zxid, closeSession, client)])
+        }
+        Request::Write(Op::Create { .. }) if has_room => {
+            (msg!("{path} is created."), claims![is logged(zxid, create, path)])
+        }
+        Request::Write(Op::Set { .. }) if has_room => {
+            (msg!("{path} is updated."), claims![is logged(zxid, set, path)])
+        }
+        Request::Write(Op::Delete { .. }) if has_room => {
+            (msg!("{path} is deleted."), claims![is logged(zxid, delete, path)])
+        }
+        _ => (msg!("{client}'s write is committed."), claims![is committed(zxid)]),
     };
     let client = Text(&packet.session.client);
     let facts = facts![client, path = Text(&path), outcome = Text(outcome)];
     let mut moment = moment.with_facts(now.nodes.witness.cluster(), facts);
     moment.headline.says = says;
+    moment.headline.asserts = asserts;
 
     let moment = match changes.iter().any(|it| matches!(it, Change::Delete(_))) {
         true if packet.request == Request::CloseSession => moment.with_caption(
@@ -84,7 +100,7 @@ fn retell(now: &Moment<ZooKeeper>, moment: KeyMoment, transaction: &Transaction)
         ),
         _ => moment.with_caption(
             msg!("{me} commits it as transaction {zxid}, with the ACKs of {servers}."),
-            claims![is committed(zxid)],
+            claims![is committed(zxid), is quorum(servers)],
         ),
     };
     moment.holding(is_expiry || is_requested(now, transaction))
@@ -120,7 +136,7 @@ fn takes_lock(now: &Moment<ZooKeeper>, step: &LastStep) -> Option<KeyMoment> {
     let session = client.handle.as_ref().map(|handle| handle.session);
     if !now.ghost.holding(recipe).iter().any(|znode| znode.owner == session) {
         let says = msg!("{me} wrongly believes that it holds the lock.");
-        return Some(cited.moment(says, claims![not holds_lock(me)]));
+        return Some(cited.moment(says, claims![not holds_lock(me, token)]));
     }
 
     let says = match recipe.kind {
@@ -135,5 +151,5 @@ fn takes_lock(now: &Moment<ZooKeeper>, step: &LastStep) -> Option<KeyMoment> {
         }
         _ => msg!("It owns the znode, and its fencing token is {token}."),
     };
-    Some(cited.moment(says, claims![is holds_lock(me)]).with_caption(caption, &[]))
+    Some(cited.moment(says, claims![is holds_lock(me, token)]).with_caption(caption, &[]))
 }

@@ -8,13 +8,15 @@ rules! {
     OPEN_SESSION = "open-session", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client's first request opens a session. Creating a session is a transaction like any other write.",
         ["send Connect with my requested timeout"],
-        also "{me} asks {server} to open a session.";
+        also "{me} asks {server} to open a session.",
+        claims [is sent(me, server, Connect)];
 
     ACCEPT = "accept", "ZooKeeper, ZooKeeperServer.java", Switch::Fixed,
         "A session's timeout is between 2 and 20 ticks (ZooKeeper's unit of time). Until it times out, a session survives broken connections and server failures.",
         ["reply to Connect with the timeout"],
         what "{me} accepts {client}'s connection.",
-        why "The session timeout is {timeout}.";
+        why "The session timeout is {timeout}.",
+        claims [is sent(me, client)];
 
     CONNECTED = "connected", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client keeps using the same server until the connection breaks.",
@@ -24,41 +26,48 @@ rules! {
     SEND = "send", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client sends its requests in order, and can send the next request without waiting for a reply.",
         ["send the request"],
-        also "{me} sends the request \"{request}\" to {server}.";
+        also "{me} sends the request \"{request}\" to {server}.",
+        claims [is sent(me, server)];
 
     FORWARD = "forward", "ZooKeeper, FollowerRequestProcessor.java", Switch::Fixed,
         "A follower forwards its clients' write and sync requests to the leader.",
         ["forward to the leader", "wait"],
-        what "{me} forwards {client}'s request \"{request}\" to {leader}.";
+        what "{me} forwards {client}'s request \"{request}\" to {leader}.",
+        claims [is sent(me, leader)];
 
     PREPARE_ON_PROPOSED = "prepare-on-proposed", "ZooKeeper, PrepRequestProcessor.java", safety(&[], "Versions"),
         "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes it has already proposed. The log stores the result, even if it is an error.",
         ["result ← run the request on the tree with all proposals applied", "propose the result"],
         what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
-        why "The leader computes the outcome of {client}'s write before proposing it, from all transactions up to zxid {last}.";
+        why "The leader computes the outcome of {client}'s write before proposing it, from all transactions up to zxid {last}.",
+        claims [is in_history(me, zxid)];
 
     PROPOSE_RESULT = "propose-result", "ZooKeeper, ProposalRequestProcessor.java", Switch::Fixed,
         "Every change to the znode tree or to the sessions is a transaction with a zxid.",
         ["propose the result"],
         what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
-        why "Every server must apply the same transactions in the same order.";
+        why "Every server must apply the same transactions in the same order.",
+        claims [is in_history(me, zxid)];
 
     REFUSE_MOVED = "refuse-moved", "ZooKeeper, SessionTrackerImpl.java", Switch::Fixed,
         "If a client has moved to a new server, the leader rejects any write from that client that arrives through the old server. Otherwise, that write could be applied after the client's later writes.",
         ["if another server owns the session: SessionMoved"],
         what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
-        why "As far as {me} knows, {client} has moved to server {owner}.";
+        why "As far as {me} knows, {client} has moved to server {owner}.",
+        claims [is in_history(me, zxid)];
 
     ANSWER = "answer", "ZooKeeper, FinalRequestProcessor.java", Switch::Fixed,
         "When a client sends a write to a server, that server replies only after it has applied the write to its own tree.",
         ["apply the result", "reply"],
-        what "{me} replies to {client} with \"{answer}\".";
+        what "{me} replies to {client} with \"{answer}\".",
+        claims [is sent(me, client)];
 
     READ_LOCALLY = "read-locally", "ZooKeeper, Consistency Guarantees", Switch::Fixed,
         "A server serves reads from its local replica of the tree, which may be stale.",
         ["reply from my local tree"],
         what "{me} replies to {client} with \"{answer}\".",
-        why "{me} used its own copy of the tree, which is at zxid {zxid}.";
+        why "{me} used its own copy of the tree, which is at zxid {zxid}.",
+        claims [is sent(me, client)];
 
     READ_BEHIND_OWN_WRITES = "read-behind-own-writes", "ZooKeeper, CommitProcessor.java", safety(&[], "Single System Image"),
         "A server does not serve a client's read until that client's earlier write and sync requests have completed.",
@@ -86,12 +95,14 @@ rules! {
         "A watch fires only once, when the client's server applies a change to the watched znode. The server therefore sends the watch event before any reply that reflects the change.",
         ["on apply: send the event", "remove the watch"],
         what "{me} notifies {client} that {event}.",
-        why "{client} had a watch on that znode, and a watch fires only once.";
+        why "{client} had a watch on that znode, and a watch fires only once.",
+        claims [is sent(me, client)];
 
     HEAR_EVENT = "hear-event", "ZooKeeper, Watches", Switch::Fixed,
         "A watch event says what kind of change happened to a znode, but does not include the znode's data.",
         ["remove the watch"],
-        also "{me} is notified that {event}.";
+        also "{me} is notified that {event}.",
+        claims [is notified(me)];
 
     REWATCH_FROM_LAST = "rewatch-from-last", "ZooKeeper, DataTree.java", safety(&[], "Event Before Data"),
         "When a client reconnects, it sends its watches and the last zxid that it has seen to the new server. If a watched znode has changed since that zxid, the server fires the watch immediately.",
@@ -101,12 +112,14 @@ rules! {
     PING = "ping", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client sends a ping when it has sent nothing for a third of its session timeout.",
         ["after timeout / 3: send Ping"],
-        what "{me} pings {server}.";
+        what "{me} pings {server}.",
+        claims [is sent(me, server)];
 
     ANSWER_PING = "answer-ping", "ZooKeeper, Sessions", Switch::Fixed,
         "Every request or ping from a client keeps that client's session alive. The client's own server replies to pings, without forwarding them to the leader.",
         ["mark the session as active", "reply"],
-        what "{me} replies to {client}'s ping.";
+        what "{me} replies to {client}'s ping.",
+        claims [is sent(me, client)];
 
     HEAR_PING = "hear-ping", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client resets its connection timeout whenever it receives a message from its server.",
@@ -116,7 +129,8 @@ rules! {
     TOUCH = "touch", "ZooKeeper, Learner.java", Switch::Fixed,
         "When a follower replies to the leader's PING, it lists the client sessions that have been active since the previous PING.",
         ["on PING: send the active sessions"],
-        what "{me} tells {leader} that it has heard from {clients}.";
+        what "{me} tells {leader} that it has heard from {clients}.",
+        claims [is sent(me, leader)];
 
     HEAR_TOUCH = "hear-touch", "ZooKeeper, LearnerHandler.java", Switch::Fixed,
         "Whenever the leader learns of activity in a session, it restarts that session's timeout.",
@@ -127,7 +141,8 @@ rules! {
         "Only the leader can expire a session, and it does so at the first tick after the session times out. A single transaction deletes all of the session's ephemeral znodes.",
         ["on the leader, if expires ≤ now: propose closeSession"],
         what "{me} proposes transaction {zxid} to close {client}'s session.",
-        why "The session has timed out, because {me} has seen no activity from it for more than {timeout}.";
+        why "The session has timed out, because {me} has seen no activity from it for more than {timeout}.",
+        claims [is in_history(me, zxid)];
 
     EXTEND_SESSIONS = "extend-sessions", "ZooKeeper, LeaderZooKeeperServer.java", safety(&[], "Session Kept"),
         "A new leader resets every session's timer to the full timeout.",
@@ -165,18 +180,21 @@ rules! {
     RECONNECT = "reconnect", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "When a client is disconnected, it tries to resume its session on the next server in its list.",
         ["send Connect with my session, last zxid and watches"],
-        also "{me} tries to resume its session on {server}.";
+        also "{me} tries to resume its session on {server}.",
+        claims [is sent(me, server, Connect)];
 
     REFUSE_BEHIND = "refuse-behind", "ZooKeeper, ZooKeeperServer.java", safety(&[], "Single System Image"),
         "If a client has seen a zxid that the server has not applied yet, the server rejects the client's connection.",
         ["if seen > my last zxid: close the connection"],
         what "{me} rejects {client}'s connection.",
-        why "{client} has seen zxid {seen}, but {me} is only at zxid {zxid}.";
+        why "{client} has seen zxid {seen}, but {me} is only at zxid {zxid}.",
+        claims [is higher(seen, zxid)];
 
     ASK_LEADER = "ask-leader", "ZooKeeper, Learner.java", Switch::Fixed,
         "When a client reconnects to a follower, the follower asks the leader whether the client's session is still open.",
         ["send Revalidate"],
-        what "{me} asks {leader} whether {client}'s session is still open.";
+        what "{me} asks {leader} whether {client}'s session is still open.",
+        claims [is sent(me, leader)];
 
     REVALIDATE = "revalidate", "ZooKeeper, Leader.java", Switch::Fixed,
         "When a client reconnects, the leader reports whether the client's session is still open. If the session is open, the leader records which server the client is now connected to.",
@@ -186,7 +204,8 @@ rules! {
     TELL_EXPIRED = "tell-expired", "ZooKeeper, ZooKeeperServer.java", Switch::Fixed,
         "If a client tries to resume a session that has already expired, the server replies that the session no longer exists.",
         ["reply to Connect without a timeout"],
-        what "{me} tells {client} that its session has expired.";
+        what "{me} tells {client} that its session has expired.",
+        claims [is sent(me, client)];
 
     LEARN_EXPIRED = "learn-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "A client does not learn that its session has expired until it reconnects to a server.",

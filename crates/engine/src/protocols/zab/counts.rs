@@ -1,7 +1,8 @@
 //! What a server counts: matching votes, followers, promises, and the ACKs of a history or a proposal.
 
 use super::node::Zab;
-use super::state::{Leading, Phase, Role};
+use super::rules::MAJORITY;
+use super::state::{Leading, Role};
 use super::vote::agreeing;
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
@@ -15,6 +16,11 @@ const WRITE: &[&str] = &[msg!("Propose"), msg!("Acknowledge"), msg!("Commit"), m
 pub fn all(now: &Moment<Zab>) -> Vec<Count> {
     let counts = |server| [votes(now, server), promises(now, server), synced(now, server)];
     now.running().flat_map(|(_, server)| counts(server)).flatten().collect()
+}
+
+/// The number of servers in a quorum.
+pub fn quorum(now: &Moment<Zab>) -> usize {
+    Zab::quorum_of(now.cluster(), !now.witness.rules_off().contains(&&MAJORITY))
 }
 
 fn leading(server: &Zab) -> Option<&Leading> {
@@ -35,7 +41,7 @@ fn toward_leader(
     let phase = server.role.phase().map_or(0, |phase| phase as usize + 1);
     let checklist = Checklist::new(tr!("Finding a new leader").to_string(), NEW_LEADER, phase);
     let size = now.cluster().founders().len();
-    Count::toward(what, known, done, size, enough)
+    Count::toward_quorum(what, known, done, (quorum(now), size), enough)
         .of_kind(kind, server.me)
         .with_checklist(checklist)
 }
@@ -52,7 +58,7 @@ pub fn votes(now: &Moment<Zab>, server: &Zab) -> Option<Count> {
     let words = (node, msg!("{n} needed to elect a leader."));
     let count = toward_leader(now, server, CountKind::Votes, nodes, words)
         .with_label(tr!("votes for {node}", node));
-    Some(if looking.is_finalizing { count.reached() } else { count })
+    Some(count)
 }
 
 /// The servers that have reported their acceptedEpoch to a prospective leader.
@@ -84,7 +90,7 @@ pub fn promises(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
     let count = toward_leader(now, leader, CountKind::Promises, nodes, words)
         .with_label(tr!("promises for epoch {epoch}", epoch))
         .for_leader(leader.me);
-    Some(if leading.phase > Phase::Discovery { count.reached() } else { count })
+    Some(count)
 }
 
 /// The servers that have acknowledged a leader's initial history.
@@ -127,8 +133,8 @@ pub fn acks_of(now: &Moment<Zab>, leader: &Zab, index: u64, known: NodeSet) -> O
         false => usize::from(!(holders & followers).is_empty()),
     };
 
-    let size = now.cluster().founders().len();
-    let count = Count::toward(&what, known, holders, size, msg!("{n} needed to commit."))
+    let sizes = (quorum(now), now.cluster().founders().len());
+    let count = Count::toward_quorum(&what, known, holders, sizes, msg!("{n} needed to commit."))
         .of_kind(CountKind::Replicas, leader.me)
         .of_entry(index)
         .for_leader(leader.me)

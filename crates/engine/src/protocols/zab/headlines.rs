@@ -9,14 +9,14 @@ use crate::protocol::headline::*;
 use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<Zab>] = &[
-    ("No quorum: too many nodes are down.", too_few_run),
+    ("No quorum: too many nodes are down.", has_no_quorum),
     ("{leader} is elected, and waits for followers.", waits_for_followers),
     ("{leader} asks its followers to promise epoch {epoch}.", asks_for_promises),
     ("{leader} starts epoch {epoch}.", has_promises),
     ("{leader} synchronizes its followers.", synchronizes),
     ("{candidate} wins unless a better vote arrives.", waits_for_better_vote),
     ("{leader} is the leader, but isolated.", leads_alone),
-    ("Leader {leader} cannot reach a quorum.", leads_too_few),
+    ("Leader {leader} cannot reach a quorum.", cannot_reach_quorum),
     ("{entry} is not committed yet.", is_outstanding),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_committed),
@@ -26,10 +26,27 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("There is no leader.", has_no_leader),
 ];
 
+fn has_no_quorum(now: &Moment<Zab>) -> Option<Claim> {
+    (now.running().count() < counts::quorum(now)).then(Claim::default)
+}
+
+fn cannot_reach_quorum(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, _) = now.leader()?;
+    now.claim(facts![leader]).filter(|_| !now.reaches(leader, counts::quorum(now)))
+}
+
+/// True if a leader can reach a quorum, and a quorum still follows it.
+pub fn has_working_leader(now: &Moment<Zab>) -> bool {
+    let quorum = counts::quorum(now);
+    now.leader().is_some_and(|(node, leader)| {
+        now.reaches(node, quorum) && counts::following(now, leader).len() >= quorum
+    })
+}
+
 /// The prospective leader of a new epoch, or the one with the most followers if there are several.
 /// It is ignored while the cluster has a working leader.
 fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(&'a Zab, &'a Leading)> {
-    if now.is_led() {
+    if has_working_leader(now) {
         return None;
     }
     let leaders = now.running().filter_map(|(_, server)| match &server.role {
@@ -71,7 +88,7 @@ fn has_promises(now: &Moment<Zab>) -> Option<Claim> {
     }
 
     let claim = about_leader(now, leader, counts::promises(now, leader));
-    asserting(claim, claims![is quorum_promised(epoch)])
+    asserting(claim, claims![is in_phase(leader, synchronization)])
 }
 
 fn synchronizes(now: &Moment<Zab>) -> Option<Claim> {
@@ -84,11 +101,11 @@ fn synchronizes(now: &Moment<Zab>) -> Option<Claim> {
 fn waits_for_better_vote(now: &Moment<Zab>) -> Option<Claim> {
     let is_finalizing = |it: &&Zab| matches!(&it.role, Role::Looking(it) if it.is_finalizing);
     let servers = now.running().map(|(_, server)| server).filter(is_finalizing);
-    let server = servers.max_by_key(|server| server.vote).filter(|_| !now.is_led())?;
+    let server = servers.max_by_key(|server| server.vote).filter(|_| !has_working_leader(now))?;
 
     let claim = now.claim(facts![candidate = server.vote.leader])?;
     let claim = Claim { count: counts::votes(now, server), ..claim };
-    asserting(Some(claim), claims![is quorum_voted(candidate)])
+    asserting(Some(claim), claims![is awaited(candidate), mentions elected()])
 }
 
 /// The tally of the server that has counted the most votes.

@@ -1,7 +1,7 @@
 //! The key moments: a better vote, a quorum of votes, the end of each phase, a commit, and a discard.
 
 use super::counts;
-use super::headlines::is_new;
+use super::headlines::{has_working_leader, is_new};
 use super::history::{History, Zxid};
 use super::node::Zab;
 use super::rules::*;
@@ -15,7 +15,6 @@ use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::ranking::{Criterion, Ranking};
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
-use crate::protocols::quorum::majority;
 use crate::translation::msg;
 
 /// The rules whose facts the moments read.
@@ -92,8 +91,7 @@ fn changes_vote(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     };
 
     // The votes of a minority do not matter while the other servers have a leader.
-    let looking = || now.running().filter(|(_, it)| matches!(it.role, Role::Looking(_)));
-    if now.leader().is_some() && looking().count() < majority(now.cluster().founders().len()) {
+    if has_working_leader(now) {
         return None;
     }
 
@@ -106,7 +104,8 @@ fn changes_vote(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     Some(match step.cited(&FINALIZE) {
         Some(finalize) => explain_wait(moment.with_detail(reason.0, reason.1), finalize),
         None => {
-            let is_best = looking().all(|(_, other)| other.vote <= server.vote);
+            let mut looking = now.running().filter(|(_, it)| matches!(it.role, Role::Looking(_)));
+            let is_best = looking.all(|(_, other)| other.vote <= server.vote);
             moment.with_caption(reason.0, reason.1).holding(is_best)
         }
     })
@@ -184,7 +183,7 @@ fn ranking(now: &Moment<Zab>, better: Vote, beaten: Vote) -> Ranking {
 fn explain_wait(mut moment: KeyMoment, finalize: Cited) -> KeyMoment {
     moment.facts.extend(finalize.fact("wait").map(|wait| ("wait", wait.clone())));
     let says = msg!("{leader} wins unless a better vote arrives within {wait}.");
-    moment.with_caption(says, claims![is quorum_voted(leader)])
+    moment.with_caption(says, claims![is awaited(leader), mentions elected()])
 }
 
 /// A server counts a quorum for the vote that it already has, and starts its finalize timer.
@@ -196,7 +195,7 @@ fn has_quorum_of_votes(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> 
         true => msg!("{me} counts a quorum of votes for itself."),
         false => msg!("{me} counts a quorum of votes for {leader}."),
     };
-    let moment = cited.moment(says, claims![is voted(voters, leader), is quorum(voters)]);
+    let moment = cited.moment(says, claims![is voted(voters, leader, earlier), is quorum(voters)]);
     let moment = moment.with_facts(now.cluster(), facts![round = server.round]);
     let moment = decided_by(moment, step, msg!("{sender}'s vote completes the quorum."));
     Some(explain_wait(moment, cited).with_count(counts::votes(now, server)?))
@@ -253,7 +252,7 @@ fn leads(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
         ),
         false => moment.with_caption(msg!("{me} can accept writes in epoch {epoch}."), &[]),
     };
-    Some(moment.with_count(count.reached()))
+    Some(moment.with_count(count))
 }
 
 /// The leader commits a transaction. A client's retry does not hold playback.
@@ -261,7 +260,7 @@ fn commits(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&COMMIT)?;
     let leader = server(now, cited)?;
     let index = leader.stable.history.index_of(zxid(cited, "zxid")?)?;
-    let count = counts::acks_of(now, leader, index, cited.nodes("servers"))?.reached();
+    let count = counts::acks_of(now, leader, index, cited.nodes("servers"))?;
     let entry = Named(&leader.stable.history.get(index)?.command, msg!("entry"), Some(index));
 
     let asserts = claims![is committed(zxid), is quorum(servers)];
@@ -270,7 +269,7 @@ fn commits(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let moment = match step.has_guarantees {
         true => moment.with_facts(now.cluster(), facts![entry]).with_caption(
             msg!("A quorum has stored {entry}, so every later leader will have it."),
-            claims![is quorum_stored(zxid), is permanent(zxid)],
+            claims![is stored(quorum, zxid), is permanent(zxid)],
         ),
         false => moment,
     };
@@ -285,13 +284,12 @@ fn discards(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
         .previous
         .is_some_and(|it| it.rule == &DROP_UNKNOWN && it.fact("first") == cited.fact("first"));
 
-    let moment = cited.moment(msg!("{me} discards {dropped}."), &[]).holding(!is_repeat);
+    let moment = cited.moment(msg!("{me} discards {dropped}."), claims![is discarded(me, dropped)]);
+    let moment = moment.holding(!is_repeat);
     let moment = moment.with_caption(msg!("{me}'s history must match {leader}'s."), &[]);
     Some(match now.ghost.is_delivered(first) {
         true => moment,
-        false => moment.with_detail(
-            msg!("No leader has committed {first}."),
-            claims![not committed(first), not in_history(me, first)],
-        ),
+        false => moment
+            .with_detail(msg!("No leader has committed {first}."), claims![not committed(first)]),
     })
 }

@@ -327,10 +327,15 @@ impl Zab {
         if is_zookeeper(out.settings()) { Mode::ZooKeeper } else { Mode::Paper }
     }
 
-    /// The number of servers in a quorum. With the rule off, two quorums need not overlap.
+    /// The number of servers in a quorum.
     pub(super) fn quorum(out: &Outbox<Self>) -> usize {
-        let size = out.cluster().founders().len();
-        if out.enforces(&MAJORITY) { majority(size) } else { (size / 2).max(1) }
+        Zab::quorum_of(out.cluster(), out.enforces(&MAJORITY))
+    }
+
+    /// The size of a quorum. If it need not be a majority, two quorums need not overlap.
+    pub(super) fn quorum_of(cluster: &Cluster, needs_majority: bool) -> usize {
+        let size = cluster.founders().len();
+        if needs_majority { majority(size) } else { (size / 2).max(1) }
     }
 
     /// The last zxid in the log, which this server puts in its vote and reports to its leader. With
