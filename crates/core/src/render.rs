@@ -36,6 +36,7 @@ pub mod node;
 pub mod partition;
 pub(crate) mod pen;
 pub mod quorum;
+mod ranking;
 pub mod recipes;
 pub mod ring;
 mod rivals;

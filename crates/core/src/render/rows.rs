@@ -15,7 +15,7 @@ use super::selection::{self, Mark::Selected};
 use super::stage::Seen;
 use super::table::TERM_LABEL;
 use super::target::Target;
-use super::{Anchor, Form, Point, Shape, count as tally, key, values};
+use super::{Anchor, Form, Point, Shape, count as tally, key, ranking, values};
 use crate::language::{lookup, tr};
 use crate::protocol::inspect::LogCell;
 use crate::session::consequences::Mark;
@@ -41,7 +41,8 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         Beside::Writes => return writes(scene, layout.rows),
         Beside::Nothing => return Vec::new(),
     }
-    let right = layout.rows.log.1 - values::column_width(scene, layout);
+    let taken = values::column_width(scene, layout) + ranking::columns_width(scene, layout);
+    let right = layout.rows.log.1 - taken;
     let (font, columns) = columns::of(scene, layout, right, seen.selected);
     let logs = Logs { scene, layout, seen, font, columns, right };
     let mut all = lines(scene, layout);
@@ -49,6 +50,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all.extend(tally::of_ring(scene, layout, seen.before));
     all.extend(scene.has_log.then(|| logs.head()));
     all.extend(values::shapes(scene, seen.before, layout, right));
+    all.extend(ranking::shapes(scene, layout));
     let stop = logs.stop();
     all.extend((0..scene.nodes.len()).map(|place| logs.row(place, stop)));
     all.extend(key::of_cluster(scene, layout));

@@ -2,7 +2,7 @@
 
 use super::key::{self, Footer};
 use super::layout::{Beside, Bounds, Rows, count, letters, tenths};
-use super::{Frame, tally};
+use super::{Frame, ranking, tally};
 use crate::session::scene::Scene;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.
@@ -123,6 +123,7 @@ pub(super) fn beside(scene: &Scene, frame: Frame, beside: Beside) -> Rows {
 
     // A lesson may write a line below the last row.
     let end = bottom - if scene.extras.favors_logs { 100 } else { 40 };
+    let end = end - ranking::panel_height(scene, frame, beside, network.right);
     let pitch_from = |top: i32| ((end - top) / size).clamp(100, PITCH);
     let gap_from =
         |top: i32| pitch_from(top) - cell_height(pitch_from(top), frame, scene.extras.is_on_slide);
