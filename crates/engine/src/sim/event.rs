@@ -150,7 +150,7 @@ pub struct Event {
     pub citations: Vec<Citation>,
     /// The simulation's own sentence, where no rule is cited; empty when nobody looks.
     pub remark: String,
-    /// What the simulation says after the rules of a request, such as the reply that the client receives.
+    /// What the simulation says after the rules of an action, such as the reply that a client receives.
     pub closing_remark: String,
     /// The names of the invariants that it broke.
     pub broke: Vec<&'static str>,

@@ -69,7 +69,9 @@ impl TraceLine {
         if let (EventKind::Elect, Some(node)) = (event.kind, event.stepped_down) {
             sentences.push(Sentence::what(&tr!("{me} steps down.", me = cluster.name(node))));
         }
-        if !event.closing_remark.is_empty() {
+        if event.kind == EventKind::Timer {
+            add(&mut sentences, "", &event.closing_remark, None);
+        } else if !event.closing_remark.is_empty() {
             sentences.push(Sentence::what(&event.closing_remark));
         }
         let mut sections: Vec<&str> = Vec::new();

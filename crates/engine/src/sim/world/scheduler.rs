@@ -387,10 +387,18 @@ impl World {
         event.citations = self.scratch.citations.split_off(0);
         event.stopped = std::mem::take(&mut self.scratch.stopped);
         if !self.scratch.remarks.is_empty() {
+            let first_loss = self.scratch.losses.values().map(|(remark, _)| *remark).min();
             self.scratch.losses.clear();
+
+            // The remark of an action comes before the rules' sentences, but what the action causes follows them.
+            let closing = match event.kind {
+                EventKind::Request => Some(1),
+                EventKind::Timer if event.by_hand => first_loss,
+                _ => None,
+            };
             let mut remarks = std::mem::take(&mut self.scratch.remarks);
-            if event.kind == EventKind::Request && !event.citations.is_empty() {
-                event.closing_remark = remarks.split_off(1).join(" ");
+            if let Some(closing) = closing.filter(|_| !event.citations.is_empty()) {
+                event.closing_remark = remarks.split_off(closing).join(" ");
             }
             event.remark = remarks.join(" ");
         }
