@@ -16,7 +16,7 @@ rules! {
         ["reply to Connect with the timeout"],
         what "{me} accepts {client}'s connection.",
         why "The session timeout is {timeout}.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     CONNECTED = "connected", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client keeps using the same server until the connection breaks.",
@@ -33,7 +33,7 @@ rules! {
         "A follower forwards its clients' write and sync requests to the leader.",
         ["forward to the leader", "wait"],
         what "{me} forwards {client}'s request \"{request}\" to {leader}.",
-        claims [is sent(me, leader)];
+        claims [is told(me, leader)];
 
     PREPARE_ON_PROPOSED = "prepare-on-proposed", "ZooKeeper, PrepRequestProcessor.java", safety(&[], "Versions"),
         "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes it has already proposed. The log stores the result, even if it is an error.",
@@ -60,14 +60,14 @@ rules! {
         "When a client sends a write to a server, that server replies only after it has applied the write to its own tree.",
         ["apply the result", "reply"],
         what "{me} replies to {client} with \"{answer}\".",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     READ_LOCALLY = "read-locally", "ZooKeeper, Consistency Guarantees", Switch::Fixed,
         "A server serves reads from its local replica of the tree, which may be stale.",
         ["reply from my local tree"],
         what "{me} replies to {client} with \"{answer}\".",
         why "{me} used its own copy of the tree, which is at zxid {zxid}.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     READ_BEHIND_OWN_WRITES = "read-behind-own-writes", "ZooKeeper, CommitProcessor.java", safety(&[], "Single System Image"),
         "A server does not serve a client's read until that client's earlier write and sync requests have completed.",
@@ -96,7 +96,7 @@ rules! {
         ["on apply: send the event", "remove the watch"],
         what "{me} notifies {client} that {event}.",
         why "{client} had a watch on that znode, and a watch fires only once.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     HEAR_EVENT = "hear-event", "ZooKeeper, Watches", Switch::Fixed,
         "A watch event says what kind of change happened to a znode, but does not include the znode's data.",
@@ -119,7 +119,7 @@ rules! {
         "Every request or ping from a client keeps that client's session alive. The client's own server replies to pings, without forwarding them to the leader.",
         ["mark the session as active", "reply"],
         what "{me} replies to {client}'s ping.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     HEAR_PING = "hear-ping", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client resets its connection timeout whenever it receives a message from its server.",
@@ -130,7 +130,7 @@ rules! {
         "When a follower replies to the leader's PING, it lists the client sessions that have been active since the previous PING.",
         ["on PING: send the active sessions"],
         what "{me} tells {leader} that it has heard from {clients}.",
-        claims [is sent(me, leader)];
+        claims [is told(me, leader)];
 
     HEAR_TOUCH = "hear-touch", "ZooKeeper, LearnerHandler.java", Switch::Fixed,
         "Whenever the leader learns of activity in a session, it restarts that session's timeout.",
@@ -194,7 +194,7 @@ rules! {
         "When a client reconnects to a follower, the follower asks the leader whether the client's session is still open.",
         ["send Revalidate"],
         what "{me} asks {leader} whether {client}'s session is still open.",
-        claims [is sent(me, leader)];
+        claims [is told(me, leader)];
 
     REVALIDATE = "revalidate", "ZooKeeper, Leader.java", Switch::Fixed,
         "When a client reconnects, the leader reports whether the client's session is still open. If the session is open, the leader records which server the client is now connected to.",
@@ -205,7 +205,7 @@ rules! {
         "If a client tries to resume a session that has already expired, the server replies that the session no longer exists.",
         ["reply to Connect without a timeout"],
         what "{me} tells {client} that its session has expired.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     LEARN_EXPIRED = "learn-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "A client does not learn that its session has expired until it reconnects to a server.",

@@ -114,7 +114,8 @@ rules! {
     SEND_CEPOCH = "send-cepoch", "Zab, Phase 1, step f.1.1", Switch::Fixed,
         "A follower sends its acceptedEpoch, the last epoch that it promised, to the prospective leader.",
         ["send CEPOCH(acceptedEpoch) to the leader"],
-        what "{me} reports acceptedEpoch {accepted} to {leader}.";
+        what "{me} reports acceptedEpoch {accepted} to {leader}.",
+        claims [is sent(me, leader)];
     REACH_LEADER = "reach-leader", "ZooKeeper, Learner.connectToLeader", Switch::Liveness { flags: &["votes_keep_alive"] },
         "If the prospective leader does not reply within the init-limit timeout, a follower starts looking for a leader again. Votes from the prospective leader do not count as a reply, because that server may never have learned that it was elected.",
         ["following, on connection timer:", "  state := looking", "a Notification does not reset the timer"],
@@ -149,8 +150,8 @@ rules! {
         "A follower promises a new epoch if that epoch is higher than its acceptedEpoch. The follower then sends its currentEpoch and its history to the leader in an ACKEPOCH message (ACK-E in the paper).",
         ["on NEWEPOCH(e') with e' > acceptedEpoch:", "  acceptedEpoch := e'", "  send ACKEPOCH(currentEpoch, history)"],
         what "{me} promises epoch {epoch} to {leader}.",
-        why "Epoch {epoch} is higher than {me}'s previous acceptedEpoch, {accepted|}. {me} has promised epoch {again|} before, but the rule against a second promise is off. The ACKEPOCH does not leave until the promise is on disk.",
-        claims [is higher(epoch, accepted)];
+        why "Epoch {epoch} is higher than {me}'s previous acceptedEpoch, {accepted|}. {me} has promised epoch {again|} before, but the rule against a second promise is off.",
+        claims [is sent(me, leader, ACKEPOCH), is higher(epoch, accepted)];
     PROMISE_ONCE = "promise-once", "Zab, Phase 1, step f.1.2", safety(&["newepoch_ge"], "One Leader an Epoch"),
         "A follower never promises the same epoch twice, because the first promise may have gone to another leader. In ZooKeeper, a follower that has already promised the proposed epoch sends an ACKEPOCH with -1 in place of its currentEpoch, and the leader does not count that reply as a promise.",
         ["on NEWEPOCH(e') with e' = acceptedEpoch:", "  send no ACKEPOCH; ZooKeeper: ACKEPOCH(-1)"],
@@ -317,8 +318,9 @@ rules! {
     LATE_JOINER = "late-joiner", "Zab, Phase 3, step l.3.3", Switch::Fixed,
         "If a follower joins late and sends CEPOCH to an established leader, the leader immediately replies with its own epoch and history. That history includes every transaction that the leader has proposed in the current epoch.",
         ["in broadcast, on CEPOCH:", "  send NEWEPOCH(e')", "  send NEWLEADER(e', history)"],
-        what "{me} lets {follower} join with the current epoch and history.",
-        why "{me} is already in the {phase} phase.";
+        what "{me} replies to {follower} with the current epoch and history.",
+        why "{me} is already in the {phase} phase.",
+        claims [is sent(me, follower, NEWLEADER)];
     ACK_UP_TO_DATE = "ack-up-to-date", "ZooKeeper, Learner.syncWithLeader", Switch::Fixed,
         "In ZooKeeper, a follower acknowledges UPTODATE by repeating the ACK that it sent for NEWLEADER. Nothing depends on this second ACK, so the leader ignores it.",
         ["follower, on UPTODATE: send ACK(e', 0)", "leader, on a second ACK(e', 0) from f: ignore it"], line 1,
