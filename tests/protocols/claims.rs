@@ -10,11 +10,14 @@ mod register;
 mod runs;
 mod simulator;
 mod texts;
+mod zab;
+mod zookeeper;
 
 use oracle::Oracle;
 
 /// An oracle is asked before those that follow it, so a service comes before its protocol.
-const ORACLES: &[&Oracle] = &[&raft::ORACLE, &register::ORACLE, &simulator::ORACLE];
+const ORACLES: &[&Oracle] =
+    &[&raft::ORACLE, &register::ORACLE, &zookeeper::ORACLE, &zab::ORACLE, &simulator::ORACLE];
 
 macro_rules! protocols {
     ($($module:ident: $name:literal,)*) => {

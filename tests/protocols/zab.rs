@@ -6,6 +6,7 @@
 //! (testInitialAcceptedCurrent), which ZooKeeper has after an upgrade.
 
 mod harness;
+mod moments;
 
 use harness::*;
 use quorarium::protocol::Protocol;
