@@ -35,6 +35,7 @@ impl Raft {
 
         // Entries that a snapshot covers cannot be compared. They are committed, so they match. The
         // snapshot may even cover the whole message, and then no entries are left.
+        let is_heartbeat = entries.is_empty();
         let last_new = prev.index + entries.len() as u64;
         let snapshot_end = self.stable.log.start();
         if prev.index < snapshot_end.index {
@@ -52,9 +53,8 @@ impl Raft {
         }
 
         // Rules 3 and 4 store the entries. The timer was reset above in either case, but its rule
-        // is cited only if there are no entries, because its explanation describes a heartbeat.
-        let is_heartbeat = entries.is_empty();
-        self.append_new_entries(leader, prev.index, entries, out);
+        // is cited only if the leader sent none, because its explanation describes a heartbeat.
+        self.append_new_entries(leader, prev.index, entries, is_heartbeat, out);
         if is_heartbeat {
             out.cite(&HEAR_LEADER, facts![leader, last = self.stable.log.last_index()]);
         }
@@ -94,6 +94,7 @@ impl Raft {
         leader: NodeId,
         prev: u64,
         entries: Vec<Entry>,
+        is_heartbeat: bool,
         out: &mut Outbox<Self>,
     ) {
         // With the rule off, the follower truncates even without a conflict. A delayed message
@@ -101,7 +102,6 @@ impl Raft {
         let has_truncated =
             !out.enforces(&TRUNCATE_CONFLICT) && self.truncate_after(prev, None, leader, out);
 
-        let is_heartbeat = entries.is_empty();
         let mut appended = 0;
         let mut has_config = false;
         for (index, entry) in (prev + 1..).zip(entries) {
