@@ -7,7 +7,7 @@ use std::time::Duration;
 use thirtyfour::prelude::*;
 
 /// Records the time of every frame, and how long each message and each caption has been on the screen. A message is on the
-/// screen while it has a card or a trail, or is part of a stack, so only the messages that had a card of their own from start
+/// screen while it has a token or a trail, or is part of a stack, so only the messages that had a token of their own from start
 /// to end are timed here. A native test covers the others.
 const WATCH: &str = "
     const seen = window.seen = { frames: [], messages: [], captions: [] };
@@ -15,7 +15,7 @@ const WATCH: &str = "
     let caption = { text: '' };
     const look = at => {
         seen.frames.push(at);
-        const cards = [...document.querySelectorAll('.stage .cap')];
+        const cards = [...document.querySelectorAll('.stage .msg.cap')];
         const stacks = cards.some(card => card.querySelector('.under'));
         const keys = new Set(cards.map(card => card.dataset.key));
         for (const key of keys) if (!open.has(key)) open.set(key, { at, isTimed: seen.frames.length > 1 });

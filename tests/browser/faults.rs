@@ -8,8 +8,8 @@ use crate::fault_table::{Fault, FaultContext, OF_LINKS, OF_NODES, On};
 use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
-/// The first message that nothing covers and that shares its capsule with no other: its number, and its ends.
-const CAPSULE: &str = "const cap = [...document.querySelectorAll('.stage .cap')].find(cap => {
+/// The first message that nothing covers and that shares its token with no other: its number, and its ends.
+const CAPSULE: &str = "const cap = [...document.querySelectorAll('.stage .msg.cap')].find(cap => {
     const box = cap.querySelector('.bx').getBoundingClientRect();
     const at = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2);
     return at && cap.contains(at) && !cap.querySelector('.under');

@@ -188,9 +188,9 @@ fn pointing_at_a_moving_message_offers_to_drop_it() {
             page.act(action).await?;
         }
         page.press(".play").await?;
-        let card = ".stage [data-key=message-2] .bx";
+        let token = ".stage [data-key=message-2] .bx";
         for _ in 0..200 {
-            let (x, y) = page.middle(card).await?;
+            let (x, y) = page.middle(token).await?;
             page.action_chain().move_to(x, y).move_to(x + 1, y).perform().await?;
             if page
                 .is_true("document.querySelector('.drop-message [data-do$=\"#2\"]') !== null")
@@ -200,7 +200,7 @@ fn pointing_at_a_moving_message_offers_to_drop_it() {
             }
         }
         page.press(".drop-message g").await?;
-        page.until("it is gone", &format!("!document.querySelector('{card}')")).await?;
+        page.until("it is gone", &format!("!document.querySelector('{token}')")).await?;
         page.assert_no_console_errors().await
     });
 }

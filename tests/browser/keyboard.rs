@@ -7,6 +7,10 @@ use crate::harness::Browser;
 use crate::lab_table::{in_raft_lab, in_two_labs};
 use crate::page::Page;
 
+/// The number of messages in flight. A token or a card lists all the messages that it stands for.
+const IN_FLIGHT: &str = "return [...document.querySelectorAll('.stage .cap')]
+    .flatMap(cap => cap.ariaLabel.match(/in flight/g)).length";
+
 /// The part of the page that has the focus, and whether that can be seen: its looks, or those of what is in it or
 /// around it, are others without it.
 const FOCUS: &str = "
@@ -90,7 +94,8 @@ fn arrow_keys_move_the_focus_within_the_picture() {
         ];
         let links = page.keys_of(".stage .link").await?;
         assert!(!messages.is_empty() && !links.is_empty());
-        let all = nodes.len() + messages.len() + clients.len() + links.len();
+        let in_flight: usize = page.evaluate(IN_FLIGHT).await?.convert()?;
+        let all = nodes.len() + in_flight + clients.len() + links.len();
         page.give_focus(".stage > :first-child [tabindex='0']").await?;
         let mut seen = vec![page.focused_key().await?];
         for _ in 1..all {
@@ -103,7 +108,11 @@ fn arrow_keys_move_the_focus_within_the_picture() {
         }
         // Nodes, messages, clients, the link that is cut, and all other links.
         assert_eq!(seen[..nodes.len()], nodes);
-        let mut rest = seen[nodes.len()..].iter();
+        let (visited, rest) = seen[nodes.len()..].split_at(in_flight);
+        assert!(visited.iter().all(|key| key.starts_with("message-")), "{seen:?}");
+        assert!(messages.iter().all(|key| visited.contains(key)), "{seen:?}");
+
+        let mut rest = rest.iter();
         let mut next = |some: &[String]| {
             let mut found: Vec<&String> = rest.by_ref().take(some.len()).collect();
             found.sort();
@@ -111,7 +120,6 @@ fn arrow_keys_move_the_focus_within_the_picture() {
             wanted.sort();
             assert_eq!(found, wanted, "{seen:?}");
         };
-        next(&messages);
         next(&clients);
         next(&[lab.link.0.to_owned()]);
         next(&links.into_iter().filter(|key| key != lab.link.0).collect::<Vec<_>>());
@@ -147,7 +155,7 @@ fn a_dialog_takes_the_focus_and_returns_it() {
         page.keys("2").await?;
         page.give_focus(".stage > :first-child [tabindex='0']").await?;
         let nodes = page.keys_of(".stage .node").await?.len();
-        let messages = page.keys_of(".stage .cap").await?.len();
+        let messages: usize = page.evaluate(IN_FLIGHT).await?.convert()?;
         // A node, a message, the first target after the messages, and the next: clients and links.
         for steps in [0, nodes - 1, messages, 1] {
             for _ in 0..steps {

@@ -158,7 +158,7 @@ pub const LABS: [Lab; 7] = [
             "do request z=1 to C",
             "do request x=2 to D",
         ],
-        goal: "!document.querySelector('.stage .trail')",
+        goal: "!document.querySelector('.stage .trail:not(.arrived)')",
         counts: false,
         ready: &[],
         asks: ["request x=1 to A", "request x=2 to B"],

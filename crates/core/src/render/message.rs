@@ -14,8 +14,6 @@ mod words;
 
 pub use crate::deprecated::message::*;
 
-use self::lane::Lane;
-use self::stack::Stack;
 use super::Shape;
 use super::layout::Layout;
 use crate::protocol::inspect::Glyph;
@@ -178,11 +176,7 @@ pub(super) fn draw(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
         }
     }
 
-    let token = |stack: &Stack| {
-        let lane = Lane::new(scene, layout, stack.top().message)?;
-        Some(token::shape(scene, &lane, stack))
-    };
-    let tokens = stack::of(scene, &messages).iter().filter_map(token).collect();
+    let tokens = token::shapes(scene, layout, &stack::of(scene, &messages));
     let tinting = messages.iter().filter(|it| !it.is_dot && !it.is_docked());
     Layers { trails: lane::trails(scene, layout, tinting), cards, tokens }
 }

@@ -309,7 +309,9 @@ fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
     } else {
         let aside = layout.radius * 70 / 100 + half - 70;
         let x = if x < layout.places[0].x { x.0 - aside } else { x.0 + aside };
-        Point::new(x, y.0 - layout.radius * 78 / 100)
+        // Where there is room for docks, the badge clears a token that touches the node.
+        let has_room = matches!(layout.docks, Docks::AtNodes(_));
+        Point::new(x, y.0 - if has_room { layout.outer() } else { layout.radius * 78 / 100 })
     };
     Bounds::around(middle, 2 * half, 210)
 }

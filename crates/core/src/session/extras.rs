@@ -67,7 +67,7 @@ pub struct Extras {
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Omitted {
-    /// The terms on cards, because a lesson has not explained them yet.
+    /// The terms on tokens and cards, because a lesson has not explained them yet.
     pub epochs: bool,
     /// The commands of log entries, so that whole logs fit.
     pub commands: bool,

@@ -68,8 +68,26 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     (cards, covered)
 }
 
-/// The heading of a card, given the name of its message.
-fn title(scene: &Scene, dock: Dock, copies: &[&Shown], name: &str) -> String {
+/// The two texts of a card, whose title fits into this width. A message keeps its name if it can, so
+/// "Next" is the first to move to the line.
+fn title_and_line(scene: &Scene, dock: Dock, copies: &[&Shown], room: i32) -> (String, String) {
+    let message = copies[0].message;
+    let is_next = copies[0].is_docked();
+    let line = words::line(scene, message);
+    let whole = title(scene, dock, copies, &message.card.name, is_next);
+    if width(&whole, TITLE) <= room {
+        return (whole, line);
+    }
+
+    let plain = title(scene, dock, copies, &message.card.name, false);
+    let short =
+        || fitted(&title(scene, dock, copies, &message.card.short_name, false), TITLE, room);
+    let title = if width(&plain, TITLE) <= room { plain } else { short() };
+    (title, if is_next { tr!("Next: {name}", name = line) } else { line })
+}
+
+/// The title of a card, given the name of its message.
+fn title(scene: &Scene, dock: Dock, copies: &[&Shown], name: &str, is_next: bool) -> String {
     let message = copies[0].message;
     let name = match message.is_changed {
         true => tr!("{name} to {to}", name, to = scene.name_of(&message.to)),
@@ -89,7 +107,7 @@ fn title(scene: &Scene, dock: Dock, copies: &[&Shown], name: &str) -> String {
         count => tr!("{count} nodes", count),
     };
 
-    match (dock.tip, copies[0].is_docked()) {
+    match (dock.tip, is_next) {
         (Some(_), false) => name,
         (Some(_), true) => tr!("Next: {name}", name),
         (None, false) => format!("{senders}: {name}"),
@@ -105,14 +123,10 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown]) -> Shape {
     let indent = face.size.0 + 2 * PADDING;
     let room = dock.room.right - dock.room.left - indent - PADDING;
 
-    let title = Some(title(scene, dock, copies, &message.card.name))
-        .filter(|title| width(title, TITLE) <= room)
-        .unwrap_or_else(|| {
-            fitted(&title(scene, dock, copies, &message.card.short_name), TITLE, room)
-        });
+    let (title, line) = title_and_line(scene, dock, copies, room);
     let title_width = width(&title, TITLE);
     let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
-    let line = fitted(&words::line(scene, message), LINE, room - line_start);
+    let line = fitted(&line, LINE, room - line_start);
     let needed = indent + title_width.max(line_start + width(&line, LINE)) + PADDING;
 
     let bounds = dock.card(needed);

@@ -20,7 +20,7 @@ const SHORT: i32 = 300;
 const CLEAR: i32 = 250;
 
 pub(super) struct Lane<'a> {
-    pub layout: &'a Layout,
+    layout: &'a Layout,
     from: Point,
     to: Point,
     length: i32,
@@ -68,8 +68,13 @@ impl<'a> Lane<'a> {
         (along(at, right, aside), self.layout.heading(self.from, self.to, share))
     }
 
+    /// The line along the whole lane. It is the same in both directions, so a page keeps its element
+    /// when a reply follows a request.
     fn line(&self, key: String, class: String) -> Shape {
-        Shape::new(key, class, self.from, self.layout.way(self.from, self.to, self.to, 1_000))
+        let is_reversed =
+            !self.layout.is_row && (self.to.x, self.to.y) < (self.from.x, self.from.y);
+        let (from, to) = if is_reversed { (self.to, self.from) } else { (self.from, self.to) };
+        Shape::new(key, class, from, self.layout.way(from, to, to, 1_000))
     }
 }
 
@@ -102,11 +107,17 @@ pub(super) fn trails<'a>(
         let Some(lane) = Lane::new(scene, layout, message) else { continue };
 
         tinted.push(message);
-        if *rank == Rank::Deciding {
-            all.push(lane.line("trail-deciding".to_string(), "trail decides".to_string()));
+        let mut names = [&message.from, &message.to].map(|end| scene.name_of(end));
+        if !layout.is_row && names[1] < names[0] {
+            names.reverse();
         }
-        let key = format!("trail-{}-{}", scene.name_of(&message.from), scene.name_of(&message.to));
-        all.push(lane.line(key, format!("trail {}", scene.hue(message.epoch))));
+
+        let mut class = format!("trail {}", scene.hue(message.epoch));
+        if *rank == Rank::Deciding {
+            all.push(lane.line("trail".to_string(), "trail decides arrived".to_string()));
+            class += " arrived";
+        }
+        all.push(lane.line(format!("trail-{}-{}", names[0], names[1]), class));
     }
     all
 }

@@ -1,5 +1,6 @@
 //! Tests what tokens and cards show, and where they stand.
 
+use super::lane::Lane;
 use super::*;
 use crate::render::layout::{Beside, length};
 use crate::render::stage::{self, StageParams};
@@ -151,6 +152,18 @@ fn messages_on_one_link_stack_unless_the_reader_can_pick_each() {
     let two = "cluster raft 2; timeout A; settle; network manual; heartbeat A; heartbeat A";
     assert_eq!(tokens(two, LAPTOP), ["", ""]);
     assert_eq!(tokens(&format!("{two}; request x=1"), LAPTOP), ["x←1|×3|"]);
+}
+
+#[test]
+fn a_token_on_a_phone_is_a_target_for_a_finger() {
+    let shapes = still(&scene("cluster raft 3; timeout A"), PHONE, Beside::All);
+    let tokens: Vec<&Shape> = shapes.iter().filter(|it| it.has_class("cap")).collect();
+    assert_eq!(tokens.len(), 2);
+    for token in tokens {
+        let Form::Group { parts } = &token.form else { panic!("{token:?}") };
+        assert_eq!(parts.last().unwrap().form, Form::rect(440, 440, 220));
+        assert!(token.label.as_ref().unwrap().text.starts_with("T1: RequestVote"));
+    }
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::stack::Stack;
 use super::{Rank, Shown, words};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
-use crate::render::layout::{along, letters, tenths};
+use crate::render::layout::{Bounds, Layout, along, letters, tenths};
 use crate::render::node::{latest_view, shortened};
 use crate::render::selection::{self, Mark};
 use crate::render::target::Target;
@@ -173,13 +173,61 @@ fn cell(class: &str, text: &str, center: Point, (width, height): (i32, i32)) -> 
     Shape::new("value", class, center, Form::Group { parts })
 }
 
-/// Draws the token of a stack at its place on the lane.
-pub(super) fn shape(scene: &Scene, lane: &Lane, stack: &Stack) -> Shape {
+/// A token at its place in the picture.
+struct Placed<'a> {
+    stack: &'a Stack<'a>,
+    face: Face,
+    at: Point,
+    direction: Point,
+}
+
+impl Placed<'_> {
+    fn bounds(&self) -> Bounds {
+        Bounds::around(self.at, self.face.size.0, self.face.size.1)
+    }
+}
+
+/// Draws the token of each stack.
+pub(super) fn shapes(scene: &Scene, layout: &Layout, stacks: &[Stack]) -> Vec<Shape> {
+    let placed: Vec<Placed> = stacks.iter().filter_map(|it| place(scene, layout, it)).collect();
+    let bounds: Vec<Bounds> = placed.iter().map(Placed::bounds).collect();
+    let widest = if layout.frame.is_narrow() || scene.network_manual { FINGER } else { HEIGHT };
+
+    // A token's click area must not cover a token that lies under it.
+    let draw = |(index, token): (usize, Placed)| {
+        let (width, height) = token.face.size;
+        let area = |least: i32| Bounds::around(token.at, width.max(least), height.max(least));
+        let is_free = |area: &Bounds| !bounds[..index].iter().any(|it| it.meets(area));
+        let area = [widest, widest.midpoint(HEIGHT)].map(area).into_iter().find(is_free);
+        shape(scene, token, area.filter(|it| *it != bounds[index]))
+    };
+    placed.into_iter().enumerate().map(draw).collect()
+}
+
+/// The mark of a token that stands for several messages: "×3".
+fn times(stack: &Stack) -> Option<String> {
+    (stack.all.len() > 1).then(|| format!("×{}", stack.all.len()))
+}
+
+/// Finds the place of a stack's token on its lane, but inside the picture.
+fn place<'a>(scene: &Scene, layout: &Layout, stack: &'a Stack<'a>) -> Option<Placed<'a>> {
     let top = stack.top();
-    let frame = lane.layout.frame;
-    let mut face = Face::of(scene, top);
-    let (width, height) = face.size;
+    let face = Face::of(scene, top);
+    let lane = Lane::new(scene, layout, top.message)?;
     let (at, direction) = lane.place(top.progress(), face.size, stack.behind);
+
+    let across = (face.size.0 / 2 + GLOW).max(FINGER / 2);
+    let mark = times(stack).map_or(0, |it| 90 * letters(&it));
+    let x = at.x.0.min(tenths(layout.frame.width) - across - mark).max(across);
+    let y = at.y.0.min(tenths(layout.frame.height) - FINGER / 2).max(FINGER / 2);
+    Some(Placed { stack, face, at: Point::new(x, y), direction })
+}
+
+/// Draws a token, with a click area if that is larger than the token.
+fn shape(scene: &Scene, token: Placed, area: Option<Bounds>) -> Shape {
+    let Placed { stack, mut face, at, direction } = token;
+    let top = stack.top();
+    let (width, height) = face.size;
     let is_in_flight = top.trip.is_some_and(|trip| trip.is_in_flight());
     let is_struck = top.trip.is_some_and(|trip| trip.is_struck());
 
@@ -196,36 +244,19 @@ pub(super) fn shape(scene: &Scene, lane: &Lane, stack: &Stack) -> Shape {
     parts.push(face.outline("bx", 0));
     parts.append(&mut face.parts);
 
-    let times = if stack.all.len() > 1 { format!("×{}", stack.all.len()) } else { String::new() };
-    if !times.is_empty() {
-        parts.push(Shape::text(
-            "times",
-            "ht",
-            Point::new(width / 2 + 50, 0),
-            Anchor::Start,
-            &*times,
-        ));
-    }
+    let beside = Point::new(width / 2 + 50, 0);
+    parts.extend(times(stack).map(|it| Shape::text("times", "ht", beside, Anchor::Start, it)));
     if is_struck {
         let to = Point::new(width / 2 + 40, -height / 2);
         let from = Point::new(-to.x.0, -to.y.0);
         parts.push(Shape::new("strike", "strike", from, Form::Line { to }));
     }
 
-    let least = if frame.is_narrow() || scene.network_manual { FINGER } else { HEIGHT };
-    let target = (width.max(least), height.max(least));
-    if is_in_flight && target != face.size {
-        let corner = Point::new(-target.0 / 2, -target.1 / 2);
-        parts.push(Shape::new("hit", "hit", corner, Form::rect(target.0, target.1, least / 2)));
+    if let Some(Bounds { left, top, right, bottom }) = area.filter(|_| is_in_flight) {
+        let form = Form::rect(right - left, bottom - top, (bottom - top) / 2);
+        parts.push(Shape::new("hit", "hit", Point::new(left - at.x.0, top - at.y.0), form));
     }
 
-    let across = target.0 / 2 + GLOW;
-    let down = target.1 / 2 + GLOW;
-    let right = tenths(frame.width) - across - 90 * letters(&times);
-    let at = Point::new(
-        at.x.0.min(right).max(across),
-        at.y.0.min(tenths(frame.height) - down).max(down),
-    );
     let class = format!("msg {} {}", face.class, scene.hue(top.message.epoch));
     finish(scene, stack, Shape::new("deciding", class, at, Form::Group { parts }))
 }
