@@ -47,6 +47,7 @@ mod counts;
 pub mod design_choices;
 pub mod election;
 mod given;
+mod group_digests;
 mod headlines;
 pub mod inspect;
 pub mod invariants;

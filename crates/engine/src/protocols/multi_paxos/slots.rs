@@ -1,5 +1,6 @@
 //! Slots: values by number from 1, with gaps.
 
+use super::group_digests::GroupDigests;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Digest;
@@ -98,6 +99,8 @@ pub struct Slots<T> {
     /// The last chunk and its number. It is kept outside the map because nearly all changes happen in it.
     tail: Option<(u64, Chunk<T>)>,
     earlier: SharedMap<u64, Chunk<T>>,
+    /// The digests of the groups before the last chunk's, once there are any.
+    digests: Option<GroupDigests<Chunk<T>>>,
 }
 
 /// Consecutive slots, at least one of which has a value.
@@ -187,6 +190,9 @@ impl<T: Clone> Slots<T> {
 
         if let Some((previous, chunk)) = self.tail.take_if(|(last, _)| *last < number) {
             self.earlier.insert(previous, chunk);
+            if slot > HASHED_TOGETHER {
+                self.digests.get_or_insert_with(GroupDigests::new);
+            }
         }
 
         let (last, tail) = self.tail.get_or_insert_with(|| (number, empty()));
@@ -230,7 +236,7 @@ impl<T: PartialEq> Slots<T> {
 
 impl<T> Default for Slots<T> {
     fn default() -> Self {
-        Slots { tail: None, earlier: SharedMap::default() }
+        Slots { tail: None, earlier: SharedMap::default(), digests: None }
     }
 }
 
@@ -245,19 +251,26 @@ impl<T: Eq> Eq for Slots<T> {}
 impl<T: Hash> Hash for Slots<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let groups = self.last().div_ceil(HASHED_TOGETHER);
-        let mut values = self.iter().peekable();
-
-        for before in (0..groups).map(|group| group * HASHED_TOGETHER) {
-            let mut group = [None; HASHED_TOGETHER as usize];
+        let digest = |group: u64| {
+            let before = group * HASHED_TOGETHER;
+            let mut values = [None; HASHED_TOGETHER as usize];
             let mut len = 0;
-            while let Some((slot, value)) =
-                values.next_if(|(slot, _)| *slot <= before + HASHED_TOGETHER)
+            for (slot, value) in
+                self.from(before + 1).take_while(|(slot, _)| *slot <= before + HASHED_TOGETHER)
             {
                 len = (slot - before) as usize;
-                group[len - 1] = Some(value);
+                values[len - 1] = Some(value);
             }
-            state.write_u64(Digest::of(&group[..len]));
+            Digest::of(&values[..len])
+        };
+
+        let mut remembered = 0;
+        if let Some(digests) = &self.digests {
+            remembered = groups - 1;
+            let size = (remembered, HASHED_TOGETHER / CHUNK as u64);
+            digests.visit(&self.earlier, size, &digest, &mut |it| state.write_u64(it));
         }
+        (remembered..groups).for_each(|group| state.write_u64(digest(group)));
         state.write_u64(groups);
     }
 }
@@ -388,6 +401,24 @@ mod tests {
                 let full: Vec<_> = full.collect();
                 assert_eq!(slots.changed_since(before).collect::<Vec<_>>(), full, "step {step}");
                 assert_eq!(slots == *before, full.is_empty(), "step {step}");
+            }
+        }
+    }
+
+    #[test]
+    fn remembered_digests_are_those_of_a_fresh_hash_in_every_copy() {
+        let mut copies = vec![Slots::default()];
+        for step in 1..600_u64 {
+            // Some writes branch off an earlier copy, and some change an early slot.
+            let parent = if step % 7 == 0 { Digest::of(&step) % step } else { step - 1 };
+            let mut slots = copies[parent as usize].clone();
+            let slot = if step % 5 == 0 { 1 + Digest::of(&step) % step } else { step };
+            slots.insert(slot, step);
+            copies.push(slots);
+
+            for copy in [&copies[step as usize], &copies[parent as usize / 2]] {
+                let fresh = Slots { digests: None, ..copy.clone() };
+                assert_eq!(Digest::of(copy), Digest::of(&fresh), "step {step}");
             }
         }
     }
