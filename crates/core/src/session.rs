@@ -71,6 +71,7 @@ mod wait;
 pub mod warnings;
 pub mod watching;
 pub mod why;
+mod window;
 
 pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
@@ -82,6 +83,7 @@ use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::profile::Workload;
 use crate::protocol::rule::Rule;
 use crate::protocol::time::Micros;
+use crate::protocol::window::Window;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
@@ -354,7 +356,17 @@ impl Session {
     }
     /// Everything that the stage, the logs and the inspector show of the present step.
     pub fn scene(&self) -> Scene {
-        scene::scene_with(self.world(), self.context.history.changes_members(), self.palette())
+        self.scene_in(Window::WHOLE)
+    }
+    /// The same for a frame of playback, at a cost that does not grow with the logs. Long logs have
+    /// only the entries that a picture can show, and long lists are abridged.
+    #[doc(hidden)]
+    pub fn abridged_scene(&self) -> Scene {
+        self.scene_in(window::of(self.world()))
+    }
+    fn scene_in(&self, window: Window) -> Scene {
+        let has_changes = self.context.history.changes_members();
+        scene::scene_with(self.world(), has_changes, self.palette(), window)
     }
     /// The colors of the terms, epochs or ballots on the current branch.
     #[doc(hidden)]
@@ -390,7 +402,12 @@ impl Session {
         let step = self.world().steps().checked_sub(1)?;
         let history = &self.context.history;
         let palette = history.palette_at(step);
-        Some(scene::scene_with(&history.world_at(step), history.changes_members(), palette))
+        Some(scene::scene_with(
+            &history.world_at(step),
+            history.changes_members(),
+            palette,
+            Window::WHOLE,
+        ))
     }
     /// Calls `look` with the session at another step of the current branch, and then restores the position.
     pub fn at_step<T>(&mut self, step: u64, look: impl FnOnce(&Session) -> T) -> T {

@@ -57,6 +57,8 @@ pub(crate) mod tracking;
 pub mod transaction;
 pub mod value;
 pub mod variables;
+#[doc(hidden)]
+pub mod window;
 pub mod words;
 
 pub use crate::deprecated::protocol::*;
@@ -77,6 +79,7 @@ use snapshot::SavedState;
 use std::fmt::Debug;
 use std::hash::Hash;
 use value::Value;
+use window::Window;
 
 /// A connection that just opened or broke.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -201,6 +204,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     }
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
+    /// The same, but its log may lack the entries outside the window. A protocol with long logs
+    /// overrides this, and then sets [`NodeView::committed_prefix`] unless the window is whole.
+    #[doc(hidden)]
+    fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
+        self.view(cluster)
+    }
     /// The index of the last committed entry in the view's log. A protocol with long logs overrides this, because building
     /// the view takes linear time.
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
@@ -239,6 +248,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// matter, and is not marked as committed while no node has learned that it is chosen.
     fn decided(_ghost: &Self::Ghost) -> Vec<LogCell> {
         Vec::new()
+    }
+    /// The same, but it may lack the entries outside the window.
+    #[doc(hidden)]
+    fn decided_in(ghost: &Self::Ghost, _window: &Window) -> Vec<LogCell> {
+        Self::decided(ghost)
     }
     /// The invariants, each with its check.
     fn invariants() -> &'static [(Invariant, Check<Self>)];

@@ -24,6 +24,7 @@ use crate::protocol::outbox::Effect;
 use crate::protocol::profile::Profile;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
+use crate::protocol::window::Window;
 use crate::protocol::{Given, Protocol};
 use crate::protocols::raft::node::Persistent;
 use crate::protocols::raft::{Raft, invariants};
@@ -224,7 +225,7 @@ impl AnyProtocol for Custom {
 
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
         let ghost = ghost.read::<Ghost>();
-        if self.is_raft { ghost.raft.cells() } else { applied_cells(ghost) }
+        if self.is_raft { ghost.raft.cells(&Window::WHOLE) } else { applied_cells(ghost) }
     }
 
     fn headlines(&self) -> Vec<&'static str> {

@@ -221,6 +221,7 @@ impl Emphasis {
             Counted::Index(index) => Some(replicas(scene, cells().find(|it| it.index == *index)?)),
             Counted::Command(command) => Some(match cells().find(|it| it.label == *command) {
                 Some(cell) => replicas(scene, cell),
+                None if !scene.extras.window.is_whole() => return None,
                 None => quorum_count(scene, written(command), NodeSet::EMPTY),
             }),
         }

@@ -7,6 +7,7 @@ use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
 use crate::protocol::timers::TimerKind;
+use crate::protocol::window::Window;
 use crate::protocols::quorum::majority;
 use crate::sim::history::Palette;
 use crate::sim::local::Local;
@@ -35,6 +36,9 @@ pub struct Extras {
     /// have several.
     #[doc(hidden)]
     pub decided: Vec<LogCell>,
+    /// The indexes at which the logs and the decided entries are complete.
+    #[doc(hidden)]
+    pub window: Window,
     /// The directed links that have their own rate of message loss, as pairs of node indexes.
     pub lossy: Vec<(usize, usize)>,
     /// The counts of the candidates in an election that is still open.
@@ -129,17 +133,31 @@ impl Scene {
 }
 
 impl Extras {
-    pub(super) fn of(world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Extras {
+    pub(super) fn of(
+        world: &World,
+        nodes: &[NodeScene],
+        needed: QuorumSize,
+        window: Window,
+    ) -> Extras {
         let counts = world.counts().into_iter().map(|count| received(count, world, nodes, needed));
         let counts: Vec<Count> = counts.collect();
-        let (rivals, decided) = (rivals(&counts, nodes), world.decided());
+        let rivals = rivals(&counts, nodes);
+        let decided = world.decided_in(&window);
         let lossy = world.locals().iter().filter_map(|local| match local {
             Local::Loss(from, to, 1..) => Some((from.index(), to.index())),
             _ => None,
         });
         let timers = 0..world.protocol().timer_count();
         let timer_kinds = timers.map(|timer| world.timer_kind(timer)).collect();
-        Extras { counts, rivals, decided, lossy: lossy.collect(), timer_kinds, ..Extras::default() }
+        Extras {
+            counts,
+            rivals,
+            decided,
+            window,
+            lossy: lossy.collect(),
+            timer_kinds,
+            ..Extras::default()
+        }
     }
 
     /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may

@@ -24,6 +24,7 @@ use crate::protocol::service::{Payload, Program};
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::protocol::value::Value;
+use crate::protocol::window::Window;
 use crate::protocol::words::Words;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
@@ -436,11 +437,16 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
 
 /// Builds the scene of a world. `has_changes` is true if the membership changes at any point in the run.
 pub fn scene(world: &World, has_changes: bool) -> Scene {
-    scene_with(world, has_changes, Palette::new(world))
+    scene_with(world, has_changes, Palette::new(world), Window::WHOLE)
 }
 
-/// Builds the scene of a world with the colors of its run.
-pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> Scene {
+/// Builds the scene of a world with the colors of its run, and with the entries in a window.
+pub(super) fn scene_with(
+    world: &World,
+    has_changes: bool,
+    palette: Palette,
+    window: Window,
+) -> Scene {
     let clients =
         world.clients().iter().filter(|_| !world.cluster().has_programs()).map(|(id, client)| {
             let call = CallId { client: id, sequence: client.sequence };
@@ -459,11 +465,12 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let (ballots, lower_ballots) = world.ballots(BALLOTS);
     let (says, claim) = world.headline();
     let nodes: Vec<NodeScene> =
-        world.cluster().nodes().map(|node| node_scene(world, node)).collect();
+        world.cluster().nodes().map(|node| node_scene(world, node, &window)).collect();
     let consequences = Consequences::of(world);
     let profile = world.protocol().profile();
     let leadership = profile.leadership();
-    let extras = Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off));
+    let extras =
+        Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off), window);
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
     let extras = Extras { index, headline_template: says, older_ballots, palette, ..extras };
@@ -527,7 +534,7 @@ fn speed(world: &World) -> Option<String> {
     Some(tr!("Last latency: {latency}", latency = latency.in_millis()))
 }
 
-fn node_scene(world: &World, node: NodeId) -> NodeScene {
+fn node_scene(world: &World, node: NodeId, window: &Window) -> NodeScene {
     let host = world.host(node);
     let timers = host.timers.iter().enumerate().filter_map(|(place, pending)| {
         let (timer, pending) = (world.protocol().timer(place), pending.as_ref()?);
@@ -557,9 +564,12 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
         synced: host.disk.is_synced(),
         fsync: host.disk.syncing.as_ref().map(|sync| (sync.began, sync.due)),
         clock: host.clock,
-        view: world.node_view(node).map(Rc::new),
-        disk_view: world.disk_view(node).map(Rc::new),
-        variables: world.variables(node),
+        view: world.node_view_in(node, window).map(Rc::new),
+        disk_view: world.disk_view_in(node, window).map(Rc::new),
+        variables: match window.is_whole() {
+            true => world.variables(node),
+            false => world.abridged_variables(node),
+        },
         timers: timers.collect(),
         is_byzantine: !world.cluster().is_honest(node),
     }

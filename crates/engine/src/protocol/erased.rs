@@ -28,6 +28,7 @@ use super::rule::Rule;
 use super::service::AnyService;
 use super::time::Micros;
 use super::value::Value;
+use super::window::Window;
 use super::{Given, Message, Protocol, Timer};
 use std::fmt;
 use std::marker::PhantomData;
@@ -188,6 +189,11 @@ pub trait AnyProtocol: Sync {
     /// The entries that the cluster has ever committed or chosen, in order.
     fn decided(&self, _ghost: &AnyGhost) -> Vec<LogCell> {
         Vec::new()
+    }
+    /// The same, but it may lack the entries outside the window.
+    #[doc(hidden)]
+    fn decided_in(&self, ghost: &AnyGhost, _window: &Window) -> Vec<LogCell> {
+        self.decided(ghost)
     }
     /// The sentences of all headlines, in order.
     fn headlines(&self) -> Vec<&'static str>;
@@ -424,6 +430,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
         P::decided(ghost.read())
+    }
+    fn decided_in(&self, ghost: &AnyGhost, window: &Window) -> Vec<LogCell> {
+        P::decided_in(ghost.read(), window)
     }
     fn headlines(&self) -> Vec<&'static str> {
         P::headlines().iter().map(|(says, _)| *says).collect()

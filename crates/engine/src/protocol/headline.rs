@@ -451,6 +451,12 @@ pub fn is_news<'a>(command: &Command, mut earlier: impl Iterator<Item = &'a Comm
     writes && (command.call().is_none() || earlier.all(|it| it != command))
 }
 
+/// The indexes at which to look for the original of a retry at this index. A client retries after
+/// one timeout, so the search can stop early, and costs the same in a log of any length.
+pub(crate) fn shortly_before(index: u64) -> std::ops::Range<u64> {
+    index.saturating_sub(256).max(1)..index
+}
+
 /// A number in a sentence: "two", "twelve" as 12.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Number(pub usize);

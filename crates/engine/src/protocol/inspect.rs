@@ -280,6 +280,9 @@ pub struct NodeView {
     pub vote: Option<super::ranking::VoteView>,
     /// Its log, in order; an index without an entry below the last one is a gap.
     pub log: Vec<LogCell>,
+    /// The result of [`NodeView::committed`], if the log lacks the entries outside a window.
+    #[doc(hidden)]
+    pub committed_prefix: Option<u64>,
     /// The entries that it has received and holds only in memory, outside its log.
     pub buffered: Vec<LogCell>,
     /// True if it is a leader that serves reads under a lease, whether or not it holds the lease now.
@@ -374,6 +377,7 @@ impl NodeView {
             votes_for: None,
             vote: None,
             log: Vec::new(),
+            committed_prefix: None,
             buffered: Vec::new(),
             uses_lease: false,
             covered: 0,
@@ -391,6 +395,10 @@ impl NodeView {
 
     /// The highest index up to which the node knows its whole log to be committed, or 0 if there is none.
     pub fn committed(&self) -> u64 {
+        if let Some(index) = self.committed_prefix {
+            return index;
+        }
+
         let known = self.log.iter().filter(|cell| cell.committed);
         self.covered
             + (self.covered + 1..)

@@ -65,13 +65,18 @@ impl Value {
 
     /// As text, and of a long list only the end.
     pub fn abridged(&self) -> String {
-        match self {
-            Value::List(items) if items.len() > 100 => {
-                let earlier = items.len() - 12;
-                format!("{earlier} earlier items, then {}", Value::List(items[earlier..].to_vec()))
-            }
-            _ => self.to_string(),
-        }
+        let Value::List(items) = self else { return self.to_string() };
+        let end = Value::end_of_list(items.len(), &|position| items[position].clone());
+        end.unwrap_or_else(|| self.to_string())
+    }
+
+    /// The abridged text of a list with this length and these items, if it is long enough to have one.
+    pub(crate) fn end_of_list(length: usize, item: &dyn Fn(usize) -> Value) -> Option<String> {
+        (length > 100).then(|| {
+            let earlier = length - 12;
+            let last = Value::List((earlier..length).map(item).collect());
+            format!("{earlier} earlier items, then {last}")
+        })
     }
 
     /// The kind of the value, for errors about comparisons that make no sense.

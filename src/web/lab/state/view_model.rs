@@ -28,6 +28,7 @@ pub struct StepLine {
 /// Everything that the page reads from the session at a step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewModel {
+    /// During playback, its long logs have only the entries that a picture can show.
     pub scene: Rc<Scene>,
     /// The previous step's scene, used to show the old value of a changed variable. It is `None` during playback.
     pub before: Option<Rc<Scene>>,
@@ -93,7 +94,7 @@ impl TraceCache {
         let to = position.saturating_add(TOLD_AFTER).min(last_step);
         self.tell(session, from, to);
         ViewModel {
-            scene: Rc::new(session.scene()),
+            scene: Rc::new(if is_playing { session.abridged_scene() } else { session.scene() }),
             before: if is_playing { None } else { session.previous_scene().map(Rc::new) },
             explanation: self.explain(session, is_playing).map(Rc::new),
             lines: Rc::new(self.lines.iter().cloned().collect()),

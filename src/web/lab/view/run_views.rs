@@ -118,9 +118,10 @@ impl ViewCache {
     /// Draws what has changed.
     pub fn draw(&mut self, state: &LabState) {
         let scene = &state.run.shown.scene;
-        // Drawing the timeline reads the whole run, so fast playback waits until the playhead has moved by about a pixel.
+        // Drawing the timeline reads the whole run, so playback waits until the playhead has moved by about a pixel.
         let pixel = state.run.shown.last_step / u64::from(self.width.max(1));
-        let is_near = |of: &Scene| state.playback.is_fast() && of.step.abs_diff(scene.step) < pixel;
+        let is_near =
+            |of: &Scene| state.playback.is_playing && of.step.abs_diff(scene.step) < pixel;
         let is_same = |(of, width): &(Rc<Scene>, u32)| {
             (Rc::ptr_eq(of, scene) || is_near(of)) && *width == self.width
         };

@@ -14,6 +14,7 @@ use crate::protocol::service::Instruction;
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::time::Micros;
 use crate::protocol::tracking::Tracker;
+use crate::protocol::window::Window;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Stable, Timer};
 use std::any::Any;
 use std::fmt;
@@ -105,6 +106,11 @@ pub trait AnyNode: Any {
     fn leader(&self) -> Option<NodeId>;
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
+    /// The same, but its log may lack the entries outside the window.
+    #[doc(hidden)]
+    fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
+        self.view(cluster)
+    }
     /// The index of the last committed entry in the view's log.
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
         self.view(cluster).last_committed()
@@ -195,6 +201,9 @@ impl<P: Protocol> AnyNode for P {
     }
     fn view(&self, cluster: &Cluster) -> NodeView {
         Protocol::view(self, cluster)
+    }
+    fn view_in(&self, cluster: &Cluster, window: &Window) -> NodeView {
+        Protocol::view_in(self, cluster, window)
     }
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
         Protocol::last_committed(self, cluster)

@@ -78,8 +78,8 @@ pub fn is_known(now: &Moment<MultiPaxos>, slot: u64) -> bool {
 
 /// True if the command is not chosen in any earlier slot.
 fn is_new(now: &Moment<MultiPaxos>, slot: u64, decree: &Decree) -> bool {
-    let before = now.ghost.chosen.iter().take_while(|(at, _)| *at < slot);
-    is_news(&decree.command, before.map(|(_, decree)| &decree.command))
+    let before = shortly_before(slot).filter_map(|at| now.ghost.chosen.get(at));
+    is_news(&decree.command, before.map(|decree| &decree.command))
 }
 
 /// The facts and the tally of a headline about a slot's value.

@@ -8,6 +8,7 @@ use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::given::HOLES;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
+use crate::protocol::window::Window;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::ballot::Ballot;
 use crate::translation::{msg, tr};
@@ -99,6 +100,11 @@ pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
 
 /// The node as the stage draws it.
 pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
+    view_in(node, cluster, &Window::WHOLE)
+}
+
+/// The same, with only the entries in a window.
+pub(super) fn view_in(node: &MultiPaxos, cluster: &Cluster, window: &Window) -> NodeView {
     let status = node.status();
     let (glyph, doing) = match &node.role {
         Role::Follower => {
@@ -136,7 +142,8 @@ pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
     NodeView {
         doing,
         badge: node.ballot.map_or(String::new(), |ballot| ballot.shown(cluster)),
-        log: (1..=log.last().max(decided.last())).filter_map(cell).collect(),
+        log: window.indexes(1..=log.last().max(decided.last())).filter_map(cell).collect(),
+        committed_prefix: (!window.is_whole()).then_some(node.executed),
         ..NodeView::new(status, glyph, MultiPaxos::PROFILE.vocabulary.letter)
     }
 }

@@ -9,6 +9,7 @@ use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::theory::Explorable;
+use crate::protocol::window::Window;
 use crate::protocols::ballot::Ballot;
 use crate::translation::tr;
 use litemap::LiteMap;
@@ -152,7 +153,7 @@ fn is_cast(disk: &Slots<Vote>, slot: u64, vote: &Vote) -> bool {
 
 impl Ghost {
     /// The chosen values, as they are drawn. A value stays chosen under every later ballot, so the cells have none.
-    pub(super) fn cells(&self) -> Vec<LogCell> {
+    pub(super) fn cells(&self, window: &Window) -> Vec<LogCell> {
         let cell = |(slot, decree): (u64, &Decree)| LogCell {
             index: slot,
             epoch: Default::default(),
@@ -163,7 +164,9 @@ impl Ghost {
             origin: None,
         };
         let others = self.also_chosen.iter().map(|(slot, decree)| (*slot, decree));
-        let mut cells: Vec<LogCell> = self.chosen.iter().chain(others).map(cell).collect();
+        let slots = window.indexes(1..=self.chosen.last());
+        let chosen = slots.filter_map(|slot| Some((slot, self.chosen.get(slot)?)));
+        let mut cells: Vec<LogCell> = chosen.chain(others).map(cell).collect();
         sort_by_number(&mut cells, |cell| cell.index);
         cells
     }

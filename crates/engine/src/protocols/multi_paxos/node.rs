@@ -19,6 +19,7 @@ use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::rule::Rule;
+use crate::protocol::window::Window;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
@@ -285,6 +286,10 @@ impl Protocol for MultiPaxos {
         super::inspect::node_view(self, cluster)
     }
 
+    fn view_in(&self, cluster: &Cluster, window: &Window) -> NodeView {
+        super::inspect::view_in(self, cluster, window)
+    }
+
     fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
         Some(self.decided.last()).filter(|slot| *slot > 0)
     }
@@ -306,7 +311,11 @@ impl Protocol for MultiPaxos {
     }
 
     fn decided(ghost: &Self::Ghost) -> Vec<LogCell> {
-        ghost.cells()
+        ghost.cells(&Window::WHOLE)
+    }
+
+    fn decided_in(ghost: &Self::Ghost, window: &Window) -> Vec<LogCell> {
+        ghost.cells(window)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

@@ -107,7 +107,7 @@ pub fn news(
     log: &Log,
     entries: RangeInclusive<u64>,
 ) -> impl DoubleEndedIterator<Item = (u64, &Entry)> {
-    let commands = |to: u64| (1..to).filter_map(|at| Some(&log.get(at)?.command));
+    let commands = |to: u64| shortly_before(to).filter_map(|at| Some(&log.get(at)?.command));
     let entries = entries.filter_map(|at| Some((at, log.get(at)?)));
     entries.filter(move |(at, entry)| is_news(&entry.command, commands(*at)))
 }

@@ -18,6 +18,7 @@ use crate::protocol::membership::Configuration;
 use crate::protocol::quorum_sizes::QuorumKind::Election;
 use crate::protocol::snapshot::{Record, SavedState};
 use crate::protocol::value::{Value, parse_counter};
+use crate::protocol::window::Window;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::translation::{lookup, msg, tr};
 use std::rc::Rc;
@@ -329,6 +330,11 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
 
 /// The server as the stage draws it.
 pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
+    view_in(server, cluster, &Window::WHOLE)
+}
+
+/// The same, with only the entries in a window.
+pub(super) fn view_in(server: &Raft, cluster: &Cluster, window: &Window) -> NodeView {
     let status = server.status();
     let is_learner = server.config().learners.contains(server.me);
 
@@ -353,16 +359,17 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };
 
-    let cell = |(index, entry): (u64, &Entry)| entry.cell(index, index <= server.commit_index);
+    let log = &server.stable.log;
+    let covered = log.start().index;
+    let cell = |index| Some(log.get(index)?.cell(index, index <= server.commit_index));
+    let committed = server.commit_index.clamp(covered, log.last_index());
     NodeView {
         doing,
         members: Some(members(server, cluster)),
         uses_lease: matches!(&server.role, Role::Leader(progress) if progress.reads.uses_lease()),
-        covered: server.stable.log.start().index,
-        log: (server.stable.log.start().index + 1..)
-            .zip(server.stable.log.iter())
-            .map(cell)
-            .collect(),
+        covered,
+        log: window.indexes(covered + 1..=log.last_index()).filter_map(cell).collect(),
+        committed_prefix: (!window.is_whole()).then_some(committed),
         ..NodeView::new(status, glyph, Raft::PROFILE.vocabulary.letter)
     }
 }

@@ -29,6 +29,7 @@ use crate::protocol::questions::Questions;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::rule::Rule;
 use crate::protocol::snapshot::SavedState;
+use crate::protocol::window::Window;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::translation::msg;
 use std::hash::{Hash, Hasher};
@@ -416,6 +417,10 @@ impl Protocol for Raft {
         super::inspect::node_view(self, cluster)
     }
 
+    fn view_in(&self, cluster: &Cluster, window: &Window) -> NodeView {
+        super::inspect::view_in(self, cluster, window)
+    }
+
     fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
         let log = &self.stable.log;
         Some(self.commit_index.min(log.last_index())).filter(|index| *index > log.start().index)
@@ -446,7 +451,11 @@ impl Protocol for Raft {
     }
 
     fn decided(ghost: &Self::Ghost) -> Vec<LogCell> {
-        ghost.cells()
+        ghost.cells(&Window::WHOLE)
+    }
+
+    fn decided_in(ghost: &Self::Ghost, window: &Window) -> Vec<LogCell> {
+        ghost.cells(window)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

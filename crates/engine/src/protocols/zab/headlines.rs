@@ -126,7 +126,7 @@ fn has_no_leader(now: &Moment<Zab>) -> Option<Claim> {
 /// True if the transaction at an index is a write, and not a retry of an earlier transaction.
 pub fn is_new(leader: &Zab, index: u64) -> bool {
     let command = |at| Some(&leader.stable.history.get(at)?.command);
-    command(index).is_some_and(|it| is_news(it, (1..index).filter_map(command)))
+    command(index).is_some_and(|it| is_news(it, shortly_before(index).filter_map(command)))
 }
 
 /// The facts and the tally of a headline about one of the leader's transactions.

@@ -12,6 +12,7 @@ use crate::protocol::inspect::{
 };
 use crate::protocol::ranking::VoteView;
 use crate::protocol::value::{Value, parse_counter};
+use crate::protocol::window::Window;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::quorum::majority;
 use crate::translation::{msg, tr};
@@ -113,6 +114,11 @@ pub fn volatile(server: &Zab, see: &mut dyn Inspect) {
 
 /// The server as the stage draws it.
 pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
+    view_in(server, cluster, &Window::WHOLE)
+}
+
+/// The same, with only the entries in a window.
+pub(super) fn view_in(server: &Zab, cluster: &Cluster, window: &Window) -> NodeView {
     let disk = &server.stable;
     let size = cluster.founders().len();
     let need = majority(size);
@@ -157,13 +163,16 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
         format!("currentEpoch {}", disk.current_epoch),
     ];
     let cell = |(index, it): (u64, &Transaction)| it.cell(index, index <= server.delivered);
-    shown.log = (1..).zip(disk.history.iter()).map(cell).collect();
+    let indexes = window.indexes(1..=disk.history.len());
+    shown.log = indexes.filter_map(|at| Some((at, disk.history.get(at)?))).map(cell).collect();
+    shown.committed_prefix = (!window.is_whole()).then(|| server.delivered.min(disk.history.len()));
 
     // A ZooKeeper follower that is synchronizing also shows what it has received but not logged.
     if let Role::Following(following) = &server.role
         && let Some(incoming) = &following.incoming
     {
-        let received = (1..).zip(incoming.history.iter().chain(&incoming.buffered));
+        let first = disk.history.common_with(&incoming.history) + 1;
+        let received = (first..).zip(incoming.history.from(first).chain(&incoming.buffered));
         let is_new = |(index, it): &(u64, &Transaction)| disk.history.get(*index) != Some(*it);
         let buffered = |entry| LogCell { committed: false, ..cell(entry) };
         shown.buffered = received.filter(is_new).map(buffered).collect();

@@ -21,6 +21,7 @@ use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::rule::Rule;
+use crate::protocol::window::Window;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
 
@@ -259,6 +260,10 @@ impl Protocol for Zab {
         super::inspect::node_view(self, cluster)
     }
 
+    fn view_in(&self, cluster: &Cluster, window: &Window) -> NodeView {
+        super::inspect::view_in(self, cluster, window)
+    }
+
     fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
         Some(self.delivered.min(self.stable.history.len())).filter(|index| *index > 0)
     }
@@ -280,7 +285,11 @@ impl Protocol for Zab {
     }
 
     fn decided(ghost: &Self::Ghost) -> Vec<LogCell> {
-        ghost.cells()
+        ghost.cells(&Window::WHOLE)
+    }
+
+    fn decided_in(ghost: &Self::Ghost, window: &Window) -> Vec<LogCell> {
+        ghost.cells(window)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

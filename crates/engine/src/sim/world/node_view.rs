@@ -3,6 +3,7 @@
 use super::*;
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::{BallotRow, LogCell, NodeView};
+use crate::protocol::window::Window;
 
 impl World {
     /// The index of the last committed entry in a running node's view, without building that view.
@@ -12,13 +13,25 @@ impl World {
 
     /// A running node as the stage draws it.
     pub fn node_view(&self, node: NodeId) -> Option<NodeView> {
-        self.host(node).process.as_ref().map(|process| process.view(self.cluster()))
+        self.node_view_in(node, &Window::WHOLE)
+    }
+
+    /// The same, but its log may lack the entries outside the window.
+    #[doc(hidden)]
+    pub fn node_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
+        self.host(node).process.as_ref().map(|process| process.view_in(self.cluster(), window))
     }
 
     /// The node as it would restart from its disk, if it is down or has writes that are not fsynced yet.
     pub fn disk_view(&self, node: NodeId) -> Option<NodeView> {
+        self.disk_view_in(node, &Window::WHOLE)
+    }
+
+    /// The same, but its log may lack the entries outside the window.
+    #[doc(hidden)]
+    pub fn disk_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
         let host = self.host(node);
-        let started = || self.started(node, &host.disk.durable).view(self.cluster());
+        let started = || self.started(node, &host.disk.durable).view_in(self.cluster(), window);
         (host.process.is_none() || !host.disk.is_synced()).then(started)
     }
 
@@ -30,7 +43,13 @@ impl World {
     /// The entries that the cluster has ever committed or chosen, in order.
     #[doc(hidden)]
     pub fn decided(&self) -> Vec<LogCell> {
-        self.protocol.decided(&self.ghost)
+        self.decided_in(&Window::WHOLE)
+    }
+
+    /// The same, but it may lack the entries outside the window.
+    #[doc(hidden)]
+    pub fn decided_in(&self, window: &Window) -> Vec<LogCell> {
+        self.protocol.decided_in(&self.ghost, window)
     }
 
     /// The service as its stage draws it, if there is one.

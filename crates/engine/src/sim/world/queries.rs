@@ -208,10 +208,22 @@ impl World {
 
     /// All variables of a node, in the order of the inspector. Variables that were lost in a crash are `none`.
     pub fn variables(&self, node: NodeId) -> Vec<NodeVariable> {
+        self.variables_with(node, Vec::new())
+    }
+
+    /// The same, but a long list is replaced by the text of [`Value::abridged`].
+    #[doc(hidden)]
+    pub fn abridged_variables(&self, node: NodeId) -> Vec<NodeVariable> {
+        let mut finder = LongLists { cluster: self.cluster(), found: Vec::new() };
+        self.inspect_lists(node, &mut finder);
+        self.variables_with(node, finder.found)
+    }
+
+    /// All variables of a node, of which some have the given texts as their values.
+    fn variables_with(&self, node: NodeId, texts: Texts) -> Vec<NodeVariable> {
         let host = self.host(node);
         let mut shown = self.surroundings(node);
-        let mut viewer =
-            Viewer { cluster: self.cluster(), group: "", shown: Vec::new(), alive: true };
+        let mut viewer = Viewer { texts, ..Viewer::new(self.cluster()) };
         match &host.process {
             Some(process) => {
                 process.inspect_stable(&mut viewer);
@@ -263,14 +275,19 @@ impl World {
             return (name == "committed").then(|| self.observer.history().copy());
         };
         let mut finder = ListFinder { name, found: None };
+        self.inspect_lists(node, &mut finder);
+        finder.found
+    }
+
+    /// Shows the variables that can hold a list: all of a running node's, or those on its disk.
+    fn inspect_lists(&self, node: NodeId, see: &mut dyn Inspect) {
         match &self.host(node).process {
             Some(process) => {
-                process.inspect_stable(&mut finder);
-                process.inspect(&mut finder);
+                process.inspect_stable(see);
+                process.inspect(see);
             }
-            None => self.inspect_disk(node, &mut finder),
+            None => self.inspect_disk(node, see),
         }
-        finder.found
     }
 
     /// Shows a crashed member's durable state.
@@ -505,14 +522,22 @@ impl World {
     }
 }
 
+/// The names of variables, each with a text that stands for its value.
+type Texts = Vec<(&'static str, String)>;
+
 struct Viewer<'a> {
     cluster: &'a Cluster,
     group: &'static str,
     shown: Vec<NodeVariable>,
     alive: bool,
+    texts: Texts,
 }
 
-impl Viewer<'_> {
+impl<'a> Viewer<'a> {
+    fn new(cluster: &'a Cluster) -> Self {
+        Viewer { cluster, group: "", shown: Vec::new(), alive: true, texts: Vec::new() }
+    }
+
     /// Marks the variables that have been listed so far as stored on disk.
     fn mark_persistent(&mut self) {
         self.shown.iter_mut().for_each(|variable| variable.is_persistent = true);
@@ -524,7 +549,11 @@ impl Inspect for Viewer<'_> {
         self.group = title;
     }
     fn variable(&mut self, name: &'static str, value: &dyn Variable) {
-        let value = if self.alive { value.value(self.cluster) } else { Value::None };
+        let value = match self.texts.iter().find(|(known, _)| *known == name) {
+            _ if !self.alive => Value::None,
+            Some((_, text)) => Value::Word(text.clone()),
+            None => value.value(self.cluster),
+        };
         self.shown.push(NodeVariable {
             group: self.group,
             name,
@@ -567,9 +596,24 @@ impl Inspect for ListFinder<'_> {
     }
 }
 
+/// Collects the abridged texts of the long lists.
+struct LongLists<'a> {
+    cluster: &'a Cluster,
+    found: Texts,
+}
+
+impl Inspect for LongLists<'_> {
+    fn group(&mut self, _title: &'static str) {}
+    fn variable(&mut self, _name: &'static str, _value: &dyn Variable) {}
+    fn items(&mut self, name: &'static str, items: &dyn SharedList) {
+        let text = Value::end_of_list(items.length(), &|at| items.item(at, self.cluster));
+        self.found.extend(text.map(|text| (name, text)));
+    }
+}
+
 /// The fields of a message, by the paper's names.
 pub fn fields(message: &AnyMessage, cluster: &Cluster) -> Vec<(&'static str, Value)> {
-    let mut viewer = Viewer { cluster, group: "", shown: Vec::new(), alive: true };
+    let mut viewer = Viewer::new(cluster);
     message.inspect(&mut viewer);
     viewer.shown.into_iter().map(|shown| (shown.name, shown.value)).collect()
 }

@@ -9,6 +9,7 @@ use crate::protocol::membership::Configuration;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::theory::Explorable;
+use crate::protocol::window::Window;
 use crate::protocols::raft::log::Log;
 use crate::protocols::raft::node::{Persistent, Raft};
 use litemap::LiteMap;
@@ -62,11 +63,11 @@ impl Ghost {
 
     /// The entries that any server has ever committed, as they are drawn.
     #[doc(hidden)]
-    pub fn cells(&self) -> Vec<LogCell> {
+    pub fn cells(&self, window: &Window) -> Vec<LogCell> {
         let mut cells = Vec::new();
         for log in std::iter::once(&self.committed).chain(&self.committed_earlier) {
-            let entries = (log.start().index + 1..).zip(log.iter());
-            cells.extend(entries.map(|(index, entry)| entry.cell(index, true)));
+            let indexes = window.indexes(log.start().index + 1..=log.last_index());
+            cells.extend(indexes.filter_map(|index| Some(log.get(index)?.cell(index, true))));
         }
         sort_by_number(&mut cells, |cell| cell.index);
         cells

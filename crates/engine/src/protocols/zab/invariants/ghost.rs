@@ -10,6 +10,7 @@ use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::Witness;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::theory::Explorable;
+use crate::protocol::window::Window;
 use litemap::LiteMap;
 
 /// The ghost. No server reads it.
@@ -46,8 +47,9 @@ pub(super) struct Remembered {
 
 impl Ghost {
     /// The transactions that any server has ever delivered, as they are drawn.
-    pub(in crate::protocols::zab) fn cells(&self) -> Vec<LogCell> {
-        (1..).zip(self.delivered.iter()).map(|(index, it)| it.cell(index, true)).collect()
+    pub(in crate::protocols::zab) fn cells(&self, window: &Window) -> Vec<LogCell> {
+        let indexes = window.indexes(1..=self.delivered.len());
+        indexes.filter_map(|index| Some(self.delivered.get(index)?.cell(index, true))).collect()
     }
 
     /// True if any server has ever delivered this transaction.
