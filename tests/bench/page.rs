@@ -31,6 +31,7 @@ mod site;
 
 mod ask;
 mod first_visit;
+mod frame_cost;
 mod pacing;
 mod practice;
 mod write;
