@@ -1,9 +1,9 @@
-//! Marks consequences in a picture: a tag says what happened to a node or a client, or names an overwritten entry that
-//! its row has no room for.
+//! Marks consequences in a picture: a tag says what happened to a node or a client, or says that an entry was overwritten
+//! if its row has no room for that word.
 
 use super::count::wrapped;
 use super::layout::{Bounds, Layout, count, tenths};
-use super::rows::struck_key;
+use super::rows::struck_word_key;
 use super::table::Tally;
 use super::{Anchor, Form, Frame, Length, Point, Shape, client, figures, node};
 use crate::language::tr;
@@ -42,7 +42,9 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     let (mut all, mut marked) = (Vec::new(), Vec::new());
     for (place, mark) in marks.iter().enumerate().rev() {
         let (name, tag) = match mark {
-            Mark::Entry { node, .. } if shapes.iter().any(|it| has(it, &struck_key(*node))) => {
+            Mark::Entry { node, .. }
+                if shapes.iter().any(|it| has(it, &struck_word_key(*node))) =>
+            {
                 continue;
             }
             Mark::Entry { node, epoch, command, label, .. } => {

@@ -264,7 +264,7 @@ fn large_label(
     if let Some(verdict) = verdict(scene, side) {
         let at = Point::new(x, base);
         parts.push(Shape::text("", "side-label large", at, Anchor::Start, verdict));
-        x += 112 * letters(verdict) + 150;
+        x += 125 * letters(verdict) + 150;
     }
     let at = Point::new(x, base);
     parts.push(Shape::text("", "side-label", at, Anchor::Start, size(scene, side)));

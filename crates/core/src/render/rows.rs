@@ -7,7 +7,7 @@ mod counted;
 mod entry;
 pub(super) mod pointers;
 
-pub(super) use entry::{glow, memory_tag, struck_key};
+pub(super) use entry::{glow, memory_tag, struck_word_key};
 
 use super::layout::{Beside, Layout, Rows, count, letters};
 use super::node::{latest_view, shortened};
@@ -30,6 +30,10 @@ pub(super) const DISK: &str =
 
 /// The least and the greatest height of an overwritten entry.
 const STRUCK: (i32, i32) = (150, 200);
+
+/// The least space between two rows that has room for a line of text, without and with the line under
+/// the committed entries.
+const LINE_BELOW: (i32, i32) = (140, 195);
 
 /// The height of the word above an overwritten entry.
 const STRUCK_WORD: i32 = 150;
@@ -133,7 +137,9 @@ pub fn describe(scene: &Scene) -> String {
     let has_log = scene.has_log;
     let words = |node: &NodeScene| {
         let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
-        let committed = log.iter().filter(|cell| cell.committed).count();
+        let prefix =
+            node.view.as_ref().and_then(|view| Some(view.committed_prefix? - view.covered));
+        let committed = prefix.unwrap_or(log.iter().filter(|cell| cell.committed).count() as u64);
         let entries: Vec<String> =
             log.iter().map(|cell| format!("{} {}", cell.index, cell.name())).collect();
         match (&node.view, log.len()) {
@@ -260,10 +266,12 @@ impl Logs<'_> {
         self.scene.extras.timeouts || self.scene.nodes[place].fsync.is_some()
     }
 
-    /// True if no value, gauge or overwritten entry needs the line below a row.
+    /// True if there is room for a line below a row, and no value, gauge or overwritten entry needs it.
     fn is_line_below_free(&self, place: usize) -> bool {
         let Logs { scene, layout, .. } = *self;
-        is_free_below(scene, layout.rows, place)
+        let (plain, underlined) = LINE_BELOW;
+        layout.rows.gap() >= if self.shows_knowledge() { underlined } else { plain }
+            && is_free_below(scene, layout.rows, place)
             && !self.has_gauges(place)
             && !values::is_right_below(scene, layout)
     }
@@ -308,7 +316,7 @@ impl Logs<'_> {
             // The indexes move up to make room, unless the tally or a side's label stands above them.
             None if self.layout.is_partitioned() || rows.table.is_stacked => label,
             None if !scene.tallies().is_empty() && rows.bracket >= rows.table.right => label,
-            None => rows.head() - 220,
+            None => rows.head() - 170,
         };
 
         let has_word = free >= STRUCK.0 + STRUCK_WORD;
@@ -323,7 +331,7 @@ impl Logs<'_> {
         let rows = self.layout.rows;
         let top = (0..self.scene.nodes.len()).find(|place| rows.middle(*place) == rows.first);
         let reach = top.and_then(|it| self.struck(it)).map_or(0, |it| it.reach());
-        let base = rows.indexes().min(rows.head() - 80 - reach);
+        let base = rows.indexes().min(rows.head() - 55 - reach);
 
         let index = |index: u64, x: i32| {
             let class = if self.counted_entry() == Some(index) { "axis subject" } else { "axis" };
@@ -431,7 +439,8 @@ impl Logs<'_> {
         let view = node.view.as_ref().filter(|_| self.scene.has_commits())?;
         let is_known = |column: &Column| {
             let index = column.last.min(end(node));
-            index <= view.covered || cell_at(&view.log, index).is_some_and(|cell| cell.committed)
+            index <= view.committed_prefix.unwrap_or(view.covered)
+                || cell_at(&view.log, index).is_some_and(|cell| cell.committed)
         };
         let rows = self.layout.rows;
         let (below, mut data) = ((rows.gap() / 2).min(60), String::new());

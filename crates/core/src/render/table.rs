@@ -61,7 +61,7 @@ const ROLES_MEDIUM: i32 = 840;
 pub(super) const ROLES_SHORT: i32 = 640;
 
 /// The usual and the least height of a network that is above its table.
-const STACKED: i32 = 3_300;
+const STACKED: i32 = 3_260;
 const STACKED_LEAST: i32 = 1_750;
 
 /// The width that the logs keep beside a side panel, and the width that three entries need on a phone.
@@ -95,7 +95,9 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
 pub(super) fn cell_height(pitch: i32, frame: Frame, is_on_slide: bool) -> i32 {
     let usual = match is_on_slide {
         true => (pitch * 58 / 100).clamp(320, 440),
-        false => (pitch * 37 / 100).min(tenths(frame.height) * 8 / 100).max(240),
+        false => (pitch * 37 / 100)
+            .min(tenths(frame.height) * 8 / 100)
+            .max((pitch - 200).clamp(220, 240)),
     };
     usual.min(pitch - 150).max((pitch - 80).min(180)).max(150.min(pitch - 10))
 }
@@ -146,7 +148,7 @@ pub(super) fn beside(scene: &Scene, frame: Frame, beside: Beside) -> Rows {
 /// The rows below the network, if the frame is narrow and tall enough for that.
 pub(super) fn stacked(scene: &Scene, frame: Frame, beside: Beside) -> Option<Rows> {
     let (size, height) = (count(scene.nodes.len().max(1)), tenths(frame.height));
-    let room = height - key::height(frame) - HEAD_STACKED - 30;
+    let room = height - key::height(frame) - HEAD_STACKED - 70;
     let pitch = ((room - STACKED) / size).clamp(240, 440);
     let bottom = (room - pitch * size).min(STACKED.max(height * 59 / 100));
     let is_tall = 10 * frame.height >= 9 * frame.width && bottom >= STACKED_LEAST;

@@ -18,6 +18,9 @@ pub(crate) const COLUMN_LEAST: i32 = 1_800;
 /// The height of a tally's line.
 pub(crate) const LINE: i32 = 330;
 
+/// The least width of a line with a large number.
+const LINE_LONG: i32 = 4_100;
+
 /// The least height of a column.
 const COLUMN_LOWEST: i32 = 1_700;
 
@@ -124,8 +127,9 @@ fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape>
     parts
 }
 
-/// Draws the number above its bar, then the title above the label. The current phase and the
-/// quorum's size stand at the right end, as far as they fit.
+/// Draws the number, then the title above the label. The bar follows the title, or stands below the
+/// number in a short line. The current phase and the quorum's size stand at the right end, as far as
+/// they fit.
 fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     const UPPER: i32 = 140;
     const LOWER: i32 = 295;
@@ -133,12 +137,18 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     let small = |words: &str| LETTER_SMALL * letters(words);
 
     let number = share(counted);
-    let number_width = 92 * letters(&number).max(6);
+    let is_long = width >= LINE_LONG;
+    let (size, letter, base) = if is_long { ("of small", 145, 280) } else { ("of tiny", 92, 170) };
+    let number_width = letter * letters(&number).max(6);
     let left = number_width + SPACE;
     let room = width - left;
+    let bar_area = match is_long {
+        true => Bounds { left: left + 1_250, top: 55, right: left + 2_000, bottom: 135 },
+        false => Bounds { left: 0, top: 230, right: number_width, bottom: 295 },
+    };
 
     // Without a threshold, the reason matters more than the label.
-    let title = scene.tally_title(counted);
+    let title = cut(&scene.tally_title(counted), if is_long { bar_area.left - left } else { room });
     let mut label = subject(scene, counted);
     let mut requirement = Some(requirement(scene, counted));
     let too_long = requirement.take_if(|it| small(&label) + SPACE + small(it) > room);
@@ -147,9 +157,9 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     }
 
     let mut parts = vec![
-        text("number", "of tiny", Point::new(0, 170), number),
-        bar(scene, counted, Bounds { left: 0, top: 230, right: number_width, bottom: 295 }),
-        text("title", "counter small", Point::new(left, UPPER), cut(&title, room)),
+        text("number", size, Point::new(0, base), number),
+        bar(scene, counted, bar_area),
+        text("title", "counter small", Point::new(left, UPPER), &*title),
         text("label", "tally-label small", Point::new(left, LOWER), cut(&label, room)),
     ];
     let at_end = Point::new(width, LOWER);
@@ -160,7 +170,7 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     let (_, phases) = phases(scene, counted);
     if let Some((name, state)) = current(&phases) {
         let start = width - 70 * letters(name) - 160;
-        if start >= left + small(&title) + SPACE {
+        if start >= bar_area.right.max(left + small(&title)) + SPACE {
             let at = Point::new(160, 0);
             let words = text("name", &format!("{} small", class_of(state)), at, name);
             let form = Form::Group { parts: vec![phase_mark(state), words] };

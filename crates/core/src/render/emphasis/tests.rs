@@ -171,7 +171,11 @@ fn replicas_are_those_of_one_entry_on_disk() {
     let writing = format!("cluster raft 3\nset disk 1ms\n{WRITTEN}request y=2");
     assert_eq!(count(&writing, "replicas"), "0 of 3 have y←2");
     assert_draws(&scene(&writing, "", &[]), LESSON, &["memory 1|y←2|", "fsync|"]);
-    assert_draws(&scene(&writing, "replicas", &[]), LESSON, &["0 of 3|acknowledged y←2|"]);
+    assert_draws(
+        &scene(&writing, "replicas", &[]),
+        LESSON,
+        &["0 of 3|A has counted|copies of entry 3|"],
+    );
     let later = scene(&format!("{writing}\nrequest z=3"), "replicas z=3", &[]);
     assert_draws(&later, LESSON, &["0 of 3|have z←3 on disk|"]);
 }
@@ -239,7 +243,7 @@ fn zab_names_its_sync_messages_and_shows_what_is_buffered() {
         crash A\nrequest y=2\nsettle\nrestart A\ndeliver A->* Notification all\n\
         deliver *->A Notification all\ndeliver A->C FOLLOWERINFO\ndeliver C->A LEADERINFO\n";
     let after = |more| scene(&format!("{reporting}{more}"), "", &[]);
-    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "✓ Discovery|"]);
+    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "Synchronization|"]);
     assert_draws(&after("deliver A->C ACKEPOCH"), LESSON, &["awaits DIFF, PROPOSAL, "]);
     let received = after("deliver A->C ACKEPOCH\ndeliver C->A DIFF\ndeliver C->A PROPOSAL");
     assert_draws(&received, LESSON, &["memory 1.2|y←2|", "buffered in memory|"]);

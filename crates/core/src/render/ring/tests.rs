@@ -1,6 +1,7 @@
 //! Tests that each look of a ring has one meaning, and that its parts hold still.
 
 mod faults;
+mod table;
 
 use super::*;
 use crate::protocol::time::Micros;
@@ -168,7 +169,7 @@ fn the_tally_counts_only_the_replies_that_have_arrived() {
     let after = |more: &str| beside(&session(&format!("{stored}; {more}")).scene());
     let drawn = after("deliver B->A");
     assert_eq!(drawn.signs(), ["yes", "yes", "awaited"]);
-    assert!(drawn.text().contains("2 of 5|acknowledged y←2|"), "{}", drawn.text());
+    assert!(drawn.text().contains("2 of 5|copies of entry 3|"), "{}", drawn.text());
     assert_eq!(after("drop C->A").signs(), ["yes", "awaited"]);
 }
 

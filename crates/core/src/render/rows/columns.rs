@@ -22,7 +22,7 @@ pub(super) const SPARE: i32 = 260;
 const SHOWN: u64 = 40;
 
 /// The least and the greatest number of letters that a column has room for. All short commands get the same width,
-/// except on a slide.
+/// unless they follow a number.
 const LETTERS: (i32, i32) = (5, 9);
 
 /// The classes of the entries on a slide, each with the width of a letter. All texts of such an entry have the same size.
@@ -66,8 +66,10 @@ impl Font {
     fn all(scene: &Scene, layout: &Layout) -> Vec<Font> {
         let rows = layout.rows;
         let is_on_slide = scene.extras.is_on_slide;
-        let has_labels =
-            rows.has_term_labels() && !is_on_slide && !values::hides_term_labels(scene, layout);
+        let has_labels = scene.has_log
+            && rows.has_term_labels()
+            && !is_on_slide
+            && !values::hides_term_labels(scene, layout);
         let has_numbers = !has_labels && rows.mark - rows.log.0 >= 2_400;
         let font = |class, letter, digit| Font {
             class,
@@ -91,11 +93,12 @@ impl Font {
         fonts.map(|(class, letter, _)| font(class, letter, (letter * 4 / 5).max(72))).collect()
     }
 
-    /// True if an entry shows its number before its command. On a slide, every entry does.
+    /// True if an entry shows its number before its command. On a slide, every entry does, and so
+    /// does every value of a register.
     pub fn shows_number(self, node: &NodeScene, cell: &LogCell, is_after_fold: bool) -> bool {
         let before = || cell_of(node, cell.index.saturating_sub(1));
         let begins_term = || is_after_fold || before().is_none_or(|it| it.number != cell.number);
-        self.has_numbers && (self.is_on_slide() || begins_term())
+        self.has_numbers && (self.is_on_slide() || !node.has_log || begins_term())
     }
 
     /// The command that an entry shows.
@@ -192,7 +195,6 @@ impl Plan<'_> {
     fn measure(&self, index: u64) -> Shown {
         let Plan { scene, font, .. } = *self;
         let room = self.right - self.left;
-        let least = if font.is_on_slide() { 3 } else { LETTERS.0 };
 
         let mut widths = [0; 2];
         for node in &scene.nodes {
@@ -201,6 +203,7 @@ impl Plan<'_> {
             let label = letters(&font.command_of(scene, cell));
             for (is_after_fold, width) in [false, true].into_iter().zip(&mut widths) {
                 let digits = if font.shows_number(node, cell, is_after_fold) { number } else { 0 };
+                let least = if digits > 0 { 3 } else { LETTERS.0 };
                 *width = (*width).max(match label {
                     // Entries that show only their terms are packed tightly, so that an exercise's
                     // whole log fits.
@@ -268,7 +271,9 @@ impl Plan<'_> {
             has_room
         };
 
-        for index in that_matter(self.scene, selected).filter(|it| (1..=self.last).contains(it)) {
+        let exists =
+            |it: &u64| (1..=self.last).contains(it) && self.scene.extras.window.contains(*it);
+        for index in that_matter(self.scene, selected).filter(exists) {
             show(index);
         }
         (1..=self.last).rev().take(SHOWN as usize).all(show);

@@ -11,9 +11,6 @@ use crate::render::{Anchor, Point, Shape, tally};
 const LETTER: i32 = 70;
 const SPACE: i32 = 80;
 
-/// The least space between two rows in which a vote fits below a log.
-const BELOW: i32 = 140;
-
 impl Logs<'_> {
     fn tallies(&self) -> &[Count] {
         if self.layout.beside == Beside::All { self.scene.tallies() } else { &[] }
@@ -95,9 +92,7 @@ impl Logs<'_> {
     pub(super) fn vote_shape(&self, place: usize) -> Option<Shape> {
         let rows = self.layout.rows;
         let below = || {
-            let is_free = rows.gap() >= BELOW
-                && self.scene.leader().is_none()
-                && self.is_line_below_free(place);
+            let is_free = self.scene.leader().is_none() && self.is_line_below_free(place);
             let words = self.vote(place, self.right - rows.log.0).filter(|_| is_free)?;
             Some((words, rows.cell() + self.pointer_depth() + 42))
         };

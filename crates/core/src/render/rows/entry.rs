@@ -141,9 +141,9 @@ impl Slot {
             let corner = Point::new((width - wide) / 2, -height);
             let base = Point::new(width / 2, 40 - height / 2);
             parts.push(Shape::new("back", "back", corner, Form::rect(wide, height - 5, 40)));
-            parts.push(Shape::text("label", "word", base, Anchor::Middle, &**label));
+            parts.push(Shape::text(struck_word_key(*node), "word", base, Anchor::Middle, &**label));
         }
-        Some(self.group(struck_key(*node), "consequence".to_string(), parts))
+        Some(self.group(format!("struck{node}"), "consequence".to_string(), parts))
     }
 }
 
@@ -168,9 +168,9 @@ fn conflict_tag(at: Point) -> Shape {
     Shape::new("unequal", "unequal", at, Form::Group { parts })
 }
 
-/// The key of the entry that a node's row shows struck through.
-pub(crate) fn struck_key(node: usize) -> String {
-    format!("struck{node}")
+/// The key of the word above the entry that a node's row shows struck through.
+pub(crate) fn struck_word_key(node: usize) -> String {
+    format!("struck-word{node}")
 }
 
 /// The yellow halo behind a cell that the last step changed.

@@ -8,9 +8,6 @@ use crate::render::node::epoch;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::scene::{NodeScene, Scene};
 
-/// The least space between two rows that has room for the pointers.
-const GAP_LEAST: i32 = 140;
-
 /// The width of a letter, and the distance from a mark to its words.
 const LETTER: i32 = 64;
 const INDENT: i32 = 100;
@@ -62,7 +59,8 @@ pub(super) fn of(scene: &Scene, node: &NodeScene) -> Option<[(&'static str, u64)
 impl Logs<'_> {
     /// The distance from the lower edge of the entries to the middle of the pointers.
     pub(super) fn pointer_depth(&self) -> i32 {
-        (self.layout.rows.gap() / 2).min(if self.shows_knowledge() { 150 } else { 90 })
+        let gap = self.layout.rows.gap();
+        if self.shows_knowledge() { (gap - 70).min(150) } else { (gap / 2).min(90) }
     }
 
     fn pointer(&self, node: &NodeScene, (name, index): (&'static str, u64)) -> Pointer {
@@ -81,8 +79,7 @@ impl Logs<'_> {
     pub(super) fn pointers(&self, place: usize) -> Option<Shape> {
         let rows = self.layout.rows;
         let node = &self.scene.nodes[place];
-        let gap_least = if self.shows_knowledge() { GAP_LEAST + 100 } else { GAP_LEAST };
-        if rows.gap() < gap_least || self.columns.is_empty() || !self.is_line_below_free(place) {
+        if self.columns.is_empty() || !self.is_line_below_free(place) {
             return None;
         }
         let [matched, mut next] = of(self.scene, node)?.map(|it| self.pointer(node, it));
@@ -97,7 +94,8 @@ impl Logs<'_> {
         for (pointer, limit) in [(&matched, next.x - 60), (&next, self.right)] {
             let at = Point::new(pointer.x + INDENT, 42);
             let words = pointer.words(limit - pointer.x);
-            parts.extend(words.map(|it| Shape::text(pointer.name, "kept", at, Anchor::Start, it)));
+            let text = |words| Shape::text(pointer.name, "lab2 gauged", at, Anchor::Start, words);
+            parts.extend(words.map(text));
         }
 
         let at = Point::new(0, rows.cell() + self.pointer_depth());
