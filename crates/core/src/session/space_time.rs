@@ -1,14 +1,23 @@
 //! The space-time diagram: steps and the messages between them, without any protocol's types.
 
+pub(crate) mod rounds;
+mod wording;
+
+#[doc(hidden)]
+pub use wording::Wording;
+
 use super::scene::{self, MessageEnd};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
+use crate::protocol::headline::Count;
 use crate::protocol::inspect::{Glyph, Vocabulary};
+use crate::protocol::phases::MessagePhase;
+use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
 use crate::sim::client::Client;
-use crate::sim::event::{Event, EventKind, MessageLabel};
+use crate::sim::event::{Cause, Event, EventKind, MessageLabel};
 use crate::sim::history::{History, Palette};
 use crate::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
 use crate::sim::trace::TraceLine;
@@ -31,6 +40,71 @@ pub struct SpaceTime {
     /// The colors of the branch's terms, epochs or ballots.
     #[doc(hidden)]
     pub palette: Palette,
+    /// The protocol's word for a decided entry, such as `committed`.
+    #[doc(hidden)]
+    pub decided: &'static str,
+    /// The phases that the protocol declares.
+    #[doc(hidden)]
+    pub phases: &'static [MessagePhase],
+    /// The quorums that were reached in the section, in order.
+    #[doc(hidden)]
+    pub quorums: Vec<QuorumMark>,
+    /// The indexes of the nodes that run a program instead of the protocol.
+    #[doc(hidden)]
+    pub programs: Vec<usize>,
+    /// True if the cluster takes commands from clients that are not nodes.
+    #[doc(hidden)]
+    pub has_clients: bool,
+}
+
+impl SpaceTime {
+    /// A step of the section, by its number.
+    pub(crate) fn event(&self, step: u64) -> Option<&LaneEvent> {
+        let offset = step.checked_sub(self.steps.first()?.step)?;
+        self.steps.get(usize::try_from(offset).ok()?)
+    }
+
+    /// True for a client, and for any other program beside the cluster.
+    pub(crate) fn is_client(&self, end: &MessageEnd) -> bool {
+        match end {
+            MessageEnd::Node(node) => self.programs.contains(node),
+            MessageEnd::Client(_) => true,
+        }
+    }
+
+    /// The appearance of a node after a step.
+    pub(crate) fn appearance_at(&self, node: usize, step: u64) -> Appearance {
+        let last = self.steps.iter().rfind(|event| event.node == node && event.step <= step);
+        last.map_or(self.before[node], |event| event.appearance)
+    }
+}
+
+/// A key moment at which a count reached its threshold.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct QuorumMark {
+    /// The step in which it happened.
+    pub step: u64,
+    /// The node or client that counted. If no node can see the quorum, it is the node that completed it.
+    pub at: MessageEnd,
+    /// The deciding count.
+    pub count: Count,
+}
+
+impl QuorumMark {
+    /// The mark of the step that a world has just taken at a node.
+    fn of(world: &World, node: NodeId) -> Option<QuorumMark> {
+        let moment = world.latest_key_moment().filter(|it| it.step == world.steps())?;
+        let is_reached = |it: &Count| !it.has_no_threshold && it.known.len() >= it.needed();
+        let count = moment.count.clone().filter(is_reached)?;
+
+        let at = match count.client {
+            Some(client) => MessageEnd::Client(client.to_string()),
+            None => MessageEnd::Node(node.index()),
+        };
+        Some(QuorumMark { step: moment.step, at, count })
+    }
 }
 
 /// The appearance of a node at some instant.
@@ -65,6 +139,12 @@ pub struct LaneEvent {
     pub label: String,
     /// The event, in a sentence.
     pub says: String,
+    /// True if it is part of a heartbeat that changed nothing.
+    #[doc(hidden)]
+    pub is_routine: bool,
+    /// For an fsync, the step that wrote the data.
+    #[doc(hidden)]
+    pub written_in: Option<u64>,
 }
 
 /// A message.
@@ -90,6 +170,27 @@ pub struct MessagePath {
     pub delivery: Delivery,
     /// True if its Byzantine sender has changed it.
     pub is_changed: bool,
+    /// The step that created it, which is before `sent_in` if it waited for an fsync.
+    #[doc(hidden)]
+    pub made_in: u64,
+    /// Its label, as an honest sender would have sent it.
+    #[doc(hidden)]
+    pub wording: Wording,
+}
+
+impl MessagePath {
+    /// The step in which it arrived or was lost.
+    pub(crate) fn end(&self) -> Option<u64> {
+        match self.delivery {
+            Delivery::Open => None,
+            Delivery::Arrived(step) | Delivery::Lost(step) => Some(step),
+        }
+    }
+
+    /// True if it was lost as it left, at a cut link.
+    pub(crate) fn is_stopped(&self) -> bool {
+        self.delivery == Delivery::Lost(self.sent_in)
+    }
 }
 
 /// The outcome of a message.
@@ -142,18 +243,24 @@ struct Weaver {
 
 impl Weaver {
     fn begin(&mut self, world: &World) {
-        self.weave.epoch = world.protocol().profile().vocabulary.epoch;
-        self.weave.names = world.cluster().names().to_vec();
-        self.weave.before = world.cluster().nodes().map(|node| guise(world, node, None)).collect();
+        let profile = world.protocol().profile();
+        self.weave.epoch = profile.vocabulary.epoch;
+        self.weave.decided = profile.vocabulary.decided;
+        self.weave.phases = profile.phases;
+        self.weave.has_clients =
+            profile.workload == Workload::Requests && !world.cluster().has_programs();
+
+        self.let_join(world);
         self.cuts = world.links().cuts().collect();
         self.open_flights(world);
     }
 
-    /// Adds lanes for the servers that an operator has added, which come last in the cluster.
+    /// Adds lanes for the nodes that have none yet. Those that an operator adds come last in the cluster.
     fn let_join(&mut self, world: &World) {
         for node in world.cluster().nodes().skip(self.weave.names.len()) {
             self.weave.names.push(world.cluster().name(node).to_string());
             self.weave.before.push(guise(world, node, None));
+            self.weave.programs.extend(world.cluster().program(node).map(|_| node.index()));
         }
     }
 
@@ -172,6 +279,8 @@ impl Weaver {
             self.weave.messages.push(MessagePath {
                 summary,
                 is_changed: packet.is_changed,
+                made_in: packet.made_in,
+                wording: Wording::of(world, packet),
                 ..flight(&label, epoch, Delivery::Open)
             });
         }
@@ -181,7 +290,7 @@ impl Weaver {
     fn speak(&mut self, world: &World, event: &Event) {
         let travels = world.settings().is_on(&CLIENT_NETWORK);
         let Some(node) = event.node.filter(|_| !travels) else { return };
-        let spoken = |client: ClientId, is_reply: bool, summary: String| {
+        let spoken = |client: ClientId, is_reply: bool, summary: String, wording: Wording| {
             let mut ends = [MessageEnd::Client(client.to_string()), MessageEnd::Node(node.index())];
             if is_reply {
                 ends.reverse();
@@ -200,14 +309,20 @@ impl Weaver {
                 epoch: Epoch::default(),
                 delivery,
                 is_changed: false,
+                made_in: sent_in,
+                wording,
             }
         };
         let asks = matches!(event.kind, EventKind::Request | EventKind::Retry);
         let asked = world.clients().iter().filter(|(_, it)| asks && it.sent_in == event.step);
-        let asked =
-            asked.map(|(id, client)| spoken(id, false, written(&client.operation.to_string())));
-        let heard = world.clients().heard_in(event.step).into_iter();
-        let heard = heard.map(|(id, reply)| spoken(id, true, scene::heard(reply)));
+        let asked = asked.map(|(id, client)| {
+            let command = written(&client.operation.to_string());
+            spoken(id, false, command.clone(), Wording::of_request(command))
+        });
+        let heard = world.clients().heard_in(event.step).into_iter().map(|(id, reply)| {
+            let summary = scene::heard(reply);
+            spoken(id, true, summary.clone(), Wording::of_reply(reply, summary))
+        });
         self.spoken.extend(asked.chain(heard));
     }
 
@@ -234,6 +349,11 @@ impl Weaver {
         let label = label(world, &event, node, before, after);
         let (step, time, kind) = (event.step, event.time, event.kind);
         let (by_hand, committed) = (event.by_hand, event.committed);
+        let written_in = match event.cause {
+            Cause::Step(cause) if kind == EventKind::Sync => Some(cause),
+            _ => None,
+        };
+        self.weave.quorums.extend(QuorumMark::of(world, node));
         let says = TraceLine::new(event, world.cluster()).says;
         let node = node.index();
         let appearance = after;
@@ -247,6 +367,8 @@ impl Weaver {
             committed,
             label,
             says,
+            is_routine: world.last_notable_step() < step,
+            written_in,
         });
     }
 
@@ -301,6 +423,8 @@ fn flight(label: &MessageLabel, epoch: Epoch, delivery: Delivery) -> MessagePath
         epoch,
         delivery,
         is_changed: false,
+        made_in: sent_in,
+        wording: Wording::named(kind),
     }
 }
 

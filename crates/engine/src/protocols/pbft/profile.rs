@@ -55,9 +55,9 @@ const PHASES: &[MessagePhase] = &[
         &["PrePrepare"],
     ),
     MessagePhase::new(msg!("Prepare"), msg!("Did we all hear the same?"), &["Prepare"])
-        .deciding(CountKind::Prepares, msg!("prepared")),
+        .deciding(CountKind::Accepts, msg!("prepared")),
     MessagePhase::new(msg!("Commit"), msg!("Have enough of us prepared?"), &["Commit"])
-        .deciding(CountKind::Acknowledgments, msg!("committed")),
+        .deciding(CountKind::Prepares, msg!("committed")),
     MessagePhase::new(msg!("Reply"), msg!("Execute and reply"), &["Reply"]),
     MessagePhase::new(msg!("Forward"), msg!("Backups tell the primary"), &["Forward"]),
     MessagePhase::new(

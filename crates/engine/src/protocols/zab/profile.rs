@@ -80,7 +80,7 @@ pub(super) const PROFILE: Profile = Profile {
 
 const PHASES: &[MessagePhase] = &[
     MessagePhase::new(msg!("Election"), msg!("Who has the newest log?"), &["Notification"])
-        .deciding(CountKind::Votes, msg!("elected")),
+        .deciding(CountKind::Votes, msg!("quorum")),
     MessagePhase::new(
         msg!("Discovery"),
         msg!("Followers report their epochs"),
