@@ -78,6 +78,8 @@ pub mod recovery;
 pub mod section;
 pub(crate) mod spelling;
 pub mod statement;
+#[doc(hidden)]
+pub mod subject;
 pub(crate) mod token;
 #[doc(hidden)]
 pub mod unquoted;

@@ -58,6 +58,7 @@ pub mod sources;
 pub mod space_time;
 #[doc(hidden)]
 pub mod stops;
+pub(crate) mod subject;
 pub mod swarm_export;
 mod tell;
 #[doc(hidden)]

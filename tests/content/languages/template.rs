@@ -125,7 +125,9 @@ fn section_of(path: &str) -> String {
 fn captions(text: &str) -> Vec<String> {
     let annotation = |line: &str| {
         let statement = parse_statement(line).ok()?;
-        let mut kinds = AnnotationKind::ALL.into_iter().filter(|it| *it != AnnotationKind::Lesson);
+        let mut kinds = AnnotationKind::ALL
+            .into_iter()
+            .filter(|it| ![AnnotationKind::Lesson, AnnotationKind::About].contains(it));
         let text = kinds.find_map(|kind| statement.annotation(kind));
         text.filter(|it| !it.is_empty()).map(str::to_string)
     };

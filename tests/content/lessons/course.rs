@@ -82,7 +82,8 @@ fn every_lesson_holds() {
         let warnings = quorarium::lesson::check::warnings(source);
         wrong.extend((!warnings.is_empty()).then(|| listed(path, &warnings)));
         match check(source) {
-            Ok(CheckReport { parts, mut answers, goals }) => {
+            Ok(CheckReport { parts, mut answers, goals, warnings }) => {
+                wrong.extend((!warnings.is_empty()).then(|| listed(path, &warnings)));
                 let predictions = answers.len();
                 if !(4..=7).contains(&parts) || predictions == 0 || goals == 0 {
                     wrong.push(format!(

@@ -130,7 +130,7 @@ fn the_blocks_of_a_lesson_and_their_words_are_listed() {
     assert_eq!(listed(LESSONS, "The elements are", "|"), names(Detail::ALL.map(Detail::name)));
     assert_eq!(listed(LESSONS, "The diagrams are", "."), names(DIAGRAMS.iter().map(|it| it.name)));
 
-    let counts = literals("crates/core/src/render/emphasis.rs", "fn parse(words", "\n}");
+    let counts = literals("crates/core/src/scenario/subject.rs", "fn parse(words", "\n}");
     assert_eq!(first_column(LESSONS, "| `count` |"), counts);
 }
 

@@ -221,8 +221,10 @@ fn settings() -> impl Strategy<Value = Statement> {
         select(Mode::ALL).prop_map(Statement::Timers),
         select(Mode::ALL).prop_map(Statement::Network),
         (select(Switch::ALL), plain()).prop_map(|(switch, rule)| Statement::Rule(switch, rule)),
-        (proptest::sample::select(&AnnotationKind::ALL), free_text())
-            .prop_map(|(kind, text)| Statement::Annotation(kind, text)),
+        (proptest::sample::select(&AnnotationKind::ALL), free_text()).prop_map(|(kind, text)| {
+            let is_prose = kind != AnnotationKind::About;
+            Statement::Annotation(kind, if is_prose { text } else { "entry 3".to_string() })
+        }),
     ]
 }
 

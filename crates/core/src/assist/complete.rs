@@ -1,6 +1,6 @@
 //! Completes the word at the cursor from the usage line of its statement.
 
-use super::highlight::is_annotation;
+use super::highlight::is_prose;
 use super::usage::{self, Slot, first_sentence};
 use super::values::Values;
 use super::words::Words;
@@ -13,6 +13,7 @@ use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::{LEADER, MACHINE, MAP};
+use crate::scenario::subject::COUNTS;
 use crate::scenario::token;
 
 /// Completions, and the part of the word at the cursor that they replace.
@@ -62,7 +63,7 @@ fn offers<'a>(words: &Words, before: &'a str, word: &'a str) -> Vec<Offer<'a>> {
         }
         ["in", _, verb, arguments @ ..] | [verb, arguments @ ..] => (first_word(verb).0, arguments),
     };
-    if is_annotation(&verb) {
+    if is_prose(&verb) {
         return Vec::new();
     }
     let forms = rows().filter(|row| row.form.word() == verb).flat_map(usage::forms);
@@ -114,6 +115,7 @@ fn offer<'a>(words: &Words, slot: Slot, arguments: &[&str], word: &'a str) -> Of
             Measure::ALL.iter().map(|it| Completion::word(it.word())).collect()
         }
         Slot::Other("RULE-ID") => words.rules(|rule| rule.can_be_off()),
+        Slot::Other("COUNT") => COUNTS.map(Completion::word).to_vec(),
         Slot::Other("KIND") => words.messages(),
         Slot::Other("TIMER") => {
             let timers =

@@ -10,8 +10,8 @@ use crate::scenario::token;
 pub(super) const CONNECTIVES: [&str; 3] = ["and", "or", "not"];
 
 /// True for a statement that takes the rest of its line as plain text.
-pub(super) fn is_annotation(verb: &str) -> bool {
-    AnnotationKind::ALL.into_iter().any(|kind| kind.word() == verb)
+pub(super) fn is_prose(verb: &str) -> bool {
+    AnnotationKind::ALL.into_iter().any(|kind| kind.word() == verb && kind != AnnotationKind::About)
 }
 
 pub(super) fn line(line: &str) -> Vec<Span> {
@@ -24,7 +24,7 @@ pub(super) fn line(line: &str) -> Vec<Span> {
         let verb_end = line[..end - rest.len()].trim_end().len();
         spans.push(Span { range: start..verb_end, style: "statement" });
     }
-    if is_annotation(&verb) {
+    if is_prose(&verb) {
         spans.extend(
             (!rest.is_empty()).then(|| Span { range: end - rest.len()..end, style: "prose" }),
         );

@@ -176,3 +176,19 @@ fn a_check_that_can_never_fail_is_a_warning_unless_the_text_has_errors() {
     assert!(matches!(&check::scenario(text)[..], [only] if only.line == 2 && !is_error(only)));
     assert_eq!(check::scenario(&format!("{text}\ncrsh A")).len(), 1);
 }
+
+#[test]
+fn a_subject_is_completed_and_checked() {
+    assert_eq!(
+        labels(RAFT, "about "),
+        "entry message votes promises accepts read synced up replicas"
+    );
+    assert_eq!(labels(RAFT, "about message A->B RequestVoteR"), "RequestVoteReply");
+
+    let text = format!("{RAFT}note Look.\nabout entry 9");
+    assert_eq!(
+        check::scenario(&text).iter().map(|it| (it.line, is_error(it))).collect::<Vec<_>>(),
+        [(6, false)]
+    );
+    assert_eq!(error_lines(check::scenario, &format!("{RAFT}note Look.\nabout entri 9")), [6]);
+}

@@ -2,6 +2,7 @@
 
 #[doc(hidden)]
 pub mod exercises;
+mod pictures;
 mod warnings;
 
 pub use warnings::warnings;
@@ -17,6 +18,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
 use exercises::Tested;
+use pictures::Pictures;
 use std::cell::LazyCell;
 use std::rc::Rc;
 
@@ -29,6 +31,8 @@ pub struct CheckReport {
     pub answers: Vec<Answer>,
     /// The number of goals.
     pub goals: usize,
+    /// The warnings that depend on the run, such as one about a count that is never in the picture.
+    pub warnings: Vec<Diagnostic>,
 }
 
 /// A question with the answer that the simulation produced. The check proves that one choice holds, but the author must
@@ -118,7 +122,14 @@ pub fn check_with(source: &Source, tested: &mut Tested) -> Result<CheckReport, V
         match entered {
             Err(error) => wrong.push(error),
             Ok((mut player, mut session)) => {
-                let stopped = play(&mut player, &mut *session, &mut wrong);
+                let mut pictures = Pictures::default();
+                let stopped = play(&mut player, &mut *session, &mut pictures, &mut wrong);
+                if stopped.is_none() {
+                    wrong.extend(pictures.errors(at));
+                    proof
+                        .warnings
+                        .extend(pictures.warnings(at).map(|it| placed(source, it).into_warning()));
+                }
                 let error = stopped.clone().or_else(|| uncounted(&player, &*session));
                 proof.answers.extend(player.seen().iter().filter_map(answer));
                 wrong.extend(player.wrong().iter().cloned());
@@ -192,11 +203,13 @@ fn answer(seen: &ShownBlock) -> Option<Answer> {
 fn play(
     player: &mut Player,
     session: &mut dyn Simulation,
+    pictures: &mut Pictures,
     wrong: &mut Vec<PlayError>,
 ) -> Option<PlayError> {
     let mut looked = 0;
     loop {
         look(player, session, &mut looked, wrong);
+        pictures.observe(player, session);
         let done = match player.pending() {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(session),
             Pending::Goals => solve(player, session, wrong),

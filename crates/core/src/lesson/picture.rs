@@ -1,6 +1,6 @@
 //! A part's choice of what its picture shows.
 
-use crate::render::emphasis::Emphasis;
+use crate::render::emphasis::{ABOUT, Emphasis};
 use serde::{Deserialize, Serialize};
 
 /// The extras that a lesson draws next to the stage rather than on it.
@@ -12,14 +12,17 @@ const HISTORY: &str = "history";
 pub struct Picture {
     /// The count, such as `votes for B`. If it is empty, the picture counts whatever is in progress.
     pub count: String,
-    /// The extras, such as `values`.
+    /// The extras, such as `values`, and the subject, such as `about entry 3`.
     pub show: Vec<String>,
 }
 
 impl Picture {
     /// Parses the words that concern the stage.
     pub(crate) fn emphasis(&self) -> Result<Emphasis, String> {
-        Emphasis::parse(&self.count, &[])?;
+        let subject: Vec<String> =
+            self.show.iter().filter(|it| it.starts_with(ABOUT)).cloned().collect();
+        Emphasis::parse(&self.count, &subject)?;
+
         let extras: Vec<String> =
             self.show.iter().filter(|it| *it != LATENCY && *it != HISTORY).cloned().collect();
         Emphasis::parse(&self.count, &extras)

@@ -1,14 +1,11 @@
-//! What a picture emphasizes: the count that it shows, and the extras that it draws.
+//! What a picture emphasizes: its subject, the count that it shows, and the extras that it draws.
 
-use super::node::latest_view;
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::{CommandKind, Operation, written};
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::LogCell;
+use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::consequences::Mark;
-use crate::session::scene::{NodeScene, Scene};
+use crate::session::scene::Scene;
+use crate::session::subject::last_index;
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.
 ///
@@ -38,14 +35,16 @@ use crate::session::scene::{NodeScene, Scene};
 /// | `values` | each node's state machine, such as "x = 1" |
 /// | `timeouts` | the election timeout that each node picked, as a bar and in milliseconds |
 /// | `index 3` | this index of the logs, even if later entries have to be folded |
+/// | `about entry 3` | the subject in full, which can also be `about message A->B` or a count such as `about votes` |
 /// | `range r1` | the replicas of this range, marked among all others (Multi-Raft) |
 ///
 /// Leases, fsyncs in progress, entries that are only in memory, ZAB's sync messages and quiesced ranges are always drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Emphasis {
-    count: Counted,
-    /// The name of the node whose count is shown.
-    node: Option<String>,
+    count: CountChoice,
+    /// What the picture is about. An entry or a count takes the place of the chosen count.
+    #[doc(hidden)]
+    pub subject: Option<Subject>,
     values: bool,
     timeouts: bool,
     index: Option<u64>,
@@ -69,44 +68,40 @@ pub struct Emphasis {
     pub(crate) hidden_badges: Vec<&'static str>,
 }
 
-/// The count that an author chose.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-enum Counted {
-    #[default]
-    Auto,
-    None,
-    Kind(CountKind),
-    Up,
-    Newest,
-    Index(u64),
-    /// A command, as a log cell's label spells it.
-    Command(String),
-}
+/// The start of the extra that names the subject.
+pub(crate) const ABOUT: &str = "about ";
 
-/// The maximum length of a command that a count names.
-const SHORT: usize = 9;
-
-const COUNTS: &str = "auto, none, votes, promises, accepts, read, synced, up, replicas, replicas INDEX or replicas COMMAND";
 const EXTRAS: &str = "values, timeouts, index NUMBER or range rNUMBER";
 
 impl Emphasis {
     /// Parses a count, which may be empty, and a list of extras.
     pub fn parse(count: &str, extras: &[String]) -> Result<Emphasis, String> {
-        let words: Vec<&str> = count.split_whitespace().collect();
-        let (words, node) = match &words[..] {
-            [words @ .., "for", node] => (words, Some((*node).to_string())),
-            words => (words, None),
-        };
-        let counted = Counted::parse(words)
-            .ok_or_else(|| format!("unknown count \"{count}\": use {COUNTS}"))?;
-        if node.is_some() && matches!(counted, Counted::Auto | Counted::None | Counted::Up) {
-            return Err(format!("the count \"{count}\" is not about one node: remove \"for\""));
-        }
-        let mut emphasis = Emphasis { count: counted, node, ..Emphasis::default() };
+        let mut emphasis = Emphasis { count: CountChoice::parse(count)?, ..Emphasis::default() };
         for extra in extras {
-            emphasis.add(extra).ok_or_else(|| format!("cannot show \"{extra}\": use {EXTRAS}"))?;
+            match extra.strip_prefix(ABOUT) {
+                Some(subject) => emphasis.subject = Some(Subject::parse(subject)?),
+                None => emphasis
+                    .add(extra)
+                    .ok_or_else(|| format!("cannot show \"{extra}\": use {EXTRAS}"))?,
+            }
+        }
+
+        if *emphasis.tallied() != emphasis.count && emphasis.count.counted != Counted::Auto {
+            return Err(format!(
+                "the subject keeps the tally, so the count \"{count}\" would not be shown: remove it"
+            ));
         }
         Ok(emphasis)
+    }
+
+    /// The default emphasis with a subject.
+    pub(crate) fn about(subject: Option<Subject>) -> Emphasis {
+        Emphasis { subject, ..Emphasis::default() }
+    }
+
+    /// The count that the tally shows.
+    fn tallied(&self) -> &CountChoice {
+        self.subject.as_ref().and_then(Subject::count).unwrap_or(&self.count)
     }
 
     fn add(&mut self, extra: &str) -> Option<()> {
@@ -122,13 +117,18 @@ impl Emphasis {
 
     /// Checks that the scene's cluster has the node that the count names.
     pub fn check(&self, scene: &Scene) -> Result<(), String> {
-        let names = scene.names();
-        match &self.node {
-            Some(node) if !names.contains(node) => {
-                Err(format!("unknown node \"{node}\" in the count: use {}", names.join(", ")))
-            }
-            _ => Ok(()),
-        }
+        self.tallied().unknown_node(scene).map_or(Ok(()), Err)
+    }
+
+    /// The reason why the chosen count or index is not in a scene's picture.
+    #[doc(hidden)]
+    pub fn absence(&self, scene: &Scene) -> Option<String> {
+        let count =
+            self.count.absence(scene).map(|why| format!("the count is not in the picture: {why}"));
+        let index = self.index.filter(|index| *index > last_index(scene.nodes.iter()));
+        count
+            .or(index
+                .map(|index| format!("index {index} is not in the picture: no log is that long")))
     }
 
     /// The number of the range whose replicas a Multi-Raft picture marks.
@@ -139,34 +139,64 @@ impl Emphasis {
     /// True if the picture counts nothing.
     #[doc(hidden)]
     pub fn hides_count(&self) -> bool {
-        self.count == Counted::None
+        self.tallied().counted == Counted::None
     }
 
-    /// Sets the count and the extras of a scene. Call it on every scene that a stage gets, including the previous one.
+    /// Sets the subject, the count and the extras of a scene. Call it on every scene that a stage gets, including the
+    /// previous one.
     pub fn apply(&self, scene: &mut Scene) {
+        if *self != Emphasis::about(self.subject.clone()) {
+            self.set_extras(scene);
+        }
+        if let Some(subject) = &self.subject {
+            let entry = subject.entry_in(scene).map(|it| it.index);
+            scene.extras.index = entry.or(scene.extras.index);
+            scene.extras.is_about_entry = entry.is_some();
+            scene.extras.message = subject.message_in(scene).map(|it| it.number);
+        }
+        if self.tallied().counted != Counted::Auto {
+            self.set_count(scene);
+        }
+    }
+
+    fn set_count(&self, scene: &mut Scene) {
+        let count = self.tallied().count_in(scene);
+        let own = scene.count.take();
+        scene.count = match (own, count) {
+            (Some(own), Some(count)) if own.is_same_as(&count) && scene.moment.is_some() => {
+                Some(own)
+            }
+            // A key moment would highlight the rows of a count that did not decide it.
+            (own, Some(count)) => {
+                scene.moment.take_if(|_| own.as_ref() != Some(&count));
+                Some(count)
+            }
+            (_, None) => None,
+        };
+        if scene.count.is_none() {
+            scene.extras.rivals.clear();
+        }
+        if let Counted::Kind(kind) = self.tallied().counted {
+            scene.extras.kind = Some(kind);
+        }
+
+        let subject = scene.count.as_ref().map(|it| super::count::subject(scene, it));
+        if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
+            members.entry = count.entry;
+            members.what = match count.entry {
+                Some(index) => tr!("Entry {index}", index),
+                None => tr!("Votes").to_string(),
+            };
+            members.says.clone_from(&count.what);
+            for group in &mut members.groups {
+                group.counted = count.known & group.nodes;
+                group.subject = subject.clone().unwrap_or_default();
+            }
+        }
+    }
+
+    fn set_extras(&self, scene: &mut Scene) {
         let hides_epochs = self.hidden_badges.contains(&scene.vocabulary.letter);
-        if *self == Emphasis::default() {
-            return;
-        }
-        if self.count != Counted::Auto {
-            scene.count = self.count_in(scene);
-            if scene.count.is_none() {
-                scene.extras.rivals.clear();
-            }
-            let subject = scene.count.as_ref().map(|it| super::count::subject(scene, it));
-            if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
-                members.entry = count.entry;
-                members.what = match count.entry {
-                    Some(index) => tr!("Entry {index}", index),
-                    None => tr!("Votes").to_string(),
-                };
-                members.says.clone_from(&count.what);
-                for group in &mut members.groups {
-                    (group.counted, group.subject) =
-                        (count.known & group.nodes, subject.clone().unwrap_or_default());
-                }
-            }
-        }
         if self.hides_violations {
             let is_violation = |it: &Mark| matches!(it, Mark::Tag { is_violation: true, .. });
             scene.consequences.marks.retain(|it| !is_violation(it));
@@ -177,120 +207,6 @@ impl Emphasis {
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         extras.omits.commands = self.hides_commands;
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
-        if let Counted::Kind(kind) = self.count {
-            extras.kind = Some(kind);
-        }
-    }
-
-    /// The chosen count, or `None` while there is nothing to count.
-    fn count_in(&self, scene: &Scene) -> Option<Count> {
-        let is_named = |node: &&NodeScene| self.node.as_ref().is_none_or(|name| node.name == *name);
-        let cells = || {
-            // The leader's log comes first, and then the logs that would win an election.
-            let mut logs: Vec<_> =
-                scene.nodes.iter().filter(is_named).filter_map(latest_view).collect();
-            let mut cells: Vec<&LogCell> = Vec::new();
-            while let Some(best) = (0..logs.len()).max_by_key(|at| {
-                let view = logs[*at];
-                (view.leads.then_some(view.epoch), view.log.last().map(|it| (it.epoch, it.index)))
-            }) {
-                cells.extend(logs.swap_remove(best).log.iter().rev());
-            }
-            cells.into_iter()
-        };
-        match &self.count {
-            Counted::Auto | Counted::None => None,
-            Counted::Kind(kind) => {
-                let is_kind = |count: &&Count| {
-                    count.kind == *kind
-                        || (*kind, count.kind) == (CountKind::Votes, CountKind::PreVotes)
-                };
-                let counts = scene.extras.counts.iter().filter(is_kind).filter_map(|count| {
-                    let owner = scene.nodes.get(count.owner?.index()).filter(is_named)?;
-                    // A ZAB server's epoch says nothing about its chances in an election.
-                    let view = owner.view.as_ref().filter(|view| view.votes_for.is_none());
-                    Some(((count.is_pending, view.map(|it| it.epoch), count.known.len()), count))
-                });
-                counts.max_by_key(|(rank, _)| *rank).map(|(_, count)| count.clone())
-            }
-            Counted::Up => {
-                let up = voters_with(scene, |node| node.up);
-                Some(Count { kind: CountKind::Up, ..quorum_count(scene, String::new(), up) })
-            }
-            Counted::Newest => Some(replicas(scene, cells().next()?)),
-            Counted::Index(index) => Some(replicas(scene, cells().find(|it| it.index == *index)?)),
-            Counted::Command(command) => Some(match cells().find(|it| it.label == *command) {
-                Some(cell) => replicas(scene, cell),
-                None if !scene.extras.window.is_whole() => return None,
-                None => quorum_count(scene, written(command), NodeSet::EMPTY),
-            }),
-        }
-    }
-}
-
-/// The voting members that match a predicate.
-fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
-    let votes = |id: NodeId| scene.members.as_ref().is_none_or(|it| it.voters().contains(id));
-    let nodes = (0..).map(NodeId).zip(scene.members());
-    nodes.filter(|(id, node)| votes(*id) && matches(node)).map(|(id, _)| id).collect()
-}
-
-fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
-    let of = voters_with(scene, |_| true).len();
-    let (election, commit) = (scene.quorums.election(of), scene.quorums.commit(of));
-    let quorum = scene.quorums.are_flexible().then_some(commit);
-    let enough = match quorum {
-        Some(_) => tr!("{election} needed to elect, {commit} to commit.", election, commit),
-        None if scene.has_leaders() => tr!("A majority is {n}.", n = commit),
-        None => String::new(),
-    };
-    Count { what, known, of, quorum, enough, ..Count::default() }
-}
-
-/// The nodes that have an entry on disk. If the headline counts the same entry, its count is kept, so that the
-/// two agree while acknowledgments are in flight.
-fn replicas(scene: &Scene, entry: &LogCell) -> Count {
-    let is_entry = |cell: &LogCell| {
-        (&cell.number, &cell.label) == (&entry.number, &entry.label)
-            && (cell.index == entry.index || !scene.has_leaders())
-    };
-    let holders = voters_with(scene, |node| {
-        let disk = node.disk_view.as_ref().or(node.view.as_ref());
-        disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
-    });
-    // The label of a configuration entry is a list of nodes, which would not read as an entry.
-    let is_unnamed = entry.is_noop() || (scene.members.is_some() && entry.kind != CommandKind::Put);
-    let what = match written(&entry.label) {
-        command if is_unnamed || command.is_empty() || command.chars().count() > SHORT => {
-            tr!("entry {index}", index = entry.index)
-        }
-        command => command,
-    };
-    let is_same =
-        |own: &&Count| own.entry == Some(entry.index) && own.known | own.unheard == holders;
-    let counted = Count { entry: Some(entry.index), ..quorum_count(scene, what, holders) };
-    scene.count.as_ref().filter(is_same).cloned().unwrap_or(counted)
-}
-
-impl Counted {
-    fn parse(words: &[&str]) -> Option<Counted> {
-        Some(match words {
-            [] | ["auto"] => Counted::Auto,
-            ["none"] => Counted::None,
-            ["votes"] => Counted::Kind(CountKind::Votes),
-            ["promises"] => Counted::Kind(CountKind::Promises),
-            ["accepts"] => Counted::Kind(CountKind::Accepts),
-            ["read"] => Counted::Kind(CountKind::Read),
-            ["synced"] => Counted::Kind(CountKind::Synced),
-            ["up"] => Counted::Up,
-            ["replicas"] => Counted::Newest,
-            ["replicas", entry] => match entry.parse() {
-                Ok(0) => return None,
-                Ok(index) => Counted::Index(index),
-                Err(_) => Counted::Command(entry.parse::<Operation>().ok()?.brief()),
-            },
-            _ => return None,
-        })
     }
 }
 

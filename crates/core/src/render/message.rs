@@ -69,7 +69,7 @@ impl<'a> Flights<'a> {
 
             let is_dot = is_dot(scene, message);
             let rank = match message.card.verdict {
-                _ if number == self.selected => Rank::Selected,
+                _ if number == self.selected.or(scene.extras.message) => Rank::Selected,
                 _ if message.is_changed => Rank::Lie,
                 _ if trip.is_docked => Rank::Next,
                 _ if number == self.hovered => Rank::Hovered,

@@ -192,7 +192,7 @@ pub(super) fn claims(
 
 /// The view of a node, or the view of its disk while it is down.
 pub fn latest_view(node: &NodeScene) -> Option<&NodeView> {
-    node.view.as_deref().or(node.disk_view.as_deref())
+    node.latest_view()
 }
 
 /// The width of the widest badge.

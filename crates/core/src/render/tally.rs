@@ -54,8 +54,12 @@ pub(crate) fn divider(area: Bounds) -> Shape {
     Shape::new("divider", "between", Point::new(area.left, area.top + 70), Form::Line { to })
 }
 
-/// True if this node is one of those that decided the scene's key moment.
+/// True if this node is one of those that decided the scene's key moment, or if it has the entry
+/// that an author's caption is about.
 pub(crate) fn is_decisive(scene: &Scene, counted: &Count, node: NodeId) -> bool {
+    if scene.extras.is_about_entry {
+        return (counted.known | counted.late | counted.unheard).contains(node);
+    }
     scene.moment.is_some()
         && scene.count.as_ref() == Some(counted)
         && counted.known.len() >= counted.needed()

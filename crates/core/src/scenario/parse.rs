@@ -5,6 +5,7 @@ pub use crate::deprecated::scenario::parse::*;
 use super::grammar;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
+use super::subject::Subject;
 use super::unquoted::Unquoted;
 use super::{section, spelling, token};
 use crate::scenario::diagnostic::Diagnostic;
@@ -124,6 +125,9 @@ fn as_spelled(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
     if let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) {
         if rest.is_empty() && kind != AnnotationKind::Explain {
             return Err(Diagnostic::invalid(format!("expected text after `{word}`")));
+        }
+        if kind == AnnotationKind::About {
+            Subject::parse(rest).map_err(Diagnostic::invalid)?;
         }
         return Ok(vec![line(Some(Statement::Annotation(kind, rest.to_string())))]);
     }

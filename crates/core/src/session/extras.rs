@@ -29,6 +29,12 @@ pub struct Extras {
     pub timeouts: bool,
     /// An index of the logs that must stay in view.
     pub index: Option<u64>,
+    /// True if the counted entry is an author's subject, which is highlighted.
+    #[doc(hidden)]
+    pub is_about_entry: bool,
+    /// The number of the message that is an author's subject, which gets its card.
+    #[doc(hidden)]
+    pub message: Option<u64>,
     /// The English template of the headline, so that a picture can avoid repeating it.
     #[doc(hidden)]
     pub headline_template: &'static str,

@@ -287,6 +287,11 @@ impl NodeScene {
         self.view.as_ref().or(self.disk_view.as_ref()).is_some_and(|it| it.certificates.is_some())
     }
 
+    /// Its state, or the one on its disk while it is down.
+    pub(crate) fn latest_view(&self) -> Option<&NodeView> {
+        self.view.as_deref().or(self.disk_view.as_deref())
+    }
+
     /// True if the node is running and is a leader.
     pub fn leads(&self) -> bool {
         self.view.as_ref().is_some_and(|view| view.leads)

@@ -117,8 +117,10 @@ impl Script {
             Some(old) => (old.note, Vec::new()),
             None => own_lines(&stop).max().map(|last| (last, vec![self.lines[last].clone()]))?,
         };
+        // The subject of a removed answer would pass to its question.
+        let orphan = stop.answer.and_then(|old| old.subject).filter(|_| new.is_none());
         lines.extend(new);
-        Some(self.with_lines(&[(line, lines)]))
+        Some(self.with_lines(&replacing(line, lines, orphan.into_iter())))
     }
 
     /// The text in which a stop does or does not show the generated description of its step.
@@ -127,6 +129,17 @@ impl Script {
         let mut lines = vec![self.lines[stop.note].clone()];
         lines.extend(is_shown.then(|| AnnotationKind::Explain.word().to_string()));
         Some(self.with_lines(&replacing(stop.note, lines, stop.explanation.into_iter())))
+    }
+
+    /// The text with another subject for a stop or for its answer, or without one if `subject` is blank.
+    #[doc(hidden)]
+    pub fn with_subject(&self, stop: usize, is_answer: bool, subject: &str) -> Option<String> {
+        let stop = self.stop(stop)?;
+        let caption = if is_answer { *stop.answer? } else { stop };
+
+        let mut lines = vec![self.lines[caption.note].clone()];
+        lines.extend(annotation(AnnotationKind::About, subject));
+        Some(self.with_lines(&replacing(caption.note, lines, caption.subject.into_iter())))
     }
 
     /// The text without a stop and the lines that belong to it.
@@ -283,7 +296,8 @@ fn replacing(line: usize, new: Vec<String>, removed: impl Iterator<Item = usize>
 
 /// The lines of a caption, without those of its answer.
 fn own_lines(caption: &Stop<usize>) -> impl Iterator<Item = usize> {
-    [caption.note].into_iter().chain(caption.asides.iter().copied()).chain(caption.explanation)
+    let single = [Some(caption.note), caption.explanation, caption.subject];
+    single.into_iter().flatten().chain(caption.asides.iter().copied())
 }
 
 fn kind_of(is_question: bool) -> AnnotationKind {

@@ -11,6 +11,8 @@ pub struct Stop<T> {
     pub asides: Vec<T>,
     /// The `explain` line.
     pub explanation: Option<T>,
+    /// The `about` line.
+    pub subject: Option<T>,
     pub is_question: bool,
     /// The `reveal` line of a question, which may be at a later step.
     pub answer: Option<Box<Stop<T>>>,
@@ -30,7 +32,7 @@ impl<T> Stop<T> {
         std::iter::once(self).chain(self.answer.as_deref())
     }
 
-    /// The caption that a following `aside` or `explain` belongs to.
+    /// The caption that a following `aside`, `explain` or `about` belongs to.
     fn last_caption(&mut self) -> &mut Stop<T> {
         if self.answer.is_none() {
             return self;
@@ -48,8 +50,15 @@ pub(super) fn group<T>(all: impl Iterator<Item = (u64, AnnotationKind, T)>) -> V
             (kind, last) if kind.is_caption() => {
                 let (asides, is_question) =
                     (std::mem::take(&mut early), kind == AnnotationKind::Question);
-                let stop =
-                    Stop { step, note: it, asides, explanation: None, is_question, answer: None };
+                let stop = Stop {
+                    step,
+                    note: it,
+                    asides,
+                    explanation: None,
+                    subject: None,
+                    is_question,
+                    answer: None,
+                };
                 let open = last.filter(|it| it.is_question && it.answer.is_none());
                 match open.filter(|_| kind == AnnotationKind::Reveal) {
                     Some(asked) => asked.answer = Some(Box::new(stop)),
@@ -59,6 +68,7 @@ pub(super) fn group<T>(all: impl Iterator<Item = (u64, AnnotationKind, T)>) -> V
             (AnnotationKind::Aside, Some(stop)) => stop.last_caption().asides.push(it),
             (AnnotationKind::Aside, None) => early.push(it),
             (AnnotationKind::Explain, Some(stop)) => stop.last_caption().explanation = Some(it),
+            (AnnotationKind::About, Some(stop)) => stop.last_caption().subject = Some(it),
             _ => {}
         }
     }

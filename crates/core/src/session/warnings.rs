@@ -24,7 +24,7 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::evaluate::{Facts, has_variable};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{CheckVerb, MULTI_RAFT};
-use crate::scenario::statement::{Scenario, Statement};
+use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::unquoted;
 use crate::services::dialect::Dialect;
 use crate::{catalog, custom};
@@ -95,6 +95,10 @@ impl<'a> Linter<'a> {
             }
             Statement::Given { values, .. } => self.given(values),
             Statement::Change { field, value, .. } => self.lie(field, value),
+            Statement::Annotation(AnnotationKind::About, _) if self.is_fleet() => Some(warning(
+                "a Multi-Raft picture has no subject, so `about` has no effect here: remove it"
+                    .to_string(),
+            )),
             _ => None,
         }
     }
@@ -150,6 +154,8 @@ pub(crate) struct Review {
     seen: BTreeSet<String>,
     /// The checks whose `all` has covered no node, each with its variable if it is still being checked.
     vacuous: Vec<(u32, Option<String>)>,
+    /// The warnings about subjects that are not in the picture.
+    subjects: Vec<Diagnostic>,
 }
 
 impl Review {
@@ -157,6 +163,9 @@ impl Review {
     pub fn observe(&mut self, line: u32, statement: &Statement, session: &Session) {
         self.requests.observe(line, statement, session);
         self.overlaps.observe(line, statement, session);
+        let subject = statement.annotation(AnnotationKind::About);
+        let problem = subject.and_then(|text| session.subject_problem(text));
+        self.subjects.extend(problem.map(|it| warning(it).on_line(line)));
         if session.world().has_code() {
             self.seen.extend(session.facts().variable_names());
         }
@@ -215,6 +224,7 @@ impl Review {
         let linter = Linter::new(facts, system, &inputs);
         let mut found = linter.text(text, &scenario);
         found.extend_from_slice(&self.overlaps.warnings);
+        found.extend_from_slice(&self.subjects);
         if linter.has_code() {
             scenario.lines.retain(|line| line.number <= self.line);
             found.extend(Linter { seen: Some(&self.seen), ..linter }.text("", &scenario));

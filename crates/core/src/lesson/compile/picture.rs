@@ -5,6 +5,7 @@ use super::super::{Block, Control, Picture};
 use super::blocks::Reader;
 use crate::protocol::profile::Workload;
 use crate::render::diagram::{DIAGRAMS, Diagram};
+use crate::render::emphasis::ABOUT;
 use crate::scenario::word::did_you_mean;
 use crate::wording::and_list;
 use serde::Deserialize;
@@ -19,10 +20,14 @@ pub(super) struct PictureText {
     count: String,
     #[serde(default)]
     show: Vec<String>,
+    about: Option<String>,
 }
 
 impl Reader<'_> {
-    pub(super) fn picture(&mut self, PictureText { count, show }: PictureText, line: u32) -> Block {
+    pub(super) fn picture(&mut self, text: PictureText, line: u32) -> Block {
+        // The subject is stored as an extra, so the format of compiled lessons stays the same.
+        let PictureText { count, mut show, about } = text;
+        show.extend(about.map(|subject| format!("{ABOUT}{subject}")));
         let picture = Picture { count, show };
         let checked = picture.emphasis().and_then(|emphasis| {
             let Some(cluster) = &self.cluster else { return Ok(()) };

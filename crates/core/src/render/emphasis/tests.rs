@@ -68,13 +68,13 @@ fn errors_list_the_valid_words() {
 #[test]
 fn a_pending_read_is_counted_instead_of_an_old_write() {
     let written = format!("cluster raft 5\nset reads read-index\n{WRITTEN}");
-    assert_eq!(count(&written, ""), "5 of 5 have x←1");
+    assert_eq!(count(&written, ""), "3 of 5 have x←1");
     let pending = format!(
         "{written}request get x\ndeliver A->B AppendEntries\ndeliver B->A AppendEntriesReply\n"
     );
     assert_eq!(count(&pending, ""), "2 of 5 confirmed the read");
     assert_eq!(count(&pending, "replicas x=1"), "5 of 5 have x←1");
-    assert_eq!(count(&format!("{pending}settle"), "read"), "5 of 5 confirmed the read");
+    assert_eq!(count(&format!("{pending}settle"), "read"), "3 of 5 confirmed the read");
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn votes_and_promises_stay_after_the_election() {
     assert_eq!(count(&written("multi-paxos"), "accepts"), "3 of 5 accepted x←1");
     let zab = "cluster zab 3\nrun until leader = C\nrun 50ms";
     assert_eq!(count(zab, "promises"), "3 of 3 promised epoch 1");
-    assert_eq!(count(zab, "synced"), "3 of 3 synced with C");
+    assert_eq!(count(zab, "synced"), "2 of 3 synced with C");
 }
 
 #[test]
@@ -247,4 +247,39 @@ fn zab_names_its_sync_messages_and_shows_what_is_buffered() {
     assert_draws(&after("deliver A->C ACKEPOCH"), LESSON, &["awaits DIFF, PROPOSAL, "]);
     let received = after("deliver A->C ACKEPOCH\ndeliver C->A DIFF\ndeliver C->A PROPOSAL");
     assert_draws(&received, LESSON, &["memory 1.2|y←2|", "buffered in memory|"]);
+}
+
+/// A has written x←1 to x←30, and its next write is on its way.
+fn long_log() -> String {
+    let writes: String = (2..=30).map(|value| format!("request x={value}\nsettle\n")).collect();
+    format!("cluster raft 5\n{WRITTEN}{writes}request y=1\n")
+}
+
+#[test]
+fn an_entry_that_is_the_subject_keeps_the_tally_and_is_not_folded() {
+    let usual = scene(&long_log(), "", &[]);
+    assert_eq!(usual.count.and_then(|it| it.entry), Some(32));
+
+    for subject in ["about entry 4", "about entry x=3"] {
+        let scene = scene(&long_log(), "", &[subject]);
+        let count = scene.count.as_ref().expect("a count");
+        assert_eq!((count.entry, count.known.len()), (Some(4), 5));
+
+        let look =
+            StageParams { frame: PHONE, clock: scene.now, selected: None, beside: Beside::All };
+        let picture = format!("{:?}", stage::of(&scene).picture(&scene, Seen::default(), look));
+        assert!(picture.contains("\"cell-2-4\""), "{subject}");
+    }
+}
+
+#[test]
+fn a_subject_alone_leaves_the_other_extras_as_they_are() {
+    let text = format!("{}note Look.\nabout message A->D\n", long_log());
+    let session = open_within(&text, None).unwrap().session;
+    let mut scene = session.scene();
+    Emphasis::about(session.subject()).apply(&mut scene);
+
+    let message = scene.messages.iter().find(|it| Some(it.number) == scene.extras.message);
+    assert_eq!(message.map(|it| scene.name_of(&it.to)), Some("D"));
+    assert_eq!((scene.extras.values, scene.count), (None, session.scene().count));
 }

@@ -37,7 +37,8 @@ impl Logs<'_> {
         let column = self.shown().find(|column| Some(column.first) == counted.entry);
 
         let mut all = Vec::new();
-        for node in counted.known.iter().filter(|it| tally::is_decisive(self.scene, counted, *it)) {
+        let nodes = (0..self.scene.nodes.len() as u8).map(NodeId);
+        for node in nodes.filter(|it| tally::is_decisive(self.scene, counted, *it)) {
             let Some(own) = self.scene.nodes.get(node.index()) else { continue };
             let middle = rows.middle(node.index());
             let mut band = |left, right| {

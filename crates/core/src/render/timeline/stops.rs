@@ -78,6 +78,7 @@ mod tests {
             note: "A note",
             asides: Vec::new(),
             explanation: None,
+            subject: None,
             is_question: false,
             answer: None,
         };

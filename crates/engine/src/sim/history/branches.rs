@@ -39,11 +39,13 @@ pub enum AnnotationKind {
     Reveal,
     /// A line below a stop's caption. If its text is empty, the line describes the step.
     Explain,
+    /// The entry, message or count that a stop's picture is about.
+    About,
 }
 
 impl AnnotationKind {
     /// All of them.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Title,
         Self::Note,
         Self::Aside,
@@ -51,11 +53,13 @@ impl AnnotationKind {
         Self::Question,
         Self::Reveal,
         Self::Explain,
+        Self::About,
     ];
 
     /// Its word in a scenario.
     pub fn word(self) -> &'static str {
-        ["title", "note", "aside", "lesson", "question", "reveal", "explain"][self as usize]
+        ["title", "note", "aside", "lesson", "question", "reveal", "explain", "about"]
+            [self as usize]
     }
 
     /// True if its text is a caption.

@@ -1,0 +1,69 @@
+//! Checks that what a `picture` block names is in the picture at some point while the block applies.
+
+use crate::lesson::Block;
+use crate::lesson::player::{PlayError, Player, ShownBlock};
+use crate::render::emphasis::Emphasis;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::session::Simulation;
+use crate::session::scene::Scene;
+
+/// The `picture` blocks of a part that have applied so far.
+#[derive(Default)]
+pub(super) struct Pictures(Vec<Applied>);
+
+struct Applied {
+    block: usize,
+    emphasis: Emphasis,
+    /// Why its subject has been missing at every pause so far.
+    no_subject: Option<String>,
+    /// The same for its count and its extras.
+    no_count: Option<String>,
+}
+
+impl Pictures {
+    /// Looks at the picture while the reader pauses. A block that has just been replaced is
+    /// included, because it applied to the moves that led here.
+    pub fn observe(&mut self, player: &Player, session: &dyn Simulation) {
+        let Some(picture) = player.picture() else { return };
+        let Some(scene) = session.scene() else { return };
+        if let Some(last) = self.0.last_mut() {
+            last.no_subject = last.no_subject.take().and(no_subject(&last.emphasis, &scene));
+            last.no_count = last.no_count.take().and(last.emphasis.absence(&scene));
+        }
+
+        let is_current = |seen: &ShownBlock| matches!(seen, ShownBlock::Plain(Block::Picture(it)) if std::ptr::eq(it, picture));
+        if let Some(block) = player.seen().iter().position(is_current)
+            && self.0.last().is_none_or(|last| last.block != block)
+            && let Ok(emphasis) = picture.emphasis()
+            && emphasis.check(&scene).is_ok()
+        {
+            let no_subject = no_subject(&emphasis, &scene);
+            self.0.push(Applied {
+                block,
+                no_subject,
+                no_count: emphasis.absence(&scene),
+                emphasis,
+            });
+        }
+    }
+
+    pub fn errors(&self, part: usize) -> impl Iterator<Item = PlayError> {
+        self.0.iter().filter_map(move |it| Some(it.report(part, it.no_subject.as_ref()?)))
+    }
+
+    /// Earlier releases accept a count or an index that is not in the picture, so it is no error.
+    pub fn warnings(&self, part: usize) -> impl Iterator<Item = PlayError> {
+        self.0.iter().filter_map(move |it| Some(it.report(part, it.no_count.as_ref()?)))
+    }
+}
+
+impl Applied {
+    fn report(&self, part: usize, message: &str) -> PlayError {
+        let error = Diagnostic::of_line(1, message.to_string());
+        PlayError { part, block: Some(self.block), error }
+    }
+}
+
+fn no_subject(emphasis: &Emphasis, scene: &Scene) -> Option<String> {
+    emphasis.subject.as_ref()?.problem(scene)
+}

@@ -1,0 +1,145 @@
+//! The words with which an author says what a picture is about: an entry, a message or a count.
+
+use crate::protocol::command::Operation;
+use crate::protocol::headline::CountKind;
+
+/// The counts that can be a subject.
+pub(crate) const COUNTS: [&str; 7] =
+    ["votes", "promises", "accepts", "read", "synced", "up", "replicas"];
+
+const SUBJECTS: &str =
+    "entry INDEX, entry COMMAND, message A->B, message A->B KIND or message KIND";
+
+/// What a story's stop or a lesson's picture is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Subject(pub(crate) Topic);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Topic {
+    /// An entry, which is named as the count of its replicas is.
+    Entry(CountChoice),
+    /// The oldest message in flight on a link, or of a kind, or both.
+    Message {
+        link: Option<(String, String)>,
+        kind: Option<String>,
+    },
+    Count(CountChoice),
+}
+
+/// The count that an author chose.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct CountChoice {
+    pub counted: Counted,
+    /// The name of the node whose count it is.
+    pub node: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Counted {
+    #[default]
+    Auto,
+    None,
+    Kind(CountKind),
+    Up,
+    Newest,
+    Index(u64),
+    /// A command, as a log cell's label spells it.
+    Command(String),
+}
+
+impl Subject {
+    /// Parses the words after `about`, which may end with a comment.
+    pub fn parse(text: &str) -> Result<Subject, String> {
+        let text = text.split(" #").next().unwrap_or_default().trim();
+        let words: Vec<&str> = text.split_whitespace().collect();
+        let topic = match words[..] {
+            ["entry", entry] => entry_of(entry, None),
+            ["entry", entry, "for", node] => entry_of(entry, Some(node)),
+            ["message", ref rest @ ..] => message_of(rest),
+            _ => {
+                let counts =
+                    |it: &CountChoice| !matches!(it.counted, Counted::Auto | Counted::None);
+                CountChoice::parse(text).ok().filter(counts).map(Topic::Count)
+            }
+        };
+        topic.map(Subject).ok_or_else(|| {
+            format!(
+                "unknown subject \"{text}\": use {SUBJECTS}, or one of the counts {}",
+                COUNTS.join(", ")
+            )
+        })
+    }
+
+    /// The count that the tally keeps for it. A message leaves the tally as it is.
+    pub(crate) fn count(&self) -> Option<&CountChoice> {
+        match &self.0 {
+            Topic::Entry(count) | Topic::Count(count) => Some(count),
+            Topic::Message { .. } => None,
+        }
+    }
+}
+
+fn entry_of(entry: &str, node: Option<&str>) -> Option<Topic> {
+    let counted = Counted::parse(&["replicas", entry])?;
+    Some(Topic::Entry(CountChoice { counted, node: node.map(str::to_string) }))
+}
+
+fn message_of(words: &[&str]) -> Option<Topic> {
+    let is_name =
+        |word: &str| !word.is_empty() && word.chars().all(|it| it.is_alphanumeric() || it == '_');
+    let link_of = |word: &str| {
+        let (from, to) = word.split_once("->").filter(|(from, to)| is_name(from) && is_name(to))?;
+        Some((from.to_string(), to.to_string()))
+    };
+
+    let (link, kind) = match *words {
+        [kind] if is_name(kind) => (None, Some(kind)),
+        [link] => (Some(link_of(link)?), None),
+        [link, kind] if is_name(kind) => (Some(link_of(link)?), Some(kind)),
+        _ => return None,
+    };
+    Some(Topic::Message { link, kind: kind.map(str::to_string) })
+}
+
+impl CountChoice {
+    /// Parses a count, which may be empty.
+    pub fn parse(text: &str) -> Result<CountChoice, String> {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        let (words, node) = match &words[..] {
+            [words @ .., "for", node] => (words, Some((*node).to_string())),
+            words => (words, None),
+        };
+
+        let counted =
+            Counted::parse(words).ok_or_else(|| {
+            let all = COUNTS.join(", ");
+            format!("unknown count \"{text}\": use auto, none, {all}, replicas INDEX or replicas COMMAND")
+        })?;
+        if node.is_some() && matches!(counted, Counted::Auto | Counted::None | Counted::Up) {
+            return Err(format!("the count \"{text}\" is not about one node: remove \"for\""));
+        }
+        Ok(CountChoice { counted, node })
+    }
+}
+
+impl Counted {
+    fn parse(words: &[&str]) -> Option<Counted> {
+        Some(match words {
+            [] | ["auto"] => Counted::Auto,
+            ["none"] => Counted::None,
+            ["votes"] => Counted::Kind(CountKind::Votes),
+            ["promises"] => Counted::Kind(CountKind::Promises),
+            ["accepts"] => Counted::Kind(CountKind::Accepts),
+            ["read"] => Counted::Kind(CountKind::Read),
+            ["synced"] => Counted::Kind(CountKind::Synced),
+            ["up"] => Counted::Up,
+            ["replicas"] => Counted::Newest,
+            ["replicas", entry] => match entry.parse() {
+                Ok(0) => return None,
+                Ok(index) => Counted::Index(index),
+                Err(_) => Counted::Command(entry.parse::<Operation>().ok()?.brief()),
+            },
+            _ => return None,
+        })
+    }
+}
