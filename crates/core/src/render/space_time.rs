@@ -1,96 +1,107 @@
-//! The history as a Lamport diagram, with a lane for each node, an arrow for each message, and time from left to right.
+//! The history as a space-time diagram, with a line for each client and node, and an arrow for each
+//! message.
 //!
-//! Color shows a node's term, and thickness and pattern show its role. The causal past of the current event is emphasized,
-//! other events are faint, and the recorded future is pale.
+//! By rounds, each phase is a column, as in a textbook. By time, each step has its own position.
 
 mod arrows;
 mod axis;
+mod by_rounds;
+mod by_time;
+mod labels;
 mod lanes;
-mod words;
+mod legend;
 
-use super::target::Target;
-use super::{Anchor, Form, Frame, Length, Point, Shape, node, px};
-use crate::language::{lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Glyph;
+use super::layout::{Bounds, tenths};
+use super::{Frame, Shape, key, tally};
+use crate::language::tr;
+use crate::session::Session;
 use crate::session::causal_past::CausalPast;
-use crate::session::space_time::{LaneEvent, SpaceTime};
-use crate::sim::event::EventKind;
-use axis::Axis;
+use crate::session::scene::Scene;
+use crate::session::space_time::SpaceTime;
+use crate::session::space_time::rounds::{Column, columns};
+use lanes::Lanes;
 
-/// The space left of the lanes, in tenths of a pixel.
-const LEFT: i32 = 1_000;
-/// The space right of them.
-const RIGHT: i32 = 240;
-/// The distance from the top edge to the first lane.
-const TOP: i32 = 920;
-/// The distance from the last lane to the bottom edge.
-const BOTTOM: i32 = 900;
+/// The styles that the diagram needs besides those of every picture.
+#[doc(hidden)]
+pub const STYLE: &str = crate::live::style_sheets!("space-time-pictures.css");
 
-/// The number of steps that are drawn after the present one.
-const AFTER: u64 = 12;
+/// The width from which the tally stands beside the lines and the roles are named, in pixels.
+const WIDE: u32 = 900;
+
+/// The number of steps before the last notable one whose rounds are examined.
+const EXAMINED: u64 = 256;
+
+/// The number of routine steps that can belong to the exchange of a notable one.
+const TRAILING: u64 = 64;
+
+/// What the horizontal axis stands for.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Arrangement {
+    /// A column for each phase.
+    #[default]
+    Rounds,
+    /// Simulated time.
+    Time,
+}
 
 /// The view options of the diagram.
 #[derive(Clone, Copy, Debug)]
 pub struct DiagramParams<'a> {
     /// The size of the picture.
     pub frame: Frame,
-    /// The present step.
+    /// The present step. Later steps are not drawn.
     pub step: u64,
-    /// The causal past of the present step.
+    /// The causal past of the present step. Everything outside it is faded.
     pub past: &'a CausalPast,
-    /// True if the steps are evenly spaced instead of being positioned by time.
+    /// True if the messages are arranged by rounds instead of by time.
     pub is_even: bool,
 }
 
-/// The range of steps around the current one that fits in a picture of this width.
+/// The range of steps up to the current one that fits in a picture of this width, by time.
 pub fn window(width: u32, step: u64, last_step: u64) -> (u64, u64) {
-    let room = u64::from(width.saturating_sub(124) / 19).clamp(12, 150);
-    let last = last_step.min(step + AFTER.min(room / 4));
+    let room = u64::from(width.saturating_sub(124) / 28).clamp(12, 150);
+    let last = last_step.min(step);
     (last.saturating_sub(room).max(1), last)
 }
 
-/// A diagram under construction.
-struct Diagram<'a> {
-    weave: &'a SpaceTime,
-    look: DiagramParams<'a>,
-    axis: Axis,
-}
-
-/// How strongly a shape is emphasized.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Strength {
-    Strong,
-    Faint,
-    Future,
-}
-
-impl Strength {
-    fn class(self) -> &'static str {
-        match self {
-            Strength::Strong => "strong",
-            Strength::Faint => "faint",
-            Strength::Future => "fut",
+/// The steps of a session that a diagram at this step is drawn from.
+#[doc(hidden)]
+pub fn section(session: &Session, step: u64, width: u32, arrangement: Arrangement) -> SpaceTime {
+    let (from, to) = match arrangement {
+        Arrangement::Time => window(width, step, session.last_step()),
+        // Routine heartbeats are left out, so they must not push the last request out of view.
+        Arrangement::Rounds => {
+            let notable = session.world().last_notable_step().min(step);
+            (notable.saturating_sub(EXAMINED).max(1), step.min(notable + TRAILING))
         }
-    }
+    };
+    session.space_time(from, to)
 }
 
-/// All shapes, in back-to-front order.
+/// The diagram at a scene's step, with that scene's tally and highlight. If there is a causal
+/// `past`, everything outside it is faded.
+#[doc(hidden)]
+pub fn picture(
+    weave: &SpaceTime,
+    scene: &Scene,
+    frame: Frame,
+    arrangement: Arrangement,
+    past: Option<&CausalPast>,
+) -> Vec<Shape> {
+    let mut diagram = Diagram::new(weave, scene.step, frame, past);
+    let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
+    diagram.highlighted = scene.extras.message.or(deciding.map(|it| it.number));
+
+    let tally = if scene.extras.hides_count { Vec::new() } else { diagram.take_tally(scene) };
+    [diagram.draw(arrangement), tally].concat()
+}
+
+/// All shapes of a diagram without a tally, in back-to-front order.
 pub fn shapes(space_time: &SpaceTime, look: DiagramParams) -> Vec<Shape> {
-    let width = i32::try_from(look.frame.width).unwrap_or(8_000) * 10;
-    let axis = Axis::new(space_time, (LEFT + 180, width - RIGHT - 120), look.is_even);
-    let diagram = Diagram { weave: space_time, look, axis };
-    let mut all = Vec::new();
-    diagram.axis_shapes(&mut all);
-    diagram.lanes(&mut all);
-    diagram.arrows(&mut all);
-    diagram.now(&mut all);
-    for event in &space_time.steps {
-        all.push(diagram.mark(event));
-    }
-    diagram.words(&mut all);
-    diagram.figures(&mut all);
-    all
+    let arrangement = if look.is_even { Arrangement::Rounds } else { Arrangement::Time };
+    Diagram::new(space_time, look.step, look.frame, Some(look.past)).draw(arrangement)
 }
 
 /// The title of the picture.
@@ -103,154 +114,75 @@ pub fn title(space_time: &SpaceTime) -> String {
     }
 }
 
-impl Diagram<'_> {
-    fn width(&self) -> i32 {
-        i32::try_from(self.look.frame.width).unwrap_or(8_000) * 10
-    }
+/// What both arrangements draw from.
+struct Diagram<'a> {
+    weave: &'a SpaceTime,
+    /// The present step.
+    step: u64,
+    frame: Frame,
+    /// The room for the lines and their headings.
+    area: Bounds,
+    past: Option<&'a CausalPast>,
+    /// The number of the message whose arrow is highlighted.
+    highlighted: Option<u64>,
+}
 
-    fn height(&self) -> i32 {
-        i32::try_from(self.look.frame.height).unwrap_or(8_000) * 10
-    }
-
-    /// The y coordinate of a node's lane.
-    fn y(&self, node: usize) -> i32 {
-        let lanes = i32::try_from(self.weave.names.len()).unwrap_or(9);
-        let room = (self.height() - TOP - BOTTOM).max(200 * lanes);
-        let pitch = if lanes > 1 { (room / (lanes - 1)).min(1_900) } else { 0 };
-        TOP + pitch * i32::try_from(node).unwrap_or_default()
-    }
-
-    /// The lower end of the lines across all lanes.
-    fn floor(&self) -> i32 {
-        self.y(self.weave.names.len().saturating_sub(1)) + 480
-    }
-
-    /// The x coordinate of the current step.
-    fn now_x(&self) -> i32 {
-        self.axis.x(self.look.step)
-    }
-
-    fn strength(&self, step: u64) -> Strength {
-        match step {
-            _ if step > self.look.step => Strength::Future,
-            _ if step == self.look.step || self.look.past.has(step) => Strength::Strong,
-            _ => Strength::Faint,
-        }
-    }
-
-    fn now(&self, all: &mut Vec<Shape>) {
-        let (x, floor) = (self.now_x(), self.floor());
-        let text = tr!("now · step {step}", step = self.look.step);
-        let width = 66 * i32::try_from(text.chars().count()).unwrap_or(12) + 160;
-        let left = (x - width / 2).clamp(0, (self.width() - width - 40).max(0));
-        let back = Form::Rect { width: Length(width), height: Length(220), corner: Length(110) };
-        let line = Form::Line { to: Point::new(x, floor) };
-        let middle = Point::new(left + width / 2, floor + 150);
-        let parts = vec![
-            Shape::new("line", "line", Point::new(x, 400), line),
-            Shape::new("back", "back", Point::new(left, floor), back),
-            Shape::text("word", "", middle, Anchor::Middle, text),
-        ];
-        all.push(Shape::new("now", "now", Point::default(), Form::Group { parts }));
-    }
-
-    /// Draws the marker of a step. Clicking it goes to that step.
-    fn mark(&self, event: &LaneEvent) -> Shape {
-        let at = Point::new(self.axis.x(event.step), self.y(event.node));
-        let strength = self.strength(event.step).class();
-        let is_present = event.step == self.look.step;
-        let mut parts = Vec::new();
-        let mut put = |key: &str, form: Form| {
-            parts.push(Shape::new(key, key, Point::default(), form));
+impl<'a> Diagram<'a> {
+    fn new(weave: &'a SpaceTime, step: u64, frame: Frame, past: Option<&'a CausalPast>) -> Self {
+        let margin = if frame.is_narrow() { 60 } else { 240 };
+        let area = Bounds {
+            left: margin,
+            top: 40,
+            right: tenths(frame.width) - margin,
+            bottom: tenths(frame.height) - key::height(frame) - 40,
         };
-        put("hit", Form::Circle { radius: px(11) });
-        if is_present {
-            put("halo", Form::Circle { radius: px(12) });
-        }
-        let path = |data: &str| Form::Path { data: data.to_string() };
-        let kind = match event.kind {
-            _ if event.committed => {
-                put("body", Form::Circle { radius: px(8) });
-                put("tick", path("M-3.6.3l2.6 2.7 4.7-5.6"));
-                "commit"
-            }
-            EventKind::Request | EventKind::Retry | EventKind::Propose => {
-                put("body", path("M-6-6H6V6H-6z"));
-                "open"
-            }
-            EventKind::Cut => {
-                put("body", Form::Circle { radius: px(10) });
-                put(
-                    "tick",
-                    path(
-                        "M-3.5-2.500 5 3.500M-3.5 2.500 5-3.500M-4.5-4.500a1.700 1.700 0 1 0 .1 0zM-4.5 1.200a1.700 1.700 0 1 0 .1 0z",
-                    ),
-                );
-                "you"
-            }
-            EventKind::Lose => {
-                put("cross", path("M-4-4 4 4M4-4-4 4"));
-                "lose"
-            }
-            _ if event.by_hand && event.kind.is_intervention() => {
-                put("body", Form::Circle { radius: px(9) });
-                put("tick", path("M-3-3 3 3M3-3-3 3"));
-                "you"
-            }
-            EventKind::Timer => {
-                put("body", path("M0-8 7.500 5.500H-7.500z"));
-                if event.appearance.figure == Some(Glyph::Diamond) { "full" } else { "open" }
-            }
-            _ => {
-                put("body", Form::Circle { radius: px(5) });
-                "open"
-            }
-        };
-        let class =
-            format!("ev2 {kind} {strength} {}", self.weave.palette.hue(event.appearance.epoch));
-        let says = tr!("Step {step}: {says}", step = event.step, says = event.says);
-        let mut shape =
-            Shape::new(Target::Step(event.step).to_string(), class, at, Form::Group { parts })
-                .labelled("button", says);
-        if let Some(label) = &mut shape.label {
-            label.is_tab_stop = is_present;
-        }
-        shape
+        Diagram { weave, step, frame, area, past, highlighted: None }
     }
 
-    /// Draws the nodes to the left of their lanes, in their state at the current step.
-    fn figures(&self, all: &mut Vec<Shape>) {
-        let radius = if self.weave.names.len() > 1 {
-            ((self.y(1) - self.y(0)) / 2 - 10).clamp(120, 200)
+    fn is_wide(&self) -> bool {
+        self.frame.width >= WIDE
+    }
+
+    /// Draws the tally, and takes its room from the lines. That room is kept while nothing is
+    /// counted, so that the lines never move.
+    fn take_tally(&mut self, scene: &Scene) -> Vec<Shape> {
+        let area = self.area;
+        let (room, divider) = if self.is_wide() {
+            let right = tenths(self.frame.width);
+            let room = Bounds { left: right - tally::COLUMN, top: 0, right, ..area };
+            self.area.right = room.left - 180;
+            (room, Some(tally::divider(room)))
         } else {
-            200
+            self.area.top += tally::LINE;
+            (Bounds { top: 0, bottom: tally::LINE, ..area }, None)
         };
-        for (place, name) in self.weave.names.iter().enumerate() {
-            let guise = self.guise_at(place, self.look.step);
-            let kind = guise.figure.map_or("down", node::kind_of);
-            let figure = guise.figure.unwrap_or(Glyph::Circle);
-            let parts = vec![
-                Shape::new("body", "body", Point::default(), node::outline(figure, radius)),
-                Shape::text(
-                    "name",
-                    if name.len() > 2 { "nm tiny" } else { "nm small" },
-                    Point::new(0, 60),
-                    Anchor::Middle,
-                    &**name,
-                ),
-            ];
-            let epoch = if guise.figure.is_some() { guise.epoch } else { Epoch::default() };
-            let class = format!("node {kind} {}", self.weave.palette.hue(epoch));
-            let at = Point::new(520, self.y(place));
-            let words = format!(
-                "{name}, {}, {} {}",
-                lookup(guise.role),
-                lookup(self.weave.epoch),
-                guise.epoch
-            );
-            let shape = Shape::new(format!("figure{place}"), class, at, Form::Group { parts });
-            all.push(shape.labelled("img", words));
-        }
+
+        let tally = scene.count.as_ref().map(|count| tally::shape(scene, count, room));
+        divider.into_iter().chain(tally).collect()
+    }
+
+    fn draw(&self, arrangement: Arrangement) -> Vec<Shape> {
+        let mut columns = columns(self.weave, self.step);
+        let mut all = match arrangement {
+            Arrangement::Rounds => {
+                columns.retain(|it| !it.is_routine);
+                by_rounds::shapes(self, &mut columns)
+            }
+            Arrangement::Time => by_time::shapes(self, &columns),
+        };
+        all.extend(legend::shapes(self, arrangement, &columns));
+        all
+    }
+
+    /// The lines of the clients and nodes that take part in these columns, below a heading.
+    fn lanes(&self, columns: &[Column], heading: i32) -> Lanes {
+        Lanes::new(self, columns, self.area.top + heading)
+    }
+
+    /// The class that fades what happened in a step, if that is outside the causal past.
+    fn fading(&self, step: u64) -> &'static str {
+        let is_unknown = |past: &CausalPast| step != self.step && step > 0 && !past.has(step);
+        if self.past.is_some_and(is_unknown) { " faint" } else { "" }
     }
 }
 

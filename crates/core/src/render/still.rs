@@ -1,11 +1,15 @@
 //! A still: one step with its description, as a standalone picture or as plain text.
 
 use super::count::wrapped;
+use super::css::compact;
+use super::emphasis::Emphasis;
 use super::layout::Beside;
+use super::space_time::{self as diagram, Arrangement};
 use super::stage::{self, Seen, StageParams};
 use super::stylesheet::{Theme, stylesheet};
 use super::{Anchor, Form, Frame, Point, Shape, node, px, svg};
 use crate::language::{lookup, msg, tr};
+use crate::live::current_styles;
 use crate::protocol::inspect::Vocabulary;
 use crate::session::Session;
 use crate::session::consequences::LostWrite;
@@ -44,11 +48,35 @@ pub(super) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif
 /// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from
 /// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
+    framed(session, width, style, &|scene, frame| {
+        let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+        let before = session.previous_scene();
+        let seen = Seen { selected: None, before: before.as_ref() };
+        (stage::of(scene).picture(scene, seen, look), stage::title(scene, session.protocol_title()))
+    })
+}
+
+/// Like [`picture`], with the space-time diagram in the place of the cluster.
+#[doc(hidden)]
+pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style: &str) -> String {
+    let style = format!("{style}{}", compact(current_styles(diagram::STYLE)));
+    framed(session, width, &style, &|scene, frame| {
+        let section = diagram::section(session, scene.step, width, arrangement);
+        (diagram::picture(&section, scene, frame, arrangement, None), diagram::title(&section))
+    })
+}
+
+/// Draws a scene into a frame, and returns the shapes and their title.
+type Draw<'a> = &'a dyn Fn(&Scene, Frame) -> (Vec<Shape>, String);
+
+/// A picture with the headline above it and the words below it.
+fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     let across = i32::try_from(width).unwrap_or_default();
     // A character of the description is 8 pixels wide.
     let letters = usize::try_from((across - 2 * MARGIN) / 8).unwrap_or_default();
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
-    let scene = session.scene();
+    let mut scene = session.scene();
+    Emphasis::about(session.subject()).apply(&mut scene);
     let mut words = caption_lines(session, letters);
     words.extend(warnings(&scene, letters));
     let head = wrapped(&heading_and_place(session, &scene), letters);
@@ -65,15 +93,7 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let line = |key: String, class, y, text: String| {
         Shape::text(key, class, Point { x: px(MARGIN), y: px(y) }, Anchor::Start, text)
     };
-    let look = StageParams {
-        frame: frame(stage_height),
-        clock: scene.now,
-        selected: None,
-        beside: Beside::All,
-    };
-    let before = session.previous_scene();
-    let parts =
-        stage::of(&scene).picture(&scene, Seen { selected: None, before: before.as_ref() }, look);
+    let (parts, label) = draw(&scene, frame(stage_height));
     let mut shapes = vec![
         Shape::new("paper", "paper", Point::default(), paper),
         Shape::new("stage", "", Point { x: px(0), y: px(top) }, Form::Group { parts }),
@@ -93,7 +113,6 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     shapes.extend(words.into_iter().enumerate().map(|(place, (class, text))| {
         line(format!("words{place}"), class, below + MARGIN + line_y(place + 1) - 8, text)
     }));
-    let label = stage::title(&scene, session.protocol_title());
     svg::styled(&shapes, frame(height), &label, &format!("{style}{STYLE}"))
 }
 

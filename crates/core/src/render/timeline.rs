@@ -1,4 +1,4 @@
-//! The timeline. The bottom bar has one lane, which shows who leads. The space-time view adds lanes for the members, the
+//! The timeline. The bottom bar has one lane, which shows who leads. The Tables view adds lanes for the members, the
 //! clients' calls, the network and the other branches.
 
 mod actions;

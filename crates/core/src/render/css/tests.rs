@@ -69,6 +69,7 @@ fn the_styles_of_pictures_stay_within_the_supported_subset() {
         "find-pictures.css",
         "practice-pictures.css",
         "experiment-pictures.css",
+        "space-time-pictures.css",
         "timeline-pictures.css"
     );
     let text = compact(&[&stylesheet(Theme::Auto), still::STYLE, fleet::STYLE, pages].concat());

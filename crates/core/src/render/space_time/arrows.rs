@@ -1,134 +1,185 @@
-//! The messages: solid arrows for requests, dashed ones for answers, a cross where one was lost.
+//! The arrows of messages, and the marks of quorums.
 
-use super::{Diagram, LEFT, Strength};
-use crate::render::{Form, Point, Shape};
+use super::{Diagram, labels};
+use crate::language::{lookup, tr};
+use crate::protocol::epoch::Epoch;
+use crate::protocol::sort::sort_by_number;
+use crate::render::layout::{along, length};
+use crate::render::sign::{self, Sign};
+use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::scene::MessageEnd;
-use crate::session::space_time::{Delivery, MessagePath};
+use crate::session::space_time::rounds::{Column, Effect};
+use crate::session::space_time::{Delivery, MessagePath, QuorumMark};
 
-/// The distance of an arrow from the marks at its ends.
-const AWAY: i64 = 75;
+/// How far along its arrow a message in flight is drawn, in thousandths.
+const IN_FLIGHT: i32 = 740;
 
-type At = (i64, i64);
+/// How far from its receiver a lost message ends, unless its arrow is short.
+const LOST: i32 = 200;
 
-/// The point that lies so many thousandths of the way from one to the other.
-fn between((ax, ay): At, (bx, by): At, thousandths: i64) -> At {
-    (ax + (bx - ax) * thousandths / 1_000, ay + (by - ay) * thousandths / 1_000)
+/// What has become of a message by the present step. Later ones are drawn over earlier ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fate {
+    Late,
+    Lost,
+    Uncounted,
+    InFlight,
+    Counted,
 }
 
-fn point((x, y): At) -> Point {
-    let short = |length: i64| i32::try_from(length).unwrap_or_default();
-    Point::new(short(x), short(y))
-}
-
-fn length((ax, ay): At, (bx, by): At) -> i64 {
-    let (x, y) = (bx - ax, by - ay);
-    (x * x + y * y).isqrt().max(1)
-}
-
-impl Diagram<'_> {
-    pub(super) fn arrows(&self, all: &mut Vec<Shape>) {
-        let strong = |flight: &&MessagePath| self.how(flight) == Strength::Strong;
-        let flights = &self.weave.messages;
-        // Strong arrows lie over faint ones.
-        let faint = flights.iter().filter(|flight| !strong(flight));
-        all.extend(faint.chain(flights.iter().filter(strong)).filter_map(|it| self.arrow(it)));
-    }
-
-    fn how(&self, flight: &MessagePath) -> Strength {
-        let present = self.look.step;
-        let is_known = |step: u64| self.strength(step) == Strength::Strong;
-        match flight.delivery {
-            _ if flight.sent_in > present => Strength::Future,
-            Delivery::Arrived(step) if step <= present && is_known(step) => Strength::Strong,
-            Delivery::Lost(step) if step <= present && is_known(flight.sent_in) => Strength::Strong,
-            // A message in flight at present is what comes next.
-            Delivery::Open => Strength::Strong,
-            Delivery::Arrived(step) | Delivery::Lost(step) if step > present => Strength::Strong,
-            _ => Strength::Faint,
+impl Fate {
+    pub fn of(diagram: &Diagram, column: &Column, message: &MessagePath) -> Fate {
+        match message.delivery {
+            Delivery::Arrived(step) if step <= diagram.step => match column.effect(message, step) {
+                Effect::Counted => Fate::Counted,
+                Effect::Late => Fate::Late,
+                Effect::Uncounted => Fate::Uncounted,
+            },
+            Delivery::Lost(step) if step <= diagram.step => Fate::Lost,
+            _ => Fate::InFlight,
         }
     }
 
-    fn arrow(&self, flight: &MessagePath) -> Option<Shape> {
-        let place = |step: u64, node: usize| -> At {
-            (i64::from(self.axis.x(step)), i64::from(self.y(node)))
-        };
-        // Clients have no lane.
-        let (MessageEnd::Node(sender), MessageEnd::Node(receiver)) = (&flight.from, &flight.to)
-        else {
-            return None;
-        };
-        let from = place(flight.sent_in, *sender);
-        let last = self.weave.steps.last().map_or(0, |event| event.step);
-        let (to, is_lost) = match flight.delivery {
-            Delivery::Arrived(step) => (place(step, *receiver), false),
-            // At a cut link it does not get far.
-            Delivery::Lost(step) if step == flight.sent_in => {
-                let aim = (from.0 + 260, i64::from(self.y(*receiver)));
-                let share = (380_000 / length(from, aim)).min(450);
-                (between(from, aim, share), true)
-            }
-            Delivery::Lost(step) => (between(from, place(step, *receiver), 700), true),
-            Delivery::Open => {
-                let aim = (i64::from(self.axis.x(last)) + 300, i64::from(self.y(*receiver)));
-                (between(from, aim, 600), false)
-            }
-        };
-        let total = length(from, to);
-        if total < 2 * AWAY {
-            return None;
+    fn class(self) -> &'static str {
+        ["late", "dropped", "uncounted", "flying", "counted"][self as usize]
+    }
+}
+
+/// A message, with the ends of its arrow.
+pub(super) struct Arrow<'w> {
+    pub message: &'w MessagePath,
+    pub fate: Fate,
+    pub hue: String,
+    pub from: Point,
+    pub to: Point,
+    /// The distance that its tip keeps from `to`, where there may be a mark.
+    pub gap: i32,
+}
+
+/// Draws arrows, with those that count over the others.
+pub(super) fn shapes(diagram: &Diagram, mut arrows: Vec<Arrow>) -> Vec<Shape> {
+    let is_highlighted = |arrow: &Arrow| Some(arrow.message.number) == diagram.highlighted;
+    sort_by_number(&mut arrows, |it| it.fate as u64 + 8 * u64::from(is_highlighted(it)));
+
+    let shape = |(place, arrow): (usize, &Arrow)| {
+        let Arrow { message, fate, hue, from, to, gap } = arrow;
+        let mut parts = parts(*fate, *from, *to, *gap);
+        if is_highlighted(arrow) {
+            parts.insert(0, Shape::new("marker", "marker", *from, Form::Line { to: *to }));
         }
-        let start = between(from, to, AWAY * 1_000 / total);
-        let tip = if is_lost { to } else { between(from, to, 1_000 - AWAY * 1_000 / total) };
-        // A message that left before the window comes in over its left edge.
-        let edge = i64::from(LEFT);
-        let start = if start.0 < edge && tip.0 > start.0 {
-            between(start, tip, (edge - start.0) * 1_000 / (tip.0 - start.0))
-        } else {
-            start
-        };
-        let strength = self.how(flight);
-        let now = i64::from(self.now_x());
-        let is_open = flight.delivery == Delivery::Open;
-        let mut parts = Vec::new();
-        let mut line = |key: &str, a: At, b: At| {
-            parts.push(Shape::new(key, key, point(a), Form::Line { to: point(b) }));
-        };
-        // Up to the present it is in flight; beyond, it is only known from the record.
-        if strength == Strength::Strong && (tip.0 > now || is_open) {
-            let crossing = match tip.0 - start.0 {
-                wide if wide > 0 => ((now - start.0) * 1_000 / wide).clamp(0, 1_000),
-                _ => 0,
-            };
-            let cut = between(start, tip, crossing);
-            if crossing > 0 {
-                line("line", start, cut);
-            }
-            if crossing < 1_000 {
-                line("dots", cut, tip);
-            }
-        } else {
-            line("line", start, tip);
+
+        let known_from = message.end().filter(|it| *it <= diagram.step).unwrap_or(message.sent_in);
+        let lie = if message.is_changed { " lie" } else { "" };
+        let class = format!("arrow {} {hue}{lie}{}", fate.class(), diagram.fading(known_from));
+        Shape::new(format!("arrow{place}"), class, Point::default(), Form::Group { parts })
+    };
+    let mut all: Vec<Shape> = arrows.iter().enumerate().map(shape).collect();
+
+    // The label of a broadcast says what an honest node would have sent.
+    for arrow in arrows.iter().filter(|it| it.message.is_changed) {
+        all.push(labels::lie(arrow.message, between(arrow.from, arrow.to, 480)));
+    }
+    all
+}
+
+/// A short arrow for the key.
+pub(super) fn sample(fate: Fate, width: i32) -> Shape {
+    let parts = parts(fate, Point::default(), Point::new(width, 0), 0);
+    let class = format!("arrow {} t1", fate.class());
+    Shape::new("sample", class, Point::default(), Form::Group { parts })
+}
+
+/// The cross at the end of a lost message.
+pub(super) fn cross(at: Point) -> Shape {
+    Shape::path("loss", at, "M-4.5-4.5l9 9m0-9l-9 9")
+}
+
+fn parts(fate: Fate, from: Point, to: Point, gap: i32) -> Vec<Shape> {
+    let line =
+        |class: &str, from: Point, to: Point| Shape::new(class, class, from, Form::Line { to });
+    let total = length(to.x.0 - from.x.0, to.y.0 - from.y.0).max(1);
+
+    match fate {
+        Fate::Lost => {
+            let end = along(to, from, LOST.min(total / 3));
+            vec![line("line", from, end), cross(end)]
         }
-        let (x, y) = (to.0 - from.0, to.1 - from.1);
-        if is_lost {
-            let data = "M-4.5-4.5l9 9m0-9l-9 9".to_string();
-            parts.push(Shape::new("cross", "cross", point(to), Form::Path { data }));
-        } else if !is_open {
-            let back = between(from, to, 1_000 - (AWAY + 95) * 1_000 / total);
-            let side = (-y * 36 / total, x * 36 / total);
-            let (one, other) =
-                ((back.0 + side.0, back.1 + side.1), (back.0 - side.0, back.1 - side.1));
-            let data = format!("M{}L{}L{}z", point(tip), point(one), point(other));
-            parts.push(Shape::new("head", "head", Point::default(), Form::Path { data }));
+        Fate::InFlight => {
+            let here = between(from, to, IN_FLIGHT);
+            let disc = sign::shape("sign", Sign::Pending, "", here, 85);
+            vec![line("ahead", here, to), line("line", from, here), disc]
         }
-        let kind = if flight.is_reply { "reply" } else { "request" };
-        let lie = if flight.is_changed { " lie" } else { "" };
-        let class = format!(
-            "arrow {kind} {} {}{lie}",
-            strength.class(),
-            self.weave.palette.hue(flight.epoch)
+        Fate::Counted | Fate::Late | Fate::Uncounted => {
+            let (long, wide) = if fate == Fate::Counted { (105, 40) } else { (80, 30) };
+            let tip = along(to, from, gap.min(total / 2));
+            let base = along(to, from, (gap + long).min(total));
+
+            let x = (from.y.0 - to.y.0) * wide / total;
+            let y = (to.x.0 - from.x.0) * wide / total;
+            let corner = |side: i32| Point::new(base.x.0 + side * x, base.y.0 + side * y);
+            let head = format!("M{tip}L{}L{}z", corner(1), corner(-1));
+            vec![line("line", from, base), Shape::path("head", Point::default(), &head)]
+        }
+    }
+}
+
+/// The point that lies this many thousandths of the way from one point to another.
+fn between(from: Point, to: Point, thousandths: i32) -> Point {
+    let part = |from: Length, to: Length| from.0 + (to.0 - from.0) * thousandths / 1_000;
+    Point::new(part(from.x, to.x), part(from.y, to.y))
+}
+
+/// The color of a message. One that carries no term has that of the node at its other end.
+pub(super) fn hue(diagram: &Diagram, message: &MessagePath) -> String {
+    let weave = diagram.weave;
+    let nodes = [&message.from, &message.to].into_iter().filter_map(|end| match end {
+        MessageEnd::Node(node) if !weave.is_client(end) => Some(*node),
+        _ => None,
+    });
+    let mut epochs = nodes.map(|node| weave.appearance_at(node, message.sent_in).epoch);
+    let own = Some(message.epoch).filter(|it| *it != Epoch::default());
+    weave.palette.hue(own.or_else(|| epochs.next()).unwrap_or_default())
+}
+
+/// The word for what a column's quorum has decided, if its phase has one.
+pub(super) fn outcome(column: &Column, mark: &QuorumMark) -> Option<&'static str> {
+    column.phase.outcome.filter(|_| column.phase.fills(&mark.count)).map(|it| lookup(it.word))
+}
+
+/// A tick that stands for a quorum, or for a reply that a client has counted.
+pub(super) struct Tick<'a> {
+    /// The step in which it was counted.
+    pub step: u64,
+    pub at: Point,
+    pub radius: i32,
+    pub hue: &'a str,
+    pub word: Option<&'a str>,
+    /// True if the word stands below it instead of above it.
+    pub is_below: bool,
+}
+
+impl Tick<'_> {
+    pub fn shape(&self, diagram: &Diagram, mark: &QuorumMark) -> Shape {
+        let Tick { step, at, radius, hue, word, is_below } = *self;
+        let mut parts = vec![sign::shape("sign", Sign::Yes, hue, Point::default(), radius)];
+        if step == diagram.step {
+            let form = Form::Circle { radius: Length(radius + 45) };
+            parts.insert(0, Shape::new("glow", "glow", Point::default(), form));
+        }
+        let base = Point::new(radius, if is_below { radius + 135 } else { -radius - 70 });
+        parts.extend(word.map(|word| Shape::text("word", "event-note", base, Anchor::End, word)));
+
+        let class = format!("reached{}", diagram.fading(step));
+        let shape = Shape::new(format!("reached{step}"), class, at, Form::Group { parts });
+        if step < mark.step {
+            return shape;
+        }
+        let words = tr!(
+            "Step {step}: a quorum of {have} of {all}",
+            step,
+            have = mark.count.known.len(),
+            all = mark.count.of
         );
-        let key = format!("arrow{}", flight.number);
-        Some(Shape::new(key, class, Point::default(), Form::Group { parts }))
+        shape.labelled("img", format!("{} {words}", word.unwrap_or_default()).trim().to_string())
     }
 }

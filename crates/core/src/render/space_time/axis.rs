@@ -1,6 +1,7 @@
-//! Positions the steps, either evenly or by time. Long idle periods are shortened and marked.
+//! Positions the steps by time. Long idle periods are shortened and marked.
 
-use super::{Diagram, TOP};
+use super::Diagram;
+use super::lanes::Lanes;
 use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
@@ -8,7 +9,7 @@ use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::space_time::SpaceTime;
 
 /// The minimum distance between two steps if there is room, in tenths of a pixel.
-const LEAST: i64 = 70;
+const LEAST: i64 = 120;
 
 /// The minimum distance between two axis labels, in tenths of a pixel.
 const NUMBERS: i32 = 620;
@@ -21,12 +22,11 @@ pub struct Axis {
     times: Vec<Micros>,
     /// The longest idle period that is not shortened.
     longest: u64,
-    is_even: bool,
 }
 
 impl Axis {
     /// Positions the steps between `left` and `right`, in tenths of a pixel.
-    pub fn new(space_time: &SpaceTime, (left, right): (i32, i32), is_even: bool) -> Axis {
+    pub fn new(space_time: &SpaceTime, (left, right): (i32, i32)) -> Axis {
         let times: Vec<Micros> = space_time.steps.iter().map(|event| event.time).collect();
         let first = space_time.steps.first().map_or(1, |event| event.step);
         let gaps: Vec<u64> =
@@ -36,12 +36,14 @@ impl Axis {
         // Most gaps are within one exchange of messages. A much longer gap is an idle period.
         let usual = sorted.get(sorted.len() * 3 / 4).copied().unwrap_or(1);
         let longest = (usual * 3).max(1);
+        // With manual delivery, all steps may have the same timestamp.
+        let is_even = sorted.is_empty();
         let weights: Vec<u64> =
             gaps.iter().map(|gap| if is_even { 1 } else { (*gap).min(longest) }).collect();
         let total: u64 = weights.iter().sum::<u64>().max(1);
         let room = i64::from((right - left).max(0));
         let count = i64::try_from(gaps.len()).unwrap_or(1).max(1);
-        let least = if is_even { 0 } else { LEAST.min(room / count / 2) };
+        let least = LEAST.min(room / count / 2);
         let free = room - least * count;
         let mut places = vec![left];
         let (mut sum, mut number) = (0_u64, 0_i64);
@@ -51,13 +53,13 @@ impl Axis {
             let along = share + least * number;
             places.push(left + i32::try_from(along).unwrap_or_default());
         }
-        Axis { first, places, times, longest, is_even }
+        Axis { first, places, times, longest }
     }
 
     /// The position of a step. A step before the window is placed slightly before the window's first step.
     pub fn x(&self, step: u64) -> i32 {
         if step < self.first {
-            return self.places[0] - 120;
+            return self.places[0] - 300;
         }
         let place = usize::try_from(step - self.first).unwrap_or(usize::MAX);
         self.places.get(place).or(self.places.last()).copied().unwrap_or_default()
@@ -77,35 +79,36 @@ fn unit(least: u64) -> u64 {
     }
 }
 
-impl Diagram<'_> {
-    pub(super) fn axis_shapes(&self, all: &mut Vec<Shape>) {
-        let title = if self.axis.is_even { tr!("step") } else { tr!("time (ms)") };
-        let at = Point::new(840, 300);
-        all.push(Shape::text("axistitle", "lab2", at, Anchor::End, title));
-        if self.axis.is_even { self.step_numbers(all) } else { self.instants(all) }
+/// Draws an axis over a diagram's lanes.
+pub(super) struct Ruler<'a> {
+    pub diagram: &'a Diagram<'a>,
+    pub lanes: &'a Lanes,
+    pub axis: &'a Axis,
+}
+
+impl Ruler<'_> {
+    pub fn shapes(&self) -> Vec<Shape> {
+        let at = Point::new(self.diagram.area.left, self.base());
+        let title = if self.diagram.is_wide() { tr!("time (ms)") } else { "ms" };
+        let mut all = vec![Shape::text("axistitle", "lab2", at, Anchor::Start, title)];
+        self.instants(&mut all);
+        all
+    }
+
+    /// The baseline of the numbers.
+    fn base(&self) -> i32 {
+        self.diagram.area.top + 150
     }
 
     fn number(&self, x: i32, text: String, all: &mut Vec<Shape>) {
-        let line = Form::Line { to: Point::new(x, self.floor() - 60) };
-        let key = format!("tick{x}");
-        all.push(Shape::new(key, "tickline", Point::new(x, 400), line));
-        let at = Point::new(x, 300);
+        let line = Form::Line { to: Point::new(x, self.diagram.area.bottom) };
+        all.push(Shape::new(format!("tick{x}"), "tickline", Point::new(x, self.base() + 70), line));
+        let at = Point::new(x, self.base());
         all.push(Shape::text(format!("number{x}"), "axis m", at, Anchor::Middle, text));
     }
 
-    fn step_numbers(&self, all: &mut Vec<Shape>) {
-        let mut last = i32::MIN / 2;
-        for event in &self.weave.steps {
-            let x = self.axis.x(event.step);
-            if event.step.is_multiple_of(5) && x - last >= NUMBERS / 2 {
-                self.number(x, event.step.to_string(), all);
-                last = x;
-            }
-        }
-    }
-
     fn instants(&self, all: &mut Vec<Shape>) {
-        let Axis { places, times, longest, .. } = &self.axis;
+        let Axis { places, times, longest, .. } = self.axis;
         let (mut shown, mut length) = (0_u64, 0_u64);
         for (pair, ends) in times.windows(2).zip(places.windows(2)) {
             let gap = pair[1].saturating_sub(pair[0]).0;
@@ -121,9 +124,10 @@ impl Diagram<'_> {
             let gap = pair[1].saturating_sub(pair[0]).0;
             if gap > *longest {
                 let middle = i32::midpoint(ends[0], ends[1]);
-                self.silence(middle, gap, all);
-                if middle - last >= NUMBERS {
-                    last = middle - NUMBERS / 2;
+                let has_room = middle - last >= NUMBERS;
+                self.silence(middle, Some(gap).filter(|_| has_room), all);
+                if has_room {
+                    last = middle;
                 }
                 continue;
             }
@@ -149,16 +153,17 @@ impl Diagram<'_> {
     }
 
     /// Draws a shortened idle period as a break in every lane, with its duration if there is room.
-    fn silence(&self, x: i32, gap: u64, all: &mut Vec<Shape>) {
+    fn silence(&self, x: i32, gap: Option<u64>, all: &mut Vec<Shape>) {
         let mut data = String::new();
-        for place in 0..self.weave.names.len() {
-            let at = Point::new(x - 40, self.y(place) + 90);
-            data.push_str(&format!("M{at}l4-18M{}l4-18", Point::new(x, self.y(place) + 90)));
+        for end in &self.lanes.ends {
+            let y = self.lanes.y(end) + 90;
+            data.push_str(&format!("M{}l4-18M{}l4-18", Point::new(x - 40, y), Point::new(x, y)));
         }
-        let form = Form::Path { data };
-        all.push(Shape::new(format!("break{x}"), "silence", Point::default(), form));
-        let text = format!("{} ms", (gap + 500) / 1_000);
-        let at = Point::new(x, TOP - 400);
+        all.push(Shape::new(format!("break{x}"), "silence", Point::default(), Form::Path { data }));
+
+        let Some(gap) = gap else { return };
+        let text = format!("+{} ms", (gap + 500) / 1_000);
+        let at = Point::new(x, self.base());
         all.push(Shape::text(format!("silence{x}"), "axis gap", at, Anchor::Middle, text));
     }
 }
