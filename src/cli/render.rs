@@ -10,6 +10,7 @@ use quorarium_core::compare::{self, report};
 use quorarium_core::experiment::{self, Experiment};
 use quorarium_core::protocol::profile::Workload;
 use quorarium_core::render::fleet::{self, Moment};
+use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::{client_history, mermaid, still};
 use quorarium_core::scenario::parse::parse;
@@ -20,6 +21,8 @@ use std::path::PathBuf;
 
 const NO_HISTORY: &str =
     "--history applies only to a scenario of one cluster whose clients read and write";
+
+const NO_DIAGRAM: &str = "--space-time applies only to a scenario of one cluster";
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -34,6 +37,9 @@ pub struct Arguments {
     /// Draw the clients' history, with its verdict on linearizability, instead of the cluster.
     #[arg(long)]
     history: bool,
+    /// Draw the space-time diagram instead of the cluster, with a column for each round or with a time axis.
+    #[arg(long, value_enum, value_name = "LAYOUT", conflicts_with = "history")]
+    space_time: Option<Layout>,
     /// The first step to include in a sequence diagram.
     #[arg(long, value_name = "STEP")]
     from: Option<u64>,
@@ -57,6 +63,21 @@ enum Format {
     Png,
     Mermaid,
     Text,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Layout {
+    Rounds,
+    Time,
+}
+
+impl From<Layout> for Arrangement {
+    fn from(layout: Layout) -> Arrangement {
+        match layout {
+            Layout::Rounds => Arrangement::Rounds,
+            Layout::Time => Arrangement::Time,
+        }
+    }
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -94,11 +115,15 @@ pub fn render(arguments: &Arguments, limits: Limits) -> Result<Vec<u8>, Failure>
 /// The still as text. For a PNG, this is the SVG to rasterize.
 fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
     let input = Input::scenario(&arguments.file, limits)?;
-    if arguments.history
-        && (is_fleet(&input.text)
-            || parse(&input.text).is_ok_and(|it| it.is_comparison() || it.is_experiment()))
-    {
+    let is_cluster = || {
+        !is_fleet(&input.text)
+            && !parse(&input.text).is_ok_and(|it| it.is_comparison() || it.is_experiment())
+    };
+    if arguments.history && !is_cluster() {
         return Err(Failure::invalid(NO_HISTORY));
+    }
+    if arguments.space_time.is_some() && !is_cluster() {
+        return Err(Failure::invalid(NO_DIAGRAM));
     }
     if is_fleet(&input.text) {
         return of_fleet(arguments, &end_of(&input, None, limits, arguments.strict)?.0);
@@ -132,6 +157,9 @@ fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
     if arguments.history {
         return of_history(arguments, &session);
     }
+    if let Some(layout) = arguments.space_time {
+        return of_diagram(arguments, &session, layout);
+    }
     Ok(match arguments.format {
         Format::Svg | Format::Png => {
             still::picture(&session, arguments.width, &stylesheet(arguments.theme.into()))
@@ -145,6 +173,16 @@ fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
         }
         Format::Text => still::text(&session),
     })
+}
+
+fn of_diagram(arguments: &Arguments, session: &Session, layout: Layout) -> Result<String, Failure> {
+    if !matches!(arguments.format, Format::Svg | Format::Png) {
+        return Err(Failure::invalid(
+            "a space-time diagram can be rendered only as svg or png; for text, use --format mermaid without --space-time",
+        ));
+    }
+    let style = stylesheet(arguments.theme.into());
+    Ok(still::space_time(session, layout.into(), arguments.width, &style))
 }
 
 fn of_history(arguments: &Arguments, session: &Session) -> Result<String, Failure> {

@@ -4,6 +4,9 @@ use super::input::{Input, Limits};
 use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
 use super::{Failure, exit_code, fleet};
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::parse::first_word;
+use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
 use quorarium_core::session::json::{self, Step};
 use quorarium_core::session::runner::{self, Played};
@@ -44,6 +47,37 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
     if !wants_json {
         say(format!("{}: ok", input.name));
     }
+    Ok(0)
+}
+
+/// Runs a scenario for `quorarium check`, where a subject that is not in the picture is an error. Among
+/// lessons, a scenario without subjects is not checked, because it may be meant to fail.
+pub fn check(
+    file: &Path,
+    is_required: bool,
+    limits: Limits,
+    strict: Strict,
+) -> Result<u8, Failure> {
+    let input = Input::read(file, limits.file_size())?;
+    let is_subject = |line: &str| first_word(line).0 == AnnotationKind::About.word();
+    if !is_required && !input.text.lines().any(is_subject) {
+        return Ok(0);
+    }
+
+    if fleet::is_fleet(&input.text) {
+        fleet::end_of(&input, None, limits, strict)?;
+    } else {
+        let mut played = runner::play(&input.text, limits.max_events, None);
+        let line_of =
+            |it: &Diagnostic| input.text.lines().nth((it.line as usize).saturating_sub(1));
+        let missing: Vec<Diagnostic> =
+            played.warnings.extract_if(.., |it| line_of(it).is_some_and(is_subject)).collect();
+        concluded(&input, played, strict)?;
+        if !missing.is_empty() {
+            return Err(input.failure(1, &missing));
+        }
+    }
+    say(format!("{}: all checks passed", input.name));
     Ok(0)
 }
 

@@ -119,6 +119,24 @@ fn a_sequence_diagram_has_a_first_step_and_other_forms_have_none() {
 }
 
 #[test]
+fn the_space_time_diagram_is_rendered_by_rounds_or_by_time() {
+    let request = file("one-request.scenario", "cluster pbft 4\nseed 39\nrequest x=1\nrun 20ms\n");
+    let (code, rounds, _) = render(&[&request, "--space-time", "rounds"]);
+    assert!(code == Some(0) && rounds.contains(">Pre-prepare<") && rounds.contains(">PrePrepare<"));
+    let (code, time, _) = render(&[&request, "--space-time", "time"]);
+    assert!(code == Some(0) && time.contains(">time (ms)<") && !time.contains(">Pre-prepare<"));
+
+    for wrong in [
+        &[&*request, "--space-time", "rounds", "--format", "text"][..],
+        &[&request, "--space-time", "rounds", "--history"],
+        &[&request, "--space-time", "sideways"],
+        &["compare/one-command", "--space-time", "rounds"],
+    ] {
+        assert_eq!(render(wrong).0, Some(2), "{wrong:?}");
+    }
+}
+
+#[test]
 fn a_still_in_text_tells_the_nodes_the_messages_and_the_step() {
     let text = "title Two writes\ncluster register A B\nnetwork manual\nrequest x=1 to A\nrequest y=2 to A\n";
     let file = file("still.scenario", text);

@@ -21,3 +21,4 @@ mod own_process;
 mod practice;
 mod released_scenarios;
 mod stills;
+mod subjects;

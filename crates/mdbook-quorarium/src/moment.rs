@@ -9,6 +9,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course;
 use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
 use quorarium_core::presets;
+use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::{mermaid, still};
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::session::{Session, runner};
@@ -111,7 +112,7 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     let protocol = session.protocol();
     // A compressed scenario does not say which protocol's lab should open it.
     let named = if named.starts_with('?') { format!("{protocol}{named}") } else { named };
-    let twin = twin(&session, &block.settings, from);
+    let twin = twin(&session, &block.settings, from, link.view);
     let warning = match &twin {
         Twin::Diagram(diagram) => mermaid::size_warning(&session, diagram, "from="),
         _ => None,
@@ -137,8 +138,12 @@ pub fn check_length(query: &str) -> Result<(), String> {
     }
 }
 
-fn twin(session: &Session, settings: &Settings, from: u64) -> Twin {
+fn twin(session: &Session, settings: &Settings, from: u64, view: Option<View>) -> Twin {
     match settings.still {
+        Still::Svg if view == Some(View::SpaceTime) => Twin::Picture(
+            still::space_time(session, Arrangement::Rounds, settings.width(), &settings.style()),
+            still::caption(session),
+        ),
         Still::Svg => Twin::Picture(
             still::picture(session, settings.width(), &settings.style()),
             still::caption(session),

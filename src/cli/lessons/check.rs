@@ -1,10 +1,10 @@
-//! `quorarium check`: plays through lessons, and lists what language files leave untranslated.
+//! `quorarium check`: plays through lessons and stories, and lists what language files leave untranslated.
 
 use super::files::Lessons;
 use crate::cli::input::Limits;
 use crate::cli::output::{is_closed, progress, say, warn};
 use crate::cli::strict::{Strict, labeled};
-use crate::cli::{Failure, exit_code, folder, languages};
+use crate::cli::{Failure, exit_code, folder, languages, run as scenarios};
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::check::{Answer, CheckReport, Guesses, check_with, warnings};
 use quorarium_core::lesson::collection::{Collection, is_course_file, lesson_stem};
@@ -18,7 +18,7 @@ use std::time::Duration;
 /// The arguments of `check`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Lesson files, language files, or folders that contain them. A folder with a `course.toml` is checked as a course.
+    /// Lesson files, language files, or folders that contain them, and scenario files. A folder with a `course.toml` is checked as a course.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// Print each question with the answer that the simulation produces, so that you can confirm it is the one you intended.
@@ -58,7 +58,15 @@ pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
 /// A folder may hold both language files and lessons.
 fn check_all(arguments: &Arguments, tested: &mut Tested, limits: Limits) -> u8 {
     let (mut code, mut lessons) = (0, Vec::new());
+    let is_scenario = |path: &PathBuf| path.extension().is_some_and(|it| it == "scenario");
+    let has_only_scenarios = arguments.paths.iter().all(is_scenario);
     for path in &arguments.paths {
+        if is_scenario(path) {
+            let checked = scenarios::check(path, has_only_scenarios, limits, arguments.strict);
+            code = code.max(exit_code(checked));
+            continue;
+        }
+
         let tables = language_files(path);
         for table in &tables {
             code = code.max(exit_code(languages::check(table, limits)));
@@ -107,13 +115,15 @@ fn check_lessons(
     errors.iter().for_each(warn);
     let (mut total, mut failed) = (CheckReport::default(), !errors.is_empty());
     for (path, source) in assembled.all() {
-        let warnings = warnings(source);
+        let checked = check(source, tested);
+        let mut warnings = warnings(source);
+        warnings.extend(checked.iter().flat_map(|proof| proof.warnings.clone()));
         warnings.iter().for_each(|it| warn(lessons.quote(path, &labeled(it))));
         if let Err(why) = arguments.strict.verdict(warnings.len()) {
             failed = true;
             warn(format!("{path}: {why}"));
         }
-        match check(source, tested) {
+        match checked {
             Ok(proof) => {
                 if arguments.answers {
                     say(path);
