@@ -66,8 +66,10 @@ pub enum UiAction {
     NextView,
     /// Goes to the next branch.
     NextBranch,
-    /// Sets the spacing of the steps in the space-time view.
+    /// Sets the layout of the space-time view.
     Spacing(Spacing),
+    /// Shows or hides the causal past of the current step in the space-time view.
+    CausalPast,
     /// Opens or closes a sheet.
     Sheet(Sheet),
     /// Hides or shows the heartbeats that change nothing in the list of steps.
@@ -163,6 +165,7 @@ impl UiAction {
             ("close", "") => UiAction::Close,
             ("view", view) => UiAction::View(View::parse(view)?),
             ("spacing", spacing) => UiAction::Spacing(Spacing::parse(spacing)?),
+            ("causal-past", "") => UiAction::CausalPast,
             ("sheet", sheet) => UiAction::Sheet(Sheet::parse(sheet)?),
             ("panel", panel) => UiAction::Panel(Panel::parse(panel)?),
             ("quorum", "") => UiAction::Quorum,

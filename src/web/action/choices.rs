@@ -1,4 +1,4 @@
-//! The choices that actions name: dialogs, panels, filters and the spacing of steps.
+//! The choices that actions name: dialogs, panels, filters and the layout of the space-time view.
 
 use quorarium_core::link::names;
 use quorarium_core::render::target::Target;
@@ -6,11 +6,11 @@ use std::fmt;
 use std::str::FromStr;
 
 names! {
-    /// The spacing of the steps in the space-time view.
+    /// The layout of the space-time view.
     Spacing {
         /// By time, with long idle periods shortened.
         Time = "time",
-        /// Evenly.
+        /// By rounds, with a column for each phase. Released code and actions use this name for it.
         Steps = "steps",
     }
 }

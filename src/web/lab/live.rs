@@ -244,6 +244,7 @@ impl Playable for LiveLab {
             hold: playback.hold(),
             has_panel,
             is_reading: reader.is_reading(),
+            diagram: self.state.shown_diagram(),
         })
     }
 
@@ -359,6 +360,7 @@ impl Playable for LiveLab {
         {
             update(&mut self.drawing.history, state, self.appearance.history);
         }
+        self.drawing.subject = handle.loaded(links::CODE).and_then(|it| (it.reader.subject)(state));
         self.drawing.draw(state, &self.appearance, &self.pointer, handle.loaded(run_views::CODE));
     }
 

@@ -35,8 +35,10 @@ use console::Console;
 use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::View;
 use quorarium_core::protocol::erased::AnyProtocol;
 use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
@@ -158,12 +160,24 @@ impl LabState {
         self.playback.drawn(selected).is_stack(self.on_stage().0, message)
     }
 
-    /// The spacing of the steps in the space-time view. With manual delivery, all steps may have the same timestamp, so the
-    /// default is to space them evenly.
+    /// The layout of the space-time view.
     pub fn spacing(&self) -> Spacing {
-        let is_manual = self.run.shown.scene.network_manual;
-        let usual = if is_manual { Spacing::Steps } else { Spacing::Time };
-        self.view_options.spacing.unwrap_or(usual)
+        self.view_options.spacing.unwrap_or(Spacing::Steps)
+    }
+
+    /// The same layout, as the diagram names it.
+    #[doc(hidden)]
+    pub fn arrangement(&self) -> Arrangement {
+        match self.spacing() {
+            Spacing::Steps => Arrangement::Rounds,
+            Spacing::Time => Arrangement::Time,
+        }
+    }
+
+    /// The layout of the space-time diagram, if that is the view.
+    #[doc(hidden)]
+    pub fn shown_diagram(&self) -> Option<Arrangement> {
+        (self.view_options.view == View::SpaceTime).then(|| self.arrangement())
     }
 
     /// Advances by one animation frame. `at` is the frame's timestamp in milliseconds.
@@ -254,6 +268,7 @@ impl LabState {
             UiAction::View(view) => options.view = view,
             UiAction::NextView => options.view = options.view.next(),
             UiAction::Spacing(spacing) => options.spacing = Some(spacing),
+            UiAction::CausalPast => options.shows_past = !options.shows_past,
             UiAction::Sheet(sheet) => {
                 options.toggle_sheet(sheet);
                 self.sharing.begin_sheet();

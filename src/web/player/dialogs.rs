@@ -119,7 +119,7 @@ fn shared(player: &Player) -> Html {
     let offer = page.offer(!matches!(address, Some(Err(_))));
     let offer = offer.unwrap_or_else(|| Offer { stem: Some(player.stem()), ..Offer::default() });
     let stills = match page.steps() {
-        Some(steps) => offer.stem.is_some().then(|| Stills::of(steps.session)),
+        Some(steps) => offer.stem.is_some().then(|| Stills::in_view(steps.session, steps.diagram)),
         // A picture of a page that is moving would have to be drawn again in every frame.
         None => (!page.is_moving()).then(|| page.stills()).flatten(),
     };

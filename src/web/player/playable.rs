@@ -14,6 +14,7 @@ use crate::web::widgets::transport::Speeds;
 use quorarium_core::language::tr;
 use quorarium_core::link::Query;
 use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::session::Session;
 use std::any::Any;
 use yew::prelude::*;
@@ -314,6 +315,8 @@ pub struct Steps<'a> {
     pub has_panel: bool,
     /// True if the story reader's controls take the place of the playback controls.
     pub is_reading: bool,
+    /// The layout of the space-time diagram, if the page shows that instead of the cluster.
+    pub diagram: Option<Arrangement>,
 }
 
 /// A page that only shows fixed content.

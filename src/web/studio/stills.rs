@@ -58,8 +58,8 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
         if link.step.is_none() && telling.is_some() {
             state.open_text(&text, &Link { step: telling, ..link }, Vec::new());
         }
-        let preview =
-            Preview { stills: Stills::of(state.run.session()), is_story: telling.is_some() };
+        let stills = Stills::in_view(state.run.session(), state.shown_diagram());
+        let preview = Preview { stills, is_story: telling.is_some() };
         state.sharing.withheld.is_none().then_some(preview)
     })
 }

@@ -3,7 +3,8 @@
 use crate::web::browser;
 use crate::web::browser::{files, png};
 use quorarium_core::language::tr;
-use quorarium_core::render::stylesheet::with_fixed_theme;
+use quorarium_core::render::space_time::Arrangement;
+use quorarium_core::render::stylesheet::{Theme, stylesheet, with_fixed_theme};
 use quorarium_core::render::{mermaid, still};
 use quorarium_core::session::Session;
 use yew::prelude::*;
@@ -27,6 +28,16 @@ impl Stills {
             diagram: Some(mermaid::block(session)),
             caption: format!("{}: {}", still::heading(session), session.scene().headline),
         }
+    }
+
+    /// The same, with the space-time diagram as the picture if there is a layout for it.
+    pub fn in_view(session: &Session, diagram: Option<Arrangement>) -> Stills {
+        let mut stills = Stills::of(session);
+        if let Some(arrangement) = diagram {
+            let style = stylesheet(Theme::Auto);
+            stills.picture = still::space_time(session, arrangement, still::WIDTH, &style);
+        }
+        stills
     }
 }
 

@@ -22,8 +22,10 @@ impl Panel {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewOptions {
     pub view: View,
-    /// The spacing of the steps in the space-time view, if the reader chose one.
+    /// The layout of the space-time view, if the reader chose one.
     pub spacing: Option<Spacing>,
+    /// Whether the space-time view fades everything outside the current step's causal past.
+    pub shows_past: bool,
     /// The index of the node that was selected last. It may no longer be selected.
     pub inspected_node: usize,
     /// The most recently selected target.
@@ -64,6 +66,7 @@ impl ViewOptions {
         ViewOptions {
             view: View::Stage,
             spacing: None,
+            shows_past: false,
             inspected_node: 0,
             selected: None,
             panel: None,

@@ -12,6 +12,7 @@ use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Seen, StageParams};
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Frame, Point, Shape, partition};
+use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::scene::Scene;
 use std::rc::Rc;
 use web_sys::Element;
@@ -57,6 +58,8 @@ pub struct Drawing {
     beside_of: Option<BesideInputs>,
     /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
     emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
+    /// The subject of the story's stop at which the run stands.
+    pub subject: Option<Subject>,
     /// The timeline and the views other than the stage.
     pub views: ViewCache,
     pub(crate) history: Band,
@@ -89,6 +92,7 @@ impl Default for Drawing {
             beside: Rc::default(),
             beside_of: None,
             emphasized: None,
+            subject: None,
             views: ViewCache::new(),
             history: Band::default(),
             turns: Turns::default(),
@@ -151,12 +155,13 @@ impl Drawing {
         let emphasis = &mut emphasis.clone();
         emphasis.favors_logs |= state.view_options.is_presenting;
         emphasis.is_on_slide = state.view_options.is_presenting;
+        emphasis.subject = emphasis.subject.take().or_else(|| self.subject.clone());
         emphasis.has_outlines = state.view_options.shows_quorums;
         let (stage, (scene, clock)) = (state.stage(), state.on_stage());
         let scene = &self.emphasize(scene, emphasis);
         let layout = (stage.layout)(scene, self.frame, kind);
         if let Some(look) = look {
-            (look.prepare)(&mut self.views, state, self.frame, &layout);
+            (look.prepare)(&mut self.views, state, scene, &layout);
         }
         if self.turns.is_due(Part::Timeline) {
             self.views.draw(state);

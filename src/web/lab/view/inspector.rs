@@ -25,7 +25,7 @@ use yew::prelude::*;
 /// Draws the open panel. The lab uses `list` to scroll the list of steps to the current step.
 pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &NodeRef) -> Html {
     let Some(open) = state.view_options.panel else {
-        // With no panel open, the space-time view uses the space for the current event's causal past.
+        // With no panel open, the space-time view can list the current event's causal past.
         let past = views.known.clone().filter(|_| state.view_options.view == View::SpaceTime);
         return past.map_or_else(Html::default, |past| {
             html! { <aside class="panel">{ memo(past) }</aside> }

@@ -4,11 +4,12 @@ use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::cues::{Place, Words, subject};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
+use quorarium_core::scenario::subject::Subject;
 use yew::prelude::*;
 
 /// The reader's entry points.
@@ -20,10 +21,18 @@ pub struct Code {
     pub class: fn(&LabState) -> &'static str,
     pub words: fn(&LabState) -> Html,
     pub controls: fn(&LabState) -> Html,
+    pub subject: fn(&LabState) -> Option<Subject>,
 }
 
-pub const CODE: Code =
-    Code { apply: moves::apply, follow: moves::follow, key_action, class, words, controls };
+pub const CODE: Code = Code {
+    apply: moves::apply,
+    follow: moves::follow,
+    key_action,
+    class,
+    words,
+    controls,
+    subject,
+};
 
 pub const STYLE: &str = style_sheets!("reader.css");
 

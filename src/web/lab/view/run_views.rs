@@ -8,18 +8,18 @@ use super::inspector::past::PastPanel;
 use super::rule_source::Sources;
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::view_options::Spacing;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use quorarium_core::language::tr;
 use quorarium_core::link::View;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::layout::Layout;
+use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::timeline::{self, Timeline, stops};
 use quorarium_core::render::{Frame, Shape, quorum, space_time as diagram};
 use quorarium_core::session::causal_past::{CausalPast, causal_past, is_noticed};
 use quorarium_core::session::scene::Scene;
-use quorarium_core::session::space_time::SpaceTime;
+use quorarium_core::session::space_time::LaneEvent;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -27,32 +27,37 @@ use yew::prelude::*;
 /// How many steps of a causal past are listed.
 const LISTED: usize = 7;
 
+/// How many steps are searched for an event outside that past.
+const SEARCHED: u64 = 40;
+
 /// The entry points of this lazily loaded chunk.
 #[derive(Clone, Copy)]
 pub struct Look {
-    /// Brings the pictures and the explanation up to date.
-    pub prepare: fn(&mut ViewCache, &mut LabState, Frame, &Layout),
+    /// Brings the pictures and the explanation up to date with the scene on the stage.
+    pub prepare: fn(&mut ViewCache, &mut LabState, &Rc<Scene>, &Layout),
     /// Draws the space-time view or the tables. The `NodeRef` is used to measure the space for the diagram.
     pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
     /// Draws the panel if it is open. The `NodeRef` is used to scroll the list of steps.
     pub panel: fn(&LabState, &ViewCache, &Sources, &NodeRef) -> Html,
 }
 
-pub const STYLE: &str = style_sheets!("views.css");
+pub const STYLE: &str = style_sheets!("views.css", "space-time-pictures.css");
 
 lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: inspector::panel });
 
-fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, layout: &Layout) {
+fn prepare(views: &mut ViewCache, state: &mut LabState, scene: &Rc<Scene>, layout: &Layout) {
     state.explain();
-    let (spacing, scene) = (state.spacing(), &state.run.shown.scene);
-    let is_same = |(of, at, by): &(Rc<Scene>, Frame, Spacing)| {
-        Rc::ptr_eq(of, scene) && (*at, *by) == (frame, spacing)
-    };
-    if state.view_options.view == View::SpaceTime && !views.diagram_of.as_ref().is_some_and(is_same)
-    {
-        views.draw_diagram(state, frame);
-        views.diagram_of = Some((scene.clone(), frame, spacing));
+    let options = &state.view_options;
+    let inputs = (options.view, layout.frame, state.arrangement(), options.shows_past);
+    if !views.view_of.as_ref().is_some_and(|(of, with)| Rc::ptr_eq(of, scene) && *with == inputs) {
+        match options.view {
+            View::SpaceTime => views.draw_diagram(state, scene, layout.frame),
+            View::Tables => views.draw_lanes(state, layout.frame.width),
+            View::Stage => {}
+        }
+        views.view_of = Some((scene.clone(), inputs));
     }
+
     let quorums =
         if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
     views.quorums = quorum::shapes(&state.run.shown.scene, quorums, layout);
@@ -61,17 +66,13 @@ fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, layout: &L
 fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {
     let shown = &state.run.shown;
     match state.view_options.view {
-        View::SpaceTime => space_time::space_time(
-            views.diagram(frame),
-            views.lanes.clone(),
-            state.spacing(),
-            room,
-            words,
-        ),
+        View::SpaceTime => space_time::space_time(state, views.diagram(frame), room, words),
         View::Stage | View::Tables => memo(tables::Tables {
             scene: shown.scene.clone(),
             before: state.run.shown.before.clone(),
             invariants: shown.invariants.clone(),
+            lanes: views.lanes.clone(),
+            room: room.clone(),
         }),
     }
 }
@@ -90,18 +91,21 @@ pub struct ViewCache {
     timeline_of: Option<(Rc<Scene>, u32)>,
     diagram: Rc<Vec<Shape>>,
     title: String,
-    /// The timeline with all of its lanes, which is shown below the diagram.
+    /// The timeline with all of its lanes, which is shown below the tables.
     lanes: Option<Picture>,
-    /// The causal past of the current event.
+    /// The causal past of the current event, if the reader has asked for it.
     pub known: Option<PastPanel>,
     /// The quorum outlines, which are drawn behind the stage's shapes.
     pub quorums: Vec<Shape>,
     /// The Why panel's element, which is scrolled to the top for each new explanation.
     pub reasons: NodeRef,
-    diagram_of: Option<(Rc<Scene>, Frame, Spacing)>,
+    view_of: Option<(Rc<Scene>, ViewInputs)>,
     width: u32,
     hovered: Option<(u64, String)>,
 }
+
+/// What a view is drawn from, besides its scene. The flag is true if the causal past is shown.
+type ViewInputs = (View, Frame, Arrangement, bool);
 
 impl ViewCache {
     pub fn new() -> ViewCache {
@@ -140,21 +144,28 @@ impl ViewCache {
         self.flags = Rc::new(stops::shapes(&session.stops(), scale, step, self.width));
     }
 
-    fn draw_diagram(&mut self, state: &LabState, frame: Frame) {
-        let (step, last_step) = (state.run.step(), state.run.shown.last_step);
-        let (from, to) = diagram::window(frame.width, step, last_step);
-        let space_time = state.run.session().space_time(from, to);
-        let past = causal_past(&state.run.session().records(), step);
-        let is_even = state.spacing() == Spacing::Steps;
-        let look = diagram::DiagramParams { frame, step, past: &past, is_even };
-        self.diagram = Rc::new(diagram::shapes(&space_time, look));
-        self.title = diagram::title(&space_time);
-        let (shown, width) = (&state.run.shown, frame.width.max(timeline::NARROW));
+    fn draw_diagram(&mut self, state: &LabState, scene: &Scene, frame: Frame) {
+        let session = state.run.session();
+        let shows_past = state.view_options.shows_past;
+        let past = shows_past.then(|| causal_past(&session.records(), scene.step));
+
+        let arrangement = state.arrangement();
+        let section = diagram::section(session, scene.step, frame.width, arrangement);
+        self.diagram =
+            Rc::new(diagram::picture(&section, scene, frame, arrangement, past.as_ref()));
+        self.title = diagram::title(&section);
+        self.known = past.and_then(|past| known(state, scene.step, &past));
+    }
+
+    fn draw_lanes(&mut self, state: &LabState, width: u32) {
+        let shown = &state.run.shown;
+        let width = width.max(timeline::NARROW);
         let Timeline { shapes, height, .. } =
             timeline::of(state.run.session(), &shown.scene, &shown.branches, false, width);
-        let (frame, label) = (Frame { width, height }, tr!("Lanes of the run").to_string());
+
+        let frame = Frame { width, height };
+        let label = tr!("Lanes of the run").to_string();
         self.lanes = Some(Picture { shapes: Rc::new(shapes), frame, label, role: "group" });
-        self.known = known(state, &space_time, &past);
     }
 
     /// Records the pointer's x position over the timeline, in pixels. Returns true if the hovered step has changed.
@@ -231,8 +242,8 @@ fn says(state: &LabState, step: u64) -> String {
     }
 }
 
-fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<PastPanel> {
-    let step = state.run.step();
+fn known(state: &LabState, step: u64, past: &CausalPast) -> Option<PastPanel> {
+    let space_time = state.run.session().space_time(step.saturating_sub(SEARCHED), step);
     let event =
         space_time.steps.iter().find(|event| event.step == step && is_noticed(event.kind))?;
     let vocabulary = state.run.session().vocabulary();
@@ -241,7 +252,7 @@ fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<
         record.map(|it| vocabulary.epoch_of(it.epoch, it.node)).unwrap_or_default()
     };
     let line = |step: &u64| (*step, state.run.shown.scene.hue(epoch_of(*step)), says(state, *step));
-    let is_unknown = |other: &&quorarium_core::session::space_time::LaneEvent| {
+    let is_unknown = |other: &&LaneEvent| {
         let is_elsewhere = other.step < step && other.node != event.node;
         is_elsewhere && is_noticed(other.kind) && !past.has(other.step)
     };

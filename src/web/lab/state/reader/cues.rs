@@ -3,6 +3,7 @@
 
 use crate::web::lab::state::LabState;
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::scenario::subject::Subject;
 
 pub struct Cue<'s> {
     pub step: u64,
@@ -16,6 +17,8 @@ pub struct Cue<'s> {
     pub asides: Vec<&'s str>,
     /// The line below the caption. If it is empty, it stands for the description of the step.
     explanation: Option<&'s str>,
+    /// The words of its `about` line.
+    subject: Option<&'s str>,
     pub is_question: bool,
     /// The line above the caption: the question that this cue answers, or a notice that the story has gone back in time.
     pub lead_in: Option<&'s str>,
@@ -41,6 +44,7 @@ fn cues(state: &LabState) -> Vec<Cue<'_>> {
                     caption: lookup(it.note),
                     asides: it.asides.iter().map(|aside| lookup(aside)).collect(),
                     explanation: it.explanation.map(lookup),
+                    subject: it.subject,
                     is_question: it.is_question,
                     lead_in: fork.or(asked.map(|it| it.caption)),
                 });
@@ -114,6 +118,14 @@ impl<'s> Place<'s> {
         self.is_asking()
             || (self.is_replaying && self.next().is_some_and(|it| self.cues[it].is_question))
     }
+}
+
+/// The subject of the stop at which the run stands.
+pub fn subject(state: &LabState) -> Option<Subject> {
+    if state.reader.is_on() {
+        return Subject::parse(Place::of(state).cue()?.subject?).ok();
+    }
+    (!state.playback.is_playing).then(|| state.run.session().subject())?
 }
 
 /// The words above the picture.

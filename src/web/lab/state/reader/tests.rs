@@ -1,12 +1,13 @@
 //! Reading a story: from its link to its last stop, with questions, other endings and detours.
 
-use super::cues::{Place, Words};
+use super::cues::{Place, Words, subject};
 use super::moves::{self, Command};
 use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::link::Link;
 use quorarium_core::presets;
+use quorarium_core::scenario::subject::Subject;
 
 const STORY: &str = "title Mine
 cluster raft 3
@@ -250,5 +251,16 @@ fn every_built_in_scenario_is_read_from_its_first_stop_to_its_last() {
             assert_eq!(words(&lab).headline, caption, "{}", preset.name);
             play_on(&mut lab);
         }
+    }
+}
+
+#[test]
+fn each_cue_has_its_own_subject() {
+    let text =
+        "cluster raft 3\ntimeout A\nnote One.\nabout votes\nnote Two.\nnote Three.\nabout up\n";
+    let mut lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
+    for expected in ["votes", "", "up"] {
+        assert_eq!(subject(&lab), Subject::parse(expected).ok(), "{}", shown(&lab));
+        play_on(&mut lab);
     }
 }

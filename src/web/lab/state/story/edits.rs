@@ -10,6 +10,7 @@ use quorarium_core::assist::check::is_error;
 use quorarium_core::assist::values::Values;
 use quorarium_core::language::tr;
 use quorarium_core::link::Link;
+use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::open::{STEPS_MAX, open_within};
 use quorarium_core::session::script::Script;
@@ -32,6 +33,8 @@ commands! {
         AnswerAsides(stop: usize, text: String) = "answer-asides",
         /// Shows or hides the generated description at a stop.
         Explain(stop: usize, is_shown: bool) = "explain",
+        /// Says what a stop or its answer is about. A blank text leaves that to the picture.
+        About(stop: usize, is_answer: bool, text: String) = "about",
         Remove(stop: usize) = "remove",
         Title(text: String) = "title",
         /// Runs the text of the editor.
@@ -131,6 +134,15 @@ impl LabState {
                 self.edit_text(&|it| it.with_asides_of_answer(stop, &text))
             }
             Command::Explain(stop, is_on) => self.edit_text(&|it| it.with_explanation(stop, is_on)),
+            // A subject that is still being typed must not replace the one before it.
+            Command::About(_, _, text)
+                if !text.trim().is_empty() && Subject::parse(&text).is_err() =>
+            {
+                self.refusal = tr!("Unknown subject. Write \"entry 3\", \"message A->B\" or a count such as \"votes\".").to_string();
+            }
+            Command::About(stop, is_answer, text) => {
+                self.edit_text(&|it| it.with_subject(stop, is_answer, &text))
+            }
             Command::Title(text) => self.edit_text(&|script| Some(script.with_title(&text))),
             Command::Remove(stop) => {
                 let (text, place) = (self.story_text(), self.run.place());

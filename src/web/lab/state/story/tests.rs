@@ -297,3 +297,23 @@ fn a_stop_becomes_a_question_with_an_answer_and_loses_nothing_on_the_way_back() 
     let told = asked.replace("question", "note").replace("reveal", "note").replace("explain\n", "");
     assert!(text(&mut lab).ends_with(&told), "{}", text(&mut lab));
 }
+
+#[test]
+fn a_subject_is_edited_travels_with_its_story_and_goes_with_its_caption() {
+    let mut lab = file("cluster raft 3\nseed 1\nstep 9\nquestion Who leads?\nreveal One node.\n");
+    send(&mut lab, Command::About(0, false, "entry 1".into()));
+    send(&mut lab, Command::About(0, false, "up".into()));
+    send(&mut lab, Command::About(0, true, "votes".into()));
+    send(&mut lab, Command::About(0, true, "vot".into()));
+    assert!(lab.refusal.starts_with("Unknown subject"), "{}", lab.refusal);
+    let story = "question Who leads?\nabout up\nreveal One node.\nabout votes\n";
+    assert!(text(&mut lab).ends_with(story), "{}", text(&mut lab));
+    for copy in copies(&mut lab) {
+        assert_eq!(copy.run.session().stops(), lab.run.session().stops());
+    }
+
+    send(&mut lab, Command::Answer(0, String::new()));
+    assert!(text(&mut lab).ends_with("question Who leads?\nabout up\n"), "{}", text(&mut lab));
+    send(&mut lab, Command::Remove(0));
+    assert!(text(&mut lab).ends_with("step 9\n"), "{}", text(&mut lab));
+}

@@ -30,6 +30,8 @@ pub(super) fn item(
                 on_save={send(lab, move |text| Command::Note(index, text))} />
             <Field class="aside" label={tr!("Speaker notes for stop {number}", number)} placeholder={tr!("Speaker notes")}
                 value={asides(stop)} is_multiline=true on_save={send(lab, move |text| Command::Asides(index, text))} />
+            <Field class="stop-subject" label={tr!("Subject of stop {number}", number)} placeholder={subject_hint()}
+                value={stop.subject.unwrap_or_default().to_string()} on_save={send(lab, move |text| Command::About(index, false, text))} />
             <div class="stop-switches">
                 { switch(tr!("Question"), tr!("The answer appears at the next press."), stop.is_question, Command::Question(index, !stop.is_question)) }
                 { switch(tr!("Describe the step"), tr!("Shows the generated description below the caption."), is_explained, Command::Explain(index, !is_explained)) }
@@ -42,6 +44,8 @@ pub(super) fn item(
             if let Some(answer) = &stop.answer {
                 <Field class="aside" label={tr!("Speaker notes for the answer at stop {number}", number)} placeholder={tr!("Speaker notes")}
                     value={asides(answer)} is_multiline=true on_save={send(lab, move |text| Command::AnswerAsides(index, text))} />
+                <Field class="stop-subject" label={tr!("Subject of the answer at stop {number}", number)} placeholder={subject_hint()}
+                    value={answer.subject.unwrap_or_default().to_string()} on_save={send(lab, move |text| Command::About(index, true, text))} />
             }
             <button type="button" class="btn icon quiet remove" aria-label={tr!("Remove stop {number}", number)}
                 title={tr!("Remove stop {number}", number)} data-do={Command::Remove(index)} onclick={|_| keep_focus_in_panel()}>
@@ -49,6 +53,10 @@ pub(super) fn item(
             </button>
         </li>
     }
+}
+
+fn subject_hint() -> &'static str {
+    tr!("Subject: entry 3, message A->B, votes")
 }
 
 fn asides(stop: &Stop<&str>) -> String {

@@ -1,6 +1,7 @@
 //! The tables: the whole state in rows and columns, for close reading and for screen readers.
 
-use crate::web::widgets::memo::Memo;
+use crate::web::widgets::memo::{Memo, memo};
+use crate::web::widgets::svg::Picture;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
@@ -21,6 +22,10 @@ pub struct Tables {
     /// The scene of the step before, if it is known.
     pub before: Option<Rc<Scene>>,
     pub invariants: Rc<Vec<InvariantStatus>>,
+    /// The timeline with all of its lanes.
+    pub lanes: Option<Picture>,
+    /// The element whose width the lanes take.
+    pub room: NodeRef,
 }
 
 /// The content of a table, kept as data so that one function can lay out all tables.
@@ -64,6 +69,7 @@ impl Memo for Tables {
         html! {
             <section class="viewbox tables" aria-label={tr!("Tables")} tabindex="0">
                 { for tables.iter().map(lay_out) }
+                <div class="run-lanes" tabindex="0" ref={self.room.clone()}>{ self.lanes.clone().map(memo) }</div>
             </section>
         }
     }
