@@ -1,5 +1,5 @@
-//! The stage of a transaction. The coordinator faces the participants, and an arrow leads from each waiting node to the node
-//! that it waits for. The table has each participant's state and lock, and every node's records.
+//! The stage of a transaction. The coordinator faces the participants, and an arrow leads from each blocked participant to the
+//! node that it waits for. The table has each participant's state and lock, and every node's records.
 
 mod table;
 mod waits;
@@ -100,7 +100,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 fn key(scene: &Scene, layout: &Layout, has_arrows: bool) -> Option<Shape> {
     let (footer, mut key) = (layout.rows.footer?, Key::default());
     if has_arrows {
-        let arrow = waits::arrow("sample", "", Point::default(), Point::new(SWATCH.0 + 60, 0));
+        let arrow = waits::arrow("sample", Point::default(), Point::new(SWATCH.0 + 60, 0));
         key.add(Sample::Own(vec![arrow], SWATCH.0 + 60), tr!("is waiting for"));
     }
     if scene.nodes.iter().any(is_locked) {

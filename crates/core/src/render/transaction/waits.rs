@@ -1,4 +1,4 @@
-//! Who is waiting for whom, as arrows and in words.
+//! Who is waiting for whom, in words, and as an arrow from each participant that is blocked.
 
 use super::participant;
 use crate::language::tr;
@@ -47,10 +47,11 @@ pub fn words(scene: &Scene, node: &NodeScene, most: usize) -> Option<String> {
     (!names.is_empty()).then(|| tr!("waits for {names}", names = names.join(", ")))
 }
 
-/// Draws the arrows. Each lies to the right of its link, so that two nodes can wait for each other.
+/// Draws an arrow beside the link of each blocked participant. An ordinary wait gets none, because
+/// its arrow would point against the message that ends it.
 pub fn arrows(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let mut all = Vec::new();
-    for (waiter, node) in scene.nodes.iter().enumerate() {
+    for (waiter, node) in scene.nodes.iter().enumerate().filter(|(_, node)| is_blocked(node)) {
         let ends: Vec<(Point, Point)> = match wait(scene, node) {
             Wait::Nodes(nodes) => nodes
                 .iter()
@@ -66,8 +67,7 @@ pub fn arrows(scene: &Scene, layout: &Layout) -> Vec<Shape> {
                 along(Point::default(), Point::new(from.y.0 - to.y.0, to.x.0 - from.x.0), 50);
             let [from, to] =
                 [from, to].map(|it| Point::new(it.x.0 + aside.x.0, it.y.0 + aside.y.0));
-            let class = if is_blocked(node) { "is-blocked" } else { "" };
-            all.push(arrow(&format!("wait{}", all.len()), class, from, to));
+            all.push(arrow(&format!("wait{}", all.len()), from, to));
         }
     }
     all
@@ -80,7 +80,7 @@ fn middle_of_coordinator(scene: &Scene, layout: &Layout) -> Point {
     Point::new(mean(|it| it.x.0), mean(|it| it.y.0))
 }
 
-pub fn arrow(key: &str, class: &str, from: Point, tip: Point) -> Shape {
+pub fn arrow(key: &str, from: Point, tip: Point) -> Shape {
     let neck = along(tip, from, 100);
     let (x, y) = ((tip.x.0 - neck.x.0) / 2, (tip.y.0 - neck.y.0) / 2);
     let [one, other] = [1, -1].map(|side| Point::new(neck.x.0 - side * y, neck.y.0 + side * x));
@@ -88,5 +88,5 @@ pub fn arrow(key: &str, class: &str, from: Point, tip: Point) -> Shape {
         Shape::new("shaft", "shaft", from, Form::Line { to: neck }),
         Shape::path("tip", Point::default(), &format!("M{one}L{tip}L{other}z")),
     ];
-    Shape::new(key, format!("waits {class}"), Point::default(), Form::Group { parts })
+    Shape::new(key, "waits", Point::default(), Form::Group { parts })
 }
