@@ -210,6 +210,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
         self.view(cluster)
     }
+    /// The certificates of its view, which depend on the rules that are on.
+    #[doc(hidden)]
+    fn certificates(&self, _: &outbox::Environment) -> Option<Vec<inspect::Signatures>> {
+        None
+    }
     /// The index of the last committed entry in the view's log. A protocol with long logs overrides this, because building
     /// the view takes linear time.
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {

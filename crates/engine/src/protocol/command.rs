@@ -237,6 +237,22 @@ pub fn in_sentence(command: &str) -> String {
     }
 }
 
+/// The replies that a client has counted for a call, if it trusts no single node.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Replies {
+    pub call: CallId,
+    /// The largest group of nodes whose replies match.
+    pub matching: super::cluster::NodeSet,
+    /// The nodes that have replied something else.
+    pub differing: super::cluster::NodeSet,
+    /// The number of matching replies that the client needs.
+    pub needed: usize,
+    /// The step in which it counted the latest one.
+    pub step: u64,
+}
+
 /// The reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Reply {

@@ -11,7 +11,7 @@ pub use node::{AnyNode, Input, Step};
 pub use values::{AnyGhost, AnyMessage, AnyStable};
 
 use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
-use super::command::{Command, Origin};
+use super::command::{Command, Origin, Replies};
 use super::given::Stated;
 use super::headline::{Claim, Count, Moment};
 use super::inspect::{BallotRow, LogCell};
@@ -269,6 +269,11 @@ pub trait Witness {
     fn rules_off(&self) -> &[&'static Rule] {
         &[]
     }
+    /// The replies that each client has counted last, if clients wait for matching ones.
+    #[doc(hidden)]
+    fn replies(&self) -> &[Replies] {
+        &[]
+    }
 }
 
 /// The type-erased form of [`Liar`].
@@ -490,6 +495,9 @@ impl<'a, P: Protocol> Typed<'a, P> {
 impl<P: Protocol> invariant::Witness<P> for Typed<'_, P> {
     fn rules_off(&self) -> &[&'static Rule] {
         self.witness.rules_off()
+    }
+    fn replies(&self) -> &[Replies] {
+        self.witness.replies()
     }
     fn cluster(&self) -> &Cluster {
         self.cluster

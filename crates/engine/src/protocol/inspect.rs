@@ -297,24 +297,31 @@ pub struct NodeView {
     /// Its latest proposal, if it is a proposer that has made one.
     #[doc(hidden)]
     pub proposal: Option<Box<ProposalView>>,
-    /// The certificates that it is collecting or has collected last, if the protocol signs its messages.
+    /// The certificates that it is collecting or has collected, if the protocol signs its messages.
     #[doc(hidden)]
     pub certificates: Option<Vec<Signatures>>,
 }
 
 /// A certificate, as a row of signatures.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Signatures {
     /// The name of the message that they sign.
-    pub title: String,
-    /// The sequence number that it is for, unless that is the only one in the node's log.
-    pub sequence: Option<u64>,
+    pub title: &'static str,
+    /// The sequence number that it is for, or the view if the message is a ViewChange.
+    pub number: u64,
     /// The view in which they were signed.
     pub epoch: Epoch,
+    /// The nodes whose signatures count.
     pub signers: NodeSet,
+    /// The one among them that has signed a PrePrepare instead.
+    pub primary: Option<NodeId>,
+    /// The nodes that have signed something else, and so do not count.
+    pub dissenters: NodeSet,
     /// The number of signatures that complete it.
     pub needed: usize,
+    /// True once the node has acted on it.
+    pub is_complete: bool,
 }
 
 /// A node's view of the configuration, and the members that it counts toward a quorum.

@@ -6,6 +6,7 @@ pub use titles::title;
 
 use super::Protocol;
 use super::cluster::{Cluster, NodeId};
+use super::command::Replies;
 
 /// A theorem of the paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,6 +84,16 @@ pub trait Witness<P: Protocol> {
     /// The rules that are switched off.
     #[doc(hidden)]
     fn rules_off(&self) -> &[&'static super::rule::Rule] {
+        &[]
+    }
+    /// True unless a rule is switched off.
+    #[doc(hidden)]
+    fn enforces(&self, rule: &'static super::rule::Rule) -> bool {
+        !self.rules_off().contains(&rule)
+    }
+    /// The replies that each client has counted last, if clients wait for matching ones.
+    #[doc(hidden)]
+    fn replies(&self) -> &[Replies] {
         &[]
     }
 }

@@ -113,6 +113,8 @@ pub struct LastStep<'a> {
     pub node: Option<NodeId>,
     /// The node whose message it delivered.
     pub sender: Option<NodeId>,
+    /// True if a liar had changed that message.
+    pub is_lie: bool,
     /// True if it completed an fsync that took time.
     pub is_fsync: bool,
     /// True if some node became a leader in it.

@@ -1,7 +1,7 @@
 //! Clients: their calls, the replies, and their retries.
 
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::{CallId, Operation, Reply};
+use crate::protocol::command::{CallId, Operation, Replies, Reply};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
@@ -15,6 +15,8 @@ pub struct Clients {
     record: SharedVec<CallEvent>,
     /// For each call that waits for matching replies, the replies so far with their senders.
     pub(super) collected: SharedMap<CallId, Vec<(Reply, NodeSet)>>,
+    /// Each client's latest count of such replies, which stays after it has its result.
+    pub(super) counted: Vec<Replies>,
 }
 
 /// One client.

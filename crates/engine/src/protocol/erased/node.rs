@@ -6,7 +6,7 @@ use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::code::SharedCode;
 use crate::protocol::fact::Citation;
 use crate::protocol::given::GivenState;
-use crate::protocol::inspect::{Inspect, NodeView};
+use crate::protocol::inspect::{Inspect, NodeView, Signatures};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::outbox::{Effect, Environment, Outbox, Proposal, Request, WriteId};
 use crate::protocol::rule::Rule;
@@ -111,6 +111,11 @@ pub trait AnyNode: Any {
     fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
         self.view(cluster)
     }
+    /// The certificates of its view, which depend on the rules that are on.
+    #[doc(hidden)]
+    fn certificates(&self, _: &Environment) -> Option<Vec<Signatures>> {
+        None
+    }
     /// The index of the last committed entry in the view's log.
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
         self.view(cluster).last_committed()
@@ -204,6 +209,9 @@ impl<P: Protocol> AnyNode for P {
     }
     fn view_in(&self, cluster: &Cluster, window: &Window) -> NodeView {
         Protocol::view_in(self, cluster, window)
+    }
+    fn certificates(&self, environment: &Environment) -> Option<Vec<Signatures>> {
+        Protocol::certificates(self, environment)
     }
     fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
         Protocol::last_committed(self, cluster)

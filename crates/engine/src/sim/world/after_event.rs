@@ -1,7 +1,7 @@
 //! After every event: invariants, ghosts, last writers, and new leaders.
 
 use super::*;
-use crate::protocol::command::Origin;
+use crate::protocol::command::{Origin, Replies};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
@@ -48,6 +48,7 @@ impl World {
             environment: &self.environment,
             hosts: &self.hosts,
             observer: &self.observer,
+            replies: &self.clients.counted,
             now: (self.steps, self.now),
             changed,
         };
@@ -74,6 +75,7 @@ impl World {
             environment: &self.environment,
             hosts: &self.hosts,
             observer: &self.observer,
+            replies: &self.clients.counted,
             now,
             changed,
         }
@@ -101,6 +103,7 @@ struct Seen<'a> {
     environment: &'a Environment,
     hosts: &'a [Host],
     observer: &'a Observer,
+    replies: &'a [Replies],
     now: (u64, Micros),
     changed: NodeId,
 }
@@ -108,6 +111,10 @@ struct Seen<'a> {
 impl Witness for Seen<'_> {
     fn rules_off(&self) -> &[&'static Rule] {
         &self.environment.rules_off
+    }
+
+    fn replies(&self) -> &[Replies] {
+        self.replies
     }
     fn cluster(&self) -> &Cluster {
         &self.environment.cluster

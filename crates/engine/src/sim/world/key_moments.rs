@@ -126,6 +126,7 @@ impl World {
             cluster: self.cluster(),
             node: event.node,
             sender: message.as_ref().and_then(|it| it.from.node()),
+            is_lie: message.as_ref().is_some_and(|it| it.is_changed),
             is_fsync: event.kind == EventKind::Sync,
             has_elected: event.elected,
             has_committed: event.committed,

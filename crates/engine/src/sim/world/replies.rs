@@ -1,6 +1,7 @@
 //! Clients that trust no single node, and wait until enough replies match.
 
 use super::*;
+use crate::protocol::command::Replies;
 use crate::translation::tr;
 
 impl World {
@@ -43,6 +44,7 @@ impl World {
             replies.len() - 1
         });
         replies[place].1.insert(node);
+        self.note_replies(call, &replies, needed);
         let (have, conflicts) = (replies[place].1.len(), replies.len() > 1);
         self.remark(|cluster| match (conflicts && have == 1, cluster.name(node)) {
             (true, node) => tr!(
@@ -62,5 +64,16 @@ impl World {
             self.clients.collected.insert(call, replies);
         }
         have >= needed
+    }
+
+    /// Keeps a client's count for the tally. Of two equal groups, the earlier one stays in front.
+    fn note_replies(&mut self, call: CallId, replies: &[(Reply, NodeSet)], needed: usize) {
+        let groups = replies.iter().map(|(_, nodes)| *nodes);
+        let matching = groups.clone().rev().max_by_key(|nodes| nodes.len()).unwrap_or_default();
+        let differing = groups.fold(NodeSet::EMPTY, |all, nodes| all | nodes) - matching;
+
+        let counted = &mut self.clients.counted;
+        counted.retain(|it| it.call.client != call.client);
+        counted.push(Replies { call, matching, differing, needed, step: self.steps });
     }
 }
