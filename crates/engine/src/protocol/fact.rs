@@ -96,6 +96,14 @@ impl Citation {
         }
     }
 
+    /// Leaves out the sentence with the fact `sent`, or else all that the step is said to do.
+    pub(crate) fn leave_out_send(&mut self) {
+        match self.facts.iter_mut().find(|(name, _)| *name == "sent") {
+            Some((_, kind)) => *kind = Value::None,
+            None => self.is_unsent = true,
+        }
+    }
+
     /// The sentence of the step: "C grants its vote to B." Empty if there is nothing to say.
     pub fn what(&self) -> String {
         if self.is_unsent { String::new() } else { self.fill(self.rule.what) }

@@ -34,6 +34,7 @@ impl World {
         self.mark_changed(node);
         self.scratch.is_replaying = with_commit.is_some();
         self.apply_effects(node);
+        self.remark_wait(node, 0, 0);
         self.scratch.is_replaying = false;
         self.run_inputs();
     }

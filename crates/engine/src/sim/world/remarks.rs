@@ -64,10 +64,11 @@ impl World {
         if !self.scratch.telling {
             return;
         }
-        let waiting = by_kind(self.hosts[node.index()].held.iter().skip(held_before));
+        let waiting =
+            self.receivers_by_kind(self.hosts[node.index()].held.iter().skip(held_before));
         let citations = self.scratch.citations.iter_mut().skip(cited_before);
         let sends = citations.filter(|it| it.rule.describes_send && !waiting.is_empty());
-        if sends.map(|it| it.is_unsent = true).count() == 0 {
+        if sends.map(Citation::leave_out_send).count() == 0 {
             return;
         }
 
@@ -77,7 +78,7 @@ impl World {
                     "{node} must finish an fsync before it can send {kind} to {to}.",
                     node = cluster.name(node),
                     kind,
-                    to = names(cluster, to)
+                    to
                 )
             });
         }
@@ -90,29 +91,32 @@ impl World {
             return;
         };
 
-        for (kind, to) in by_kind(host.held.iter().filter(|it| it.after <= sync.write)) {
+        for (kind, to) in
+            self.receivers_by_kind(host.held.iter().filter(|it| it.after <= sync.write))
+        {
             self.remark(|cluster| {
-                tr!(
-                    "{node} sends {kind} to {to}.",
-                    node = cluster.name(node),
-                    kind,
-                    to = names(cluster, to)
-                )
+                tr!("{node} sends {kind} to {to}.", node = cluster.name(node), kind, to)
             });
         }
     }
-}
 
-/// The nodes that are to receive each kind of message.
-fn by_kind<'m>(messages: impl Iterator<Item = &'m UnsentMessage>) -> Vec<(&'static str, NodeSet)> {
-    let mut kinds: Vec<(&'static str, NodeSet)> = Vec::new();
-    for (kind, to) in messages.filter_map(|it| Some((it.body.kind(), it.to.node()?))) {
-        match kinds.iter_mut().find(|(known, _)| *known == kind) {
-            Some((_, receivers)) => *receivers = *receivers | to.into(),
-            None => kinds.push((kind, to.into())),
+    /// The names of those that are to receive each kind of message.
+    fn receivers_by_kind<'m>(
+        &self,
+        messages: impl Iterator<Item = &'m UnsentMessage>,
+    ) -> Vec<(&'static str, String)> {
+        let mut kinds: Vec<(&'static str, Vec<Endpoint>)> = Vec::new();
+        for UnsentMessage { body, to, .. } in messages {
+            match kinds.iter_mut().find(|(known, _)| *known == body.kind()) {
+                Some((_, receivers)) if receivers.contains(to) => {}
+                Some((_, receivers)) => receivers.push(*to),
+                None => kinds.push((body.kind(), vec![*to])),
+            }
         }
+
+        let list = |all: Vec<Endpoint>| and_list(all.into_iter().map(|it| self.endpoint_name(it)));
+        kinds.into_iter().map(|(kind, receivers)| (kind, list(receivers))).collect()
     }
-    kinds
 }
 
 fn names(cluster: &Cluster, nodes: NodeSet) -> String {
