@@ -1,6 +1,6 @@
 //! The prepare and commit phases, §4.2, in which the replicas agree on the primary's order.
 
-use super::certificate::{Assignment, Certificate, Phase, primary};
+use super::certificate::{Assignment, Certificate, Phase, primary, quorum};
 use super::log::Slot;
 use super::message::PbftMessage;
 use super::node::Pbft;
@@ -8,6 +8,10 @@ use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
+
+/// The fact `done` of a needless message that is not a late vote.
+pub(super) const NO_STAGE: Option<&str> = None;
 
 impl Pbft {
     /// Handles a Prepare or a Commit: its sender's vote for a request's sequence number (§4.2).
@@ -94,7 +98,13 @@ impl Pbft {
         // that helps a replica catch up) that advances neither its execution nor its checkpoint.
         let is_late = slot.is_some_and(|slot| slot.has_completed(phase));
         if is_late || !is_new {
-            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            let done = self.stage_of(vote).filter(|_| is_late);
+            let reason = match done {
+                Some(_) => None,
+                None if is_new => Some(tr!("It already has a certificate for that number.")),
+                None => Some(tr!("It has already received the same message.")),
+            };
+            out.cite(&NOTHING_NEW, facts![kind, sender, done, reason]);
             return;
         }
 
@@ -108,13 +118,36 @@ impl Pbft {
         // The signers are a set, so each replica counts once. In the prepare phase they include the
         // primary, whose vote is its PrePrepare, so only 2f of the 2f + 1 votes are Prepares.
         let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
-        let pre_prepares = usize::from(phase == Phase::Prepare);
-        let have = signers.len() - pre_prepares;
-        let needed = phase.quorum(out) - pre_prepares;
+        let needed = phase.quorum(out);
 
-        // The explanation gives the count only while votes are still missing.
-        let have = (have < needed).then_some(have);
-        out.cite(&COUNT_VOTE, facts![kind, sender, request, have, needed]);
+        // The explanation gives the count while votes are missing, or else what holds the replica up.
+        let have = Some(signers.len()).filter(|have| *have < needed);
+        let reason = if pre_prepare != vote {
+            Some(tr!("With the rule off, it does not compare the vote with its PrePrepare."))
+        } else if have.is_some() {
+            None
+        } else if phase == Phase::Commit && !slot.is_some_and(Slot::is_prepared) {
+            Some(tr!("It has enough Commits, but must first complete the prepare phase itself."))
+        } else {
+            self.unsynced.map(|_| tr!("It has enough signatures, but must wait for its own fsync."))
+        };
+        out.cite(&COUNT_VOTE, facts![kind, sender, request, have, needed, reason]);
+    }
+
+    /// The last stage that a request has reached with this sequence number, as a participle.
+    fn stage_of(&self, assignment: &Assignment) -> Option<&'static str> {
+        let slot = self.stable.log.get(&assignment.sequence)?;
+        let proves = |certificate: &Option<Certificate>| {
+            certificate.as_ref().is_some_and(|it| it.assignment.request == assignment.request)
+        };
+
+        if self.stable.has_executed(assignment) {
+            Some(tr!("executed"))
+        } else if proves(&slot.committed) {
+            Some(tr!("committed"))
+        } else {
+            proves(&slot.prepared).then(|| tr!("prepared"))
+        }
     }
 
     /// The replicas that have voted in a phase for an accepted PrePrepare, including this replica.
@@ -184,7 +217,9 @@ impl Pbft {
 
         // The replica keeps the signatures, to prove in a view change that it prepared the request.
         let backups = signers - self.primary.into();
-        out.cite(&PREPARE_QUORUM, facts![request, sequence, backups]);
+        let executed = self.stable.has_executed(pre_prepare).then_some(sequence);
+        let too_few = Some(signers.len()).filter(|have| *have < quorum(out.cluster()));
+        out.cite(&PREPARE_QUORUM, facts![request, sequence, backups, executed, too_few]);
         let certificate = Certificate { phase, assignment: pre_prepare.clone(), signers };
         self.stable.slot(sequence).prepared = Some(certificate);
 
@@ -192,7 +227,7 @@ impl Pbft {
         // so a view change could miss it and give its number to another request. Through their
         // Commits, the replicas find out whether enough of them have prepared it.
         if out.enforces(&COMMIT_PHASE) {
-            out.cite(&COMMIT_PHASE, facts![request]);
+            out.cite(&COMMIT_PHASE, facts![request, sent = "Commit"]);
             self.multicast(&PbftMessage::Vote(Phase::Commit, pre_prepare.clone(), self.me), out);
         }
         true

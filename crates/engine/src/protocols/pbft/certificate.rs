@@ -1,10 +1,48 @@
 //! Quorums, and the certificates that prove to any replica that a quorum has signed a statement.
 
 use super::node::Pbft;
-use super::rules::{CHECK_CERTIFICATES, COMMIT_QUORUM, PREPARE_QUORUM};
+use super::rules::{CHECK_CERTIFICATES, COMMIT_QUORUM, PREPARE_QUORUM, VIEW_CHANGE_QUORUM};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Command;
-use crate::protocol::outbox::Outbox;
+use crate::protocol::headline::Moment;
+use crate::protocol::outbox::{Environment, Outbox};
+use crate::protocol::rule::Rule;
+
+/// What the size of a quorum depends on. Steps, tallies and pictures each have it in their own form.
+pub trait Rules {
+    fn cluster(&self) -> &Cluster;
+    fn enforces(&self, rule: &'static Rule) -> bool;
+}
+
+impl Rules for Outbox<'_, Pbft> {
+    fn cluster(&self) -> &Cluster {
+        Outbox::cluster(self)
+    }
+
+    fn enforces(&self, rule: &'static Rule) -> bool {
+        Outbox::enforces(self, rule)
+    }
+}
+
+impl Rules for Moment<'_, Pbft> {
+    fn cluster(&self) -> &Cluster {
+        self.witness.cluster()
+    }
+
+    fn enforces(&self, rule: &'static Rule) -> bool {
+        self.witness.enforces(rule)
+    }
+}
+
+impl Rules for Environment {
+    fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    fn enforces(&self, rule: &'static Rule) -> bool {
+        !self.rules_off.contains(&rule)
+    }
+}
 
 /// The number f of faulty replicas for which the quorums are sized. Three replicas pretend to tolerate one, to show why they
 /// cannot.
@@ -15,6 +53,12 @@ pub fn faults(cluster: &Cluster) -> usize {
 /// The most replies that a replica can wait for, which is 2f + 1 among 3f + 1 replicas.
 pub fn quorum(cluster: &Cluster) -> usize {
     cluster.size() - faults(cluster)
+}
+
+/// The number of ViewChanges that a NewView needs: 2f + 1, or f + 1 if that rule is off.
+pub fn view_change_quorum(rules: &dyn Rules) -> usize {
+    let cluster = rules.cluster();
+    if rules.enforces(&VIEW_CHANGE_QUORUM) { quorum(cluster) } else { faults(cluster) + 1 }
 }
 
 /// The primary of a view. The replicas take turns, starting with the first replica in view 1.
@@ -45,11 +89,11 @@ impl Phase {
     }
 
     /// The number of signatures that complete it, which is 2f + 1 unless its rule is off.
-    pub fn quorum(self, out: &Outbox<Pbft>) -> usize {
+    pub fn quorum(self, rules: &dyn Rules) -> usize {
         match self {
-            Phase::Prepare if !out.enforces(&PREPARE_QUORUM) => 1,
-            Phase::Commit if !out.enforces(&COMMIT_QUORUM) => faults(out.cluster()) + 1,
-            _ => quorum(out.cluster()),
+            Phase::Prepare if !rules.enforces(&PREPARE_QUORUM) => 1,
+            Phase::Commit if !rules.enforces(&COMMIT_QUORUM) => faults(rules.cluster()) + 1,
+            _ => quorum(rules.cluster()),
         }
     }
 }

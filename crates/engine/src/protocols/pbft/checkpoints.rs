@@ -1,14 +1,16 @@
 //! Checkpoints, §4.3. A stable checkpoint lets a replica discard its log, and bounds the size of a
 //! view change.
 
-use super::certificate::CheckpointProof;
+use super::agreement::NO_STAGE;
+use super::certificate::{CheckpointProof, quorum};
 use super::message::PbftMessage;
 use super::node::Pbft;
 use super::options::CHECKPOINT_INTERVAL;
 use super::rules::*;
-use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
 
 impl Pbft {
     /// The sequence number of the replica's latest checkpoint, unless that is stable already.
@@ -41,7 +43,7 @@ impl Pbft {
             return;
         }
 
-        out.cite(&CHECKPOINT, facts![sequence]);
+        out.cite(&CHECKPOINT, facts![sequence, sent = "Checkpoint"]);
         self.multicast(&self.checkpoint_message(sequence), out);
     }
 
@@ -56,17 +58,13 @@ impl Pbft {
     ) {
         // The replica already has a proof for this checkpoint, or for a later one.
         if sequence <= self.stable.checkpoint.sequence {
-            out.cite(&NOTHING_NEW, facts![kind = "Checkpoint", sender]);
+            let reason = tr!("That checkpoint, or a later one, is already stable.");
+            out.cite(&NOTHING_NEW, facts![kind = "Checkpoint", sender, done = NO_STAGE, reason]);
             return;
         }
 
         // If the replica has not executed this far, its status timer will ask for what it lacks.
         self.highest_seen = self.highest_seen.max(sequence);
-
-        // Honest replicas have the same state after the same requests, so the explanation points
-        // out a digest that differs from this replica's own.
-        let differs = self.digest_at(sequence).is_some_and(|own| own != digest).then_some(sequence);
-        out.cite(&COUNT_CHECKPOINT, facts![sender, sequence, differs]);
 
         // Signatures are collected separately for each digest. Otherwise, a Checkpoint for a false
         // state would help to prove the true one, or the other way around.
@@ -76,18 +74,23 @@ impl Pbft {
         } else {
             self.checkpoints.push(CheckpointProof { sequence, digest, signers: sender.into() });
         }
+
+        // Honest replicas have the same state after the same requests, so the explanation points
+        // out a digest that differs from this replica's own. Otherwise, it gives the count.
+        let own = self.digest_at(sequence);
+        let differs = own.is_some_and(|own| own != digest).then_some(sequence);
+        let behind = own.is_none().then(|| self.stable.last_executed());
+        let proof = self.matching_checkpoints().find(|it| it.sequence == sequence);
+        let needed = quorum(out.cluster());
+        let have = proof.map(|it| it.signers.len()).filter(|it| *it < needed && differs.is_none());
+        out.cite(&COUNT_CHECKPOINT, facts![sender, sequence, differs, behind, have, needed]);
     }
 
     /// The unstable checkpoints that match the replica's own state, with its own signature added.
-    fn matching_checkpoints(&self) -> impl Iterator<Item = CheckpointProof> {
+    pub(super) fn matching_checkpoints(&self) -> impl Iterator<Item = CheckpointProof> {
         let matching =
             self.checkpoints.iter().filter(|it| self.digest_at(it.sequence) == Some(it.digest));
         matching.map(|it| CheckpointProof { signers: it.signers | self.me.into(), ..*it })
-    }
-
-    /// The replicas that have signed the latest unstable checkpoint that matches this one's state.
-    pub(super) fn checkpoint_signers(&self) -> Option<NodeSet> {
-        self.matching_checkpoints().max_by_key(|it| it.sequence).map(|it| it.signers)
     }
 
     /// Makes a checkpoint stable once the replica has that state, and a quorum has signed it.

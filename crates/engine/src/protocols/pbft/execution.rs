@@ -31,7 +31,7 @@ impl Pbft {
 
         // The explanation names the client only if it gets a reply.
         let client = request.call().map(|call| call.client).filter(|_| reply.is_some());
-        out.cite(&REPEAT_REPLY, facts![request = Quoted(request), client]);
+        out.cite(&REPEAT_REPLY, facts![request = Quoted(request), client, sent = "Reply"]);
         send_reply(request, reply, out);
     }
 
@@ -122,7 +122,8 @@ impl Pbft {
             }
 
             Some(call) => {
-                out.cite(&EXECUTE, facts![request = Quoted(request), client = call.client]);
+                let client = call.client;
+                out.cite(&EXECUTE, facts![request = Quoted(request), client, sent = "Reply"]);
             }
         }
 

@@ -84,6 +84,11 @@ impl Persistent {
         Some(&self.executed.get(sequence.checked_sub(1)? as usize)?.request)
     }
 
+    /// True if the request was executed with the sequence number that an assignment gives it.
+    pub(super) fn has_executed(&self, assignment: &Assignment) -> bool {
+        self.executed_at(assignment.sequence) == Some(&assignment.request)
+    }
+
     pub(super) fn slot(&mut self, sequence: u64) -> &mut Slot {
         self.log.get_or_insert_with(sequence, Slot::default)
     }

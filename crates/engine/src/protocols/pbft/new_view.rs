@@ -1,6 +1,7 @@
 //! How a view begins, §4.4: its primary sends a NewView, and the backups check it.
 
-use super::certificate::{Assignment, CheckpointProof, faults, primary, quorum};
+use super::agreement::NO_STAGE;
+use super::certificate::{Assignment, CheckpointProof, primary, view_change_quorum};
 use super::message::{NewView, PbftMessage, ViewChange};
 use super::node::Pbft;
 use super::rules::*;
@@ -10,6 +11,7 @@ use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
 use crate::protocol::inspect::DisplayList;
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
 use std::cmp::{Ordering, Reverse};
 use std::rc::Rc;
 
@@ -45,15 +47,6 @@ pub fn required_pre_prepares(
     (min_s + 1..=max_s).map(pre_prepare).collect()
 }
 
-/// The number of ViewChanges that a NewView needs: 2f + 1, or f + 1 if that rule is off.
-fn view_change_quorum(out: &Outbox<Pbft>) -> usize {
-    if out.enforces(&VIEW_CHANGE_QUORUM) {
-        quorum(out.cluster())
-    } else {
-        faults(out.cluster()) + 1
-    }
-}
-
 impl Pbft {
     /// Starts the view that the replica is changing to, if it is that view's primary and has a
     /// quorum of ViewChanges (§4.4).
@@ -77,7 +70,7 @@ impl Pbft {
         }
 
         let signers: NodeSet = view_changes.iter().map(|it| it.signer).collect();
-        out.cite(&VIEW_CHANGE_QUORUM, facts![view, signers]);
+        out.cite(&VIEW_CHANGE_QUORUM, facts![view, signers, sent = "NewView"]);
         self.send_new_view(view, view_changes, out);
     }
 
@@ -99,7 +92,9 @@ impl Pbft {
         // The explanation mentions this rule only if it is on, and has carried something over.
         let requests = request_names(pre_prepares.iter());
         if !requests.is_empty() && prefers_highest_view {
-            out.cite(&HIGHEST_VIEW, facts![requests = DisplayList { items: &requests }, view]);
+            let requests = DisplayList { items: &requests };
+            let executed = DisplayList { items: &self.executed_among(&pre_prepares) };
+            out.cite(&HIGHEST_VIEW, facts![requests, view, executed]);
         }
 
         // The NewView includes the ViewChanges, so that the backups need not trust this primary.
@@ -115,7 +110,8 @@ impl Pbft {
 
         // Entering a view again, or an earlier one, would let the replica vote there a second time.
         if self.has_passed(view) {
-            out.cite(&NOTHING_NEW, facts![kind = "NewView", sender]);
+            let reason = tr!("It has already entered that view, or has moved past it.");
+            out.cite(&NOTHING_NEW, facts![kind = "NewView", sender, done = NO_STAGE, reason]);
             return;
         }
 
@@ -144,8 +140,17 @@ impl Pbft {
         // It skips only those that its stable checkpoint covers, whose log it has discarded.
         let low_water_mark = self.stable.checkpoint.sequence;
         let requests = request_names(pre_prepares.iter().filter(|it| it.sequence > low_water_mark));
-        out.cite(&ENTER_VIEW, facts![view, sender, requests = DisplayList { items: &requests }]);
+        let requests = DisplayList { items: &requests };
+        let executed = DisplayList { items: &self.executed_among(pre_prepares) };
+        let signers = new_view.signers();
+        out.cite(&ENTER_VIEW, facts![view, sender, requests, executed, signers, sent = "Prepare"]);
         self.enter_view(new_view, out);
+    }
+
+    /// The names of the clients' requests that the replica has executed with these numbers.
+    fn executed_among(&self, pre_prepares: &[Assignment]) -> Vec<String> {
+        let executed = pre_prepares.iter().filter(|it| self.stable.has_executed(it));
+        request_names(executed.filter(|it| !it.request.is_internal()))
     }
 
     /// Enters the view of a NewView that the replica has sent or checked.

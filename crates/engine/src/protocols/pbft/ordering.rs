@@ -1,5 +1,6 @@
 //! The pre-prepare phase at a backup, §4.2, and the checks that all three phases share.
 
+use super::agreement::NO_STAGE;
 use super::certificate::{Assignment, Phase, primary};
 use super::message::PbftMessage;
 use super::node::Pbft;
@@ -8,6 +9,7 @@ use super::rules::*;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
 
 impl Pbft {
     /// The highest sequence number that the replica accepts, which the paper calls H.
@@ -85,7 +87,8 @@ impl Pbft {
         // A duplicate needs no second Prepare.
         let accepted = self.stable.accepted_at(sequence);
         if accepted == Some(&assignment) {
-            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            let reason = tr!("It has already received the same message.");
+            out.cite(&NOTHING_NEW, facts![kind, sender, done = NO_STAGE, reason]);
             return;
         }
 
@@ -103,7 +106,7 @@ impl Pbft {
         // The primary may have told the other backups something else, so they compare through their
         // Prepares. A message waits for every write of its step, even a later one, so the vote is
         // on disk before the Prepare leaves, and a restart cannot lead to a second vote.
-        out.cite(&PREPARE, facts![request, sequence]);
+        out.cite(&PREPARE, facts![request, sequence, sent = "Prepare"]);
         self.accept_and_send_prepare(assignment, out);
         self.persist(out);
     }

@@ -7,6 +7,7 @@ use super::rules::*;
 use crate::protocol::command::Command;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
 
 impl Pbft {
     /// Handles a request that comes from its client, or that a backup has relayed (§4.1).
@@ -29,7 +30,11 @@ impl Pbft {
         // A request needs only one sequence number, and during a view change there is no primary
         // that could assign one.
         if self.has_sequence_number(&request) || self.stable.is_changing {
-            out.cite(&AWAIT_REQUEST, facts![request = Quoted(&request)]);
+            let reason = match self.stable.is_changing {
+                true => tr!("No primary can order it until the view change is over."),
+                false => tr!("The request already has a sequence number."),
+            };
+            out.cite(&AWAIT_REQUEST, facts![request = Quoted(&request), reason]);
             return;
         }
 
@@ -46,13 +51,15 @@ impl Pbft {
         // A request is relayed only once. Otherwise, backups that disagree about the view could
         // pass it back and forth.
         if !is_from_client {
-            out.cite(&AWAIT_REQUEST, facts![request = Quoted(&request)]);
+            let reason = tr!("It is not the primary, and a request is relayed only once.");
+            out.cite(&AWAIT_REQUEST, facts![request = Quoted(&request), reason]);
             return;
         }
 
         // The primary may never have received the request, and would then be suspected unfairly.
-        out.cite(&RELAY, facts![request = Quoted(&request), primary = self.primary]);
-        out.send(self.primary, PbftMessage::Forward(request));
+        let primary = self.primary;
+        out.cite(&RELAY, facts![request = Quoted(&request), primary, sent = "Forward"]);
+        out.send(primary, PbftMessage::Forward(request));
     }
 
     /// Remembers a client's request until it is executed. A null request has no client that waits.
@@ -92,7 +99,8 @@ impl Pbft {
         {
             // The PrePrepare counts as the primary's vote, so the primary sends no Prepare.
             let view = self.stable.view;
-            out.cite(&PRE_PREPARE, facts![request = Quoted(&request), sequence, view]);
+            let sent = "PrePrepare";
+            out.cite(&PRE_PREPARE, facts![request = Quoted(&request), sequence, view, sent]);
             let assignment = Assignment { view, sequence, request };
             self.multicast(&PbftMessage::PrePrepare(assignment.clone()), out);
 

@@ -49,7 +49,8 @@ impl Pbft {
             executed: self.stable.last_executed(),
             checkpoint: self.stable.checkpoint.sequence,
         };
-        out.cite(&SEND_STATUS, facts![view = status.view, executed = status.executed]);
+        let Status { view, executed, .. } = status;
+        out.cite(&SEND_STATUS, facts![view, executed, sent = "Status"]);
         self.multicast(&PbftMessage::Status(status), out);
     }
 
@@ -97,7 +98,8 @@ impl Pbft {
             }
             out.send(replica, message);
         }
-        out.cite(&RESEND, facts![replica, kinds = DisplayList { items: &kinds }]);
+        let Status { view, executed, .. } = status;
+        out.cite(&RESEND, facts![replica, sent = DisplayList { items: &kinds }, view, executed]);
     }
 
     /// Adds what the replica has signed in this view for the sequence numbers above `after`.

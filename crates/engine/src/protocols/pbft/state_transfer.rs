@@ -1,5 +1,6 @@
 //! State transfer, §4.4: a replica that is behind catches up from any other, without trusting it.
 
+use super::agreement::NO_STAGE;
 use super::certificate::Certificate;
 use super::message::{State, Status};
 use super::node::Pbft;
@@ -8,6 +9,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 use crate::protocol::shared_vec::SharedVec;
+use crate::translation::tr;
 use std::rc::Rc;
 
 impl Pbft {
@@ -70,7 +72,9 @@ impl Pbft {
         if self.stable.last_executed() == executed_before
             && self.stable.checkpoint.sequence == checkpoint_before
         {
-            out.cite(&NOTHING_NEW, facts![kind = "State", sender]);
+            let reason =
+                tr!("The message has no new checkpoint, and no request that it can execute next.");
+            out.cite(&NOTHING_NEW, facts![kind = "State", sender, done = NO_STAGE, reason]);
         }
         self.persist_executions(executed_before, out);
     }

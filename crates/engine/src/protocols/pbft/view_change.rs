@@ -1,6 +1,7 @@
 //! How a replica leaves its view, §4.4, and the rules of §4.5.2 that keep view changes live.
 
-use super::certificate::{Assignment, Certificate, faults, primary};
+use super::agreement::NO_STAGE;
+use super::certificate::{Assignment, Certificate, faults, primary, view_change_quorum};
 use super::message::{PbftMessage, ViewChange};
 use super::node::{Pbft, PbftTimer};
 use super::rules::*;
@@ -9,6 +10,7 @@ use crate::protocol::command::in_sentence;
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::inspect::DisplayList;
 use crate::protocol::outbox::Outbox;
+use crate::translation::tr;
 use std::rc::Rc;
 
 /// The requests of some assignments, as a sentence lists them.
@@ -30,6 +32,12 @@ impl Pbft {
     pub(super) fn view_change_senders(&self) -> NodeSet {
         let others = self.view_changes.values().filter(|it| it.view >= self.stable.view);
         others.map(|it| it.signer).chain([self.me]).collect()
+    }
+
+    /// The replicas whose ViewChanges for exactly this view it has, including its own.
+    pub(super) fn asking_for(&self, view: u64) -> NodeSet {
+        let others = self.view_changes.values().filter(|it| it.view == view).map(|it| it.signer);
+        others.chain((self.stable.view == view).then_some(self.me)).collect()
     }
 
     /// The replica's ViewChange for the view that it is changing to.
@@ -56,7 +64,8 @@ impl Pbft {
         let primary = was_in_view.then_some(self.primary);
         let request = self.pending.first().filter(|_| was_in_view).cloned();
         let failed = (!was_in_view).then_some(old);
-        out.cite(&SUSPECT, facts![old, view, primary, request = Quoted(&request), failed]);
+        let sent = "ViewChange";
+        out.cite(&SUSPECT, facts![old, view, primary, request = Quoted(&request), failed, sent]);
 
         // The replicas take turns as the primary, so repeated view changes reach an honest one.
         self.start_view_change(view, out);
@@ -119,7 +128,13 @@ impl Pbft {
         // delayed message must not replace a newer one.
         let is_superseded = || self.view_changes.get(&sender).is_some_and(|it| it.view >= view);
         if self.has_passed(view) || is_superseded() {
-            out.cite(&NOTHING_NEW, facts![kind, sender]);
+            let reason = match self.has_passed(view) {
+                true => tr!("It has already entered that view, or has moved past it."),
+                false => {
+                    tr!("It already has that ViewChange, or a later one from the same replica.")
+                }
+            };
+            out.cite(&NOTHING_NEW, facts![kind, sender, done = NO_STAGE, reason]);
             return;
         }
         self.view_changes.insert(sender, view_change);
@@ -137,14 +152,19 @@ impl Pbft {
             // At least one of f + 1 replicas is honest, so this one joins them rather than delay
             // the view change until its own timer expires. It picks the lowest of their views,
             // because some honest replica has asked for that view or a higher one.
-            out.cite(&JOIN_VIEW_CHANGE, facts![view = lowest_view, replicas]);
+            out.cite(&JOIN_VIEW_CHANGE, facts![view = lowest_view, replicas, sent = kind]);
             self.start_view_change(lowest_view, out);
         } else {
             // If f replicas were enough, the faulty ones could depose every honest primary. The
-            // explanation names the few that have asked and says that this replica stays in its
-            // view. That would be false if it has already left the view, so it then names none.
-            let few = if self.stable.is_changing { NodeSet::EMPTY } else { replicas };
-            out.cite(&COUNT_VIEW_CHANGE, facts![sender, view, few]);
+            // explanation names the few that have asked for a later view. For the view that this
+            // replica has asked for itself, it gives the count, or names the primary that is due.
+            let is_own_view = view == self.stable.view;
+            let few = if is_own_view { NodeSet::EMPTY } else { replicas };
+            let needed = view_change_quorum(out);
+            let have = Some(self.asking_for(view).len()).filter(|it| is_own_view && *it < needed);
+            let is_due = is_own_view && have.is_none() && self.primary != self.me;
+            let primary = is_due.then_some(self.primary);
+            out.cite(&COUNT_VIEW_CHANGE, facts![sender, view, few, have, needed, primary]);
         }
 
         // This replica may be the next primary, and this ViewChange may complete its quorum.
