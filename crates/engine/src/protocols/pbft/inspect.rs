@@ -1,11 +1,11 @@
 //! Formats a replica's state for display.
 
-use super::certificate::{Assignment, Certificate, Phase, quorum};
+use super::certificate::{Assignment, Phase};
 use super::log::{Persistent, Slot};
 use super::node::Pbft;
 use crate::protocol::cluster::{Cluster, NodeSet};
 use crate::protocol::digest::Digest;
-use crate::protocol::inspect::{DisplayList, Glyph, Inspect, NodeView, Signatures, Variable};
+use crate::protocol::inspect::{DisplayList, Glyph, Inspect, NodeView, Variable};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocol::value::Value;
 use crate::protocol::{Given, Protocol, Stable};
@@ -76,64 +76,7 @@ pub(super) fn volatile(replica: &Pbft, see: &mut dyn Inspect) {
     see.variable("viewChanges", &ahead.map(|it| it.signer).collect::<NodeSet>());
 }
 
-/// The certificates that a replica is collecting, or has collected last.
-fn certificates(replica: &Pbft, cluster: &Cluster) -> Vec<Signatures> {
-    let stable = &replica.stable;
-    let slots = || stable.log.iter().map(|it| it.1).filter(|slot| slot.assignment().is_some());
-    let row = |title: &str, signers| Signatures {
-        title: title.to_string(),
-        sequence: None,
-        epoch: stable.view.into(),
-        signers,
-        needed: quorum(cluster),
-    };
-
-    // A row of votes names its sequence number only if the log has several.
-    let votes = |title, assignment: &Assignment, signers| Signatures {
-        sequence: slots().nth(1).map(|_| assignment.sequence),
-        epoch: assignment.view.into(),
-        ..row(title, signers)
-    };
-
-    // During a view change, the rows are the last prepared certificate and the ViewChanges.
-    if stable.is_changing {
-        let others = replica.view_changes.values().filter(|it| it.view == stable.view);
-        let asking = row("ViewChange", others.map(|it| it.signer).chain([replica.me]).collect());
-        let proof = stable.log.iter().rev().find_map(|(_, slot)| slot.prepared.as_ref());
-        let proof = proof.map(|it| votes("Prepare", &it.assignment, it.signers));
-        return proof.into_iter().chain([asking]).collect();
-    }
-
-    // An uncommitted request comes first, then an unstable checkpoint, then the last committed
-    // request, and finally the stable checkpoint.
-    let open = slots().find(|slot| slot.accepted.is_some() && slot.committed.is_none());
-    if let Some(signers) = replica.checkpoint_signers().filter(|_| open.is_none()) {
-        return vec![row("Checkpoint", signers)];
-    }
-    let Some(slot) = open.or_else(|| slots().rfind(|it| it.committed.is_some())) else {
-        let proof = Some(stable.checkpoint).filter(|it| it.sequence > 0);
-        return Vec::from_iter(proof.map(|it| row("Checkpoint", it.signers)));
-    };
-
-    // Each phase shows its certificate if it is complete, and otherwise the votes so far.
-    let complete = |it: &Certificate| votes(it.phase.name(), &it.assignment, it.signers);
-    let so_far = |phase: Phase| {
-        let accepted = slot.accepted.as_ref()?;
-        Some(votes(phase.name(), accepted, replica.signers(phase, accepted, true)))
-    };
-    let prepares = slot.prepared.as_ref().filter(|_| slot.is_prepared()).map(complete);
-    let prepares = prepares.or_else(|| so_far(Phase::Prepare));
-
-    // Without the commit phase, a request is executed although no Commit was sent.
-    let is_executed = slot.assignment().is_some_and(|it| it.sequence <= stable.last_executed());
-    let commits = slot.committed.as_ref().map(complete);
-    let commits = commits
-        .or_else(|| so_far(Phase::Commit).filter(|it| !it.signers.is_empty() && !is_executed));
-
-    prepares.into_iter().chain(commits).collect()
-}
-
-pub(super) fn node_view(replica: &Pbft, cluster: &Cluster) -> NodeView {
+pub(super) fn node_view(replica: &Pbft) -> NodeView {
     let stable = &replica.stable;
     let status = replica.status();
 
@@ -159,7 +102,6 @@ pub(super) fn node_view(replica: &Pbft, cluster: &Cluster) -> NodeView {
         doing,
         log: stable.log.iter().filter_map(cell).collect(),
         covered: stable.checkpoint.sequence.min(stable.last_executed()),
-        certificates: Some(certificates(replica, cluster)),
         ..NodeView::new(status, glyph, "V")
     }
 }
