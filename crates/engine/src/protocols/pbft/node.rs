@@ -12,13 +12,15 @@ use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::Headline;
-use crate::protocol::inspect::{Inspect, LogCell, NodeView};
+use crate::protocol::headline::{Count, Headline, Moment};
+use crate::protocol::inspect::{Inspect, LogCell, NodeView, Signatures};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::lies::{Field, Lies};
 use crate::protocol::outbox::{Environment, Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
+use crate::protocol::rule::Rule;
 use crate::protocol::time::Micros;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::translation::msg;
@@ -147,6 +149,7 @@ impl Protocol for Pbft {
 
     const LIES: Option<Lies<Self>> = Some(super::lies::LIES);
     const CHANGEABLE_FIELDS: &'static [Field] = super::lies::FIELDS;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
 
     type Message = PbftMessage;
     type Timer = PbftTimer;
@@ -261,8 +264,12 @@ impl Protocol for Pbft {
         NodeStatus { role, epoch: self.stable.view.into(), leads: self.is_primary() }
     }
 
-    fn view(&self, cluster: &Cluster) -> NodeView {
-        super::inspect::node_view(self, cluster)
+    fn view(&self, _: &Cluster) -> NodeView {
+        super::inspect::node_view(self)
+    }
+
+    fn certificates(&self, environment: &Environment) -> Option<Vec<Signatures>> {
+        Some(self.all_certificates(environment))
     }
 
     fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
@@ -275,6 +282,14 @@ impl Protocol for Pbft {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
+    }
+
+    fn counts(now: &Moment<Self>) -> Vec<Count> {
+        super::counts::all(now)
     }
 
     fn decided(ghost: &Ghost) -> Vec<LogCell> {
