@@ -22,6 +22,7 @@ pub(super) mod host;
 pub(super) mod inspect;
 pub(super) mod invariants;
 pub(super) mod message;
+pub(super) mod moments;
 mod node;
 pub(super) mod options;
 pub(super) mod participant;

@@ -81,7 +81,7 @@ impl Coordinator {
             // no longer knows which, so it sends the decision to all of them.
             Phase::Decided(decision) => {
                 out.cite(&RECOVER_DECIDED, facts![decision]);
-                self.announce(decision, out)
+                self.announce(decision, true, out)
             }
 
             // The protocol never started, or every participant has the decision. A coordinator that
@@ -106,7 +106,7 @@ impl Coordinator {
 
             // The protocol is already running, or it is too late to abort. Even a decision that is
             // still being logged must stand, because its record may already be durable.
-            _ => ignore_late(tr!("the request to {wanted}", wanted = wanted.name()), out),
+            _ => self.ignore(tr!("the request to {wanted}", wanted = wanted.name()), out),
         }
     }
 
@@ -118,7 +118,7 @@ impl Coordinator {
         }
 
         match record {
-            Record::Decided(decision) => self.announce(decision, out),
+            Record::Decided(decision) => self.announce(decision, false, out),
             _ => self.request_votes(out),
         }
     }
@@ -135,10 +135,10 @@ impl Coordinator {
         match (message, self.phase) {
             // A vote that arrives after the decision must not change it.
             (CommitMessage::Vote { is_yes }, Phase::Voting) => self.on_vote(from, is_yes, out),
-            (CommitMessage::Vote { .. }, _) => ignore_late(tr!("{sender}'s vote", sender), out),
+            (CommitMessage::Vote { .. }, _) => self.ignore(tr!("{sender}'s vote", sender), out),
 
             (CommitMessage::Ack, Phase::Decided(decision)) => self.on_ack(from, decision, out),
-            (CommitMessage::Ack, _) => ignore_late(tr!("{sender}'s acknowledgment", sender), out),
+            (CommitMessage::Ack, _) => self.ignore(tr!("{sender}'s acknowledgment", sender), out),
 
             (CommitMessage::DecisionRequest, _) => {
                 on_decision_request(from, self.decision(), out);
@@ -223,7 +223,10 @@ impl Coordinator {
         // majority would not do: a participant that has not voted yes may abort its part, and the
         // transaction would then be only partly committed.
         if self.yes.len() >= self.needed {
-            out.cite(&UNANIMITY, facts![voters = self.yes]);
+            let voters = self.yes;
+            let majority = Some(voters).filter(|it| *it != all);
+            let all = Some(voters).filter(|it| *it == all);
+            out.cite(&UNANIMITY, facts![voters, all, majority]);
             return self.start_logging(Record::COMMIT, out);
         }
 
@@ -241,15 +244,29 @@ impl Coordinator {
 
     /// Begins Phase 2, in which the participants learn the decision. The decision has been logged,
     /// so a crash can no longer change it. Returns the record to log next, if any.
-    fn announce<P: Host>(&mut self, decision: Decision, out: &mut Outbox<P>) -> Option<Record> {
+    fn announce<P: Host>(
+        &mut self,
+        decision: Decision,
+        is_recovered: bool,
+        out: &mut Outbox<P>,
+    ) -> Option<Record> {
         self.phase = Phase::Decided(decision);
 
         // A participant that voted no has already aborted, so it needs no message, and the
         // coordinator does not wait for its acknowledgment.
         self.acks = self.no;
 
+        // The explanation says where the decision stands. Only a commit has a commit point, which a
+        // recovered coordinator has passed earlier.
+        let is_durable = is_recovered || out.enforces(P::DURABLE_DECISION);
+        let point =
+            Some(decision).filter(|it| is_durable && !is_recovered && *it == Decision::Commit);
+        let durable = Some(decision).filter(|_| is_durable && point.is_none());
+        let volatile = Some(decision).filter(|_| !is_durable);
+
+        let message = decision.message();
         let participants = self.missing(participants(out.cluster()));
-        out.cite(&ANNOUNCE, facts![message = decision.message(), participants]);
+        out.cite(&ANNOUNCE, facts![message, participants, point, durable, volatile]);
         send(participants, CommitMessage::Decided(decision), out);
 
         // A prepared participant keeps its locks until it has the decision, which may get lost.
@@ -297,6 +314,19 @@ impl Coordinator {
         Some(Record::End)
     }
 
+    /// Ignores a request or a message that does not fit the coordinator's phase.
+    fn ignore<P: Host>(&self, late: String, out: &mut Outbox<P>) -> Option<Record> {
+        let reason = match self.phase {
+            Phase::Idle => tr!("It has no record of any transaction."),
+            Phase::Logging(Record::Start) | Phase::Voting => {
+                tr!("It has started the protocol, and has made no decision yet.")
+            }
+            Phase::Logging(_) | Phase::Decided(_) => tr!("The voting is already over."),
+            Phase::Ended(_) => tr!("It has already finished the protocol."),
+        };
+        ignore_late(late, reason, out)
+    }
+
     /// Returns a record for the caller to log, and takes no further step until it is durable.
     fn start_logging<P: Host>(&mut self, record: Record, out: &mut Outbox<P>) -> Option<Record> {
         self.phase = Phase::Logging(record);
@@ -329,8 +359,12 @@ pub fn on_decision_request<P: Host>(
 /// Ignores a request or a message that has come too late, such as a vote or a request to abort
 /// after the decision. Acting on it could reverse a decision that another node has already
 /// followed. A run has only one transaction, so it cannot belong to a new one either.
-pub fn ignore_late<P: Host>(late: String, out: &mut Outbox<P>) -> Option<Record> {
-    out.cite(&ONE_TRANSACTION, facts![late]);
+pub fn ignore_late<P: Host>(
+    late: String,
+    reason: &'static str,
+    out: &mut Outbox<P>,
+) -> Option<Record> {
+    out.cite(&ONE_TRANSACTION, facts![late, reason]);
 
     // Nothing has changed, so there is no record to log.
     None

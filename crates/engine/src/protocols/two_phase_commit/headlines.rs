@@ -3,12 +3,16 @@
 use super::coordinator::{Coordinator, Phase};
 use super::host::{Host, coordinators, participants};
 use super::participant::Participant;
-use super::record::Decision;
+use super::record::{Decision, Record};
+use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::protocol::transaction::Status;
-use crate::translation::msg;
+use crate::translation::{msg, tr};
+
+const PHASES: &[&str] =
+    &[msg!("Send Prepare"), msg!("Collect votes"), msg!("Log the decision"), msg!("Announce it")];
 
 /// The running participants that satisfy a condition.
 fn running<P: Host>(now: &Moment<P>, holds: fn(&Participant) -> bool) -> NodeSet {
@@ -22,7 +26,7 @@ fn syncing<P: Host>(now: &Moment<P>) -> NodeSet {
 }
 
 /// The node that acts as the coordinator. If a stale leader does too, this is the newer one.
-fn coordinator<P: Host>(now: &Moment<P>) -> Option<(NodeId, Coordinator)> {
+pub fn coordinator<P: Host>(now: &Moment<P>) -> Option<(NodeId, Coordinator)> {
     let acting = now.running().filter(|(_, node)| node.coordinator().is_some());
     let (id, node) = acting.max_by_key(|(_, node)| node.status().epoch)?;
     Some((id, node.unsynced().visible(node.coordinator()?)))
@@ -30,17 +34,29 @@ fn coordinator<P: Host>(now: &Moment<P>) -> Option<(NodeId, Coordinator)> {
 
 /// Every participant has reached this decision.
 pub fn is_everywhere<P: Host>(now: &Moment<P>, decision: Decision) -> Option<Claim> {
-    (participants(now.cluster()) - now.ghost.deciders(decision)).is_empty().then(Claim::default)
+    let all = participants(now.cluster());
+    if !(all - now.ghost.deciders(decision)).is_empty() {
+        return None;
+    }
+
+    // The votes explain the outcome, unless the client or a recovery has overruled them.
+    let explains = |it: &Count| (it.known.len() >= it.needed()) == (decision == Decision::Commit);
+    let asserts = match decision {
+        Decision::Commit => claims![is committed(all)],
+        Decision::Abort => claims![is decided(all, abort)],
+    };
+    Some(Claim { count: votes(now).filter(explains), asserts, ..now.claim(facts![all])? })
 }
 
 pub fn one_is_blocked<P: Host>(now: &Moment<P>) -> Option<Claim> {
     let node = running(now, |it| it.is_blocked);
-    now.claim(facts![node]).filter(|_| node.len() == 1)
+    asserting(now.claim(facts![node]).filter(|_| node.len() == 1), claims![is blocked(node)])
 }
 
 pub fn several_are_blocked<P: Host>(now: &Moment<P>) -> Option<Claim> {
-    let blocked = running(now, |it| it.is_blocked).len();
-    now.claim(facts![count = capitalised(&in_words(blocked))]).filter(|_| blocked > 1)
+    let nodes = running(now, |it| it.is_blocked);
+    let claim = now.claim(facts![count = capitalised(&in_words(nodes.len())), nodes]);
+    asserting(claim.filter(|_| nodes.len() > 1), claims![is blocked(nodes)])
 }
 
 /// No node of the coordinator is running.
@@ -49,9 +65,15 @@ pub fn coordinator_is_down<P: Host>(now: &Moment<P>) -> Option<Claim> {
     is_down.then(Claim::default)
 }
 
-/// The yes votes that the coordinator has counted.
+/// The yes votes that the acting coordinator has counted.
 pub fn votes<P: Host>(now: &Moment<P>) -> Option<Count> {
-    let (node, it) = coordinator(now).filter(|(_, it)| it.needed > 0)?;
+    votes_at(now, coordinator(now)?.0)
+}
+
+/// The yes votes that a node has counted, if it has asked for them since it became the coordinator.
+pub fn votes_at<P: Host>(now: &Moment<P>, node: NodeId) -> Option<Count> {
+    let host = now.witness.node(node)?;
+    let it = host.unsynced().visible(host.coordinator().filter(|it| it.needed > 0)?);
     let all = participants(now.cluster()).len();
     let enough = match it.needed == all {
         true => msg!("All are needed to commit."),
@@ -59,19 +81,33 @@ pub fn votes<P: Host>(now: &Moment<P>) -> Option<Count> {
     };
     let cast = running(now, |it| it.status != Status::Working) - it.no - (syncing(now) - it.yes);
     let count = Count::toward_quorum("", it.yes, cast, (it.needed, all), enough);
-    Some(Count { rejected: it.no, ..count }.of_kind(CountKind::YesVotes, node))
+
+    let count = Count { rejected: it.no, ..count }.of_kind(CountKind::YesVotes, node);
+    Some(count.with_label(tr!("yes votes").to_string()).with_checklist(checklist(it.phase)))
 }
 
-pub fn needs_votes<P: Host>(now: &Moment<P>) -> Option<Claim> {
+/// The phases of the transaction, at a coordinator.
+pub fn checklist(phase: Phase) -> Checklist {
+    let current = match phase {
+        Phase::Idle | Phase::Logging(Record::Start) => 0,
+        Phase::Voting => 1,
+        Phase::Logging(_) => 2,
+        Phase::Decided(_) => 3,
+        Phase::Ended(_) => PHASES.len(),
+    };
+    Checklist::new(tr!("The transaction").to_string(), PHASES, current)
+}
+
+pub fn awaits_votes<P: Host>(now: &Moment<P>) -> Option<Claim> {
     let (node, _) = coordinator(now).filter(|(_, it)| it.phase == Phase::Voting)?;
-    let count = votes(now)?;
-    now.count(facts![node, more = count.missing("yes vote")?], count)
+    Some(Claim { count: votes(now), ..now.claim(facts![node])? })
 }
 
 /// The coordinator has made this decision. The votes stay in view, because they explain it.
 pub fn has_decided<P: Host>(now: &Moment<P>, decision: Decision) -> Option<Claim> {
     let (node, _) = coordinator(now).filter(|(_, it)| it.decision() == Some(decision))?;
-    Some(Claim { count: votes(now), ..now.claim(facts![node])? })
+    let claim = Claim { count: votes(now), ..now.claim(facts![node, decision])? };
+    asserting(Some(claim), claims![is decided(node, decision)])
 }
 
 /// The coordinator is waiting for a record to become durable.
@@ -83,5 +119,11 @@ pub fn is_logging<P: Host>(now: &Moment<P>) -> Option<Claim> {
 
 pub fn has_aborted_alone<P: Host>(now: &Moment<P>) -> Option<Claim> {
     let aborted = running(now, |it| it.status == Status::Aborted) - syncing(now);
-    now.claim(facts![node = aborted.iter().next()?])
+    let node = aborted.iter().next()?;
+    asserting(now.claim(facts![node]), claims![is decided(node, abort)])
+}
+
+/// The coordinator has no record of the transaction. After a wipe, the participants may have one.
+pub fn is_idle<P: Host>(now: &Moment<P>) -> Option<Claim> {
+    now.claim(facts![node = coordinator(now)?.0])
 }

@@ -10,6 +10,7 @@ use super::unsynced::Unsynced;
 use crate::protocol::Protocol;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use crate::protocol::outbox::Outbox;
+use crate::protocol::rule::Rule;
 use crate::translation::msg;
 
 pub const COORDINATORS: MemberRole = MemberRole {
@@ -36,6 +37,9 @@ pub const PARTICIPANTS: MemberRole = MemberRole {
 pub trait Host:
     Protocol<Ghost = Ghost, Message: From<CommitMessage>, Timer: From<CommitTimer>>
 {
+    /// The rule that makes a decision durable before it is announced.
+    const DURABLE_DECISION: &'static Rule;
+
     /// The node's state as the coordinator, if it is acting as the coordinator now.
     fn coordinator(&self) -> Option<&Coordinator>;
     fn participant(&self) -> Option<&Participant>;

@@ -6,6 +6,7 @@ use super::host::{COORDINATORS, Host};
 use super::inspect::{self, PARTICIPANT_STATUS};
 use super::invariants::{Ghost, THEOREMS, invariants};
 use super::message::CommitMessage;
+use super::moments;
 use super::options::*;
 use super::participant::{self, Participant};
 use super::record::{Decision, Persistent, Record};
@@ -14,12 +15,14 @@ use super::unsynced::{AFTER_FSYNC, Unsynced};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Count, Headline, Moment, otherwise};
+use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Glyph, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::refusals::Refusals;
+use crate::protocol::rule::Rule;
 use crate::protocol::theory::Explorable;
 use crate::protocol::{NodeStatus, Protocol};
 
@@ -46,9 +49,9 @@ const HEADLINES: &[Headline<TwoPhaseCommit>] = &[
     ("{node} is logging the {record} record.", is_logging),
     ("{node} has decided to commit.", |now| has_decided(now, Decision::Commit)),
     ("{node} has decided to abort.", |now| has_decided(now, Decision::Abort)),
-    ("{node} needs {more}.", needs_votes),
+    ("{node} is waiting for votes.", awaits_votes),
     ("{node} has aborted on its own.", has_aborted_alone),
-    ("The transaction has not committed yet.", otherwise),
+    ("{node} is waiting for a request to commit.", is_idle),
 ];
 
 static INVARIANTS: [(Invariant, Check<TwoPhaseCommit>); 3] = invariants();
@@ -57,6 +60,7 @@ impl Protocol for TwoPhaseCommit {
     const PROFILE: Profile = super::profile::PROFILE;
     const ABOUT: About = super::about::ABOUT;
     const REFUSALS: Refusals = super::profile::REFUSALS;
+    const KEY_RULES: &'static [&'static Rule] = moments::KEY_RULES;
 
     type Message = CommitMessage;
     type Timer = CommitTimer;
@@ -143,6 +147,10 @@ impl Protocol for TwoPhaseCommit {
         HEADLINES
     }
 
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        moments::find(now, step)
+    }
+
     fn counts(now: &Moment<Self>) -> Vec<Count> {
         Vec::from_iter(votes(now))
     }
@@ -198,10 +206,10 @@ fn log(record: Record, disk: &mut Persistent, out: &mut Outbox<TwoPhaseCommit>) 
         return;
     }
 
-    // This write is the commit point. Without it, the coordinator could send Commit, crash, find no
-    // decision in its log, and abort a transaction that a participant has already committed. Abort
-    // is logged in the same way, although a coordinator that finds no decision would abort anyway.
-    // The other records hold no decision, so they do not cite the rule.
+    // The fsync of a commit record is the commit point. Without the record, the coordinator could
+    // send Commit, crash, find no decision in its log, and abort a transaction that a participant
+    // has already committed. Abort is logged in the same way, although a coordinator that finds no
+    // decision would abort anyway. The other records hold no decision, so they do not cite the rule.
     if let Record::Decided(decision) = record {
         out.cite(&PERSIST_DECISION, facts![decision]);
     }
@@ -209,6 +217,8 @@ fn log(record: Record, disk: &mut Persistent, out: &mut Outbox<TwoPhaseCommit>) 
 }
 
 impl Host for TwoPhaseCommit {
+    const DURABLE_DECISION: &'static Rule = &PERSIST_DECISION;
+
     fn coordinator(&self) -> Option<&Coordinator> {
         if let Role::Coordinator(it) = &self.role { Some(it) } else { None }
     }

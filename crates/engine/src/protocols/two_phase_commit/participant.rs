@@ -167,7 +167,8 @@ impl Participant {
             Status::Prepared => self.decide_heuristically(Decision::Abort, disk, out),
 
             Status::Committed | Status::Aborted => {
-                ignore_late(tr!("the request to {wanted}", wanted = Decision::Abort.name()), out);
+                let late = tr!("the request to {wanted}", wanted = Decision::Abort.name());
+                ignore_late(late, tr!("The transaction is already over there."), out);
             }
         }
     }

@@ -9,12 +9,14 @@ rules! {
         "Phase 1 begins when the client asks to commit. The coordinator logs a start record, and then asks every participant to vote.",
         ["on the client's request to commit:", "  log start", "  send Prepare to every participant"], line 2,
         what "{me} sends Prepare to {participants}.",
-        why "It must know whether every participant is able to commit.";
+        why "It must know whether every participant is able to commit.",
+        claims [is sent(me, participants, Prepare)];
     VOTE_YES = "vote-yes", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that is able to commit votes yes. It is then prepared: it keeps its locks, and must be able to commit or abort, whichever the coordinator decides.",
         ["on Prepare, if able to commit:", "  log prepare", "  reply Vote(yes)"], line 2,
         what "{me} votes yes.",
-        why "It is prepared now, so it keeps its lock on {key} until it learns the decision.";
+        why "It is prepared now, so it keeps its lock on {key} and waits for the decision.",
+        claims [is voted(me, yes), is prepared(me), is sent(me, Vote)];
     PERSIST_PREPARE = "persist-prepare", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["prepare_not_persisted"], "Atomicity"),
         "A participant persists a prepare record before it votes yes. Without the record, a restart would make it abort a transaction that the coordinator may have committed.",
         ["on Prepare, if able to commit:", "  log prepare, and fsync", "  reply Vote(yes)"], line 1,
@@ -23,17 +25,20 @@ rules! {
         "A participant that cannot commit votes no. It aborts immediately, because its vote rules out a commit.",
         ["on Prepare, if unable to commit:", "  log abort, and release the locks", "  reply Vote(no)"], line 2,
         what "{me} votes no.",
-        why "It cannot book the {key}, so it aborts without waiting for the decision.";
+        why "It cannot book the {key}, so it aborts without waiting for the decision.",
+        claims [is voted(me, no), is decided(me, abort), is sent(me, Vote)];
     REPEAT_VOTE = "repeat-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant never changes its vote. One that has aborted votes no.",
         ["on Prepare, if already prepared or decided:", "  reply Vote(no) if aborted, and otherwise Vote(yes)"], line 1,
         what "{me} votes {vote|}. {me} replies {reply|} to a repeated Prepare.",
-        why "It has already {state}.";
+        why "It has already {state}.",
+        claims [is voted(me, vote), is decided(me, state), mentions prepared(), mentions committed()];
     ABORT_ALONE = "abort-alone", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that has not voted yes may abort on its own at any time, because the coordinator cannot commit without its vote.",
         ["if not prepared:", "  log abort, and release the locks"], line 1,
         what "{me} aborts on its own, and releases its lock on {key}.",
-        why "It has not voted yes, so the transaction cannot have committed.";
+        why "It has no record of a yes vote, so it is free to abort.",
+        claims [is decided(me, abort)];
     COUNT_VOTE = "count-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "The coordinator collects the votes in memory.",
         ["on Vote:", "  remember the sender's vote"], line 1,
@@ -42,48 +47,54 @@ rules! {
     UNANIMITY = "unanimity", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["majority_commits"], "Atomicity"),
         "The coordinator commits only if every participant has voted yes. A majority is not enough, because each participant holds a different part of the transaction.",
         ["when every participant has voted yes:", "  log commit"], line 0,
-        what "{me} has enough yes votes to commit.",
-        why "{voters} voted yes.",
+        what "{me} can commit the transaction.",
+        why "All participants voted yes: {all|}. With the rule off, yes votes from {majority|} are enough.",
+        claims [is voted(voters, yes), is everyone(all)],
         counts voters through COUNT_VOTE: "voted to commit";
     ABORT_ON_NO = "abort-on-no", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A single no vote aborts the transaction.",
         ["on Vote(no):", "  log abort"], line 1,
         what "{me} has to abort the transaction.",
-        why "{voters} voted no.";
+        why "{voters} voted no.",
+        claims [is voted(voters, no)];
     ABORT_ON_TIMEOUT = "abort-on-timeout", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "If a vote does not arrive in time, the coordinator aborts. That is safe, because no participant can have committed before the coordinator decides.",
         ["on vote timeout:", "  log abort"], line 1,
         what "{me} times out, and has to abort the transaction.",
-        why "It has no vote from {missing}, and no participant can have committed yet.";
+        why "It has no vote from {missing}, and a missing vote may be a no.";
     ABORT_ON_REQUEST = "abort-on-request", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "Until the coordinator has decided, the client can ask it to abort.",
         ["on the client's request to abort, if undecided:", "  log abort"], line 1,
         what "{me} starts to abort the transaction.",
-        why "The client asked it to {wanted} before any decision was made.";
+        why "The client asked it to {wanted} before it had made a decision.";
     PERSIST_DECISION = "persist-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["decision_not_persisted"], "Atomicity"),
-        "The coordinator persists its decision before it tells any participant. That write is the commit point: from then on, the outcome survives any crash.",
+        "The coordinator persists its decision before it tells any participant. Once the fsync finishes, the decision survives any crash. For a commit, that instant is the commit point.",
         ["after deciding:", "  log the decision, and fsync", "  send the decision"], line 1,
         also "{me} writes the {decision} record first.";
     AWAIT_FSYNC = "await-fsync", "Our own rule", Switch::Fixed,
         "A node sends nothing while one of its records is waiting for an fsync. A vote or a decision counts only once its record is on the disk, because a crash would lose it until then.",
         ["after logging a record:", "  wait for the fsync", "  send the messages"], line 1,
         also "{me} waits for its {record} record to reach the disk.",
-        why "A crash would still lose the record, so it sends nothing yet.";
+        why "A crash would still lose the record, so it sends nothing yet.",
+        claims [not sent(me, anything)];
     ANNOUNCE = "announce", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "In Phase 2, the coordinator sends its decision to the participants. One that voted no has already aborted, and needs no message.",
         ["once the decision is durable:", "  send Commit or Abort to the participants"], line 1,
         also "{me} sends {message} to {participants|}.",
-        why "The decision is final.";
+        why "Its {point|} record has become durable, which is the commit point. Its {durable|} record is durable. With the rule off, it does not wait for the {volatile|} record to be durable.",
+        claims [is sent(me, participants, message), is commit_point(me, point), is stored(me, durable)];
     FOLLOW_DECISION = "follow-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that learns the decision logs it, commits or aborts, and releases its locks.",
         ["on Commit or Abort:", "  log the decision", "  commit or abort, and release the locks", "  reply Ack to the coordinator"], line 2,
         what "{me} {acts}, and releases its lock on {key}.",
-        why "It has learned the decision from {sender}.";
+        why "It has learned the decision from {sender}.",
+        claims [is decided(me, acts), mentions committed()];
     ALREADY_DECIDED = "already-decided", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A decision is final. A participant that receives another one only acknowledges it.",
         ["on Commit or Abort, if already decided:", "  reply Ack to the coordinator"], line 1,
         what "{me} receives the decision from {sender}.",
-        why "It has already {state}, so nothing changes.";
+        why "It has already {state}, so nothing changes.",
+        claims [is decided(me, state), mentions committed()];
     COUNT_ACK = "count-ack", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "The coordinator remembers which participants have acknowledged its decision.",
         ["on Ack:", "  remember the sender"], line 1,
@@ -93,17 +104,19 @@ rules! {
         "Once every participant has the decision, the coordinator logs an end record, so that it need not resend the decision after a restart.",
         ["when every participant has acknowledged:", "  log end"], line 1,
         what "{me} ends the transaction.",
-        why "Every participant knows the outcome, so no node will ask for it again.";
+        why "It is waiting for no more acknowledgments, so it need not resend the {decision} decision.";
     RESEND_DECISION = "resend-decision", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "The coordinator resends its decision until every participant has acknowledged it.",
         ["on resend timeout:", "  resend the decision to those that have not acknowledged it"], line 1,
         what "{me} resends {message} to {missing}.",
-        why "It has not received every acknowledgment yet.";
+        why "It has not received every acknowledgment yet.",
+        claims [is sent(me, missing, message)];
     NO_ABORT_AFTER_YES = "no-abort-after-yes", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["abort_on_timeout"], "Atomicity"),
         "A participant that has voted yes must not abort on its own, however long it waits, because the coordinator may have decided to commit.",
         ["on decision timeout, if prepared:", "  do not abort", "  keep the locks"], line 1,
         what "{me} cannot abort on its own.",
-        why "It has voted yes, so the transaction may have committed.";
+        why "It has voted yes, so the transaction may have committed.",
+        claims [is voted(me, yes), mentions committed()];
     NO_COMMIT_ON_TIMEOUT = "no-commit-on-timeout", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["commit_on_timeout"], "Atomicity"),
         "A prepared participant must not commit on its own, however long it waits, because another participant may have voted no.",
         ["on decision timeout, if prepared:", "  do not commit", "  keep the locks"], line 1;
@@ -111,17 +124,20 @@ rules! {
         "With one of the two previous rules off, a prepared participant guesses the outcome when it times out. Databases offer this as a last resort, under the name heuristic decision, and it can break atomicity.",
         ["on decision timeout, if a rule is off:", "  commit or abort, and release the locks"], line 1,
         what "{me} {acts} without knowing the decision.",
-        why "The rule that forbids this is off.";
+        why "The rule that forbids this is off.",
+        claims [is decided(me, acts), mentions committed()];
     ASK_FOR_DECISION = "ask-for-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A prepared participant that times out asks the coordinator for the decision. With cooperative termination, it also asks the other participants. It is blocked while no node that it can reach knows the decision.",
         ["on decision timeout, if prepared:", "  send DecisionRequest to the coordinator", "  with cooperative termination, also to every participant"], line 1,
         what "{me} asks {asked} for the decision.",
-        why "It has voted yes, so it can neither commit nor abort on its own. Its last request got no reply, so {blocked|} is blocked.";
+        why "It has voted yes, and does not know the outcome. Its last request got no reply, so {blocked|} is blocked.",
+        claims [is sent(me, asked, DecisionRequest), is voted(me, yes)];
     TELL_DECISION = "tell-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A node that knows the decision tells any participant that asks. A participant that has not voted yet aborts first, so that it has a decision to tell.",
         ["on DecisionRequest:", "  if not prepared and undecided: abort", "  if decided: reply Commit or Abort"], line 2,
         what "{me} replies to {asker} with {message}.",
-        why "It knows the outcome, so {asker} need not wait any longer.";
+        why "It has a decision, so {asker} need not wait any longer.",
+        claims [is sent(me, asker, message)];
     CANNOT_TELL = "cannot-tell", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A node that does not know the decision ignores a request for it.",
         ["on DecisionRequest, if the decision is unknown:", "  ignore it"], line 1,
@@ -131,26 +147,29 @@ rules! {
         "A coordinator that recovers with a start record but no decision aborts. No participant can have committed, because a decision is logged before it is sent.",
         ["on recovery, with start but no decision:", "  log abort"], line 1,
         what "{me} has to abort the unfinished transaction.",
-        why "Its log has a start record but no decision, so no participant can have been told to commit.";
+        why "Its log has a start record but no decision, and it cannot tell whether all votes were yes, because votes are kept only in memory.";
     RECOVER_DECIDED = "recover-decided", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "A coordinator that recovers with a decision but no end record sends the decision again, because it no longer knows which participants have it.",
         ["on recovery, with a decision but no end:", "  send the decision to every participant"], line 1,
         what "{me} finds the {decision} record in its log.",
-        why "There is no end record, so a participant may still be waiting for the decision.";
+        why "There is no end record, so a participant may still be waiting for the decision.",
+        claims [is stored(me, decision)];
     RECOVER_PREPARED = "recover-prepared", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that recovers with a prepare record but no decision is still prepared. It takes its locks again, and asks for the decision. Without a prepare record, it aborts.",
         ["on recovery, with prepare but no decision:", "  take the locks again", "  send DecisionRequest"], line 1,
-        also "{me} finds its prepare record, and keeps its lock on {key}.";
+        also "{me} finds its prepare record, and keeps its lock on {key}.",
+        claims [is stored(me, prepare)];
     ONE_TRANSACTION = "one-transaction", "Our own rule", Switch::Fixed,
         "A run has one transaction, so a node ignores a request or a message that comes too late to affect it.",
         ["on a request or a message that is too late:", "  ignore it"], line 1,
         what "{me} ignores {late}.",
-        why "The transaction is already past that point.";
+        why "{reason}";
     WAIT_FOR_LOCK = "wait-for-lock", "Bernstein, Hadzilacos and Goodman, chapter 3", Switch::Fixed,
         "A participant holds its locks until it commits or aborts (strict two-phase locking), so a read of a locked key waits.",
         ["on request get key:", "  wait until the key is not locked"], line 1,
         what "{client}'s read of {key} has to wait at {me}.",
-        why "The key is locked until the transaction commits or aborts there.";
+        why "The key is locked until the transaction commits or aborts there.",
+        claims [mentions committed(), mentions decided()];
     READ = "read", "Our own rule", Switch::Fixed,
         "A participant serves a read of a key that is not locked. The booking is visible only if the transaction has committed.",
         ["on request get key, if the key is not locked:", "  reply with its committed value"], line 1,
