@@ -38,7 +38,7 @@ pub mod append_entries;
 mod card;
 mod catch_up;
 mod commit;
-mod counts;
+pub(super) mod counts;
 pub mod design_choices;
 pub mod election;
 mod given;

@@ -9,7 +9,9 @@
 
 mod about;
 mod design_choices;
+mod group;
 mod headlines;
+mod moments;
 mod node;
 mod parts;
 mod profile;

@@ -1,8 +1,10 @@
 //! The headlines, in order of priority.
 
+use super::group::{election, replicas};
 use super::node::TwoPhaseCommitRaft;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
+use crate::protocols::two_phase_commit::coordinator::Phase;
 use crate::protocols::two_phase_commit::headlines::*;
 use crate::protocols::two_phase_commit::host::Host;
 use crate::protocols::two_phase_commit::record::Decision;
@@ -13,16 +15,30 @@ pub const HEADLINES: &[Headline<TwoPhaseCommitRaft>] = &[
     ("{node} is blocked, and keeps its lock.", one_is_blocked),
     ("{count} participants are blocked.", several_are_blocked),
     ("The coordinator has lost its quorum.", too_few_run),
-    ("The coordinator has no leader.", |now| now.leader().is_none().then(Claim::default)),
+    ("The coordinator has no leader.", has_no_leader),
     ("{leader} is taking over as the coordinator.", takes_over),
-    ("{node} is replicating the {record} record.", is_logging),
+    ("{node} is replicating the {record} record.", is_replicating),
     ("{node} has decided to commit.", |now| has_decided(now, Decision::Commit)),
     ("{node} has decided to abort.", |now| has_decided(now, Decision::Abort)),
-    ("{node} needs {more}.", needs_votes),
-    ("{leader} leads the coordinator's Raft group.", leads),
+    ("{node} is waiting for votes.", awaits_votes),
+    ("{leader} leads the coordinator's Raft group.", |now| {
+        Some(Claim { count: election(now), ..leads(now)? })
+    }),
 ];
 
 fn takes_over(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
     let (leader, _) = now.leader().filter(|(_, node)| node.coordinator().is_none())?;
-    now.claim(facts![leader])
+    Some(Claim { count: election(now), ..now.claim(facts![leader])? })
+}
+
+/// The tally is that of a candidate. A stale leader's votes are history.
+fn has_no_leader(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
+    let count = || election(now).filter(|it| it.known.len() < it.needed());
+    now.leader().is_none().then(|| Claim { count: count(), ..Claim::default() })
+}
+
+fn is_replicating(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
+    let (node, it) = coordinator(now)?;
+    let Phase::Logging(record) = it.phase else { return None };
+    Some(Claim { count: replicas(now, node, record, None), ..is_logging(now)? })
 }

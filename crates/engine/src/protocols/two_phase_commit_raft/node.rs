@@ -3,15 +3,18 @@
 use super::headlines::HEADLINES;
 use super::parts::{EitherDisk, EitherMessage, EitherTimer};
 use super::replica::Replica;
+use super::rules::COMMIT_BEFORE_ANNOUNCING;
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::refusals::Refusals;
+use crate::protocol::rule::Rule;
 use crate::protocol::theory::Explorable;
 use crate::protocol::{NodeStatus, Protocol};
 use crate::protocols::raft::Raft;
@@ -46,6 +49,7 @@ impl Protocol for TwoPhaseCommitRaft {
     const ABOUT: About = super::about::ABOUT;
     const QUESTIONS: Questions = super::questions::QUESTIONS;
     const REFUSALS: Refusals = super::profile::REFUSALS;
+    const KEY_RULES: &'static [&'static Rule] = super::moments::KEY_RULES;
 
     type Message = EitherMessage;
     type Timer = EitherTimer;
@@ -169,6 +173,10 @@ impl Protocol for TwoPhaseCommitRaft {
         HEADLINES
     }
 
+    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+        super::moments::find(now, step)
+    }
+
     fn counts(now: &Moment<Self>) -> Vec<Count> {
         Vec::from_iter(votes(now))
     }
@@ -198,7 +206,7 @@ impl Protocol for TwoPhaseCommitRaft {
 }
 
 impl TwoPhaseCommitRaft {
-    fn replica(&self) -> Option<&Replica> {
+    pub(super) fn replica(&self) -> Option<&Replica> {
         if let Role::Replica(it) = &self.role { Some(it) } else { None }
     }
 
@@ -231,6 +239,8 @@ impl TwoPhaseCommitRaft {
 }
 
 impl Host for TwoPhaseCommitRaft {
+    const DURABLE_DECISION: &'static Rule = &COMMIT_BEFORE_ANNOUNCING;
+
     fn coordinator(&self) -> Option<&Coordinator> {
         self.replica()?.coordinator.as_ref()
     }

@@ -170,7 +170,7 @@ impl Replica {
         // Every server keeps the records, because any of them may become the coordinator.
         self.records.0.push(record);
 
-        // This is the commit point, if the record is the decision that this server is waiting to
+        // A decision counts from here, if it is the one that this server is waiting to
         // announce. Had it announced the decision on appending it, a new leader without the entry
         // could have aborted, although a participant had committed.
         let is_waiting = self.coordinator.as_ref().is_some_and(|it| it.decision().is_none());
@@ -188,7 +188,7 @@ impl Replica {
     fn become_coordinator(&mut self, out: Out) {
         // `apply` calls this when the leader applies that no-op. Entries are applied in order, so
         // the leader has applied every earlier entry, and these records are complete.
-        out.cite(&RECOVER_FROM_LOG, facts![records = self.records]);
+        out.cite(&RECOVER_FROM_LOG, facts![last = self.records.0.last().map(|it| it.name())]);
         self.coordinator = Some(Coordinator::of(&self.records));
 
         // The leader recovers like a restarted coordinator. It resends a logged decision, or logs
@@ -214,8 +214,9 @@ impl Replica {
 
         // The abort bypasses the log, where an earlier decision would have taken precedence. So one
         // participant can abort although another has committed.
-        out.cite(&PRESUME_ABORT, facts![records = self.records]);
-        send(participants(out.cluster()), CommitMessage::Decided(Decision::Abort), out);
+        let participants = participants(out.cluster());
+        out.cite(&PRESUME_ABORT, facts![participants]);
+        send(participants, CommitMessage::Decided(Decision::Abort), out);
     }
 
     /// Drops the coordinator's volatile state. The next leader recovers from the log instead.

@@ -1,0 +1,78 @@
+//! The coordinator's servers as a Raft cluster, whose elections and replicas are counted as in Raft.
+
+use super::node::TwoPhaseCommitRaft;
+use super::parts::EitherDisk;
+use crate::protocol::Protocol;
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::headline::{Count, CountKind, Moment};
+use crate::protocol::invariant::Witness;
+use crate::protocols::raft::{Raft, counts, node::Persistent};
+use crate::protocols::two_phase_commit::headlines::checklist;
+use crate::protocols::two_phase_commit::host::Host;
+use crate::protocols::two_phase_commit::record::Record;
+use crate::translation::tr;
+
+type Now<'a> = Moment<'a, TwoPhaseCommitRaft>;
+
+/// To Raft, a participant looks like a server that is down and has an empty disk.
+struct Servers<'a> {
+    all: &'a dyn Witness<TwoPhaseCommitRaft>,
+    empty_disk: Persistent,
+}
+
+impl Witness<Raft> for Servers<'_> {
+    fn cluster(&self) -> &Cluster {
+        self.all.cluster()
+    }
+
+    fn changed(&self) -> NodeId {
+        self.all.changed()
+    }
+
+    fn node(&self, node: NodeId) -> Option<&Raft> {
+        Some(&self.all.node(node)?.replica()?.raft)
+    }
+
+    fn disk(&self, node: NodeId) -> &Persistent {
+        match self.all.disk(node) {
+            EitherDisk::Raft(disk) => disk,
+            EitherDisk::Participant(_) => &self.empty_disk,
+        }
+    }
+}
+
+/// Asks a question about the servers. Raft's ghost is empty, so the answer must not depend on it.
+pub fn as_raft<T>(now: &Now, ask: impl FnOnce(&Moment<Raft>) -> T) -> T {
+    let witness = &Servers { all: now.witness, empty_disk: Persistent::default() };
+    ask(&Moment { witness, ghost: &Default::default(), cuts: now.cuts })
+}
+
+/// The votes of the leader or the candidate with the highest term.
+pub fn election(now: &Now) -> Option<Count> {
+    let term = |it: &Count| Some(now.witness.node(it.owner?)?.status().epoch);
+    let counts = as_raft(now, Raft::counts).into_iter().filter(|it| it.kind == CountKind::Votes);
+    counts.max_by_key(|it| (term(it), it.known.len()))
+}
+
+/// The replicas of a record that a leader has counted. If it has just committed the record, they
+/// are the `holders` that decided it.
+pub fn replicas(
+    now: &Now,
+    leader: NodeId,
+    record: Record,
+    holders: Option<NodeSet>,
+) -> Option<Count> {
+    let node = now.witness.node(leader)?;
+    let raft = &node.replica()?.raft;
+    let log = &raft.stable().log;
+    let holds_it =
+        |index: &u64| log.get(*index).and_then(|it| Record::parse(&it.command)) == Some(record);
+    let index = (1..=log.last_index()).rfind(holds_it)?;
+
+    let count = as_raft(now, |now| match holders {
+        Some(holders) => counts::replicas_of(now, raft, index, holders).reached(),
+        None => counts::replicas(now, raft, index),
+    });
+    let label = tr!("copies of the {record} record", record = record.name());
+    Some(count.with_label(label).with_checklist(checklist(node.coordinator()?.phase)))
+}
