@@ -1,123 +1,155 @@
 //! The stage of a protocol with signed messages: the ring, and in each node's row the certificates that the node is collecting.
 
-use super::layout::{Layout, count, letters};
+mod columns;
+mod signatures;
+#[cfg(test)]
+mod tests;
+
+use super::layout::{Beside, Bounds, Layout};
+use super::node::latest_view;
 use super::ring::RING;
 use super::stage::{Seen, Stage};
 use super::table::has_logs;
-use super::{Anchor, Form, Point, Shape, sign, values};
+use super::target::Target;
+use super::{Anchor, Form, Point, Shape, count, tally};
 use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::headline::Count;
 use crate::protocol::inspect::Signatures;
 use crate::session::scene::{NodeScene, Scene};
+use columns::{Column, Subject};
 
 pub(super) static CERTIFICATES: Stage = Stage { beside, describe, ..RING };
 
-/// The width of a letter of a title, and the space around a row of signatures.
-const LETTER: i32 = 74;
-const GAP: i32 = 70;
-
-/// The width that the entries keep beside a column of certificates.
-const LOG_LEAST: i32 = 900;
-
-/// The least distance between two rows that leaves room for a title above a column's signatures.
-const PITCH_TITLED: i32 = 400;
-
+/// A node's certificates, which are read from its disk while it is down.
 fn of(node: &NodeScene) -> &[Signatures] {
-    node.view.as_ref().and_then(|view| view.certificates.as_deref()).unwrap_or_default()
+    latest_view(node).and_then(|view| view.certificates.as_deref()).unwrap_or_default()
 }
 
-/// The width of a complete certificate's signatures.
-fn column_width(scene: &Scene) -> i32 {
-    sign::SIGNATURE * count(scene.quorums.commit(scene.nodes.len()))
-}
+/// The selected node's count, or else the headline's. A key moment's own step keeps its count.
+fn tally_of<'s>(scene: &'s Scene, seen: Seen) -> Option<&'s Count> {
+    let is_decided_now = scene.moment.as_ref().is_some_and(|it| it.is_now);
+    let is_free = !is_decided_now && !scene.extras.hides_count && scene.extras.kind.is_none();
+    let is_selected = |it: &&Count| it.owner.map(|it| Target::Node(it.index())) == seen.selected;
 
-/// True if the line below each log is free for the certificates and their titles.
-fn is_below(scene: &Scene, layout: &Layout) -> bool {
-    values::is_below(layout.rows) && !values::is_shown(scene, layout)
-}
-
-/// True if the certificates stand in a column after the logs instead, where only a node's latest one has room.
-fn is_column(scene: &Scene, layout: &Layout) -> bool {
-    let (left, right) = layout.rows.log;
-    !is_below(scene, layout) && right - left - column_width(scene) - GAP >= LOG_LEAST
+    let mut counts = scene.extras.counts.iter().filter(|it| is_free && it.owner.is_some());
+    let selected = counts.find(is_selected);
+    let headline = scene.count.as_ref();
+    selected.filter(|it| !headline.is_some_and(|own| own.is_same_as(it))).or(headline)
 }
 
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
-    let (is_below, is_column) = (is_below(scene, layout), is_column(scene, layout));
-    if !has_logs(layout.beside) || !(is_below || is_column) {
+    if !has_logs(layout.beside) {
         return (RING.beside)(scene, layout, seen);
     }
-    let (mut logs, rows) = (layout.clone(), layout.rows);
-    logs.rows.log.1 -= if is_column { column_width(scene) + GAP } else { 0 };
+
+    // The certificates say who is counted, so the logs are drawn without the usual ticks.
+    let counted = tally_of(scene, seen);
+    let columns = columns::place(&columns::subjects(scene, counted), counted, layout.rows);
+    let mut logs = Layout { beside: Beside::Logs, ..layout.clone() };
+    if let Some(first) = columns.first() {
+        logs.rows.log.1 = first.left - columns::GAP;
+    }
+
     let mut all = (RING.beside)(scene, &logs, seen);
-    for (place, node) in scene.nodes.iter().enumerate().filter(|(_, node)| !of(node).is_empty()) {
-        let (at, parts) = match (is_below, of(node).last()) {
-            (false, Some(last)) => {
-                let has_title = rows.pitch >= PITCH_TITLED;
-                let middle = rows.middle(place) + if has_title { 70 } else { 0 };
-                let name = has_title.then(|| {
-                    let at = Point::new(column_width(scene) - 20, -120);
-                    Shape::text("title", "axis", at, Anchor::End, &*last.title)
-                });
-                let at = Point::new(logs.rows.log.1 + GAP, middle);
-                (at, vec![certificate(scene, last, name, Point::default())])
-            }
-            _ => {
-                let at = Point::new(rows.log.0, rows.middle(place) + rows.cell() / 2 + 190);
-                (at, titled(scene, of(node), rows.log.1 - rows.log.0))
-            }
-        };
-        let shape = Shape::new(format!("certificates{place}"), "", at, Form::Group { parts });
-        all.push(shape.labelled("img", words(scene, node)));
+    all.extend(columns.iter().map(|column| heading(column, counted, layout)));
+    all.extend((0..scene.nodes.len()).map(|place| row(scene, layout, place, &columns)));
+
+    if let Some(counted) = counted.filter(|_| layout.beside == Beside::All) {
+        all.extend(counted.client.map(|_| replies(scene, counted, layout, seen)));
+        if !layout.partition.replaces_count() {
+            all.extend(count::shapes(scene, counted, layout));
+        }
     }
     all
 }
 
-/// A node's certificates side by side, each after its title. The earlier ones are left out if the line is too short.
-fn titled(scene: &Scene, mut certificates: &[Signatures], room: i32) -> Vec<Shape> {
-    let indent = |it: &Signatures| LETTER * letters(&title(it)) + GAP / 2;
-    let width = |it: &Signatures| indent(it) + column_width(scene) + 2 * GAP;
-    while certificates.len() > 1 && certificates.iter().map(width).sum::<i32>() - 2 * GAP > room {
-        certificates = &certificates[1..];
+/// Draws a column's heading, which is bold while the tally counts that certificate.
+fn heading(column: &Column, counted: Option<&Count>, layout: &Layout) -> Shape {
+    let is_counted = counted.is_some_and(|it| column.subject.is_counted_by(it));
+    let class = if is_counted { "axis subject" } else { "axis" };
+    let at = Point::new(column.left, layout.rows.indexes());
+    Shape::text(
+        format!("heading-{}", column.subject.title),
+        class,
+        at,
+        Anchor::Start,
+        column.heading(),
+    )
+}
+
+/// Draws a node's certificates. The one that a key moment is about is highlighted.
+fn row(scene: &Scene, layout: &Layout, place: usize, columns: &[Column]) -> Shape {
+    let node = &scene.nodes[place];
+    let decisive = scene.count.as_ref().filter(|it| {
+        scene.moment.is_some() && it.owner == Some(NodeId(place as u8)) && it.client.is_none()
+    });
+
+    let mut parts = Vec::new();
+    for column in columns {
+        let certificate = column.subject.at(node);
+        let is_news = certificate.is_some_and(|it| it.is_complete || !it.dissenters.is_empty());
+        if is_news && decisive.is_some_and(|it| column.subject.is_counted_by(it)) {
+            let half = (column.radius + 100).min(layout.rows.pitch / 2 - 10);
+            let margin = (half - column.radius).clamp(30, 70);
+            let left = column.left - margin;
+            let area = Bounds { left, top: -half, right: column.right() + margin, bottom: half };
+            parts.push(tally::highlight("decisive".to_string(), area));
+        }
+        parts.push(signatures::shape(scene, place, column, certificate));
     }
-    let mut left = 0;
-    let draw = |it: &Signatures| {
-        let name =
-            Shape::text("title", "axis", Point::new(-indent(it), 44), Anchor::Start, title(it));
-        let at = Point::new(left + indent(it), 0);
-        left += width(it);
-        certificate(scene, it, Some(name), at)
+
+    let class = if node.up { "certificates" } else { "certificates gone" };
+    let at = Point::new(0, layout.rows.middle(place));
+    let shape = Shape::new(format!("certificates{place}"), class, at, Form::Group { parts });
+    let subjects = Vec::from_iter(columns.iter().map(|it| it.subject));
+    match words(scene, node, &subjects) {
+        words if words.is_empty() => shape,
+        words => shape.labelled("img", words),
+    }
+}
+
+/// Draws a column with a sign for each node whose reply the client has counted.
+fn replies(scene: &Scene, counted: &Count, layout: &Layout, seen: Seen) -> Shape {
+    let rows = layout.rows;
+    let reach = (rows.sign() + 50).min(rows.pitch / 2 - 10);
+    let highlight = |node: NodeId| {
+        let center = Point::new(rows.mark, rows.middle(node.index()));
+        tally::highlight(
+            format!("decisive{}", node.0),
+            Bounds::around(center, 2 * reach, 2 * reach),
+        )
     };
-    certificates.iter().map(draw).collect()
-}
 
-fn title(Signatures { title, sequence, .. }: &Signatures) -> String {
-    sequence.map_or_else(|| title.clone(), |sequence| format!("{title} #{sequence}"))
-}
+    let decisive = counted.known.iter().filter(|node| tally::is_decisive(scene, counted, *node));
+    let mut parts: Vec<Shape> = decisive.map(highlight).collect();
+    parts.extend(count::signs(scene, counted, seen.before, rows, rows.mark));
 
-/// Draws a certificate in the color of its view.
-fn certificate(scene: &Scene, it: &Signatures, name: Option<Shape>, at: Point) -> Shape {
-    let parts = name.into_iter().chain(sign::signatures(scene, it.signers, it.needed)).collect();
-    Shape::new(it.title.clone(), scene.hue(it.epoch), at, Form::Group { parts })
+    let at = Point::new(rows.mark + rows.table.sign + 30, rows.indexes());
+    parts.push(Shape::text("heading", "axis subject", at, Anchor::End, "Reply"));
+    Shape::new("replies", "", Point::default(), Form::Group { parts })
 }
 
 /// Describes a node's certificates as text.
-fn words(scene: &Scene, node: &NodeScene) -> String {
-    let one = |it @ Signatures { signers, needed, .. }: &Signatures| {
+fn words(scene: &Scene, node: &NodeScene, subjects: &[Subject]) -> String {
+    let one = |&Signatures { title, signers, needed, .. }: &Signatures| {
         let names =
             Vec::from_iter(signers.iter().map(|it| &*scene.nodes[it.index()].name)).join(", ");
         tr!(
             "{name} holds {title} signatures from {names}, and needs {needed}.",
             name = node.name,
-            title = title(it),
+            title,
             names,
             needed
         )
     };
-    Vec::from_iter(of(node).iter().map(one)).join(" ")
+    let certificates = subjects.iter().filter_map(|it| it.at(node));
+    Vec::from_iter(certificates.filter(|it| !it.signers.is_empty()).map(one)).join(" ")
 }
 
 fn describe(scene: &Scene) -> String {
+    let subjects = columns::subjects(scene, scene.count.as_ref());
     let certificates =
-        scene.nodes.iter().map(|node| words(scene, node)).filter(|it| !it.is_empty());
+        scene.nodes.iter().map(|node| words(scene, node, &subjects)).filter(|it| !it.is_empty());
     Vec::from_iter([(RING.describe)(scene)].into_iter().chain(certificates)).join(" ")
 }

@@ -1,0 +1,65 @@
+//! The certificates in the rows, and the tally beside them.
+
+use crate::render::layout::Beside;
+use crate::render::stage::{self, Seen, StageParams};
+use crate::render::target::Target;
+use crate::render::{Form, Frame, Shape};
+use crate::session::open::open_scenario;
+
+const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
+const PHONE: Frame = Frame { width: 390, height: 596 };
+
+/// Every backup has sent its Prepare, and D has changed the one to B.
+const LYING: &str = "cluster pbft 4; network manual; byzantine D; request x=1; deliver c1->A; \
+    deliver A->* all; change D->B Prepare request=x=9";
+
+fn picture(scenario: &str, frame: Frame, selected: Option<usize>) -> Vec<Shape> {
+    let scene = open_scenario(&scenario.replace("; ", "\n")).unwrap().session.scene();
+    let look = StageParams { frame, clock: scene.now, selected, beside: Beside::All };
+    let seen = Seen { selected: selected.map(Target::Node), before: None };
+    stage::of(&scene).picture(&scene, seen, look)
+}
+
+/// The texts in a shape, with a mark for each empty place, each struck signature and each highlight.
+fn read(shape: &Shape) -> Vec<&str> {
+    match &shape.form {
+        _ if shape.has_class("empty") => vec!["_"],
+        _ if shape.has_class("strike") => vec!["/"],
+        _ if shape.has_class("decisive") => vec!["*"],
+        Form::Text { text, .. } if text != "+" => vec![text],
+        Form::Group { parts } => parts.iter().flat_map(read).collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn words(shapes: &[Shape], key: &str) -> String {
+    read(shapes.iter().find(|it| it.key == key).unwrap()).join(" ")
+}
+
+#[test]
+fn each_row_fills_its_certificates_and_the_deciding_one_is_highlighted() {
+    let prepared = format!("{LYING}; deliver B->C Prepare");
+
+    let laptop = picture(&prepared, LAPTOP, None);
+    assert_eq!(words(&laptop, "heading-Prepare"), "PrePrepare + 2 Prepares");
+    assert_eq!(words(&laptop, "certificates0"), "A _ _ needs 2 more _ _ _");
+    assert_eq!(words(&laptop, "certificates2"), "* A C B prepared C _ _");
+
+    assert_eq!(words(&picture(&prepared, PHONE, None), "certificates2"), "* A C B C _ _");
+}
+
+#[test]
+fn a_vote_for_another_request_is_struck_out() {
+    let shapes = picture(&format!("{LYING}; deliver D->B Prepare"), LAPTOP, None);
+    assert_eq!(words(&shapes, "certificates1"), "* A B D / needs 1 more _ _ _");
+}
+
+#[test]
+fn the_tally_follows_the_selected_replica_or_else_the_honest_one_that_is_furthest() {
+    let scenario = format!("{LYING}; deliver B->D Prepare");
+    let tally = |selected| words(&picture(&scenario, LAPTOP, selected), "tally");
+
+    assert!(tally(None).starts_with("B has counted 2 of 4"), "{}", tally(None));
+    assert!(tally(Some(0)).starts_with("A has counted 1 of 4"), "{}", tally(Some(0)));
+    assert!(tally(Some(3)).starts_with("D has counted 3 of 4"), "{}", tally(Some(3)));
+}
