@@ -10,11 +10,12 @@ use super::key::{Key, SWATCH, Sample};
 use super::layout::{Beside, Bounds, Layout, count};
 use super::node::latest_view;
 use super::ring::RING;
-use super::sign::{self, PADLOCK, Sign};
+use super::sign::{PADLOCK, Sign};
 use super::stage::{Seen, Stage};
 use super::table::has_logs;
-use super::{Form, Frame, Point, Shape, client, count as tally, partition, px, rows};
+use super::{Frame, Point, Shape, client, count, partition, px, rows, tally};
 use crate::language::tr;
+use crate::protocol::cluster::NodeId;
 use crate::protocol::transaction::{ParticipantView, Status};
 use crate::session::scene::{NodeScene, Scene};
 
@@ -88,51 +89,49 @@ fn face_each_other(scene: &Scene, layout: &mut Layout) {
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let mut all = waits::arrows(scene, layout);
     if has_logs(layout.beside) {
-        let has_arrows = !all.is_empty();
         all.extend(rows::lines(scene, layout));
-        all.extend(tally::of_ring(scene, layout, seen.before));
+        all.extend(highlights(scene, layout));
+        all.extend(count::of_ring(scene, layout, seen.before));
         all.extend(table::shapes(scene, layout, seen));
-        all.extend(key(scene, layout, has_arrows));
+        all.extend(key(scene, layout));
     }
     all
 }
 
-fn key(scene: &Scene, layout: &Layout, has_arrows: bool) -> Option<Shape> {
-    let (footer, mut key) = (layout.rows.footer?, Key::default());
-    if has_arrows {
-        let arrow = waits::arrow("sample", Point::default(), Point::new(SWATCH.0 + 60, 0));
-        key.add(Sample::Own(vec![arrow], SWATCH.0 + 60), tr!("is waiting for"));
-    }
-    if scene.nodes.iter().any(is_locked) {
-        let padlock = Shape::path("padlock", Point::new(0, 60), PADLOCK);
-        key.add(Sample::Own(vec![padlock], 110), tr!("locked"));
-    }
-    let swatch = Shape::new(
-        "swatch",
-        "swatch t0",
-        Point::new(0, -SWATCH.1 / 2),
-        Form::rect(SWATCH.0, SWATCH.1, 30),
+/// Draws a band behind the sign of each reply that decided the key moment. A no decides alone.
+fn highlights(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    let is_shown = scene.moment.is_some() && layout.beside == Beside::All;
+    let Some(counted) = scene.count.as_ref().filter(|_| is_shown) else { return Vec::new() };
+    let is_reached = counted.known.len() >= counted.needed();
+    let decisive = if is_reached { counted.known } else { counted.rejected };
+
+    let rows = layout.rows;
+    let side = 2 * (rows.sign() + 50).min(rows.pitch / 2 - 10);
+    let band = |node: NodeId| {
+        let center = Point::new(rows.mark, rows.middle(node.index()));
+        tally::highlight(format!("decisive{}", node.0), Bounds::around(center, side, side))
+    };
+    decisive.iter().map(band).collect()
+}
+
+/// Draws the key, which stays the same during a run.
+fn key(scene: &Scene, layout: &Layout) -> Option<Shape> {
+    let footer = layout.rows.footer?;
+    let mut key = Key::default();
+    key.add(
+        Sample::Own(vec![Shape::path("padlock", Point::new(0, 60), PADLOCK)], 110),
+        tr!("locked"),
     );
-    if scene.has_leaders() {
-        key.add(Sample::Cell("ok"), tr!("committed by Raft"));
-    } else if scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty()) {
-        key.add(Sample::Own(vec![swatch], SWATCH.0), tr!("record on disk"));
-    }
-    if let Some(votes) = scene.count.as_ref().filter(|_| layout.beside == Beside::All) {
-        for (nodes, sign, words) in [
-            (votes.known, Sign::Yes, tr!("voted yes")),
-            (votes.rejected, Sign::No, tr!("voted no")),
-        ] {
-            if !nodes.is_empty() {
-                let owner = votes.owner.and_then(|it| latest_view(&scene.nodes[it.index()]));
-                let hue = scene.hue(owner.map(|it| it.epoch).unwrap_or_default());
-                key.add(
-                    Sample::Own(vec![sign::shape("sign", sign, &hue, Point::new(80, 0), 80)], 160),
-                    words,
-                );
-            }
-        }
-    }
+
+    let record = if scene.has_leaders() { tr!("committed by Raft") } else { tr!("record on disk") };
+    key.add(Sample::Cell("ok"), record);
+
+    let width = SWATCH.0 + 60;
+    let arrow = waits::arrow("sample", Point::default(), Point::new(width, 0));
+    key.add(Sample::Own(vec![arrow], width), tr!("is blocked by"));
+
+    key.add(Sample::Sign(Sign::Yes), tr!("yes"));
+    key.add(Sample::Sign(Sign::No), tr!("no"));
     key.shape(footer.left, footer.right, layout.frame)
 }
 
