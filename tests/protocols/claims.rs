@@ -5,19 +5,28 @@
 
 mod checker;
 mod oracle;
+mod pbft;
 mod raft;
 mod register;
 mod runs;
 mod simulator;
 mod texts;
+mod two_phase_commit;
 mod zab;
 mod zookeeper;
 
 use oracle::Oracle;
 
 /// An oracle is asked before those that follow it, so a service comes before its protocol.
-const ORACLES: &[&Oracle] =
-    &[&raft::ORACLE, &register::ORACLE, &zookeeper::ORACLE, &zab::ORACLE, &simulator::ORACLE];
+const ORACLES: &[&Oracle] = &[
+    &pbft::ORACLE,
+    &two_phase_commit::ORACLE,
+    &raft::ORACLE,
+    &register::ORACLE,
+    &zookeeper::ORACLE,
+    &zab::ORACLE,
+    &simulator::ORACLE,
+];
 
 macro_rules! protocols {
     ($($module:ident: $name:literal,)*) => {
