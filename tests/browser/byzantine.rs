@@ -21,10 +21,9 @@ fn a_reader_makes_the_primary_lie_but_cannot_forge_a_request() {
         page.until("the lie", "document.querySelector('[data-key=message-4].lie')").await?;
 
         page.change("do settle").await?;
-        page.sees(".headline", "x←1 is executed on three of four nodes.").await?;
-        let signatures =
-            ".stage g[aria-label*='B holds Commit signatures from A, B, C'] .signature";
-        assert_eq!(page.count(&format!("{signatures}:not(.unsigned)")).await?, 6);
+        page.sees(".headline", "c1 trusts the result: two replies match.").await?;
+        let signatures = ".stage g[aria-label*='B holds Commit signatures from A, B, C'] .signed";
+        assert_eq!(page.count(&format!("{signatures}:not(.empty)")).await?, 6);
         page.assert_no_console_errors().await
     });
 }

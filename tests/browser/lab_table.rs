@@ -194,14 +194,14 @@ pub const LABS: [Lab; 7] = [
     Lab {
         name: "pbft",
         begin: &["do request x=1 to A"],
-        goal: "/is executed on/.test(document.querySelector('.headline').textContent)",
+        goal: "/trusts the result/.test(document.querySelector('.headline').textContent)",
         counts: false,
         ready: &[],
         asks: ["request x=1 to A", "request x=2 as c2 to A"],
         role: "backup",
         link: ("link-2-3", ["C", "D"]),
         faults: &[],
-        notable: &["c1 sends", "commits", "executes"],
+        notable: &["c1 sends", "gives", "prepared", "commits", "executes", "trusts"],
         mutant: "accept_any_pre_prepare",
         preset: Some(Preset {
             name: "equivocation",

@@ -1,7 +1,8 @@
-//! PBFT: the strength of the random liars, the signatures that a liar cannot forge, and what a request costs.
+//! PBFT: the strength of the random liars, the signatures that a liar cannot forge, what a request costs, and its key moments.
 
 use quorarium::catalog::find_protocol;
 use quorarium::protocol::erased::AnyProtocol;
+use quorarium::protocol::fact::fill;
 use quorarium::session::Session;
 use quorarium::session::runner::end_of_scenario;
 use quorarium::sim::action::Action;
@@ -135,4 +136,83 @@ fn a_client_shows_how_many_replies_match() {
 fn a_side_of_four_among_seven_has_no_quorum() {
     let scene = run("cluster pbft 7\npartition A B C D | E F G").unwrap().scene();
     assert_eq!(Vec::from_iter(scene.sides().iter().map(|it| it.has_quorum)), [Some(false); 2]);
+}
+
+/// The headline of each key moment at which playback holds, with its tally.
+pub fn key_moments(session: &Session) -> Vec<String> {
+    let mut all = Vec::new();
+    session.history().visit(0, session.position(), &mut |world, _| {
+        let Some(moment) = world.new_key_moment() else { return };
+        let tally = moment.count.iter().map(|it| format!(" {} of {}", it.known.len(), it.of));
+        all.push(fill(moment.headline.says, &moment.facts) + &tally.collect::<String>());
+    });
+    all
+}
+
+#[test]
+fn a_request_holds_once_in_each_phase_and_rests_on_its_result() {
+    let session = run("cluster pbft 4\nset latency 1ms\nrequest x=1\nrun 1s").unwrap();
+    let moments = key_moments(&session);
+    let expected = [
+        " gives x←1 number 1. 1 of 4",
+        " has prepared x←1: three of four agree. 3 of 4",
+        " commits x←1. 3 of 4",
+        " trusts the result: two replies match. 2 of 4",
+    ];
+
+    assert_eq!(moments.len(), expected.len(), "{moments:?}");
+    assert!(moments.iter().zip(expected).all(|(it, end)| it.ends_with(end)), "{moments:?}");
+    assert_eq!(session.headline().1, "c1 trusts the result: two replies match.");
+}
+
+#[test]
+fn a_headline_claims_a_quorum_exactly_when_the_tally_has_one() {
+    let starts = ["4", "7", "4\nset disk 2ms", "4\nrule off pbft.commit-quorum"];
+    for start in starts {
+        let mut session = run(&format!("cluster pbft {start}\nrequest x=1\nrun 100ms")).unwrap();
+        for step in 0..=session.last_step() {
+            session.seek(step);
+            let scene = session.scene();
+            let Some(count) = scene.count.filter(|it| !it.has_no_threshold) else { continue };
+
+            let quorums = ["has prepared", "is prepared.", "commits", "is committed", "trusts"];
+            let is_claimed = quorums.iter().any(|it| scene.headline.contains(it));
+            let is_reached = count.known.len() >= count.needed();
+            assert_eq!(is_claimed, is_reached, "{start}, step {step}: {}", scene.headline);
+        }
+    }
+}
+
+#[test]
+fn a_lie_that_fails_says_why() {
+    let lies = [
+        ("request=x=9", "B does not count D's x←9.", "only a Prepare that matches counts"),
+        ("sequence=2", "B does not act on D's lie.", "no PrePrepare for sequence number 2"),
+        ("view=2", "B does not act on D's lie.", "B has not entered view 2"),
+    ];
+    for (lie, headline, reason) in lies {
+        let text = format!(
+            "cluster pbft 4\nnetwork manual\nbyzantine D\nrequest x=1\ndeliver c1->A\n\
+             deliver A->* all\nchange D->B Prepare {lie}\ndeliver D->B Prepare"
+        );
+        let scene = run(&text).unwrap().scene();
+        assert_eq!(scene.headline, headline);
+        assert!(scene.moment.unwrap().caption.contains(reason), "{lie}");
+    }
+}
+
+#[test]
+fn a_new_view_is_no_election_and_executes_nothing_again() {
+    let text = "cluster pbft 4\nrequest x=1\nrun 100ms\ncrash A\nrequest y=2 to B\nrun 2s";
+    let session = run(text).unwrap();
+    assert!(key_moments(&session).contains(&"View 2 begins: it is B's turn. 3 of 4".to_string()));
+
+    let lines = session.tell(0, session.position());
+    let told: String = lines.iter().map(|line| line.text() + "\n").collect();
+    assert_eq!(told.matches("has already executed x←1, and will not do so again").count(), 3);
+    assert!(!told.contains("elect") && !told.contains("leader"), "{told}");
+
+    let at_replicas = lines.iter().filter(|line| !line.event.citations.is_empty());
+    let mut unexplained = at_replicas.filter(|line| line.why.is_empty());
+    assert_eq!(unexplained.next().map(|line| &line.says), None);
 }

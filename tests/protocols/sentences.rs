@@ -63,7 +63,7 @@ fn sentences_fit_a_cluster_of_one() {
         ("raft", write, "there is nothing to do"),
         ("register", write, "timestamp"),
         ("quorum-register", write, "A picks timestamp 1.A for c1's write of x←1."),
-        ("two-phase-commit", "given P1 vote=no; propose C1 commit", "The decision is final."),
+        ("two-phase-commit", "given P1 vote=no; propose C1 commit", "Its abort record is durable."),
     ];
     let wrong = [" to no ", "pings no", "other replicas", "1 nodes", "1 servers", "1 acceptors"];
 

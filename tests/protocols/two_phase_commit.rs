@@ -1,6 +1,7 @@
 //! Two-phase commit releases its locks after failures, and describes only what is durable.
 
 use crate::full_run::repetitions;
+use crate::pbft::key_moments;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::time::Micros;
 use quorarium::protocol::value::Value;
@@ -72,11 +73,65 @@ fn votes_and_decisions_are_described_when_their_fsync_finishes() {
 fn a_decision_that_a_crash_undoes_is_never_announced() {
     let logging = format!("{SINGLE}; propose C1 commit; run until C1.yesVotes = [P1 P2 P3]");
     let before = run(&format!("{logging}; expect C1.phase = logging and C1.decision = none"));
-    assert_eq!(before.headline().1, "C1 is logging the commit record.");
+    assert_eq!(before.headline().1, "All voted yes, so C1 logs a commit.");
 
     let after = run(&format!("{logging}; crash C1; restart C1; settle"));
     assert_eq!(steps_saying(&after, "sends Commit"), []);
-    assert_eq!(steps_saying(&after, "The decision is final"), [EventKind::Sync]);
+    assert_eq!(steps_saying(&after, "record is durable"), [EventKind::Sync]);
+    assert_eq!(steps_saying(&after, "commit point"), []);
+}
+
+/// The headline of each key moment of a run, with its tally.
+fn moments(text: &str) -> Vec<String> {
+    key_moments(&run(text))
+}
+
+#[test]
+fn the_commit_point_is_the_step_in_which_the_record_becomes_durable() {
+    let logs = "All voted yes, so C1 logs a commit. 3 of 3";
+    let single = format!("{SINGLE}; propose C1 commit; settle");
+    assert_eq!(moments(&single), [logs, "C1's commit record is on disk. 3 of 3"]);
+    assert_eq!(steps_saying(&run(&single), "commit point"), [EventKind::Sync]);
+
+    let over_raft = moments(&format!("{OVER_RAFT}; propose C1 commit; settle"));
+    assert_eq!(over_raft, ["C1 wins term 1. 2 of 3", logs, "The decision is replicated. 2 of 3"]);
+
+    let at_once = "cluster two-phase-commit 3; propose C1 commit; settle";
+    assert_eq!(moments(at_once), ["All voted yes, so C1 commits. 3 of 3"]);
+    assert_eq!(run(at_once).headline().1, "Every participant has committed.");
+}
+
+#[test]
+fn every_abort_names_its_cause() {
+    let causes = [
+        ("given P1 vote=no; propose C1 commit", "One no, so C1 aborts."),
+        ("crash P1; propose C1 commit", "A vote is missing, so C1 aborts."),
+        ("propose C1 commit; propose C1 abort", "The client cancels, so C1 aborts."),
+        ("propose C1 commit; crash C1; restart C1", "C1 finds no decision, so it aborts."),
+    ];
+    for (actions, headline) in causes {
+        let found = moments(&format!("cluster two-phase-commit 3; {actions}; run 300ms"));
+        assert!(found.len() == 1 && found[0].starts_with(headline), "{found:?}");
+    }
+
+    let failover = run(&format!(
+        "{OVER_RAFT}; propose C1 commit; run until count(status = prepared) = 3; crash C1
+        run until cited two-phase-commit.recover-undecided within 2s"
+    ));
+    assert!(failover.scene().moment.unwrap().caption.contains("records, not votes"));
+}
+
+#[test]
+fn only_the_first_blocked_participant_holds_playback() {
+    let blocked = moments("cluster two-phase-commit 3; propose C1 commit; crash C1; run 3s");
+    assert!(blocked.len() == 1 && blocked[0].ends_with("is blocked until it learns the decision."));
+}
+
+#[test]
+fn a_wiped_coordinator_ignores_a_vote_because_it_knows_of_no_transaction() {
+    let session = run("cluster two-phase-commit 2; propose C1 commit
+        run until count(status = prepared) = 2; wipe C1; run 10ms");
+    assert_eq!(steps_saying(&session, "It has no record of any transaction.").len(), 2);
 }
 
 #[test]

@@ -126,7 +126,7 @@ fn the_headline_ignores_a_second_sequence_number_of_an_executed_request() {
         "cluster pbft 4\n{MANUAL}\nbyzantine A\nrequest x=1\ndeliver c1->A\n\
          change A->D PrePrepare sequence=2\nsettle\nexpect D.prePrepared[2] = x=1"
     ));
-    assert_eq!(session.headline().1, "x←1 is executed on three of four nodes.");
+    assert_eq!(session.headline().1, "c1 trusts the result: two replies match.");
 }
 
 #[test]
@@ -135,15 +135,15 @@ fn a_new_view_is_the_news_of_its_step_and_old_certificates_keep_their_view() {
         "cluster pbft 4\n{MANUAL}\nrequest x=1\nsettle\ncrash A\nrequest y=2 to B\nretry c1\nsettle\n\
          timeout C\ntimeout D\ndeliver C->B ViewChange\ndeliver D->B ViewChange"
     ));
-    assert_eq!(session.headline().1, "B has started view 2.");
+    assert_eq!(session.headline().1, "View 2 begins: it is B's turn.");
     let line = session.tell(session.position(), session.position()).remove(0);
     let says = line.brief().0;
-    assert_eq!(says, "B becomes the primary of view 2, and multicasts a NewView.");
+    assert_eq!(says, "B becomes the primary of view 2. It multicasts a NewView.");
     let scene = session.scene();
     let rows = |node: usize| {
         let rows = scene.nodes[node].view.as_ref().unwrap().certificates.as_ref().unwrap();
-        Vec::from_iter(rows.iter().map(|it| (&*it.title, it.sequence, it.epoch.number)))
+        Vec::from_iter(rows.iter().map(|it| (it.title, it.number, it.epoch.number)))
     };
-    assert_eq!(rows(1), [("Prepare", Some(2), 2)]);
-    assert_eq!(rows(2), [("Prepare", None, 1), ("ViewChange", None, 2)]);
+    assert!(rows(1).contains(&("Prepare", 2, 2)), "{:?}", rows(1));
+    assert_eq!(rows(2), [("Prepare", 1, 1), ("Commit", 1, 1), ("ViewChange", 2, 2)]);
 }
