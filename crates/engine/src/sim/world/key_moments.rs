@@ -139,6 +139,12 @@ impl World {
             return;
         };
 
+        // A consequence that was told as a key moment gives way to the next one.
+        let previous = self.latest_key_moment().zip(self.headline_consequence());
+        if previous.is_some_and(|(moment, consequence)| describes(moment, consequence)) {
+            self.observer.consequences.hides = None;
+        }
+
         let (says, claim) = self.state_headline();
         let latest = Rc::new(Recorded {
             moment,
