@@ -222,7 +222,7 @@ rules! {
     ACCEPT_NEW_LEADER = "accept-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "When a follower receives NEWLEADER for the epoch that it last promised, it adopts the leader's history and updates its currentEpoch. Once the history and currentEpoch are on disk, the follower replies with ACKLD (ACK-LD in the paper).",
         ["on NEWLEADER(e', h) with acceptedEpoch = e':", "  atomically: history := h; currentEpoch := e'", "  send ACKLD(e')"],
-        what "{me} adopts {leader|}'s history. {me} catches up with {ahead|}, but discards nothing of its own history.",
+        what "{me} adopts {leader|}'s history. {me} catches up with {ahead|}, but keeps all of its own history.",
         why "NEWLEADER is for epoch {epoch}, which {me} has promised. {me}'s new history is {history|empty}.";
     ABANDON_NEW_LEADER = "abandon-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "If a follower receives NEWLEADER for an epoch other than the one that it last promised, it rejects the leader's history and starts looking for a leader again.",

@@ -51,9 +51,9 @@ impl Vote {
     /// Says why one of two different votes beats the other.
     pub(super) fn reason_against(&self, other: &Vote) -> &'static str {
         match self.deciding_part(other) {
-            VotePart::Epoch => tr!("the higher epoch wins"),
-            VotePart::Zxid => tr!("the epochs tie, so the higher last zxid wins"),
-            VotePart::ServerId => tr!("the epochs and zxids tie, so the higher server ID wins"),
+            VotePart::Epoch => tr!("the higher epoch decides"),
+            VotePart::Zxid => tr!("the epochs tie, so the higher last zxid decides"),
+            VotePart::ServerId => tr!("the epochs and zxids tie, so the higher server ID decides"),
         }
     }
 }
