@@ -33,8 +33,9 @@ pub const ORACLE: Oracle = Oracle {
 /// those that a verb needs only ties the claim to an optional sentence.
 fn decide(question: &Question) -> Option<Verdict> {
     let is_true = match (question.verb, question.arguments.len()) {
+        ("committed", 2) if about_histories(question)? => return Some(is_committed(question, 1)),
         ("committed" | "permanent", 1) if !zxids(question, 0).is_empty() => {
-            return Some(is_committed(question));
+            return Some(is_committed(question, 0));
         }
         ("quorum", _) => question.nodes(0).len() >= quorum(question.world),
         ("higher", 2) => rank(question, 0)? > rank(question, 1)?,
@@ -69,13 +70,13 @@ fn about_election(question: &Question) -> Option<bool> {
             let rival = Vote { epoch: question.number(1)?, zxid, leader: question.node(0)? };
             let wins = match (better.epoch == rival.epoch, better.zxid == rival.zxid) {
                 (false, _) => {
-                    better.epoch > rival.epoch && question.word(3).ends_with("epoch wins")
+                    better.epoch > rival.epoch && question.word(3).ends_with("epoch decides")
                 }
                 (true, false) => {
-                    better.zxid > rival.zxid && question.word(3).ends_with("zxid wins")
+                    better.zxid > rival.zxid && question.word(3).ends_with("zxid decides")
                 }
                 (true, true) => {
-                    better.leader > rival.leader && question.word(3).ends_with("ID wins")
+                    better.leader > rival.leader && question.word(3).ends_with("ID decides")
                 }
             };
             wins && question.word(4).starts_with(world.cluster().name(better.leader))
@@ -174,6 +175,7 @@ fn about_messages(question: &Question) -> Option<bool> {
         ("sent", "peers") => {
             world.cluster().founders().iter().all(|to| has_sent(question, from, to, &kind))
         }
+        ("sent", _) if is_cut_off(question) => true,
         ("overtaken", _) => {
             let delivered = question.event.message.as_ref()?.number;
             let link = (Endpoint::Node(from), Endpoint::Node(question.node(1)?));
@@ -184,11 +186,20 @@ fn about_messages(question: &Question) -> Option<bool> {
     })
 }
 
+/// True if a message left in this step, but its connection was then closed in the same step.
+pub fn is_cut_off(question: &Question) -> bool {
+    let Question { world, before, event, .. } = *question;
+    let labels = world.labels().chain(event.stopped.iter().cloned());
+    let kinds = world.protocol().messages();
+    let known = labels.filter(|it| it.sent_in == event.step && kinds.contains(&it.kind));
+    world.sent() - before.sent() > known.count() as u64
+}
+
 /// Some server has delivered the transactions. With the guarantees, a quorum keeps them on disk,
 /// and every leader of a later epoch has them.
-fn is_committed(question: &Question) -> Verdict {
+fn is_committed(question: &Question, position: usize) -> Verdict {
     let world = question.world;
-    let named = zxids(question, 0);
+    let named = zxids(question, position);
     let servers = world.cluster().founders();
 
     // After a violation, the ghost has only one of the histories that were delivered.

@@ -4,13 +4,13 @@ use super::oracle::{Oracle, Question, Verdict};
 use super::runs::faults_of;
 use super::simulator::has_sent;
 use super::texts::Text;
-use super::zab::{cell, zxids};
+use super::zab::{cell, is_cut_off, zxids};
 use quorarium::protocol::assertion::claims;
 use quorarium::protocol::value::Value;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["zookeeper"],
-    wording: &[("is created", "logged"), ("is deleted", "logged"), ("watch fires", "notified")],
+    wording: &[("is created", "logged"), ("is deleted", "logged"), ("is notified", "notified")],
     decide,
 };
 
@@ -26,7 +26,9 @@ fn decide(question: &Question) -> Option<Verdict> {
             let zxid = *zxids(question, 0).first()?;
             cell(&world.decided(), zxid).is_some_and(|it| it.label.starts_with(&expected))
         }
-        "told" => has_sent(question, question.node(0)?, question.node(1)?, ""),
+        "told" => {
+            has_sent(question, question.node(0)?, question.node(1)?, "") || is_cut_off(question)
+        }
         "notified" => {
             matches!(world.variable(question.node(0)?, "events")?, Value::List(all) if !all.is_empty())
         }

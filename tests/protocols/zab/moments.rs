@@ -63,6 +63,7 @@ fn each_decision_holds_once_at_its_quorum() {
         "E commits 1.1. 3 of 5",
         "C votes for D, whose ID is higher. 2 of 5",
         "C counts a quorum of votes for D. 3 of 5",
+        "E steps down.",
         "D starts epoch 2. 3 of 5",
         "D leads: a quorum has its history. 3 of 5",
         "D commits 2.1. 3 of 5",
@@ -123,7 +124,7 @@ fn a_vote_says_why_it_wins_and_why_the_election_goes_on() {
 
     let step = session.last_step();
     let text = session.tell(step, step)[0].text();
-    assert!(text.contains("(epoch 1, zxid 1.1): the epochs tie, so the higher last zxid wins."));
+    assert!(text.contains("(epoch 1, zxid 1.1): the epochs tie, so the higher last zxid decides."));
     assert!(text.contains("B starts its finalize timer"), "{text}");
 }
 
