@@ -121,14 +121,8 @@ fn each_is_true_where_a_simpler_reading_would_be_wrong() {
         // The client has sent x←2 again, which is committed already.
         ("raft", "half-done-write", 61, "x←2 is committed.", "A appends x←2 at index 5."),
         ("raft", "half-done-write", 62, "x←2 is committed.", "E appends entry 5 from A."),
-        // A3 has accepted coffee under an older number.
-        (
-            "paxos",
-            "dueling-proposers",
-            45,
-            "\"coffee\" needs a new quorum.",
-            "P1 abandons proposal 3.P1.",
-        ),
+        // P2's proposal is in progress too, but this step is about P1.
+        ("paxos", "dueling-proposers", 45, "P1 is outbid by 4.P2.", "P1 abandons proposal 3.P1."),
         // Only A still thinks that it leads: a majority has promised a later ballot to B, which is down.
         (
             "multi-paxos",

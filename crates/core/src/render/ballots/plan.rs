@@ -87,7 +87,12 @@ impl<'s> Plan<'s> {
 
         let height = if is_aligned { rows.height() } else { network.height() - SHARED_DOCK };
         let pitch = height / count(acceptors.len().max(left.len()).max(1));
-        let largest = (network.width() / 15).clamp(16, 32);
+
+        // The labels of the left column matter more than the size of its nodes.
+        let gaps = count(left.len().max(1)) - 1;
+        let spare = network.height() - SHARED_DOCK - 66 - 44 * gaps;
+        let with_labels = if is_ring { i32::MAX } else { spare / (2 * gaps + 2) };
+        let largest = (network.width() / 15).max(16).min(with_labels).clamp(14, 32);
         Plan {
             radius: (pitch * if is_ring { 4 } else { 3 } / 10).clamp(14, largest),
             has_asides: is_aligned && network.width() >= WITH_ASIDE,

@@ -234,6 +234,17 @@ fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Area, pen: &mut Pe
         format!("reply{}{}", if is_full { " full" } else { "" }, if is_lit { " lit" } else { "" });
     let left = area.left + if is_full { 16 } else { 6 };
     match outcome {
+        // Without its word, a report in a narrow column would look like an acceptance.
+        Outcome::Reports(Some(report)) if !has_room && area.height() >= 30 => {
+            let x = area.across(50);
+            pen.centred(&class, x, y - 3, &fitted_words(tr!("reports"), area.width()));
+            pen.centred(
+                &format!("{class} strong"),
+                x,
+                y + 12,
+                &abbreviated(&report.label, area.width()),
+            );
+        }
         Outcome::Reports(Some(report)) => {
             let class = if is_lit { format!("{class} strong") } else { class };
             let start =

@@ -151,7 +151,7 @@ rules! {
         "If a proposer times out or receives a Nack, it retries with a higher proposal number. If the timing is unlucky, two proposers can keep preempting each other forever.",
         ["on retry timer:", "  start Phase 1 with a fresh number"],
         what "{me} times out waiting for replies to proposal {unfinished|}, and retries. {me} retries after abandoning proposal {abandoned|}.",
-        why "{me} had only {promises|} of the {needed} promises that it needed. {me} had only {accepts|} of the {needed} replies that it needed in Phase 2. An acceptor rejected proposal {rejected|}, and {me}'s backoff has ended.";
+        why "{me} had only {promises|} of the {needed} promises that it needed. {me} had only {accepts|} of the {needed} replies that it needed in Phase 2. An acceptor had promised a higher number than {rejected|}, and {me}'s backoff has ended.";
 
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
         "When a node starts, it recovers only the state that it wrote to stable storage.",
