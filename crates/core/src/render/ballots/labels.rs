@@ -58,7 +58,8 @@ fn titles(plan: &Plan, layout: &Layout, pen: &mut Pen) {
 /// Draws a node's role and knowledge to its left. A proposer's card takes that place while it has one.
 fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
     let node = &plan.scene.nodes[index];
-    if plan.scene.messages.iter().any(|it| it.from == MessageEnd::Node(index)) && node.up {
+    let mut messages = plan.scene.messages.iter();
+    if plan.has_own_docks() && messages.any(|it| it.from == MessageEnd::Node(index)) {
         return;
     }
 

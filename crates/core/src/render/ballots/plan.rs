@@ -3,10 +3,11 @@
 
 use super::acceptors;
 use crate::render::area::{Area, blank_layout, center};
+use crate::render::docks::{Dock, Docks, Side};
 use crate::render::layout::{Beside, Layout, count};
 use crate::render::node::is_long;
 use crate::render::pen::at;
-use crate::render::{Frame, Point, tally};
+use crate::render::{Frame, Point, px, tally};
 use crate::session::scene::Scene;
 
 /// The space for the ballot numbers above the rows, and for the verdicts below them.
@@ -30,13 +31,14 @@ const WITH_TALLY_BESIDE: i32 = 860;
 const TALLY_HEIGHT: i32 = tally::LINE / 10 + 4;
 
 /// The width left of a proposer for its card, and the least width of a network that has room for it.
-const ASIDE: i32 = 170;
+const ASIDE: i32 = 172;
 const WITH_ASIDE: i32 = 560;
 
 /// The height of the strip for the shared card under the network.
 const SHARED_DOCK: i32 = 46;
 
-/// The greatest width of the label below a node, and the height that it takes there.
+/// The least and the greatest width of the label below a node, and the height that it takes there.
+const LABEL_MIN: i32 = 104;
 const LABEL: i32 = 190;
 const BELOW: i32 = 36;
 
@@ -111,7 +113,7 @@ impl<'s> Plan<'s> {
     }
 
     /// True if each proposer has a dock of its own. A partition reorders the nodes, so they then share one.
-    fn has_own_docks(&self) -> bool {
+    pub fn has_own_docks(&self) -> bool {
         self.has_asides && self.scene.sides().is_empty() && !self.scene.extras.has_outlines
     }
 
@@ -149,7 +151,27 @@ impl<'s> Plan<'s> {
         layout.lettered.extend([table, self.tally, key].map(Area::bounds));
         layout.lettered.extend(self.scene.extras.has_outlines.then(|| legend.bounds()));
         layout.lettered.extend((!self.is_ring).then(|| titles.bounds()));
+        layout.docks = self.docks(&layout);
         layout
+    }
+
+    /// An acceptor's row says what its card would, so it needs no dock of its own.
+    fn docks(&self, layout: &Layout) -> Docks {
+        if self.has_own_docks() {
+            let between = (0, px(self.network.right).0);
+            let dock = |node: usize| {
+                Dock::beside(layout.places[node], layout.outer(), Side::Left, between)
+            };
+            let docks =
+                (0..layout.places.len()).map(|node| self.left.contains(&node).then(|| dock(node)));
+            return Docks::AtNodes(docks.collect());
+        }
+
+        // Acceptors that stand beside their rows reach down to the end of the network.
+        let first = self.acceptors.iter().map(|node| center(layout, *node).0).min().unwrap_or(0);
+        let right = if self.is_aligned { first - self.radius } else { self.network.right };
+        let bottom = self.floor() + SHARED_DOCK;
+        Docks::Shared(Dock::under(Area { right, bottom, ..self.network }.bounds()))
     }
 
     fn place_in_columns(&self, layout: &mut Layout) {
@@ -212,8 +234,8 @@ impl<'s> Plan<'s> {
         }
 
         let (x, y) = center(layout, node);
-        let width =
-            if self.is_ring { LABEL * 6 / 10 } else { LABEL.min(self.network.width() * 6 / 10) };
+        let share = if self.is_ring { 30 } else { 60 };
+        let width = (self.network.width() * share / 100).clamp(LABEL_MIN, LABEL);
         let left = (x - width / 2).min(self.network.right - width).max(self.whole.left);
         let top = y + self.radius + 14;
         let area = Area { left, top, right: left + width, bottom: top + 20 };

@@ -160,8 +160,9 @@ rules! {
     HEARTBEAT = "heartbeat", "DSLabs, lab 3", Switch::Fixed,
         "The leader sends periodic heartbeats, so that no other node times out and starts a new ballot.",
         ["leader, on heartbeat timer:", "  send Heartbeat(ballot) to all others"],
-        what "{me} starts a round of heartbeats to {others|}.",
-        why "{me} is the leader for ballot {ballot}.";
+        what "{me} sends heartbeats to {others|}.",
+        why "{me} is the leader for ballot {ballot}.",
+        claims [is sent(me, others, Heartbeat)];
     HEED_LEADER = "heed-leader", "DSLabs, lab 3", Switch::Fixed,
         "When a node receives a Heartbeat from the current leader, it resets its election timer and replies with the number of the last slot it has executed.",
         ["on Heartbeat(b):", "  reset election timer", "  send HeartbeatReply(b, executed)"],
@@ -181,8 +182,9 @@ rules! {
     SEND_AGAIN = "send-again", "PMS §3; DSLabs, lab 3", Switch::Liveness { flags: &["no_retransmit"] },
         "The leader resends a value if, after a full heartbeat interval, a follower has still not accepted it, or if the value is chosen and the follower has still not executed it.",
         ["leader, on HeartbeatReply(ballot, e):", "  for each slot older than one heartbeat interval:", "    not decided, not accepted by sender: send Accept", "    decided, and above e: send Accept and Commit"],
-        what "{me} starts to retransmit {slots} to {follower}.",
-        why "As far as {me} knows, {follower} still needs to accept or execute {slots}.";
+        what "{me} retransmits {slots} to {follower}.",
+        why "As far as {me} knows, {follower} still needs to accept or execute {slots}.",
+        claims [is sent(me, follower, Accept)];
 
     REDIRECT = "redirect", "Raft §8", Switch::Fixed,
         "If a node is not the leader, it rejects a client's request and redirects the client to the last leader that it heard from.",

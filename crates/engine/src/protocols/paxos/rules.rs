@@ -109,7 +109,8 @@ rules! {
     NACK = "nack", "PMS §2.2, end", Switch::Fixed,
         "If an acceptor has promised a higher number than the one in a request, it rejects the request with a Nack. The Nack is only an optimization, so Paxos is safe without it.",
         ["on rejecting n:", "  reply Nack(n, promised)"], line 1,
-        what "{me} replies to {proposer} with a Nack.";
+        what "{me} replies to {proposer} with a Nack.",
+        claims [is sent(me, proposer, Nack)];
     ABANDON = "abandon", "PMS §2.2, end", Switch::Fixed,
         "A proposer abandons its proposal when it learns that an acceptor has promised a higher number. Abandoning a proposal is safe at any time.",
         ["on Nack(n, m):", "  abandon n", "  remember m's round"], line 1,

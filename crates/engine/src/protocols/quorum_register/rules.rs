@@ -76,8 +76,9 @@ rules! {
     RESEND = "resend", "Our own rule", Switch::Fixed,
         "A replica resends a Query or a Store to the replicas that have not replied, because a message may have been lost.",
         ["on resend timeout:", "  resend to every replica that has not replied"], line 1,
-        what "{me} times out, and retries its {kind} at {missing}.",
-        why "{client}'s operation is still waiting for a quorum.";
+        what "{me} resends its {kind} to {missing}.",
+        why "{client}'s operation is still waiting for a quorum.",
+        claims [is sent(me, missing, kind)];
     ONE_TIMESTAMP = "one-timestamp", "Our own rule", Switch::Fixed,
         "A replica ignores a copy of a write request, and any request that a later write of the same client has overtaken. A write with two timestamps could take effect twice.",
         ["on request key=value:", "  if sequence <= started[client]:", "    ignore it"], line 2,
