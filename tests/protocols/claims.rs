@@ -4,8 +4,11 @@
 //! `CLAIM_RUNS=300 cargo test --test protocols claims::raft` plays more random runs of one protocol.
 
 mod checker;
+mod multi_paxos;
 mod oracle;
+mod paxos;
 mod pbft;
+mod quorum_register;
 mod raft;
 mod register;
 mod runs;
@@ -23,6 +26,9 @@ const ORACLES: &[&Oracle] = &[
     &two_phase_commit::ORACLE,
     &raft::ORACLE,
     &register::ORACLE,
+    &paxos::ORACLE,
+    &multi_paxos::ORACLE,
+    &quorum_register::ORACLE,
     &zookeeper::ORACLE,
     &zab::ORACLE,
     &simulator::ORACLE,
