@@ -115,7 +115,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             Some(4),
         ),
         ("multi-paxos", ("4", "2"), "crash D; crash E".to_string(), no_quorum, None),
-        ("multi-paxos", ("2", "4"), led("crash D; crash E"), no_quorum, Some(2)),
+        ("multi-paxos", ("2", "4"), led("crash D; crash E"), no_quorum, None),
         (
             "multi-paxos",
             ("4", "2"),
@@ -142,7 +142,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             ("2", "4"),
             led("partition A B C | D E"),
             "Leader A cannot reach a quorum.",
-            Some(2),
+            None,
         ),
         ("multi-paxos", ("5", "1"), led("isolate A; request x=1"), "x←1 is chosen.", Some(1)),
         (
@@ -150,7 +150,7 @@ fn headlines_and_counts_use_the_configured_sizes() {
             ("3", "2"),
             led("partition A B | C D E; timeout E; settle"),
             "A and E can both choose values.",
-            Some(3),
+            None,
         ),
         ("paxos", ("4", "2"), promised.to_string(), "P1 asks for promises for 1.P1.", Some(4)),
         (

@@ -91,3 +91,26 @@ fn a_read_of_one_replica_says_why_it_waits_for_all() {
     assert!(text.contains("In ABD, a read also waits for a write quorum of 3"), "{text}");
     assert!(!text.contains("c2 receives"), "{text}");
 }
+
+#[test]
+fn a_proposer_says_that_it_timed_out_and_what_it_lacked() {
+    let scenario = "cluster paxos 3\ncrash A2 A3\npropose P1 tea\nrun until cited paxos.retry";
+    let session = open_scenario(scenario).unwrap().session;
+    let line = &session.tell(session.last_step(), session.last_step())[0];
+
+    let (says, why, _) = line.brief();
+    assert_eq!(says, "P1 times out waiting for replies to proposal 1.P1, and retries.");
+    assert_eq!(why, "P1 had only 1 of the 2 promises that it needed.");
+}
+
+#[test]
+fn an_acceptor_names_the_proposal_that_it_replaces() {
+    let text = explained("cluster paxos 3; given A1 accepted=1.P1:tea; propose P2 coffee; settle");
+    assert!(text.contains("This replaces 1.P1 (\"tea\"), which A1 had accepted before."), "{text}");
+}
+
+#[test]
+fn a_read_of_an_unwritten_key_says_that_it_is_empty() {
+    let text = explained("cluster quorum-register 3; request get x to A; settle");
+    assert!(text.contains("A ends c1's read, which has found x empty."), "{text}");
+}

@@ -74,7 +74,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         let label = format!("{names}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
         let tag = if sharing.is_empty() { tag } else { named };
-        // The messages need the links and the docks of a ring, so a tag covers one only if there is no other place.
+        // The messages need the docks and the links of a ring, so a tag covers one only if there is no other place.
         let mut spot = |spares_links| {
             room.spares_links = spares_links;
             let corners = around(scene, owner, tag.width(), layout.frame);
@@ -85,7 +85,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
                 }
             }
         };
-        all.extend(layout.is_ring().then(|| spot(true)).flatten().or_else(|| spot(false)));
+        all.extend(spot(true).or_else(|| spot(false)));
     }
     all.extend(card(scene, layout, &mut room));
     all
@@ -148,10 +148,11 @@ impl Room<'_> {
     }
 
     fn is_free(&self, spot: Bounds) -> bool {
+        let is_on_ring = || self.layout.is_ring() && self.layout.is_on_a_link(spot);
         let is_in_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
         spot.is_in(self.layout.frame)
             && self.taken.iter().all(|it| !it.meets(&spot))
-            && !(self.spares_links && (self.layout.is_on_a_link(spot) || is_in_dock()))
+            && !(self.spares_links && (is_on_ring() || is_in_dock()))
     }
 
     /// Takes the first free rectangle with one of these upper left corners.

@@ -1,6 +1,6 @@
 //! The key of the ballot stage, which is the same at every step.
 
-use super::plan::Plan;
+use super::plan::{Footer, Plan};
 use crate::language::tr;
 use crate::render::key::{Key, Sample};
 use crate::render::sign::Sign;
@@ -10,8 +10,7 @@ use crate::render::{Form, Length, Point, Shape, px};
 const IN_TWO_PARTS: u32 = 1_100;
 
 pub fn shapes(plan: &Plan) -> Vec<Shape> {
-    // The outlines of quorums explain themselves in the same place.
-    if plan.scene.extras.has_outlines {
+    if plan.footer != Footer::Key {
         return Vec::new();
     }
 

@@ -16,10 +16,10 @@ use crate::session::scene::{MessageEnd, NodeScene, Scene};
 const VALUE: i32 = 72;
 
 /// The least width of a network that has a title above each of its columns.
-const WITH_BOTH_TITLES: i32 = 210;
+const WITH_TITLES: i32 = 210;
 
 pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
-    if !plan.is_ring {
+    if !plan.is_ring && plan.network.width() >= WITH_TITLES {
         titles(plan, layout, pen);
     }
 
@@ -44,7 +44,7 @@ pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
 
 fn titles(plan: &Plan, layout: &Layout, pen: &mut Pen) {
     let y = plan.whole.top + 13;
-    if !plan.has_asides && plan.network.width() >= WITH_BOTH_TITLES {
+    if !plan.has_asides {
         let has_learners = plan.left.iter().any(|node| *node > plan.acceptors[0]);
         let left = if has_learners { tr!("Proposers, learners") } else { tr!("Proposers") };
         pen.text("lab2", plan.network.left + 6, y, left);
@@ -58,7 +58,8 @@ fn titles(plan: &Plan, layout: &Layout, pen: &mut Pen) {
 /// Draws a node's role and knowledge to its left. A proposer's card takes that place while it has one.
 fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
     let node = &plan.scene.nodes[index];
-    let mut messages = plan.scene.messages.iter();
+    let deciding = plan.scene.moment.iter().flat_map(|moment| &moment.deciding);
+    let mut messages = plan.scene.messages.iter().chain(deciding);
     if plan.has_own_docks() && messages.any(|it| it.from == MessageEnd::Node(index)) {
         return;
     }

@@ -37,10 +37,34 @@ const WITH_ASIDE: i32 = 560;
 /// The height of the strip for the shared card under the network.
 const SHARED_DOCK: i32 = 46;
 
+/// The least width of a picture whose network has room for that strip, and the height of the strip under a narrower one.
+const WITH_DOCK_IN_NETWORK: u32 = 480;
+const LOW_DOCK: i32 = 36;
+
 /// The least and the greatest width of the label below a node, and the height that it takes there.
 const LABEL_MIN: i32 = 104;
 const LABEL: i32 = 190;
 const BELOW: i32 = 36;
+
+/// What takes the last lines of the picture.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Footer {
+    Key,
+    /// The legend of the quorums' outlines.
+    Legend,
+    /// The shared card, if the network beside the table is too narrow for it.
+    Dock,
+}
+
+impl Footer {
+    fn of(scene: &Scene, frame: Frame, is_stacked: bool) -> Footer {
+        match () {
+            () if scene.extras.has_outlines => Footer::Legend,
+            () if frame.width < WITH_DOCK_IN_NETWORK && !is_stacked => Footer::Dock,
+            () => Footer::Key,
+        }
+    }
+}
 
 pub struct Plan<'s> {
     pub scene: &'s Scene,
@@ -51,6 +75,7 @@ pub struct Plan<'s> {
     /// The rows of the table, without its head, its foot and the names of its rows.
     pub rows: Area,
     pub tally: Area,
+    pub footer: Footer,
     /// The width before the rows, for their names and for the mark of hidden ballots.
     pub gutter: i32,
     pub radius: i32,
@@ -68,33 +93,40 @@ pub struct Plan<'s> {
 impl<'s> Plan<'s> {
     pub fn new(scene: &'s Scene, frame: Frame) -> Plan<'s> {
         let mut whole = Area::within(frame);
-        if scene.extras.has_outlines && whole.is_stacked(frame) {
-            whole.bottom = frame.height as i32 - LEGEND;
+        let is_stacked = whole.is_stacked(frame);
+        let footer = Footer::of(scene, frame, is_stacked);
+        match footer {
+            Footer::Key => {}
+            Footer::Legend => whole.bottom = frame.height as i32 - LEGEND,
+            Footer::Dock => whole.bottom = frame.height as i32 - LOW_DOCK,
         }
 
         let acceptors: Vec<usize> = acceptors(scene).collect();
         let left: Vec<usize> =
             (0..scene.nodes.len()).filter(|it| !acceptors.contains(it)).collect();
         let is_ring = scene.nodes.iter().any(|node| node.part.is_some_and(|it| it.is_combined));
-        let is_stacked = whole.is_stacked(frame);
         let is_aligned = !is_ring && !is_stacked;
 
         let longest = acceptors.iter().map(|it| scene.nodes[*it].name.chars().count()).max();
         let gutter =
             if is_aligned { FOLD } else { (9 * count(longest.unwrap_or(0)) + 12).clamp(FOLD, 84) };
+
+        // A lesson that outlines quorums and counts nothing needs the tally's line for the legend.
+        let is_blank = footer == Footer::Legend && scene.extras.hides_count;
+        let line = if is_blank { 0 } else { TALLY_HEIGHT };
         let (network, rows, tally) = match is_stacked {
-            true => stacked(whole, gutter, count(acceptors.len())),
-            false => side_by_side(whole, gutter, count(acceptors.len())),
+            true => stacked(whole, gutter, line, count(acceptors.len())),
+            false => side_by_side(whole, gutter, line, count(acceptors.len())),
         };
 
         let height = if is_aligned { rows.height() } else { network.height() - SHARED_DOCK };
         let pitch = height / count(acceptors.len().max(left.len()).max(1));
 
-        // The labels of the left column matter more than the size of its nodes.
+        // The labels of the left column matter more than the size of its nodes, if they can fit at all.
         let gaps = count(left.len().max(1)) - 1;
         let spare = network.height() - SHARED_DOCK - 66 - 44 * gaps;
-        let with_labels = if is_ring { i32::MAX } else { spare / (2 * gaps + 2) };
-        let largest = (network.width() / 15).max(16).min(with_labels).clamp(14, 32);
+        let with_labels = Some(spare / (2 * gaps + 2)).filter(|radius| !is_ring && *radius >= 14);
+        let largest = (network.width() / 15).max(16).min(with_labels.unwrap_or(32)).clamp(14, 32);
         Plan {
             radius: (pitch * if is_ring { 4 } else { 3 } / 10).clamp(14, largest),
             has_asides: is_aligned && network.width() >= WITH_ASIDE,
@@ -104,6 +136,7 @@ impl<'s> Plan<'s> {
             network,
             rows,
             tally,
+            footer,
             gutter,
             acceptors,
             left,
@@ -114,15 +147,13 @@ impl<'s> Plan<'s> {
 
     /// True if each proposer has a dock of its own. A partition reorders the nodes, so they then share one.
     pub fn has_own_docks(&self) -> bool {
-        self.has_asides && self.scene.sides().is_empty() && !self.scene.extras.has_outlines
+        self.has_asides && self.scene.sides().is_empty()
     }
 
     /// The lowest y coordinate of the proposers, the learners and their labels.
     fn floor(&self) -> i32 {
-        let has_legend = self.scene.extras.has_outlines && !self.whole.is_stacked(self.frame);
-        let bottom =
-            if has_legend { self.frame.height as i32 - LEGEND } else { self.network.bottom };
-        bottom - if self.has_own_docks() { 0 } else { SHARED_DOCK }
+        let has_strip = self.footer == Footer::Key && !self.has_own_docks();
+        self.network.bottom - if has_strip { SHARED_DOCK } else { 0 }
     }
 
     pub fn layout(&self) -> Layout {
@@ -147,9 +178,7 @@ impl<'s> Plan<'s> {
             Area { left: left - self.gutter, top: top - HEAD, bottom: bottom + FOOT, ..self.rows };
         let titles = Area { bottom: self.whole.top + 18, ..self.whole };
         let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
-        let legend = Area { top: key.bottom - LEGEND, right: key.left + 260, ..key };
         layout.lettered.extend([table, self.tally, key].map(Area::bounds));
-        layout.lettered.extend(self.scene.extras.has_outlines.then(|| legend.bounds()));
         layout.lettered.extend((!self.is_ring).then(|| titles.bounds()));
         layout.docks = self.docks(&layout);
         layout
@@ -170,8 +199,18 @@ impl<'s> Plan<'s> {
         // Acceptors that stand beside their rows reach down to the end of the network.
         let first = self.acceptors.iter().map(|node| center(layout, *node).0).min().unwrap_or(0);
         let right = if self.is_aligned { first - self.radius } else { self.network.right };
-        let bottom = self.floor() + SHARED_DOCK;
-        Docks::Shared(Dock::under(Area { right, bottom, ..self.network }.bounds()))
+        let area = match self.footer {
+            Footer::Key => Area { right, ..self.network },
+            Footer::Dock => Area {
+                left: 0,
+                top: 0,
+                right: self.frame.width as i32,
+                bottom: self.frame.height as i32,
+            },
+            // The outlines are the subject of such a picture, and their legend leaves no room for a card.
+            Footer::Legend => return Docks::AtNodes(Vec::new()),
+        };
+        Docks::Shared(Dock::under(area.bounds()))
     }
 
     fn place_in_columns(&self, layout: &mut Layout) {
@@ -257,16 +296,17 @@ impl<'s> Plan<'s> {
 }
 
 /// The network, the rows and the tally of a narrow picture, from the top down: network, tally, table.
-fn stacked(whole: Area, gutter: i32, acceptors: i32) -> (Area, Area, Area) {
+/// `line` is the height of the tally.
+fn stacked(whole: Area, gutter: i32, line: i32, acceptors: i32) -> (Area, Area, Area) {
     let bottom = whole.bottom - FOOT;
     let height = (acceptors * 36).min(whole.height() * 3 / 10);
     let rows = Area { left: whole.left + gutter, top: bottom - height, bottom, ..whole };
-    let tally = Area { top: rows.top - HEAD - TALLY_HEIGHT, bottom: rows.top - HEAD, ..whole };
+    let tally = Area { top: rows.top - HEAD - line, bottom: rows.top - HEAD, ..whole };
     (Area { bottom: tally.top, ..whole }, rows, tally)
 }
 
 /// The network, the rows and the tally of a wide picture. The tally is right of the table if there is room, or else above it.
-fn side_by_side(whole: Area, gutter: i32, acceptors: i32) -> (Area, Area, Area) {
+fn side_by_side(whole: Area, gutter: i32, line: i32, acceptors: i32) -> (Area, Area, Area) {
     let is_beside = whole.width() >= WITH_TALLY_BESIDE && whole.height() >= 200;
     let right = whole.right - if is_beside { TALLY_WIDTH + 10 } else { 0 };
 
@@ -275,7 +315,7 @@ fn side_by_side(whole: Area, gutter: i32, acceptors: i32) -> (Area, Area, Area) 
     let split = right - wanted.max(TABLE_MIN + gutter);
     let tally = match is_beside {
         true => Area { left: whole.right - TALLY_WIDTH, ..whole },
-        false => Area { left: split + 4, bottom: whole.top + TALLY_HEIGHT, ..whole },
+        false => Area { left: split + 4, bottom: whole.top + line, ..whole },
     };
 
     let top = if is_beside { whole.top } else { tally.bottom } + HEAD;

@@ -20,7 +20,7 @@ use crate::translation::msg;
 pub const KEY_RULES: &[&Rule] = &[&OWN_VALUE, &ADOPT_REPORTED, &ABANDON, &LEARN, &KNOW_CHOSEN];
 
 /// The most letters that two values may have together if one headline names both.
-const BOTH_VALUES: usize = 12;
+const BOTH_VALUES: usize = 10;
 
 /// The most important moment of a step.
 pub fn find(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
@@ -93,9 +93,7 @@ fn adopts(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let says = match () {
         () if highest.value != *value => msg!("{me} proposes {value}, despite a report."),
         () if own == value => msg!("{me} must propose {value}."),
-        () if letters(own).max(letters(value)) > 9
-            || letters(own) + letters(value) > BOTH_VALUES =>
-        {
+        () if letters(own) + letters(value) > BOTH_VALUES => {
             msg!("{me} must propose {value}, not its own.")
         }
         () => msg!("{me} must propose {value}, not its own {own}."),

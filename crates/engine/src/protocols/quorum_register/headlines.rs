@@ -60,11 +60,15 @@ fn stores(now: &Now, is_write: bool) -> Option<Claim> {
     about(now, node, pending, facts![node, write = Named(&version.write, noun, None), has_replies])
 }
 
-/// Counts the disks that hold the version with the highest timestamp among those that were stored last.
+/// Counts the disks that hold the newest version of a key. That is the key with the highest
+/// timestamp among those that were stored last.
 fn is_stored(now: &Now, is_on_quorum: bool) -> Option<Claim> {
-    let disks = now.cluster().nodes().map(|node| now.witness.disk(node));
-    let last = disks.filter_map(|disk| Some((&disk.last_key, disk.versions.get(&disk.last_key)?)));
-    let (key, version) = last.max_by_key(|(_, version)| version.timestamp)?;
+    let disks = || now.cluster().nodes().map(|node| now.witness.disk(node));
+    let last =
+        disks().filter_map(|disk| Some((&disk.last_key, disk.versions.get(&disk.last_key)?)));
+    let (key, _) = last.max_by_key(|(_, version)| version.timestamp)?;
+    let versions = disks().filter_map(|disk| disk.versions.get(key));
+    let version = versions.max_by_key(|version| version.timestamp)?;
 
     let count = counts::holders(now, key, version);
     ((count.known.len() >= count.needed()) == is_on_quorum).then_some(())?;
