@@ -231,6 +231,24 @@ impl LabState {
         }
     }
 
+    fn toggle_panel(&mut self, panel: Panel) {
+        self.view_options.toggle_panel(panel);
+
+        // The answer is about the key moment, which would be gone before it has been read.
+        let is_at_moment = self.run.shown.scene.moment.is_some();
+        if self.view_options.asks_why() && self.playback.is_running() && is_at_moment {
+            self.playback.toggle(&mut self.run);
+        }
+    }
+
+    /// Restores the stashed run.
+    fn bring_back(&mut self) {
+        if let Some(session) = self.run.take_stashed() {
+            self.stash_and_open(session);
+            self.playback.narration = self.run.sentence();
+        }
+    }
+
     /// Applies an action that no longer depends on the selection or on a key.
     fn apply_resolved(&mut self, action: UiAction) {
         let (run, playback, options) = (&mut self.run, &mut self.playback, &mut self.view_options);
@@ -283,13 +301,7 @@ impl LabState {
                 run.earlier += EARLIER;
                 run.refresh(playback.is_playing);
             }
-            UiAction::Panel(panel) => {
-                options.toggle_panel(panel);
-                // The answer is about the key moment, which would be gone before it has been read.
-                if options.asks_why() && playback.is_running() && run.shown.scene.moment.is_some() {
-                    playback.toggle(run);
-                }
-            }
+            UiAction::Panel(panel) => self.toggle_panel(panel),
             UiAction::Quorum => options.shows_quorums = !options.shows_quorums,
             UiAction::ClientHistory => self.toggle_history(),
             UiAction::Source(rule) => options.toggle_source(rule),
@@ -300,12 +312,7 @@ impl LabState {
                 Ok(session) => self.stash_and_open(session),
                 Err(message) => self.refusal = message,
             },
-            UiAction::BringBack => {
-                if let Some(session) = run.take_stashed() {
-                    self.stash_and_open(session);
-                    self.playback.narration = self.run.sentence();
-                }
-            }
+            UiAction::BringBack => self.bring_back(),
             UiAction::Story(command) => self.story.queue.push(command),
             UiAction::Explore(_) if run.session().world().has_code() => {}
             UiAction::Explore(command) => self.ask.queue.push(command),

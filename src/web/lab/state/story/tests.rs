@@ -304,7 +304,8 @@ fn a_subject_is_edited_travels_with_its_story_and_goes_with_its_caption() {
     send(&mut lab, Command::About(0, false, "entry 1".into()));
     send(&mut lab, Command::About(0, false, "up".into()));
     send(&mut lab, Command::About(0, true, "votes".into()));
-    send(&mut lab, Command::About(0, true, "vot".into()));
+    lab.apply(Command::About(0, true, "vot".into()).into());
+    update(&mut lab);
     assert!(lab.refusal.starts_with("Unknown subject"), "{}", lab.refusal);
     let story = "question Who leads?\nabout up\nreveal One node.\nabout votes\n";
     assert!(text(&mut lab).ends_with(story), "{}", text(&mut lab));
