@@ -8,7 +8,7 @@ use quorarium::render::layout::{Bounds, Layout};
 use quorarium::render::message::Flights;
 use quorarium::render::stage::{self, Seen, StageParams};
 use quorarium::render::{Form, Shape};
-use quorarium::session::traffic::{Tempo, Traffic};
+use quorarium::session::traffic::{Tempo, Traffic, Trip};
 use std::collections::BTreeSet;
 use std::env;
 
@@ -143,7 +143,9 @@ fn play(
         let mut complaints = fixed.changes_since(&before, &mut findings.stays);
         if number % CHECKED == 0 {
             let look = Look { scene, layout, fonts, class: &stretch.class };
-            let drawn = traffic.trips().iter().filter(|trip| trip.is_drawn());
+            let next = scene.moment.as_ref().map_or(&[][..], |moment| &moment.next);
+            let is_shown = |trip: &&Trip| trip.is_drawn() || next.contains(&trip.message.number);
+            let drawn = traffic.trips().iter().filter(is_shown);
             let messages: Vec<_> = drawn.map(|trip| &trip.message).collect();
             complaints.extend(look.check(&shapes, &messages));
         }

@@ -2,6 +2,7 @@
 //! if its row has no room for that word.
 
 use super::count::wrapped;
+use super::docks::Docks;
 use super::layout::{Bounds, Layout, count, tenths};
 use super::rows::struck_word_key;
 use super::table::Tally;
@@ -149,10 +150,12 @@ impl Room<'_> {
 
     fn is_free(&self, spot: Bounds) -> bool {
         let is_on_ring = || self.layout.is_ring() && self.layout.is_on_a_link(spot);
-        let is_in_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
+        // The docks at the nodes take so much room that a mark may have to cover one.
+        let spares_docks = self.spares_links || matches!(self.layout.docks, Docks::Shared(_));
         spot.is_in(self.layout.frame)
             && self.taken.iter().all(|it| !it.meets(&spot))
-            && !(self.spares_links && (is_on_ring() || is_in_dock()))
+            && !(self.spares_links && is_on_ring())
+            && !(spares_docks && self.layout.docks.rooms().any(|it| it.meets(&spot)))
     }
 
     /// Takes the first free rectangle with one of these upper left corners.

@@ -60,7 +60,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         };
         bands(usual).or_else(|| bands(table::beside(scene, frame, beside)))
     };
-    let radius = usual_radius(usual, frame);
+    let radius = usual_radius(scene, usual, frame);
     let mut layout = if sides.is_empty() {
         connected(scene, frame, beside, usual)
     } else if let Some((bands, dock)) = in_bands() {
@@ -83,9 +83,10 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 }
 
 /// The radius of the nodes, unless they have to be smaller to fit.
-fn usual_radius(rows: Rows, frame: Frame) -> i32 {
+fn usual_radius(scene: &Scene, rows: Rows, frame: Frame) -> i32 {
+    let pitch = rows.table.network.bottom / count(scene.nodes.len().max(1));
     let least = if rows.table.is_stacked { 210 } else { 200 };
-    (rows.pitch / 3).min(tenths(frame.height) / 16).clamp(least, LARGEST)
+    (pitch / 3).min(tenths(frame.height) / 16).clamp(least, LARGEST)
 }
 
 /// Half the width, and the height, of the longest name that stands below its node.
@@ -99,7 +100,7 @@ fn connected(scene: &Scene, frame: Frame, beside: Beside, rows: Rows) -> Layout 
     let room = polygon::Room {
         area: rows.table.network,
         size: scene.nodes.len(),
-        radius: usual_radius(rows, frame),
+        radius: usual_radius(scene, rows, frame),
         name: long_name(scene),
     };
     // The start page's picture is narrow only because it has no logs.

@@ -69,49 +69,44 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
 }
 
 /// The two texts of a card, whose title fits into this width. A message keeps its name if it can, so
-/// "Next" is the first to move to the line.
+/// the words before the name are the first to move to the line.
 fn title_and_line(scene: &Scene, dock: Dock, copies: &[&Shown], room: i32) -> (String, String) {
     let message = copies[0].message;
-    let is_next = copies[0].is_docked();
     let line = words::line(scene, message);
-    let whole = title(scene, dock, copies, &message.card.name, is_next);
-    if width(&whole, TITLE) <= room {
-        return (whole, line);
-    }
-
-    let plain = title(scene, dock, copies, &message.card.name, false);
-    let short =
-        || fitted(&title(scene, dock, copies, &message.card.short_name, false), TITLE, room);
-    let title = if width(&plain, TITLE) <= room { plain } else { short() };
-    (title, if is_next { tr!("Next: {name}", name = line) } else { line })
-}
-
-/// The title of a card, given the name of its message.
-fn title(scene: &Scene, dock: Dock, copies: &[&Shown], name: &str, is_next: bool) -> String {
-    let message = copies[0].message;
-    let name = match message.is_changed {
+    let addressed = |name: &str| match message.is_changed {
         true => tr!("{name} to {to}", name, to = scene.name_of(&message.to)),
         false => name.to_string(),
     };
+    let name = Some(addressed(&message.card.name))
+        .filter(|name| width(name, TITLE) <= room)
+        .unwrap_or_else(|| fitted(&addressed(&message.card.short_name), TITLE, room));
 
     // Without a tail that points at its sender, the card has to name it.
+    let prefix = match (dock.tip, copies[0].is_docked()) {
+        (Some(_), false) => return (name, line),
+        (Some(_), true) => tr!("Next").to_string(),
+        (None, false) => senders(scene, copies),
+        (None, true) => tr!("{senders} next", senders = senders(scene, copies)),
+    };
+    match format!("{prefix}: {name}") {
+        title if width(&title, TITLE) <= room => (title, line),
+        _ if line.is_empty() => (name, prefix),
+        _ => (name, format!("{prefix}: {line}")),
+    }
+}
+
+/// The senders of the messages on a card. A card about one particular message names only its sender.
+fn senders(scene: &Scene, copies: &[&Shown]) -> String {
     let named = if copies[0].rank <= Rank::Deciding { &copies[..1] } else { copies };
     let node = |it: &&Shown| match it.message.from {
         MessageEnd::Node(index) => Some(NodeId(index as u8)),
         MessageEnd::Client(_) => None,
     };
     let nodes: NodeSet = named.iter().filter_map(node).collect();
-    let senders = match nodes.len() {
-        0 => scene.name_of(&message.from).to_string(),
+    match nodes.len() {
+        0 => scene.name_of(&copies[0].message.from).to_string(),
         1..=SENDERS_MAX => scene.spelled(nodes).replace(' ', ", "),
         count => tr!("{count} nodes", count),
-    };
-
-    match (dock.tip, is_next) {
-        (Some(_), false) => name,
-        (Some(_), true) => tr!("Next: {name}", name),
-        (None, false) => format!("{senders}: {name}"),
-        (None, true) => tr!("{senders} next: {name}", senders, name),
     }
 }
 

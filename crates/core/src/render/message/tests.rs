@@ -151,7 +151,7 @@ fn a_heartbeat_is_a_dot_unless_it_brings_a_new_term() {
 fn messages_on_one_link_stack_unless_the_reader_can_pick_each() {
     let two = "cluster raft 2; timeout A; settle; network manual; heartbeat A; heartbeat A";
     assert_eq!(tokens(two, LAPTOP), ["", ""]);
-    assert_eq!(tokens(&format!("{two}; request x=1"), LAPTOP), ["x←1|×3|"]);
+    assert_eq!(tokens(&format!("{two}; heartbeat A"), LAPTOP), ["×3|"]);
 }
 
 #[test]

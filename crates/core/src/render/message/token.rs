@@ -146,7 +146,8 @@ fn value(scene: &Scene, message: &MessageScene) -> Option<(String, String)> {
     let first = card.cells.first()?;
     let mut text = shortened(&written(first.name()), LETTERS);
     let is_numbered = !first.label.is_empty() && !first.number.is_empty();
-    if card.reports_value() && is_numbered && !scene.extras.omits.epochs {
+    let is_own = first.number == words::badge(scene, message.epoch);
+    if card.reports_value() && is_numbered && !is_own && !scene.extras.omits.epochs {
         text = format!("{} {text}", first.number);
     }
     let others = card.cells.len() - 1 + card.more_cells;

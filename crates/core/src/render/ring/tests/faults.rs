@@ -99,8 +99,8 @@ fn a_phone_shows_the_whole_booking_in_a_message() {
     let mut scene = session("cluster register 3; seed 3; request seat=ann to A").scene();
     (scene.count, scene.extras.omits.epochs) = (None, true);
     let text = draw(&scene, Frame { width: 390, height: 290 }).text();
-    // One copy is in A's row, and two are in flight.
-    assert_eq!(text.matches("seat←ann|").count(), 3, "{text}");
+    // One copy is in A's row, two are in flight, and one is on their card.
+    assert_eq!(text.matches("seat←ann|").count(), 4, "{text}");
 }
 
 #[test]
