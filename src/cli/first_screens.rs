@@ -9,6 +9,7 @@ use quorarium_core::find::{ADVERSARY, undecided};
 use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::practice::families;
 use quorarium_core::presets;
 use quorarium_core::reference_pages::REFERENCE_PAGES;
@@ -113,7 +114,12 @@ pub fn list(page: &Path) -> Result<String, Failure> {
             screens.add(&format!("lab/{name}/{preset}"), &title, &["scenarios", &file], &needed);
         }
     }
-    screens.add("lab/kubernetes", "Kubernetes lab", &["scenarios"], &chunks("etcd"));
+    for lab in &READY_LABS {
+        let title = format!("{} lab", lab.title);
+        let history = history_chunk(usually_shows_history(lab.service));
+        let needed = [chunks(lab.service), history].concat();
+        screens.add(&format!("lab/{}", lab.name), &title, &["scenarios"], &needed);
+    }
     for lesson in lessons() {
         screens.add_lesson(lesson.id, page).map_err(Failure::invalid)?;
     }
@@ -123,9 +129,10 @@ pub fn list(page: &Path) -> Result<String, Failure> {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
     }
     screens.add("with=present/learn", "", &["present_after_learn"], &[]);
-    for service in entries().filter(|entry| entry.on.is_some()) {
-        let chunk = format!("console_after_{}", service.name);
-        screens.add(&format!("with=console/{}", service.name), "", &[&chunk], &[]);
+    let services = entries().filter(|entry| entry.on.is_some()).map(|it| (it.name, it.name));
+    for (lab, service) in services.chain(READY_LABS.iter().map(|it| (it.name, it.service))) {
+        let chunk = format!("console_after_{service}");
+        screens.add(&format!("with=console/{lab}"), "", &[&chunk], &[]);
     }
     for (tag, _) in LANGUAGES.iter().filter(|(tag, _)| *tag != ENGLISH) {
         screens.add(&format!("lang={tag}"), "", &[], &language_files(tag));

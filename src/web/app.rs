@@ -14,7 +14,8 @@ use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::language::{is_translating, lookup, tr};
 use quorarium_core::lesson::course::lessons;
-use quorarium_core::link::route::{KUBERNETES, Route};
+use quorarium_core::link::ready::ReadyLab;
+use quorarium_core::link::route::Route;
 use quorarium_core::protocols::{Missing, ProtocolEntry};
 use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_core::render::stage;
@@ -308,7 +309,7 @@ fn title(route: &Route) -> &'static str {
         Route::Studio { .. } => tr!("Embed"),
         Route::Teach { .. } => tr!("Teach"),
         Route::Notes => tr!("Notes"),
-        Route::Lab { query, .. } if query.starts_with(KUBERNETES) => "Kubernetes",
+        Route::Lab { query, .. } if let Some(lab) = ReadyLab::of_query(query) => lab.title,
         Route::Lab { .. } | Route::Embed { .. } | Route::Unknown(_) => {
             protocol(route).map_or(tr!("Embed"), |entry| lookup(entry.title))
         }

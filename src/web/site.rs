@@ -2,6 +2,7 @@
 
 use quorarium_core::catalog;
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::ProtocolEntry;
 use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
@@ -18,10 +19,11 @@ pub struct Entry {
 /// The address of the story editor.
 pub const STORY: &str = "#/lab/raft?story=1";
 
-/// The lab of a protocol or a service.
+/// The lab of a protocol, or that of a service whose servers have already elected a leader.
 fn lab(entry: &ProtocolEntry) -> Entry {
+    let name = ReadyLab::of_service(entry.name).map_or(entry.name, |lab| lab.name);
     Entry {
-        address: format!("#/lab/{}", entry.name),
+        address: format!("#/lab/{name}"),
         title: lookup(entry.title),
         description: lookup(entry.description),
         keywords: catalog::about::keywords().of(entry.name).unwrap_or_default(),

@@ -2,6 +2,7 @@
 
 use quorarium::catalog::entries;
 use quorarium::lesson::course::lessons;
+use quorarium::link::ready::READY_LABS;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -72,6 +73,7 @@ fn the_early_picture_is_the_first_frame_of_the_program() {
         // The layouts of some other stages bend between the sizes that are drawn, so only the stage itself must stay.
         page.viewport(WINDOWS[0].0, WINDOWS[0].1).await?;
         let labs = entries().map(|lab| format!("#/lab/{}", lab.name));
+        let labs = labs.chain(READY_LABS.iter().map(|lab| format!("#/lab/{}", lab.name)));
         let lessons = lessons().filter(|lesson| !lesson.id.starts_with("multi-raft"));
         let all: Vec<_> = labs.chain(lessons.map(|it| format!("#/learn/{}/1", it.id))).collect();
         for address in sample(2, all) {

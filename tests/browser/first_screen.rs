@@ -57,10 +57,12 @@ const RECORD_FETCHES: &str = "{
 }";
 
 /// Addresses of every kind, each with the title of its loading screen.
-const ADDRESSES: [(&str, &str); 23] = [
+const ADDRESSES: [(&str, &str); 25] = [
     ("#/lab/raft", "Raft lab"),
     ("#/lab/multi-paxos?scenario=gaps&k=3&v=tables", "Multi-Paxos lab"),
     ("#/lab/etcd", "etcd lab"),
+    ("#/lab/zookeeper-3", "ZooKeeper lab"),
+    ("#/lab/kubernetes", "Kubernetes lab"),
     ("#/lab/etcd?present=1", "etcd lab"),
     ("#/embed/etcd", "etcd lab"),
     ("#/embed/raft/figure-8?k=3", "Raft lab"),

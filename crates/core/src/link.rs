@@ -6,6 +6,8 @@
 mod kind;
 pub mod lesson_source;
 mod query;
+#[doc(hidden)]
+pub mod ready;
 pub mod route;
 mod view;
 

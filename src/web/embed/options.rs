@@ -1,8 +1,9 @@
 //! The options of an embed, parsed from a URL such as `#/embed/raft/figure-8?k=20&controls=step`.
 
 use quorarium_core::language::tr;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
-use quorarium_core::link::{Parameter, QUESTION_PARAMETERS, Query, few, quotable};
+use quorarium_core::link::{Link, Parameter, QUESTION_PARAMETERS, Query, few, quotable};
 
 /// An optional part of the embed, shown next to the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -265,8 +266,15 @@ pub(crate) fn content_of(address: &str) -> Option<(String, Query)> {
     let (route, (path, mut query)) = (Route::parse(fragment), Query::split(fragment));
     query.take(&|parameter| ["from", "present"].contains(&parameter.name()));
     let name = match &route {
-        Route::Lab { protocol, .. } => {
+        Route::Lab { protocol, query: with_lab } => {
             query.take(&|parameter| QUESTION_PARAMETERS.contains(&parameter.name()));
+
+            // An address that names no run stands for the run that its lab opens with.
+            let names_run = Link::parse(&query.to_string()).0.source.is_some();
+            if let Some(lab) = ReadyLab::of_query(with_lab).filter(|_| !names_run) {
+                query.take(&|parameter| parameter.name() == lab.name);
+                query.push(lab.name, "1");
+            }
             protocol
         }
         Route::Learn { .. } => path,
@@ -383,6 +391,7 @@ mod tests {
         for (address, expected) in [
             ("#/lab/raft?scenario=figure-8&k=3&present=1&ask=x", "raft/figure-8?k=3"),
             ("https://example.org/#/lab/kubernetes?s=1abc&b=x", "etcd?s=1abc&b=x"),
+            ("https://example.org/#/lab/zookeeper-3", "zookeeper?zookeeper-3=1"),
             ("#/multi-raft?v=ranges&scenario=calm", "multi-raft/calm?v=ranges"),
             ("#/learn/raft-roles/2", "learn/raft-roles/2"),
             ("#/compare/lost-leader?k=5", "compare/lost-leader?k=5"),

@@ -6,13 +6,10 @@ mod repair;
 pub use repair::repaired;
 
 use super::quotable;
+use super::ready::ReadyLab;
 use crate::catalog::find_protocol;
 use crate::language::tr;
 use crate::reference_pages::{GLOSSARY, ReferencePage};
-
-/// The name of the Kubernetes lab. Its route is that of the etcd lab, with a parameter of this name.
-#[doc(hidden)]
-pub const KUBERNETES: &str = "kubernetes";
 
 /// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,10 +114,9 @@ impl Route {
         match parts[..] {
             [] if query.is_empty() => Route::Home,
             ["multi-raft"] | ["lab", "multi-raft"] => Route::Fleet { query: query.to_string() },
-            ["lab", KUBERNETES] => Route::Lab {
-                protocol: "etcd".to_string(),
-                query: format!("{KUBERNETES}=1&{query}"),
-            },
+            ["lab", name] if let Some(lab) = ReadyLab::named(name) => {
+                Route::Lab { protocol: lab.service.to_string(), query: format!("{name}=1&{query}") }
+            }
             ["lab", protocol] => {
                 Route::Lab { protocol: protocol.to_string(), query: query.to_string() }
             }

@@ -11,13 +11,10 @@ use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
-use quorarium_core::catalog::{find_protocol, is_custom};
+use quorarium_core::catalog::is_custom;
 use quorarium_core::language::tr;
-use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
-
-/// A new Kubernetes lab. Its control plane has already started, so that the first command gets a reply.
-const KUBERNETES_LAB: &str = "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n";
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
@@ -52,11 +49,10 @@ pub struct Ready {
 fn open(lab: &mut LiveLab, wanted: Wanted) {
     let loading = match wanted {
         Wanted::Link(protocol, mut query) => {
-            let has_components = find_protocol(protocol).is_some_and(|it| it.has_components());
-            let set_up = match query.take_value(KUBERNETES, |_| has_components.then_some(())) {
-                Some(()) => KUBERNETES_LAB.to_string(),
-                None => fresh_text(protocol, SEED, &[]),
-            };
+            let mut ready_labs = READY_LABS.iter().filter(|it| it.service == protocol);
+            let set_up = ready_labs
+                .find_map(|it| query.take_value(it.name, |_| Some(it.scenario.to_string())))
+                .unwrap_or_else(|| fresh_text(protocol, SEED, &[]));
             visit(&mut lab.state, protocol, query, &set_up)
         }
         Wanted::Text(text) => Some(Box::pin(ready(None, Vec::new(), text)) as Loading<_>),

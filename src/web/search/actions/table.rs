@@ -318,7 +318,7 @@ pub static ACTIONS: &[Action] = &[
         phrases: "type a command, open a terminal, open a shell, run etcdctl, run kubectl, run zkCli, console",
         needs: Needs::Service,
         does: "sheet request",
-        address: "#/lab/etcd",
+        address: "#/lab/etcd-3",
         ..IN_A_LAB
     },
     // Settings

@@ -3,7 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::story::StoryTab;
 use quorarium_core::language::msg;
-use quorarium_core::link::route::KUBERNETES;
+use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::link::{Link, View};
 
 /// The error for a run that does not fit in a link.
@@ -131,7 +131,8 @@ impl LabState {
     /// The part of the lab's address before the `?`.
     pub(crate) fn path(&self) -> String {
         let has_kubernetes = self.run.shown.scene.kubectl().is_some();
-        format!("#/lab/{}", if has_kubernetes { KUBERNETES } else { self.run.session().protocol() })
+        let name = if has_kubernetes { KUBERNETES.name } else { self.run.session().protocol() };
+        format!("#/lab/{name}")
     }
 
     /// True if the address bar shows another branch or another run, which the browser's Back button should return to.
