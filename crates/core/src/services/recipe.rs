@@ -217,6 +217,18 @@ impl Belief {
     ///
     /// This is only a belief: the service can end the client's session or lease at any time.
     pub fn hold<S: Service>(&mut self, out: &mut Outbox<S>) {
+        self.hold_because(tr!("It found no other client that it has to wait for"), out);
+    }
+
+    /// Takes a watch event to mean that the lock is free, which a client does only with a rule off.
+    pub(crate) fn hold_without_looking<S: Service>(&mut self, out: &mut Outbox<S>) {
+        self.hold_because(
+            tr!("With the rule off, it does not check who else is in the queue"),
+            out,
+        );
+    }
+
+    fn hold_because<S: Service>(&mut self, reason: &'static str, out: &mut Outbox<S>) {
         self.lock = Lock::Held;
 
         // The token comes from the write that created the client's own znode or key, so a client
@@ -224,7 +236,7 @@ impl Belief {
         // its token is higher than that of every earlier holder of the write lock. A resource can
         // therefore reject a former holder by its lower token.
         if let Some((_, token)) = self.own {
-            out.cite(&HOLD, facts![token = Text(&token)]);
+            out.cite(&HOLD, facts![token = Text(&token), reason]);
         }
     }
 
@@ -268,9 +280,14 @@ impl Belief {
     /// The order matters, because the next client can get the lock as soon as the delete is
     /// applied. A client that waited for the reply could still be using the lock at that time.
     pub fn release<S: Service>(&mut self, out: &mut Outbox<S>) {
-        self.lock = Lock::None;
+        let reason = match std::mem::take(&mut self.lock) {
+            Lock::Held => tr!(
+                "It stops using the lock before it deletes its entry, which lets the next client in"
+            ),
+            _ => tr!("It was not using a lock, so it only has to end its recipe"),
+        };
         if let Some(Recipe { path, .. }) = &self.recipe {
-            out.cite(&RELEASE, facts![path]);
+            out.cite(&RELEASE, facts![path, reason]);
         }
     }
 

@@ -8,7 +8,7 @@ use super::rules::*;
 use super::store::KeyValue;
 use super::watches::Watches;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
-use crate::language::msg;
+use crate::language::{msg, tr};
 use crate::services::recipe;
 
 use crate::protocol::cluster::NodeId;
@@ -132,7 +132,14 @@ impl Client {
 
         // The lock recipe makes its own calls, and decides for itself what follows a reply.
         if self.mutex.owns(number) {
-            out.cite(&HEAR, facts![answer = Text(&answer.outcome)]);
+            let reason = match answer.outcome {
+                Outcome::Ttl(_) => Some(tr!("Its lease lasts that long unless it is renewed")),
+                Outcome::Watching => Some(tr!("It now waits for a change in the lock's queue")),
+                Outcome::Error(Error::LeaseNotFound) => None,
+                Outcome::Error(_) => Some(tr!("Its lock recipe will retry after a delay")),
+                _ => None,
+            };
+            cite_result(&answer.outcome, reason, out);
             self.seen = self.seen.max(answer.revision);
             self.mutex.on_reply(number, answer, &mut self.calls, out);
             return;
@@ -146,9 +153,8 @@ impl Client {
 
         // Even an error goes to the application, without a retry. A write that timed out may still
         // be committed, and etcd does not detect duplicates, so a retry could apply it twice.
-        let result = answer.outcome.to_string();
-        out.cite(&HEAR, facts![answer = result]);
-        out.report(&instruction, &result);
+        cite_result(&answer.outcome, Some(meaning(&instruction, &answer.outcome)), out);
+        out.report(&instruction, &answer.outcome.to_string());
 
         self.transcript.output(Output::Reply(instruction.operation.clone(), answer.clone()));
         self.seen = self.seen.max(answer.revision);
@@ -178,6 +184,31 @@ impl Client {
     }
 }
 
+/// Describes the result of a call. The client library itself makes up the errors of a connection.
+fn cite_result(outcome: &Outcome, reason: Option<&'static str>, out: &mut Outbox) {
+    let is_own = matches!(outcome, Outcome::Error(Error::ConnectionLost | Error::DeadlineExceeded));
+    let answer = (!is_own).then_some(Text(outcome));
+    let error = is_own.then_some(Text(outcome));
+    out.cite(&HEAR, facts![answer, error, reason]);
+}
+
+/// What the result of a command tells the application.
+fn meaning(instruction: &Instruction, outcome: &Outcome) -> &'static str {
+    let command = parse::from_operation(&instruction.operation);
+    let is_write = command.is_some_and(|it| Request::of(&it).is_logged());
+    match outcome {
+        Outcome::Error(Error::TimedOut | Error::ConnectionLost | Error::DeadlineExceeded)
+            if is_write =>
+        {
+            tr!("It does not retry, because the write may still take effect")
+        }
+        Outcome::Error(_) => tr!("The client library passes the error on to the application"),
+        Outcome::Watching => tr!("Its member will now report each change as it applies it"),
+        _ if is_write => tr!("Its member has applied the command"),
+        _ => tr!("This request needed no log entry"),
+    }
+}
+
 impl Process for Client {
     fn on_message(&mut self, _from: NodeId, message: Message, out: &mut Outbox) {
         match message {
@@ -187,7 +218,8 @@ impl Process for Client {
             {
                 for event in &events {
                     let text = event.event();
-                    out.cite(&HEAR, facts![answer = Text(&text)]);
+                    let reason = tr!("A key that it watches has changed");
+                    out.cite(&HEAR, facts![answer = Text(&text), error = None::<u64>, reason]);
                     self.seen = self.seen.max(event.modified);
                     self.events.push(text.into());
                     self.transcript.output(Output::Event(event.clone()));

@@ -5,6 +5,7 @@ use super::command::{Answer, Error, Outcome, Request};
 use super::rules::*;
 use super::store::Replica;
 use super::{Outbox, REQUEST_TIMEOUT, Timer};
+use crate::language::tr;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::digest::Digest;
 use crate::protocol::fact::facts;
@@ -121,7 +122,13 @@ impl Lessor {
             // rule off, each member deletes them by its own clock, and the stores diverge.
             let lease = expiry.lease;
             let revoke = Request::Revoke(lease);
-            out.cite(&EXPIRE_THROUGH_LOG, facts![lease]);
+            let reason = match out.enforces(&EXPIRE_THROUGH_LOG) {
+                true => tr!(
+                    "The lease was not renewed in time, so it proposes a log entry that revokes it"
+                ),
+                false => tr!("With the rule off, it revokes the lease in its own store only"),
+            };
+            out.cite(&EXPIRE_THROUGH_LOG, facts![lease, reason]);
             if out.enforces(&EXPIRE_THROUGH_LOG) {
                 let call = Call { client: out.me, number: out.fresh_number() };
                 out.propose(call, Payload::new(revoke, format!("revoke {lease}"), None));

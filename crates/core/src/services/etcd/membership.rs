@@ -3,6 +3,7 @@
 use super::message::Message;
 use super::rules::*;
 use super::{Outbox, STRICT_RECONFIG_CHECK, Timer};
+use crate::language::{lookup, msg};
 use crate::protocol::Protocol;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Origin;
@@ -23,11 +24,16 @@ const MAX_LEARNERS: usize = 1;
 /// The share of the leader's log that a learner needs before it can be promoted.
 const READY_PERCENT: u64 = 90;
 
-const NOT_FOUND: &str = "member not found";
-const UNHEALTHY: &str = "unhealthy cluster";
+/// The rule that rejects a request, etcd's error message, and the reason or the remedy.
+type Rejection = (&'static Rule, &'static str, &'static str);
 
-/// The rule that rejects a request, and etcd's error message.
-type Rejection = (&'static Rule, &'static str);
+const NOT_FOUND: Rejection =
+    (&VALIDATE_CHANGE, "member not found", msg!("That server is not a member"));
+const UNHEALTHY: Rejection = (
+    &PROTECT_QUORUM,
+    "unhealthy cluster",
+    msg!("Try again later, or turn off strict-reconfig-check"),
+);
 
 /// The membership as of the last entry that a member has applied.
 ///
@@ -50,6 +56,11 @@ impl Membership {
             }
             self.removals.push((node, origin.epoch << 32 | origin.counter));
         }
+    }
+
+    /// False once a member has applied the removal of this node.
+    pub fn has_member(&self, node: NodeId) -> bool {
+        self.members.is_none_or(|members| members.contains(node))
     }
 
     /// The IDs for a name: those that were removed, and then the current or the next one.
@@ -102,8 +113,10 @@ impl Membership {
         let leader = Leader { me: out.me, raft, connected: &connected, is_strict };
         let change = match leader.validate(request) {
             Ok(change) => change,
-            Err((rule, error)) => {
-                out.cite(rule, facts![error, healthy = leader.healthy_voters()]);
+            Err(rejection @ (rule, error, reason)) => {
+                let healthy =
+                    if rejection == UNHEALTHY { leader.healthy_voters() } else { NodeSet::EMPTY };
+                out.cite(rule, facts![error, healthy, reason = lookup(reason)]);
                 return None;
             }
         };
@@ -167,9 +180,11 @@ impl Leader<'_> {
             AdminRequest::Remove(server) => self.remove(server),
 
             // The new leader has to win an election, and only a voter can be a candidate.
-            AdminRequest::Transfer(server) if !self.raft.config().voters.contains(server) => {
-                Err((&VALIDATE_CHANGE, "bad leader transferee"))
-            }
+            AdminRequest::Transfer(server) if !self.raft.config().voters.contains(server) => Err((
+                &VALIDATE_CHANGE,
+                "bad leader transferee",
+                msg!("Only a voter can become the leader"),
+            )),
             AdminRequest::Transfer(_) => Ok(request),
 
             AdminRequest::Reconfigure(new_voters) => self.reconfigure(new_voters),
@@ -191,7 +206,12 @@ impl Leader<'_> {
 
             // If more voters change, two disjoint majorities could each elect a leader. Joint
             // consensus would prevent that, but etcd's API does not use it.
-            _ => Err((&ONE_MEMBER_AT_A_TIME, "")),
+            _ => {
+                let reason = msg!(
+                    "etcd changes one member at a time. Use the add, promote and remove commands instead"
+                );
+                Err((&ONE_MEMBER_AT_A_TIME, "", reason))
+            }
         }
     }
 
@@ -211,17 +231,22 @@ impl Leader<'_> {
         // A cluster with one voter is exempt, or it could never grow.
         let voters = config.voters.len();
         if self.is_strict && voters > 1 && 2 * self.healthy_voters().len() <= voters + 1 {
-            return Err((&PROTECT_QUORUM, UNHEALTHY));
+            return Err(UNHEALTHY);
         }
 
         // Two members cannot share an address.
         if config.members().contains(server) {
-            return Err((&VALIDATE_CHANGE, "Peer URLs already exists"));
+            return Err((
+                &VALIDATE_CHANGE,
+                "Peer URLs already exists",
+                msg!("That server is already a member"),
+            ));
         }
 
         // The leader has to send each learner all of its data, so the limit bounds its extra load.
         if joins == JoinAs::Learner && config.learners.len() >= MAX_LEARNERS {
-            return Err((&LIMIT_LEARNERS, "too many learner members in cluster"));
+            let reason = msg!("Promote or remove the other learner first");
+            return Err((&LIMIT_LEARNERS, "too many learner members in cluster", reason));
         }
 
         Ok(AdminRequest::Add(server, joins))
@@ -231,7 +256,7 @@ impl Leader<'_> {
     fn promote(&self, server: NodeId) -> Result<AdminRequest, Rejection> {
         let config = self.raft.config();
         if !config.members().contains(server) {
-            return Err((&VALIDATE_CHANGE, NOT_FOUND));
+            return Err(NOT_FOUND);
         }
 
         // A voter counts toward the size of the quorum, but cannot acknowledge new entries until it
@@ -240,12 +265,17 @@ impl Leader<'_> {
         let leader_index = self.raft.match_index(self.me).unwrap_or(0);
         if 100 * learner_index < READY_PERCENT * leader_index {
             let error = "can only promote a learner member which is in sync with leader";
-            return Err((&PROMOTE_IN_SYNC, error));
+            return Err((
+                &PROMOTE_IN_SYNC,
+                error,
+                msg!("As far as it knows, that server has less than 90% of its log"),
+            ));
         }
 
         // A member that is not a learner is already a voter.
         if !config.learners.contains(server) {
-            return Err((&VALIDATE_CHANGE, "can only promote a learner member"));
+            let reason = msg!("That member is already a voter");
+            return Err((&VALIDATE_CHANGE, "can only promote a learner member", reason));
         }
 
         Ok(AdminRequest::Add(server, JoinAs::Voter))
@@ -255,13 +285,17 @@ impl Leader<'_> {
     fn remove(&self, server: NodeId) -> Result<AdminRequest, Rejection> {
         let config = self.raft.config();
         if !config.members().contains(server) {
-            return Err((&VALIDATE_CHANGE, NOT_FOUND));
+            return Err(NOT_FOUND);
         }
 
         // Without its last voter, the cluster could never elect a leader again.
         if self.is_strict && config.voters == server.into() {
             let error = "re-configuration failed due to not enough started members";
-            return Err((&PROTECT_QUORUM, error));
+            return Err((
+                &PROTECT_QUORUM,
+                error,
+                msg!("A cluster cannot work without its last voter"),
+            ));
         }
 
         // The other healthy voters must be a majority of the remaining ones. Removing a learner, or
@@ -269,7 +303,7 @@ impl Leader<'_> {
         let is_up = server == self.me || self.connected.iter().any(|(peer, _)| *peer == server);
         let would_lose_quorum = 2 * self.healthy_voters().len() <= config.voters.len() + 1;
         if self.is_strict && config.voters.contains(server) && is_up && would_lose_quorum {
-            return Err((&PROTECT_QUORUM, UNHEALTHY));
+            return Err(UNHEALTHY);
         }
 
         Ok(AdminRequest::Remove(server))

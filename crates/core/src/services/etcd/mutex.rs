@@ -323,7 +323,10 @@ impl Mutex {
             out.cite(&LOOK_BEFORE_TAKING, facts![node = changed.key]);
             self.go_to(Step::List, calls, out);
         } else {
-            self.go_to(Step::Hold, calls, out);
+            self.end_watch(calls, out);
+            out.cancel_timer(Timer::Retry);
+            self.step = Step::Hold;
+            self.belief.hold_without_looking(out);
         }
     }
 

@@ -9,7 +9,7 @@ use super::rules::{self, *};
 use super::store::{KeyValue, Lease, Replica};
 use super::watchers::Watchers;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
-use crate::language::msg;
+use crate::language::{msg, tr};
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Command, Operation, Origin};
@@ -60,7 +60,10 @@ impl Process for Server {
             Message::Removed => membership::stop(out),
             Message::Forward(call, command) => self.on_forward(call, from, command, out),
             Message::ReadIndexReply(call, index) => self.on_read_index(call, index, out),
-            Message::LeaseRenewReply(call, answer) => self.reply_if_pending(call, answer, out),
+            Message::LeaseRenewReply(call, answer) => {
+                let reason = (from != out.me).then(|| tr!("The leader has handled the renewal"));
+                self.reply_if_pending(reason, call, answer, out)
+            }
             Message::Cancel(number) => self.watchers.cancel(Call { client: from, number }, out),
             _ => {}
         }
@@ -134,7 +137,13 @@ impl Server {
             Request::Watch(watch) => self.watchers.add(call, watch.clone(), &self.store, out),
             Request::Unwatch => {
                 self.watchers.remove(client);
-                reply(call, Answer { revision: self.store.revision(), outcome: Outcome::Ok }, out);
+                let answer = Answer { revision: self.store.revision(), outcome: Outcome::Ok };
+                reply_because(
+                    Some(tr!("It has removed all of that client's watches")),
+                    call,
+                    answer,
+                    out,
+                );
             }
             _ if request.is_serializable() => self.read_serializable(call, command, out),
 
@@ -180,12 +189,20 @@ impl Server {
 
     /// Fails the pending request with the earliest deadline, when that deadline has passed.
     fn on_request_timeout(&mut self, out: &mut Outbox) {
-        let Some(&Pending { call, .. }) = self.pending.first() else { return };
+        let Some(oldest) = self.pending.first() else { return };
+        let call = oldest.call;
+        let reason = match Request::of(&oldest.command).is_logged() {
+            _ if !oldest.is_sent => tr!("It has known no leader since the request arrived"),
+            true => tr!(
+                "It has waited too long, and cannot tell whether the write will still take effect"
+            ),
+            false => tr!("It has waited too long for a result"),
+        };
 
         // Without a timeout, a request that was lost or found no quorum would wait forever. The
         // error does not undo anything: a write that is already in a log may still be committed.
-        out.cite(&TIME_OUT, facts![client = call.client]);
-        self.reply_if_pending(call, Error::TimedOut.into(), out);
+        out.cite(&TIME_OUT, facts![client = call.client, reason]);
+        self.reply_if_pending(None, call, Error::TimedOut.into(), out);
     }
 
     /// Passes a write, a linearizable read or a lease renewal to the leader. The request stays
@@ -314,7 +331,8 @@ impl Server {
             let answer = self.apply_request(&command, out);
             match entry.call().map(Call::from) {
                 Some(call) if self.pending.iter().any(|it| it.call == call) => {
-                    self.reply_if_pending(call, answer, out)
+                    let reason = tr!("It has applied the log entry of the request");
+                    self.reply_if_pending(Some(reason), call, answer, out)
                 }
                 // Another member may wait for this entry, and should not have to wait until the
                 // next heartbeat.
@@ -388,10 +406,14 @@ impl Server {
         // entries would keep its successor from catching up. After its own removal, it is no longer
         // part of the cluster.
         if out.leads() {
-            out.cite(&DROP_PROPOSAL, facts![client = call.client]);
+            let reason = match self.membership.has_member(out.me) {
+                true => tr!("It is transferring its leadership"),
+                false => tr!("It has been removed from the cluster"),
+            };
+            out.cite(&DROP_PROPOSAL, facts![client = call.client, reason]);
 
             // Only its own clients get this error. A forwarded write times out at its member.
-            self.reply_if_pending(call, Error::ProposalDropped.into(), out);
+            self.reply_if_pending(None, call, Error::ProposalDropped.into(), out);
         }
     }
 
@@ -450,14 +472,21 @@ impl Server {
             self.pending.iter().find(|it| it.read_index.is_some_and(|index| index <= self.applied))
         {
             let answer = self.store.execute(Request::of(&read.command), &[]);
-            self.reply_if_pending(read.call, answer, out);
+            let reason = tr!("It has applied its log up to the read index");
+            self.reply_if_pending(Some(reason), read.call, answer, out);
         }
     }
 
     /// Replies to a client, if it is still waiting at this member.
-    fn reply_if_pending(&mut self, call: Call, answer: Answer, out: &mut Outbox) {
+    fn reply_if_pending(
+        &mut self,
+        reason: Option<&'static str>,
+        call: Call,
+        answer: Answer,
+        out: &mut Outbox,
+    ) {
         if self.remove_pending(&|known| known == call, out) {
-            reply(call, answer, out);
+            reply_because(reason, call, answer, out);
         }
     }
 
@@ -513,9 +542,14 @@ impl Server {
 /// reply could acknowledge a write that is never committed, and the result is not known before
 /// then. Reads, lease renewals and errors such as a rejected request get here too, and need no log
 /// entry of their own.
-pub(super) fn reply(call: Call, answer: Answer, out: &mut Outbox) {
-    out.cite(&ANSWER, facts![client = call.client, answer = Text(&answer.outcome)]);
+fn reply_because(reason: Option<&'static str>, call: Call, answer: Answer, out: &mut Outbox) {
+    out.cite(&ANSWER, facts![client = call.client, answer = Text(&answer.outcome), reason]);
     out.send(call.client, Message::Reply(call.number, answer));
+}
+
+/// Sends a result whose reason the step has already given.
+pub(super) fn reply(call: Call, answer: Answer, out: &mut Outbox) {
+    reply_because(None, call, answer, out);
 }
 
 fn fields(key: &KeyValue) -> Value {

@@ -6,6 +6,7 @@ use super::rules::*;
 use super::server::reply;
 use super::store::Replica;
 use super::{Outbox, Timer};
+use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::digest::Digest;
 use crate::protocol::fact::facts;
@@ -29,13 +30,16 @@ impl Watchers {
 
         // A start revision of 0 means that the client wants only future changes.
         let revision = store.revision();
-        if watch.from == 0 {
+        let reason = if watch.from == 0 {
             watch.from = revision + 1;
-        }
+            tr!("The request names no revision, so the watch begins with the next change")
+        } else {
+            tr!("The request names that revision")
+        };
 
         // The reply carries the current revision, so the client can resume the watch elsewhere even
         // if it loses the connection before the first event.
-        out.cite(&WATCH, facts![client = call.client, from = watch.from]);
+        out.cite(&WATCH, facts![client = call.client, from = watch.from, reason]);
         let answer = Answer { revision, outcome: Outcome::Watching };
         out.send(call.client, Message::Reply(call.number, answer));
 

@@ -82,10 +82,12 @@ impl Resource {
         if let Some(highest) = higher {
             out.cite(&FENCE, facts![client, token, highest = Text(&highest)]);
         } else {
-            let reason = if is_checked {
-                tr!("The write passes the fencing check")
-            } else {
-                tr!("Fencing is off")
+            let reason = match is_checked {
+                false => tr!("Fencing is off"),
+                true if out.enforces(&FENCE) => tr!("It has accepted no write with a higher token"),
+                true => tr!(
+                    "With the rule off, it compares the token only with this client's earlier ones"
+                ),
             };
             out.cite(&TAKE_WRITE, facts![client, token, reason]);
         }

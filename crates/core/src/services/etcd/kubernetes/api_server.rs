@@ -433,7 +433,8 @@ fn is_second_binding(current: &Object, change: &Change, out: &Outbox) -> bool {
 /// The object's resourceVersion is the mod revision of its key. The client can specify it in a
 /// later write, which then succeeds only if the object has not changed in between.
 fn respond_with(call: Call, object: Object, out: &mut Outbox) {
-    out.cite(&ANSWER_READ, facts![client = call.client, object = Text(&object.id)]);
+    let version = object.version;
+    out.cite(&ANSWER_READ, facts![client = call.client, object = Text(&object.id), version]);
     respond(call, Ok(Objects::one(object)), out);
 }
 

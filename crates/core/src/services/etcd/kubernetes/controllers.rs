@@ -4,6 +4,7 @@ use super::api::{Change, Verb};
 use super::informer::Informer;
 use super::object::{Kind, Object};
 use super::rules::*;
+use crate::language::tr;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::More;
 use crate::protocol::time::Micros;
@@ -65,7 +66,10 @@ impl Controllers {
         // change. Only the controller's own clock is used, because a kubelet's clock may differ.
         let now = out.now();
         let alive = self.nodes.iter().filter(|health| health.is_alive(now)).count();
-        out.cite(&MONITOR_NODES, facts![heard = alive, all = self.nodes.len()]);
+        out.cite(
+            &MONITOR_NODES,
+            facts![heard = alive, all = self.nodes.len(), grace = GRACE_PERIOD],
+        );
 
         for health in &self.nodes {
             // Until the cache shows the last write for a node, a check would only repeat it.
@@ -100,7 +104,11 @@ fn check_node(health: &Health, is_any_alive: bool, informer: &mut Informer, out:
         if needs_taint {
             out.cite(&TAINT, facts![node = name]);
         } else {
-            out.cite(&UNTAINT, facts![node = name]);
+            let reason = match node.is_ready {
+                true => tr!("The node is ready again"),
+                false => tr!("No node is alive, so the fault is more likely in the control plane"),
+            };
+            out.cite(&UNTAINT, facts![node = name, reason]);
         }
         informer.update(node, Change::Taint(needs_taint), out);
         return;

@@ -4,6 +4,7 @@
 use super::api::{Change, Response, Selector, Status, Verb};
 use super::object::{Id, Kind, Object, Objects};
 use super::rules::*;
+use crate::language::tr;
 use crate::protocol::fact::facts;
 use crate::protocol::time::Micros;
 use crate::services::contract::Text;
@@ -88,7 +89,11 @@ impl Informer {
     /// `after` is `None` only if the rule is off. The watch then starts from now, so the cache
     /// misses every change that happened while it had no watch, and nothing tells it so.
     fn watch(&mut self, after: Option<u64>, out: &mut Outbox) {
-        out.cite(&RESUME_FROM_LAST, facts![server = self.calls.server, after]);
+        let reason = match after {
+            Some(_) => tr!("Its cache is at that revision"),
+            None => tr!("With the rule off, it misses whatever changed while it had no watch"),
+        };
+        out.cite(&RESUME_FROM_LAST, facts![server = self.calls.server, after, reason]);
         self.feed = Feed::Watching(self.ask(Verb::Watch(self.selector.clone(), after), out));
     }
 
@@ -128,13 +133,21 @@ impl Informer {
     /// revision.
     fn on_stored(&mut self, index: usize, revision: u64, out: &mut Outbox) {
         let (object, write) = &mut self.writes[index];
-        out.cite(&EXPECT_OWN_CREATES, facts![revision]);
 
         // The reply can arrive before the watch event. A ReplicaSet controller that counted its
         // pods in between would miss the new ones, and create them again. Switching the rule off
         // affects only that controller, which then waits for revision 0, that is, not at all.
         let must_wait = object.kind != Kind::ReplicaSet || out.enforces(&EXPECT_OWN_CREATES);
         *write = Write::Stored(if must_wait { revision } else { 0 });
+
+        let reason = match must_wait {
+            _ if self.cache.revision >= revision => {
+                tr!("Its cache has already reached that revision")
+            }
+            true => tr!("It leaves the object alone until its cache reaches that revision"),
+            false => tr!("With the rule off, it does not wait for its cache to show the write"),
+        };
+        out.cite(&EXPECT_OWN_CREATES, facts![revision, reason]);
     }
 
     /// Handles the failure of a write, if `write` has its index, or else of the list or the watch.

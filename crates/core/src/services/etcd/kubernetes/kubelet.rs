@@ -43,7 +43,11 @@ impl Kubelet {
 
         while let Some(index) = self.running.iter().position(is_deleted) {
             let pod = self.running.remove(index);
-            out.cite(&STOP_CONTAINER, facts![pod = Text(&pod.id)]);
+            let reason = match informer.cache.get(&pod.id) {
+                Some(_) => tr!("It has learned that the pod is being deleted"),
+                None => tr!("The pod is no longer among those that are bound to it"),
+            };
+            out.cite(&STOP_CONTAINER, facts![pod = Text(&pod.id), reason]);
         }
     }
 

@@ -4,6 +4,7 @@
 use super::api::{Response, Selector, Status};
 use super::object::{Object, Objects};
 use super::rules::*;
+use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::services::contract::Call;
@@ -104,7 +105,11 @@ impl WatchCache {
         }
 
         // The cache is recent enough, which spares etcd from sending all the objects.
-        out.cite(&LIST_FROM_CACHE, facts![client, revision = cached]);
+        let reason = match revision {
+            0 => tr!("The request accepts stale data, so there is no need to ask etcd"),
+            _ => tr!("The cache has reached the revision that etcd reported"),
+        };
+        out.cite(&LIST_FROM_CACHE, facts![client, revision = cached, reason]);
         respond(call, Ok(selector.among(&self.objects)), out);
     }
 
@@ -156,12 +161,27 @@ impl Reader {
     }
 }
 
+/// Why an API server replies with an error.
+fn cause(status: Status) -> &'static str {
+    match status {
+        Status::NotFound => tr!("etcd has no such object"),
+        Status::AlreadyExists => tr!("etcd already has an object with that name"),
+        Status::Conflict | Status::AlreadyBound => tr!("The client has to read the object again"),
+        Status::Gone => tr!("Its cache does not go back to the revision that the watch needs"),
+        Status::NotReady => tr!("It has no cache to serve the request from"),
+        Status::Etcd(_) | Status::Unanswered(_) => tr!("Its own request to etcd has failed"),
+    }
+}
+
 /// Sends the API server's response to a client.
 pub fn respond(call: Call, response: Response, out: &mut Outbox) {
     // The status tells the client what to do next: read the object again after 409, list again
     // after 410, or retry later after 429. After 500, a write may still be committed.
     if let Err(status) = response {
-        out.cite(&REFUSE, facts![client = call.client, status = status.reason()]);
+        out.cite(
+            &REFUSE,
+            facts![client = call.client, status = status.reason(), reason = cause(status)],
+        );
     }
 
     out.send(call.client, Message::ApiReply(call.number, response));

@@ -169,7 +169,8 @@ impl Run<'_, '_, '_> {
             self.out.cite(&LOOK_BEFORE_TAKING, facts![node = Text(&brief(changed))]);
             self.list(&recipe.path);
         } else {
-            self.hold(recipe);
+            self.program.belief.hold_without_looking(self.out);
+            self.on_held(recipe);
         }
     }
 
@@ -226,6 +227,10 @@ impl Run<'_, '_, '_> {
     /// Takes the lock or wins the election, because no znode ahead of this client blocks it.
     fn hold(&mut self, recipe: &Recipe) {
         self.program.belief.hold(self.out);
+        self.on_held(recipe);
+    }
+
+    fn on_held(&mut self, recipe: &Recipe) {
         self.enter(Step::Hold);
 
         // Other clients can see whose znode is first, but not whether its owner has noticed. The
