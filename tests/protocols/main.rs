@@ -16,6 +16,7 @@ mod claims;
 mod client_history;
 mod connections;
 mod etcd;
+mod etcd_moments;
 mod fleet;
 mod flexible_quorums;
 mod liars;

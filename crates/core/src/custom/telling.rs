@@ -96,6 +96,7 @@ fn cite(step: &mut Step, what: String, why: String, mut facts: Vec<(&'static str
         names_nodes: 0,
         site: Default::default(),
         is_unsent: false,
+        is_retold: false,
     });
 }
 

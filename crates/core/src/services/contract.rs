@@ -70,6 +70,14 @@ pub trait Service: Clone + 'static {
         below
     }
 
+    /// The headline to show while one of its own applies. `below` gives the protocol's. By default,
+    /// its own takes the protocol's tally while that is still on its way to a quorum.
+    #[doc(hidden)]
+    fn headline(_now: &Moment<Self>, (says, claim): Said, below: &dyn Fn() -> Said) -> Said {
+        let running = || below().1.count.filter(|it| it.known.len() < it.needed());
+        (says, Claim { count: claim.count.or_else(running), ..claim })
+    }
+
     /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
@@ -414,6 +422,10 @@ pub(super) use invariants;
 
 /// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
 pub type Headline<S> = (&'static str, fn(&Moment<S>) -> Option<Claim>);
+
+/// A headline that is true, with its facts and its count.
+#[doc(hidden)]
+pub type Said = (&'static str, Claim);
 
 /// What a headline may look at.
 pub struct Moment<'w, S: Service> {

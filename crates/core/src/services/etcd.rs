@@ -24,13 +24,14 @@ mod calls;
 pub(crate) mod client;
 pub mod command;
 mod design_choices;
-pub(crate) mod headlines;
+mod headlines;
 mod invariants;
 pub mod kubernetes;
 mod lessor;
 mod locks;
 mod membership;
 mod message;
+mod moments;
 mod mutex;
 pub mod parse;
 pub(super) mod profile;
@@ -42,7 +43,7 @@ pub mod view;
 mod watchers;
 mod watches;
 
-use super::contract::{self, Call, Headline, Nodes, Service};
+use super::contract::{self, Call, Headline, Moment, Nodes, Said, Service};
 use super::recipe::resource::{self, Resource};
 use super::recipe::{self, Kind, observer};
 use crate::language::tr;
@@ -54,6 +55,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{AnyMessage, AnyNode};
 use crate::protocol::inspect::Inspect;
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec};
 use crate::protocol::profile::Profile;
@@ -221,10 +223,23 @@ impl Service for Etcd {
     const INVARIANTS: &'static [&'static [&'static Invariant]] =
         &[invariants::INVARIANTS, observer::INVARIANTS];
     const HEADLINES: &'static [Headline<Self>] = headlines::HEADLINES;
+    const KEY_RULES: &'static [&'static Rule] = moments::KEY_RULES;
 
     type Message = Message;
     type Timer = Timer;
     type Ghost = Ghost;
+
+    fn key_moment(
+        now: &Moment<Self>,
+        step: &LastStep,
+        below: Option<KeyMoment>,
+    ) -> Option<KeyMoment> {
+        moments::find(now, step, below)
+    }
+
+    fn headline(now: &Moment<Self>, own: Said, below: &dyn Fn() -> Said) -> Said {
+        headlines::with_raft(now, own, below)
+    }
 
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)> {
         match client {

@@ -187,9 +187,7 @@ impl<S: Service> Node<S> {
         }
         out.step.citations.retain(|citation| !out.parts.without.contains(&citation.rule));
         for citation in out.step.citations.iter_mut().filter(|it| !it.facts.is_empty()) {
-            if S::RETOLD.contains(&citation.rule.id) {
-                citation.facts.clear();
-            }
+            citation.is_retold |= S::RETOLD.contains(&citation.rule.id);
         }
     }
 
@@ -415,12 +413,8 @@ impl<S: Service> AnyProtocol for Layer<S> {
         let now = self.moment(ghost, witness, cuts);
         let lower = &ghost.read::<Ghosts<S>>().0;
         let own = S::HEADLINES.iter().find_map(|(says, holds)| Some((*says, holds(&now)?)));
-        let below = self.below().headline(lower, &Members(now.nodes), cuts);
-        let Some((says, claim)) = own else { return below };
-
-        // While the protocol is still counting toward a quorum, its tally goes with any headline.
-        let running = below.1.count.filter(|it| it.known.len() < it.needed());
-        (says, Claim { count: claim.count.or(running), ..claim })
+        let below = || self.below().headline(lower, &Members(nodes::<S>(witness)), cuts);
+        own.map_or_else(below, |own| S::headline(&now, own, &below))
     }
 
     fn key_rules(&self) -> Vec<&'static Rule> {

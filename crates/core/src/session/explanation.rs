@@ -6,6 +6,7 @@ use super::sources::source_name;
 use crate::language::{lookup, tr};
 use crate::protocol::consequence::Consequence;
 use crate::protocol::fact::fill;
+use crate::protocol::headline::CountKind;
 use crate::protocol::rule::Rule;
 use crate::sim::event::EventKind;
 use crate::sim::trace::{SIMULATION, TraceLine};
@@ -71,7 +72,7 @@ impl Session {
         let rules = world.protocol().profile().rules;
         let records_reply =
             |rule: &Rule| rules.iter().any(|it| it.counts.is_some_and(|it| it.through == rule));
-        let has_quorum = || match world.headline().1.count {
+        let has_quorum = || match world.headline().1.count.filter(|it| it.kind != CountKind::Pods) {
             Some(count) => count.known.len() >= count.needed(),
             // A service's headline is not about the replies of the protocol below it.
             None => world.cluster().has_programs() || caption(world).is_some(),

@@ -27,6 +27,9 @@ pub struct Citation {
     /// True if its sentence describes a send, but the message has to wait for an fsync.
     #[doc(hidden)]
     pub is_unsent: bool,
+    /// True if a service describes the step in its own words, so that this citation has no sentence.
+    #[doc(hidden)]
+    pub is_retold: bool,
 }
 
 /// A place in the source code. Two citations are equal wherever they were made.
@@ -68,15 +71,17 @@ impl Citation {
     #[track_caller]
     pub fn new(rule: &'static Rule, me: NodeId, facts: &[Fact], reader: Option<&Cluster>) -> Self {
         let site = Site(Some(Location::caller()));
+        let bare = Citation {
+            rule,
+            facts: Vec::new(),
+            counted: None,
+            names_nodes: 0,
+            site,
+            is_unsent: false,
+            is_retold: false,
+        };
         let Some(cluster) = reader.filter(|_| !facts.is_empty()) else {
-            return Citation {
-                rule,
-                facts: Vec::new(),
-                counted: None,
-                names_nodes: 0,
-                site,
-                is_unsent: false,
-            };
+            return bare;
         };
         let mut values = vec![("me", me.value(cluster))];
         values.extend(facts.iter().map(|(name, value)| (*name, value.value(cluster))));
@@ -86,14 +91,7 @@ impl Citation {
         });
         let others =
             facts.iter().rfold(0, |bits, it| bits << 1 | u64::from(!it.1.nodes().is_empty()));
-        Citation {
-            rule,
-            facts: values,
-            counted,
-            names_nodes: others << 1 | 1,
-            site,
-            is_unsent: false,
-        }
+        Citation { facts: values, counted, names_nodes: others << 1 | 1, ..bare }
     }
 
     /// Leaves out the sentence with the fact `sent`, or else all that the step is said to do.
@@ -115,7 +113,7 @@ impl Citation {
     }
 
     fn fill(&self, sentence: &str) -> String {
-        match self.facts.is_empty() {
+        match self.facts.is_empty() || self.is_retold {
             true => String::new(),
             // Pronouns are inflected in other languages, so a translation repeats the name.
             false if is_translating() => fill(sentence, &self.facts),

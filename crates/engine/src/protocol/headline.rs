@@ -143,6 +143,8 @@ pub enum CountKind {
     Executions,
     /// They asked for a view.
     ViewChanges,
+    /// They are running pods. The count's sets then number the pods from 0, and name no nodes.
+    Pods,
 }
 
 impl Count {
@@ -248,6 +250,7 @@ impl Count {
             CountKind::Followers => tr!("connected to {node}", node = what),
             CountKind::Synced => tr!("synced with {node}", node = what),
             CountKind::Up => tr!("running").to_string(),
+            CountKind::Pods => tr!("running pods").to_string(),
             CountKind::Replies => tr!("replied").to_string(),
             CountKind::Acknowledgments => tr!("acknowledged {what}", what),
             CountKind::YesVotes => tr!("yes votes received").to_string(),

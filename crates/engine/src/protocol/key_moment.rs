@@ -56,6 +56,11 @@ impl KeyMoment {
         self
     }
 
+    /// Replaces the headline, as a service does to tell its protocol's moment in its own words.
+    pub fn with_headline(self, says: &'static str, asserts: &'static [Assertion]) -> KeyMoment {
+        KeyMoment { headline: Phrase { says, asserts }, ..self }
+    }
+
     /// Sets the caption.
     pub fn with_caption(self, says: &'static str, asserts: &'static [Assertion]) -> KeyMoment {
         KeyMoment { caption: Some(Phrase { says, asserts }), ..self }

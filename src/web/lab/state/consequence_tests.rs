@@ -119,7 +119,7 @@ fn every_protocol_reports_its_losses() {
             lab(
                 "cluster etcd 3\nrun 1s\nrequest grant 2 ttl=500ms\nrun 50ms\nrequest put x 1 lease=2\nrun 3s\n",
             ),
-            "Lease 2 expired: x is deleted.",
+            "The expired lease is revoked.",
         ),
     ];
     for (mut lab, expected) in cases {

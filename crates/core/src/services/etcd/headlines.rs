@@ -1,18 +1,20 @@
 //! The headlines, in order of priority. During an election, Raft's headlines are shown instead.
 
 use super::Etcd;
+use super::kubernetes::moments::{self as kubernetes, running_pods, status};
 use super::kubernetes::object::Kind;
-use super::kubernetes::status::ClusterStatus;
 use super::kubernetes::{CONTROLLERS, Kubectl};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::language::tr;
+use crate::protocol::assertion::claims;
+use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
-use crate::protocol::headline::Claim;
-use crate::services::contract::{self, Headline, Text};
+use crate::protocol::headline::{Claim, Count, asserting, in_words};
+use crate::services::contract::{self, Headline, Said, Text};
 
 type Moment<'w> = contract::Moment<'w, Etcd>;
 
-/// The headline that consists of the summary of the pods.
-pub(crate) const POD_COUNT: &str = "{count}.";
+const KUBECTL_WAITS: &str = "kubectl is waiting for a reply.";
+const REVISION: &str = "Revision {revision} is committed.";
 
 pub const HEADLINES: &[Headline<Etcd>] = &[
     ("etcd has no quorum; pods keep running.", |now| {
@@ -20,7 +22,7 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
     }),
     ("No API server, but pods keep running.", lacks_api_server),
     ("{managers} claim to be leader.", several_lead),
-    ("kubectl is waiting for a reply.", |now| {
+    (KUBECTL_WAITS, |now| {
         let kubectl = kubectl(now)?;
         now.claim(kubectl.last.is_some() && kubectl.printed.is_none(), &[])
     }),
@@ -34,24 +36,72 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
             .filter(|it| has_rival && now.is_led && is_holder(now, *it))?;
         now.claim(status(now).desired() == 0, facts![manager])
     }),
+    ("Kubernetes is starting.", |now| {
+        let status = kubectl(now).map(|_| status(now))?;
+        now.claim(status.objects.items.is_empty() && status.running() == 0, &[])
+    }),
     ("No pods are desired or running.", |now| {
         let status = kubectl(now).map(|_| status(now))?;
         now.claim(status.desired() + status.running() == 0, &[])
     }),
-    (POD_COUNT, |now| {
-        let status = kubectl(now).map(|_| status(now))?;
-        now.claim(true, facts![count = status.summary()])
-    }),
+    ("{count}.", about_pods),
     ("The resource rejected {client}'s write.", |now| now.ghost.locks.wrote_late(false, now)),
     ("{client}'s stale write was accepted.", |now| now.ghost.locks.wrote_late(true, now)),
     ("{several} clients claim to hold the lock.", |now| now.ghost.locks.several_believe(now)),
     ("{holder} holds the lock.", |now| now.ghost.locks.holder(now)),
     ("{client}'s watch has fallen behind.", is_silent),
-    ("Revision {revision} is committed.", is_committed),
+    (REVISION, is_committed),
 ];
 
-fn status(now: &Moment) -> ClusterStatus {
-    ClusterStatus::new(&now.ghost.store.listed(), &now.nodes)
+/// Gives a headline the count of the request that Raft is working on. Without Kubernetes, Raft's
+/// own headline says more about a request in progress than the last revision does.
+pub fn with_raft(now: &Moment, (says, claim): Said, raft: &dyn Fn() -> Said) -> Said {
+    // The components of Kubernetes write all the time, and their writes are not counted.
+    if says != KUBECTL_WAITS && kubernetes::kubectl(now).is_some() {
+        return (says, claim);
+    }
+
+    let (raft_says, raft_claim) = raft();
+    let is_in_progress = |count: &Count| count.is_pending || count.known.len() < count.needed();
+    let revision_index = now.ghost.commits.last().map(|(index, _)| *index);
+    match &raft_claim.count {
+        Some(count) if says == REVISION && is_in_progress(count) => (raft_says, raft_claim),
+        None if says == REVISION && has_waiting_client(now) => (raft_says, raft_claim),
+        Some(count)
+            if is_in_progress(count) || (says == REVISION && count.entry == revision_index) =>
+        {
+            (says, Claim { count: raft_claim.count, ..claim })
+        }
+        _ => (says, claim),
+    }
+}
+
+/// Compares the running pods with the desired ones. The numbers on the way there are the tally's.
+fn about_pods(now: &Moment) -> Option<Claim> {
+    let status = kubectl(now).map(|_| status(now))?;
+    let desired = status.desired();
+    let count = running_pods(now, &status);
+
+    let is_unreported = count.as_ref().is_some_and(|it| it.known.len() < desired);
+    let (words, asserts) = match desired {
+        _ if status.running() > desired => {
+            (tr!("More pods are running than desired").to_string(), claims![not running(desired)])
+        }
+        _ if status.running() < desired => {
+            (tr!("Not every desired pod is running").to_string(), claims![not running(desired)])
+        }
+        _ if is_unreported => (
+            tr!("The kubelets have yet to report their pods").to_string(),
+            claims![is running(desired)],
+        ),
+        1 => (tr!("The pod is running").to_string(), claims![is running(desired)]),
+        2 => (tr!("Both pods are running").to_string(), claims![is running(desired)]),
+        _ => (
+            tr!("All {all} pods are running", all = in_words(desired)),
+            claims![is running(desired)],
+        ),
+    };
+    Some(Claim { count, asserts, ..now.claim(true, facts![count = words, desired])? })
 }
 
 /// The nodes whose processes match a predicate.
@@ -66,10 +116,7 @@ fn those(now: &Moment, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
 
 /// kubectl, if Kubernetes runs on an etcd that has a leader.
 fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
-    match now.nodes.get(now.nodes.witness.cluster().client(ClientId::KUBECTL)?)? {
-        Etcd::Kubectl(kubectl) if now.is_led => Some(kubectl),
-        _ => None,
-    }
+    kubernetes::kubectl(now).filter(|_| now.is_led)
 }
 
 fn lacks_api_server(now: &Moment) -> Option<Claim> {
@@ -97,11 +144,10 @@ fn several_lead(now: &Moment) -> Option<Claim> {
 /// kubectl has printed `created`, and a deployment has no replica set yet.
 fn is_only_committed(now: &Moment) -> Option<Claim> {
     let (printed, objects) = (kubectl(now)?.printed.as_ref()?, status(now).objects);
-    now.claim(
-        printed.text == "created"
-            && objects.of(Kind::Deployment).len() > objects.of(Kind::ReplicaSet).len(),
-        &[],
-    )
+    let is_new = objects.of(Kind::Deployment).len() > objects.of(Kind::ReplicaSet).len();
+    let revision = objects.of(Kind::Deployment).iter().map(|it| it.version).max();
+    let claim = now.claim(printed.text == "created" && is_new, facts![revision]);
+    asserting(claim, claims![is committed(etcd, revision)])
 }
 
 fn is_given_up(now: &Moment) -> Option<Claim> {
@@ -123,12 +169,13 @@ fn is_silent(now: &Moment) -> Option<Claim> {
     })
 }
 
-/// While a client waits, Raft's headline shows the progress of its entry.
+fn has_waiting_client(now: &Moment) -> bool {
+    let is_waiting = |_, process: &Etcd| matches!(process, Etcd::Client(it) if it.last.is_some() && it.heard.is_none());
+    !those(now, &is_waiting).is_empty()
+}
+
 fn is_committed(now: &Moment) -> Option<Claim> {
-    let waiting = those(
-        now,
-        &|_, it| matches!(it, Etcd::Client(it) if it.last.is_some() && it.heard.is_none()),
-    );
     let revision = now.ghost.store.revision();
-    now.claim(now.is_led && waiting.is_empty() && revision > 1, facts![revision])
+    let claim = now.claim(now.is_led && revision > 1, facts![revision]);
+    asserting(claim, claims![is committed(etcd, revision)])
 }

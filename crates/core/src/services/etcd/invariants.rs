@@ -17,11 +17,13 @@ use crate::protocol::consequence::{Consequence, StaleRead};
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::invariant::Invariant;
+use crate::protocol::service::Payload;
 use crate::protocol::shared_map::SharedMap;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
 use crate::services::contract::{Call, Nodes, invariants};
 use crate::services::recipe::observer::Observer;
+use std::ops::Range;
 use std::rc::Rc;
 
 // If several invariants are violated at once, they are reported in this order.
@@ -63,6 +65,8 @@ pub struct Ghost {
     pub store: Replica,
     /// The commands that changed a key, in order: the first made revision 2.
     pub commits: SharedVec<Mark>,
+    /// The commands of the last step that committed any.
+    pub(super) latest_commits: Vec<Commit>,
     /// The number of containers, with each step at which it changed.
     pub containers: Rc<Vec<(u64, usize)>>,
     /// With Kubernetes or a lock, the instant by which the last non-routine request should have had its effects.
@@ -104,6 +108,20 @@ pub struct Ghost {
 
 /// A log index with an associated number: either the step in which it was committed, or a digest.
 pub type Mark = (u64, u64);
+
+/// A command that was committed, and what it did to the observer's store.
+#[derive(Clone)]
+pub(super) struct Commit {
+    pub step: u64,
+    pub index: u64,
+    pub command: Payload,
+    /// The node that asked for it, which is a member if a lease has expired.
+    pub client: Option<NodeId>,
+    pub has_succeeded: bool,
+    /// The revision after it, and the positions of its changes in the store's history.
+    pub revision: u64,
+    pub changes: Range<usize>,
+}
 
 /// A call that a server has received.
 #[derive(Clone)]
@@ -251,10 +269,8 @@ impl Ghost {
         {
             self.position += 1;
             let command = parse::from_operation(entry.operation());
-            let Some(request) = command.as_ref().map(Request::of).filter(|it| it.is_logged())
-            else {
-                continue;
-            };
+            let Some(command) = command.filter(|it| Request::of(it).is_logged()) else { continue };
+            let request = Request::of(&command);
             let (call, changes) = (entry.call().map(Call::from), self.store.history.len());
             let undecided = match request {
                 Request::Txn(txn) if txn.decided.is_some() => Some(self.store.clone().execute(
@@ -295,6 +311,19 @@ impl Ghost {
                 }
                 _ => {}
             }
+
+            if self.latest_commits.last().is_some_and(|it| it.step != step) {
+                self.latest_commits.clear();
+            }
+            self.latest_commits.push(Commit {
+                step,
+                index: origin.counter,
+                command: command.clone(),
+                client: call.map(|it| it.client),
+                has_succeeded: !matches!(answer.outcome, Outcome::Error(_)),
+                revision: answer.revision,
+                changes: changes..self.store.history.len(),
+            });
             if let Some(asked) = self.calls.iter_mut().find(|asked| Some(asked.call) == call) {
                 Rc::make_mut(asked).expected = undecided.or(Some(answer));
             }

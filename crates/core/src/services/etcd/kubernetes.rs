@@ -12,6 +12,7 @@ mod election;
 mod informer;
 pub(crate) mod kubectl;
 mod kubelet;
+pub(super) mod moments;
 pub mod object;
 mod rules;
 mod scheduler;

@@ -1,13 +1,16 @@
 //! The observer's view of a lock: which clients hold it, which believe that they do, and the consequences.
 
 use super::resource::{Arrival, Resource};
+use super::rules::HOLD;
 use super::{Belief, Kind, Lock, Recipe};
-use crate::language::tr;
+use crate::language::{msg, tr};
+use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Claim, capitalised, in_words};
+use crate::protocol::headline::{Claim, asserting, capitalised, in_words};
 use crate::protocol::inspect::Variable;
 use crate::protocol::invariant::Invariant;
+use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
 use crate::services::contract::{Moment, Nodes, Service, invariants};
@@ -143,6 +146,19 @@ impl Observer {
         ]
     }
 
+    /// The key moment in which a client finds that it holds the lock, if that is true.
+    pub(crate) fn takes_lock(&self, step: &LastStep) -> Option<KeyMoment> {
+        let cited = step.cited(&HOLD)?;
+        let client = cited.node("me")?;
+        if !self.now().holders.contains(client) || self.is_contested {
+            return None;
+        }
+
+        let caption = msg!("No other client was in its way. Its fencing token is {token}.");
+        let moment = cited.moment(msg!("{me} holds the lock."), claims![is holds_lock(me)]);
+        Some(moment.with_caption(caption, &[]))
+    }
+
     /// The headline's facts if an earlier holder wrote after a later one.
     pub fn wrote_late<S: Service>(&self, is_taken: bool, now: &Moment<S>) -> Option<Claim> {
         let late = self.late.as_ref()?;
@@ -161,6 +177,7 @@ impl Observer {
     pub fn holder<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
         let holders = self.now().holders;
         let holder = holders.iter().next()?;
-        now.claim(now.is_led && holders.len() == 1, facts![holder])
+        let claim = now.claim(now.is_led && holders.len() == 1, facts![holder]);
+        asserting(claim, claims![is holds_lock(holder)])
     }
 }

@@ -43,6 +43,9 @@ fn describes(moment: &KeyMoment, consequence: &Noticed) -> bool {
         Consequence::SessionExpired { client, .. } => {
             moment.fact("client").is_some_and(|it| it.to_string() == *client)
         }
+        Consequence::LeaseExpired { lease, .. } => {
+            moment.fact("lease").is_some_and(|it| it.to_string() == lease.to_string())
+        }
         _ => false,
     };
     consequence.step == moment.step && is_described

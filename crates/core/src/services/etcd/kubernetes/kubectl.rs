@@ -4,7 +4,7 @@ use super::api::{Change, Response, Selector, Status, Verb};
 use super::informer::api_timeout;
 use super::object::{Id, Kind, Object, REPLICAS_MAX, is_name};
 use super::rules::*;
-use crate::language::msg;
+use crate::language::{msg, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Operation;
 use crate::protocol::fact::facts;
@@ -143,10 +143,24 @@ impl Kubectl {
         }
     }
 
+    /// True if it waits for the reply to a request about an object.
+    pub(super) fn awaits(&self, object: &Id) -> bool {
+        self.open.iter().any(|(_, (_, Command(verb, _)))| verb.words().1 == Some(object))
+    }
+
+    /// True if it waits for objects that it will print.
+    pub(in crate::services::etcd) fn awaits_objects(&self) -> bool {
+        self.open.iter().any(|(_, (_, Command(_, then)))| matches!(then, Then::List))
+    }
+
     /// Sends one request to an API server. kubectl never contacts etcd or a node directly.
     fn ask(&mut self, instruction: Instruction, command: Command, out: &mut Outbox) {
-        let Command(request, _) = &command;
-        out.cite(&ASK, facts![server = instruction.to, request = Text(request)]);
+        let Command(request, then) = &command;
+        let reason = match then {
+            Then::Apply(_) => tr!("The apply command first checks whether the object exists"),
+            _ => tr!("kubectl talks only to an API server, never to etcd"),
+        };
+        out.cite(&ASK, facts![server = instruction.to, request = Text(request), reason]);
         self.calls.server = instruction.to;
         let number = self.calls.ask_api(request.clone(), api_timeout(out), out);
 
@@ -201,7 +215,7 @@ impl Kubectl {
                 found.items.iter().map(|it| row(it)).collect::<Vec<_>>().join(", ")
             }
         };
-        out.cite(&PRINT, facts![text]);
+        out.cite(&PRINT, facts![text, reason = meaning(then, &response)]);
         out.report(instruction, &text);
 
         // A late response to an earlier command must not pass for the latest command's output.
@@ -233,6 +247,21 @@ impl Process for Kubectl {
 
     fn calls(&mut self) -> Option<&mut Calls> {
         Some(&mut self.calls)
+    }
+}
+
+/// What the output of a command tells the operator.
+fn meaning(then: Then, response: &Response) -> &'static str {
+    match (then, response) {
+        (Then::Print(_), Ok(_)) => {
+            tr!("The API server has acknowledged the write, and kubectl does not wait for any pod")
+        }
+        (Then::Print(_), Err(Status::Etcd(_) | Status::Unanswered(_))) => {
+            tr!("kubectl cannot tell whether the write has taken effect")
+        }
+        (Then::Apply(_), Ok(_)) => tr!("The object already matches, so there is nothing to write"),
+        (Then::List, Ok(_)) => tr!("These are the objects as the API server knows them"),
+        (_, Err(_)) => tr!("kubectl does not retry a request that has failed"),
     }
 }
 
