@@ -4,6 +4,7 @@
 //! `CLAIM_RUNS=300 cargo test --test protocols claims::raft` plays more random runs of one protocol.
 
 mod checker;
+mod etcd;
 mod multi_paxos;
 mod oracle;
 mod paxos;
@@ -24,6 +25,8 @@ use oracle::Oracle;
 const ORACLES: &[&Oracle] = &[
     &pbft::ORACLE,
     &two_phase_commit::ORACLE,
+    &etcd::ORACLE,
+    &etcd::RECIPES,
     &raft::ORACLE,
     &register::ORACLE,
     &paxos::ORACLE,
