@@ -10,6 +10,7 @@ mod legibility;
 mod messages;
 mod playing;
 mod runs;
+mod services;
 mod stillness;
 mod walk;
 

@@ -43,6 +43,7 @@ mod rivals;
 pub mod rows;
 #[doc(hidden)]
 pub mod selection;
+mod service;
 pub(crate) mod sign;
 pub mod space_time;
 pub mod stage;

@@ -1,20 +1,15 @@
-//! Checks that a step moves no node in the pictures of Basic Paxos and the services, except to regroup a partition or to make
+//! Checks that a step moves no node in the pictures of Basic Paxos and Kubernetes, except to regroup a partition or to make
 //! room for a new member.
 
 use super::walk::Picture;
 use quorarium::render::stage;
-use quorarium::session::scene::Scene;
 
 pub fn check(picture: &Picture) -> Vec<String> {
     let (scene, params) = (picture.scene, picture.params);
     let Some(before) = picture.before else { return Vec::new() };
-    // The first lock or ephemeral znode adds columns, and on etcd it brings another picture.
-    let columns = |scene: &Scene| {
-        scene.recipes().map(|it| it.lock.is_some() || it.columns.iter().any(|it| it.node.is_some()))
-    };
-    let is_ring = scene.service.is_none() && scene.proposers().is_empty();
+    let is_ring = scene.kubectl().is_none() && scene.proposers().is_empty();
     let is_partitioned = !scene.sides().is_empty() || !before.sides().is_empty();
-    if is_ring || is_partitioned || columns(scene) != columns(before) {
+    if is_ring || is_partitioned {
         return Vec::new();
     }
     let [old, new] =

@@ -10,7 +10,7 @@ use crate::protocol::cluster::NodeSet;
 /// The least height at which a narrow picture has its tables below its network, instead of beside it.
 const STACKED: i32 = 440;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Area {
     pub left: i32,
     pub top: i32,
@@ -96,6 +96,7 @@ pub fn blank_layout(frame: Frame, beside: Beside, nodes: usize, radius: i32) -> 
         partition: Areas::default(),
         clients: Vec::new(),
         docks: Docks::Anywhere,
+        service: None,
     }
 }
 

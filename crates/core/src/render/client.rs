@@ -9,7 +9,7 @@ use crate::protocol::sort::sort_by_number;
 use crate::session::scene::{ClientScene, Scene};
 
 /// The side of a client's square, and the width of a letter of its status.
-const SQUARE: i32 = 280;
+pub(super) const SQUARE: i32 = 280;
 const LETTER: i32 = 66;
 
 /// The height of a line of clients.
@@ -21,7 +21,7 @@ const MOST: usize = 9;
 /// The place of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Spot {
-    at: Point,
+    pub at: Point,
     /// The width for its status, which is below its square or else after it.
     room: i32,
     is_below: bool,
@@ -41,6 +41,24 @@ impl Spot {
             },
             false => Bounds { right: square.right + self.room + 40, ..square },
         }
+    }
+
+    /// As much of a status as fits. Of a command and its reply, that may be only the reply.
+    pub(super) fn fitted(self, status: &str) -> String {
+        match (self.room / LETTER) as usize {
+            ..4 => String::new(),
+            _ if LETTER * letters(status) <= self.room => status.to_string(),
+            fit => shortened(status.split_once(": ").map_or(status, |(_, reply)| reply), fit),
+        }
+    }
+
+    /// Draws a status, relative to the center of the square.
+    pub(super) fn status(self, text: &str) -> Option<Shape> {
+        let (start, anchor) = match self.is_below {
+            true => (Point::new(0, SQUARE / 2 + 150), Anchor::Middle),
+            false => (Point::new(SQUARE / 2 + 50, 42), Anchor::Start),
+        };
+        (!text.is_empty()).then(|| Shape::text("heard", "lab2 status", start, anchor, text))
     }
 }
 
@@ -115,7 +133,7 @@ fn along_edges(area: Bounds, spot: Spot) -> impl Iterator<Item = Spot> {
 
 /// Draws a client with as much of its status as fits: its command and the reply, or only the reply.
 pub(super) fn client(index: usize, client: &ClientScene, layout: &Layout) -> Option<Shape> {
-    let Spot { at, room, is_below } = spot(index, layout)?;
+    let spot @ Spot { at, room, .. } = spot(index, layout)?;
     let corner = Point::new(-SQUARE / 2, -SQUARE / 2);
     let mut parts = vec![
         Shape::new("square", "body", corner, Form::rect(SQUARE, SQUARE, 70)),
@@ -129,20 +147,10 @@ pub(super) fn client(index: usize, client: &ClientScene, layout: &Layout) -> Opt
     let otherwise = if client.is_rejected { tr!("rejected") } else { tr!("waiting") };
     let reply = reply.or(matching.as_deref()).unwrap_or(otherwise);
     let whole = format!("{command}: {reply}");
-    let seen = match (room / LETTER) as usize {
-        ..4 => String::new(),
-        _ if LETTER * letters(&whole) <= room => whole.clone(),
-        fit => shortened(reply, fit),
-    };
+    let seen = spot.fitted(&whole);
     // Speech control matches the visible words, so they come first.
     let words = if seen.is_empty() || seen == whole { whole } else { format!("{seen}, {command}") };
-    let (start, anchor) = match is_below {
-        true => (Point::new(0, SQUARE / 2 + 150), Anchor::Middle),
-        false => (Point::new(SQUARE / 2 + 50, 42), Anchor::Start),
-    };
-    if !seen.is_empty() {
-        parts.push(Shape::text("heard", "lab2 status", start, anchor, seen));
-    }
+    parts.extend(spot.status(&seen));
     let shape = Shape::new(format!("client-{index}"), "client", at, Form::Group { parts });
     Some(shape.labelled("button", tr!("{name} {words}, client", name = client.name, words)))
 }

@@ -78,7 +78,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         // The messages need the docks and the links of a ring, so a tag covers one only if there is no other place.
         let mut spot = |spares_links| {
             room.spares_links = spares_links;
-            let corners = around(scene, owner, tag.width(), layout.frame);
+            let corners = around(owner, tag.width(), layout.frame);
             match room.claim_first(corners, tag.width(), TAG) {
                 Some(corner) => Some(tag.shape(scene, place, corner)),
                 None => {
@@ -205,16 +205,12 @@ fn bounds_of(scene: &Scene, layout: &Layout, name: &str) -> Option<Bounds> {
 }
 
 /// The corners for a tag next to its owner, best first.
-fn around(scene: &Scene, owner: Bounds, width: i32, frame: Frame) -> Vec<Point> {
+fn around(owner: Bounds, width: i32, frame: Frame) -> Vec<Point> {
     let x = ((owner.left + owner.right - width) / 2).min(tenths(frame.width) - width - 20).max(20);
     let y = (owner.top + owner.bottom - TAG) / 2;
     let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
     let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
-    match scene.recipes() {
-        // A client of a recipe has its belief to its right.
-        Some(_) => vec![left, below, Point::new(right.x.0, below.y.0), above],
-        None => vec![above, right, below, left],
-    }
+    vec![above, right, below, left]
 }
 
 /// A few highlighted words, which may follow a struck-out command.

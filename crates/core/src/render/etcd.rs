@@ -1,5 +1,6 @@
-//! The stage for etcd. A request crosses the network from the programs on the left, through the API servers if there are
-//! any, to the members. The store and the members' logs stand beside or below the network.
+//! The stages for etcd. On its own, etcd has Raft's ring with its keys and leases beside it. Under
+//! Kubernetes, a request crosses the network from the components on the left, through the API
+//! servers, to the members, whose logs stand beside or below the network.
 //!
 //! Lengths in this module are in whole pixels.
 
@@ -12,37 +13,29 @@ mod terminal;
 use super::key::Key;
 use super::layout::{Beside, Layout};
 use super::pen::Pen;
+use super::service::{self, ServiceStages};
 use super::stage::{Seen, Stage, describe_service};
 use super::target::Target;
 use super::timeline::Lane;
-use super::{Shape, partition, px};
+use super::{Frame, Shape, partition, px};
 use crate::protocol::cluster::NodeId;
 use crate::services::etcd::view::View;
 use crate::session::scene::Scene;
+use keys::KEYS;
 use plan::Plan;
 
 /// The network, the store and the logs.
-pub static ETCD: Stage = stage::<true>();
+pub static ETCD: Stage =
+    Stage { layout, beside, describe: describe_service, lanes, has_members_on_the_right: true };
 
-/// The same without kubectl's terminal, because the console takes its place.
-pub(super) static ETCD_BESIDE_CONSOLE: Stage = stage::<false>();
-
-const fn stage<const HAS_TERMINAL: bool>() -> Stage {
-    Stage {
-        layout: |scene, frame, beside| {
-            partition::grouped(scene, frame, &|it| {
-                Plan::new(scene, it, HAS_TERMINAL).layout(beside)
-            })
-        },
-        beside: |scene, layout, seen| {
-            let plan = Plan::new(scene, layout.frame, HAS_TERMINAL);
-            partition::behind(scene, layout, beside(&plan, layout, seen))
-        },
-        describe: describe_service,
-        lanes,
-        has_members_on_the_right: true,
-    }
-}
+pub(super) static STAGES: ServiceStages = ServiceStages {
+    alone: &ETCD,
+    beside_console: Stage {
+        layout: |scene, frame, beside| service::layout(&KEYS, scene, frame, beside),
+        ..ETCD
+    },
+    data: &KEYS,
+};
 
 fn view(scene: &Scene) -> &View {
     scene
@@ -52,23 +45,41 @@ fn view(scene: &Scene) -> &View {
         .unwrap_or_else(|| unreachable!("this stage is for etcd"))
 }
 
-fn beside(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
-    let (mut pen, mut key) = (Pen::default(), Key::default());
+fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+    match scene.kubectl() {
+        Some(kubectl) => {
+            partition::grouped(scene, frame, &|it| Plan::new(scene, it, kubectl).layout(beside))
+        }
+        None => service::layout_with_data(&KEYS, scene, frame, beside),
+    }
+}
+
+fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+    match scene.kubectl() {
+        Some(kubectl) => {
+            let plan = Plan::new(scene, layout.frame, kubectl);
+            partition::behind(scene, layout, beside_kubernetes(&plan, layout, seen))
+        }
+        None => service::beside(&KEYS, scene, layout, seen),
+    }
+}
+
+fn beside_kubernetes(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
+    let Some(status) = &plan.view.census else { return Vec::new() };
     let selected = match seen.selected {
         Some(Target::Cell(_, index)) => Some(index),
         _ => None,
     };
-    if let Some((kubectl, area)) = plan.terminal {
-        terminal::draw(plan, kubectl, area, &mut pen);
-    }
-    match &plan.view.census {
-        Some(status) => kubernetes::draw(plan, layout, status, selected, &mut pen),
-        None => keys::draw(plan, selected, &mut pen),
-    }
+
+    let mut pen = Pen::default();
+    let mut key = Key::default();
+    terminal::draw(plan, &mut pen);
+    kubernetes::draw(plan, layout, status, selected, &mut pen);
     if matches!(layout.beside, Beside::All | Beside::Logs) {
         logs::draw(plan, selected, layout.beside == Beside::All, &mut key, &mut pen);
     }
-    plan.view.census.iter().for_each(|status| kubernetes::explain(status, &mut key));
+
+    kubernetes::explain(&mut key);
     pen.0.extend(key.shape(px(plan.whole.left).0, px(plan.whole.right).0, plan.frame));
     pen.0
 }
@@ -80,4 +91,15 @@ fn lanes(scene: &Scene) -> Vec<Lane> {
 
 fn id(place: usize) -> NodeId {
     NodeId(place as u8)
+}
+
+/// The view's notes about a node.
+fn notes(scene: &Scene, place: usize) -> Vec<&str> {
+    let notes = view(scene).notes.iter().filter(|(node, _)| *node == id(place));
+    notes.map(|(_, note)| &**note).collect()
+}
+
+/// The entry that created a revision, as a click target in the leader's log, or else in the first member's log.
+fn entry_of(scene: &Scene, revision: u64) -> Option<Target> {
+    Some(Target::Cell(scene.leader().unwrap_or(0), view(scene).commit_of(revision)?.0))
 }

@@ -24,7 +24,11 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<S
     let hue = |it: &NodeScene| scene.hue(node::epoch(it));
     all.extend(nodes().map(|(at, it)| {
         let attention = attention(at, it, scene, look);
-        node::figure_in(&hue(it), at, it, &scene.vocabulary, layout, attention)
+        let mut programs = layout.service.iter().flat_map(|service| &service.programs);
+        match programs.find(|program| program.node == at) {
+            Some(program) => program.figure(scene, attention),
+            None => node::figure_in(&hue(it), at, it, &scene.vocabulary, layout, attention),
+        }
     }));
     all.extend(nodes().filter_map(|(at, it)| node::caption(at, it, scene, layout, look.clock)));
     all.extend(nodes().filter_map(|(at, it)| node::badge_in(&hue(it), at, it, layout)));

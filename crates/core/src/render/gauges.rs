@@ -31,7 +31,8 @@ struct Gauge {
 /// Draws the gauges of all nodes at an instant.
 pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape> {
     let has_rows = layout.is_ring() && has_logs(layout.beside);
-    let is_free = |index: usize| has_rows && is_free_below(scene, layout.rows, index);
+    let is_free =
+        |index: usize| has_rows && is_free_below(scene, layout.rows, row_of(scene, index));
     let nodes = scene.nodes.iter().enumerate().filter(|(index, node)| is_free(*index) && node.up);
     let line = |(index, node): (usize, &NodeScene)| {
         let all = [
@@ -43,6 +44,11 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape
         line(scene, index, all.into_iter().flatten(), layout)
     };
     nodes.flat_map(line).collect()
+}
+
+/// A member's row. The programs of a service have none.
+fn row_of(scene: &Scene, index: usize) -> usize {
+    scene.nodes[..index].iter().filter(|node| node.program.is_none()).count()
 }
 
 /// Lays out a node's gauges from left to right, as far as they fit.
@@ -60,7 +66,7 @@ fn line(
     let has_logs = scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty());
     let between = if room >= 290 { 155 } else { room / 2 };
     let below = if has_logs || x > rows.log.0 { rows.cell() / 2 + between } else { 0 };
-    let y = (rows.middle(index) + below).min(tenths(layout.frame.height) - 50);
+    let y = (rows.middle(row_of(scene, index)) + below).min(tenths(layout.frame.height) - 50);
     let full = match has_logs || layout.frame.is_narrow() {
         true => ((right - x) / 4).min(900),
         false => (right - x - 1_150).clamp(400, 2_400),

@@ -4,6 +4,7 @@ use super::client::Spot;
 use super::docks::Docks;
 use super::key::Footer;
 use super::partition::Areas;
+use super::service::ServiceLayout;
 use super::table::{self, Table};
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
@@ -42,6 +43,8 @@ pub struct Layout {
     pub(crate) clients: Vec<Option<Spot>>,
     /// The places of the messages' cards.
     pub(crate) docks: Docks,
+    /// The places of a service's programs and data.
+    pub(crate) service: Option<ServiceLayout>,
 }
 
 /// The end of a link.

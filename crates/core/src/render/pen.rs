@@ -93,6 +93,11 @@ impl Pen {
         self.add("", 0, 0, Form::Group { parts: vec![shape] });
     }
 
+    /// All of its shapes as one group, whose key is its class.
+    pub fn into_group(self, class: &str) -> Shape {
+        Shape::new(class, class, Point::default(), Form::Group { parts: self.0 })
+    }
+
     /// The Tab key stops at the last group.
     pub fn stop_here(&mut self) {
         if let Some(Shape { form: Form::Group { parts }, .. }) = self.0.last_mut()

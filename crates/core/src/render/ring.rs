@@ -179,6 +179,7 @@ fn complete(
         partition: areas,
         clients: Vec::new(),
         docks,
+        service: None,
     }
 }
 

@@ -3,7 +3,7 @@
 mod fetched;
 
 #[doc(hidden)]
-pub use fetched::beside_console;
+pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
 
 use super::layout::{Beside, Layout};

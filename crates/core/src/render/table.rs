@@ -3,6 +3,7 @@
 use super::key::{self, Footer};
 use super::layout::{Beside, Bounds, Rows, count, letters, tenths};
 use super::{Frame, ranking, tally};
+use crate::protocol::profile::Picture;
 use crate::session::scene::Scene;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.
@@ -80,12 +81,15 @@ pub(super) fn has_logs(beside: Beside) -> bool {
 fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     let width = tenths(frame.width);
     let most = if frame.width >= 1_500 && frame.height >= 700 { 6_600 } else { 4_900 };
+    // A service's data has taken a part of the picture already, so three servers leave more to their logs.
+    let is_service = matches!(scene.picture, Picture::Store | Picture::Recipes);
     match beside {
         Beside::Nothing => width,
         Beside::Writes => width * 58 / 100,
         _ if frame.is_narrow() => (width - LOGS_NARROW).clamp(width * 45 / 100, width / 2),
         _ if scene.extras.is_on_slide => width * 42 / 100,
         _ if scene.extras.favors_logs => (width * 46 / 100).min(most),
+        _ if scene.nodes.len() <= 3 && is_service => (width * 49 / 100).min(most * 84 / 100),
         _ if frame.width >= 860 => (width - LOGS_LEAST).min(most),
         _ => width * 49 / 100,
     }

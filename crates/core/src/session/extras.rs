@@ -35,9 +35,6 @@ pub struct Extras {
     /// The number of the message that is an author's subject, which gets its card.
     #[doc(hidden)]
     pub message: Option<u64>,
-    /// The English template of the headline, so that a picture can avoid repeating it.
-    #[doc(hidden)]
-    pub headline_template: &'static str,
     /// The entries that the cluster has ever committed or chosen, in order. After a violation or a recovery, an index can
     /// have several.
     #[doc(hidden)]

@@ -478,7 +478,7 @@ pub(super) fn scene_with(
         Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off), window);
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
-    let extras = Extras { index, headline_template: says, older_ballots, palette, ..extras };
+    let extras = Extras { index, older_ballots, palette, ..extras };
     let moment = MomentScene::of(world);
     let count = claim.count.map(|count| match &moment {
         Some(moment) if moment.is_now => count,

@@ -1,199 +1,259 @@
-//! What etcd's stage shows without Kubernetes: each client's last request, and the revisions, the keys and the leases.
+//! etcd's data without Kubernetes: the revisions, the keys, the leases, and each client's requests
+//! and watches.
 
-use super::plan::{NOTE, Plan};
+use super::{entry_of, notes, view};
 use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::sort::sort_by_number;
+use crate::protocol::time::Micros;
 use crate::render::area::Area;
 use crate::render::layout::count;
 use crate::render::node;
 use crate::render::pen::{Pen, fitted, fitted_words};
-use crate::services::etcd::store::Store;
+use crate::render::service::Data;
+use crate::render::service::lines::{self, LIST_MAX, Lines, TITLE};
+use crate::render::target::Target;
+use crate::services::etcd::store::{KeyValue, Store};
+use crate::session::scene::Scene;
 use crate::sim::swarm::LEADER_COMPLETENESS;
 
+pub(in crate::render) static KEYS: Data = Data {
+    draw,
+    least_height: |_| RULER + COLUMNS + ROW + NOTE,
+    may_replace_logs: false,
+    server_of: |scene, client| {
+        let mut connections = view(scene).connections.iter();
+        connections.rfind(|(from, _)| from.index() == client).map(|(_, server)| server.index())
+    },
+    status_of: |scene, client| node::doing(&scene.nodes[client]),
+};
+
 /// The widths of a revision on the ruler, and of a column of numbers.
-const TICK: i32 = 36;
-const NUMBER: i32 = 56;
+const TICK: i32 = 32;
+const NUMBER: i32 = 36;
 
-/// The heights of a row of the table and of a lease.
-const ROW: i32 = 24;
-const LEASE: i32 = 18;
+/// The heights of the ruler, the names of the columns, a key, and a line of text.
+const RULER: i32 = 26;
+const COLUMNS: i32 = 17;
+const ROW: i32 = 22;
+const NOTE: i32 = 18;
 
-/// Draws the clients' notes and the store. The table shows the store after the selected entry, or else after all committed
-/// entries. Once a leader has lost committed entries, it shows what the cluster serves instead.
-pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
-    clients(plan, pen);
-    let has_lost_entries = plan.scene.broken.contains(&LEADER_COMPLETENESS);
-    let served = plan.view.served.as_ref().filter(|_| has_lost_entries);
-    let (store, area) = (served.unwrap_or(&plan.view.store), plan.store);
-    // The indexes of the revisions are known only for the committed history.
-    let selected = selected.filter(|_| served.is_none());
-    let shown = selected.map_or(store.revision(), |index| plan.view.revision_at(index));
-    ruler(plan, store, shown, pen);
-    let lines = (area.height() / 80).clamp(1, 3);
-    let keys = Area { top: area.top + ROW + 20, bottom: area.bottom - LEASE * lines - 2, ..area };
-    match shown < store.compacted {
-        true => {
-            let says = fitted_words(tr!("This revision was compacted."), area.width());
-            pen.text("lab2", area.left, keys.top, &says);
-        }
-        false => table(plan, &store.at(shown), keys, pen),
-    }
-    leases(plan, Area { top: area.bottom - LEASE * lines, ..area }, pen);
+enum Line<'s> {
+    Title(&'static str, &'static str),
+    Ruler,
+    Columns,
+    Key(&'s KeyValue),
+    /// A lease, with the leader that tracks it and the time that it has left there.
+    Lease(NodeId, u64, Micros),
+    /// What a client has asked for, or what it watches.
+    Client(&'s str, String),
+    Note(String),
 }
 
-/// Writes each client's last request and its watch before the client, or below the network if there is no room there.
-fn clients(plan: &Plan, pen: &mut Pen) {
-    let used =
-        plan.programs.iter().enumerate().filter(|(_, it)| !plan.scene.nodes[**it].is_unused());
-    let mut listed: Vec<String> = Vec::new();
-    for (number, (row, client)) in used.enumerate() {
-        let (node, area) = (&plan.scene.nodes[*client], plan.note(row));
-        let width = plan.listing.map_or(area.width(), |it| it.width() - 18);
-        let mut lines = vec![request(&node::doing(node), width)];
-        // The latest note, which is the last event of a watch, matters most.
-        lines.extend(plan.notes(*client).into_iter().rev().map(str::to_string));
-        if plan.listing.is_some() {
-            // Every client's request comes before any client's notes.
-            listed.insert(number, format!("{} {}", node.name, lines[0]));
-            listed.extend(lines[1..].iter().map(|line| format!("{} {line}", node.name)));
-            continue;
-        }
-        lines.truncate((area.height() / NOTE).max(1) as usize);
-        let top = area.row(0, 1) - NOTE * count(lines.len()) / 2 + 11;
-        for (line, text) in lines.iter().enumerate() {
-            pen.before(
-                "remark",
-                area.right,
-                top + NOTE * count(line),
-                &fitted_words(text, area.width()),
-            );
+/// Draws the store after the selected entry, or else after all committed entries. Once a leader
+/// has lost committed entries, it draws what the cluster serves instead.
+fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) -> i32 {
+    let view = view(scene);
+    let has_lost_entries = scene.broken.contains(&LEADER_COMPLETENESS);
+    let served = view.served.as_ref().filter(|_| has_lost_entries);
+    let latest = served.unwrap_or(&view.store);
+
+    // The indexes of the revisions are known only for the committed history.
+    let revision = match selected {
+        Some(Target::Cell(_, index)) if served.is_none() => view.revision_at(index),
+        _ => latest.revision(),
+    };
+    let store = (revision >= latest.compacted).then(|| latest.at(revision));
+
+    let mut lines = Lines::new();
+    let source = if served.is_some() { tr!("as served") } else { tr!("as committed") };
+    lines.add(15, TITLE, Line::Title(tr!("Keys"), source));
+    lines.add(4, RULER, Line::Ruler);
+    add_keys(store.as_ref(), &mut lines);
+    add_members(scene, &mut lines);
+    add_leases(scene, &mut lines);
+    add_clients(scene, &mut lines);
+
+    let placed = lines.fit(area);
+    let keys = store.as_ref().map_or(&[][..], |it| &it.keys);
+    let shown = placed.iter().filter(|(line, _)| matches!(line, Line::Key(_))).count();
+    let has_leases = keys.iter().any(|key| key.lease > 0);
+    let table = Table { scene, revision, has_leases };
+    for (line, area) in &placed {
+        let base = area.bottom - 5;
+        match line {
+            Line::Title(title, note) => lines::title(title, note, *area, pen),
+            Line::Ruler => ruler(scene, latest, revision, *area, pen),
+            Line::Columns => table.columns(keys.len() - shown, *area, pen),
+            Line::Key(key) => table.key(key, *area, pen),
+            Line::Lease(leader, id, left) => lease(scene, *leader, *id, *left, *area, pen),
+            Line::Client(name, text) => {
+                pen.text("verdict m", area.left, base, name);
+                pen.text("remark", area.left + 22, base, &shortened(text, area.width() - 22));
+            }
+            Line::Note(text) => {
+                pen.text("lab2", area.left, base, &fitted_words(text, area.width()))
+            }
         }
     }
-    if let Some(area) = plan.listing {
-        for (line, text) in (0..area.height() / NOTE).zip(&listed) {
-            pen.text(
-                "remark",
-                area.left,
-                area.top + 11 + NOTE * line,
-                &fitted_words(text, area.width()),
-            );
-        }
+    placed.last().map_or(area.top, |(_, last)| last.bottom)
+}
+
+/// The rank of an item in a list. The first item has its own, and the others take turns with those
+/// of the other lists.
+fn rank(first: usize, item: usize) -> usize {
+    if item == 0 { first } else { 10 + 2 * item }
+}
+
+/// Adds the keys in their order. The most recently changed ones are the last to be left out.
+fn add_keys<'s>(store: Option<&'s Store>, lines: &mut Lines<Line<'s>>) {
+    let Some(store) = store else {
+        return lines.add(0, ROW, Line::Note(tr!("This revision was compacted.").to_string()));
+    };
+    if store.keys.is_empty() {
+        return lines.add(0, ROW, Line::Note(tr!("No keys.").to_string()));
     }
-    if plan.programs.iter().all(|it| plan.scene.nodes[*it].is_unused()) {
-        let area = plan.listing.unwrap_or(plan.note(0));
-        pen.text("lab2", area.left, area.top + 20, tr!("No requests yet."));
+
+    let mut newest: Vec<usize> = (0..store.keys.len()).collect();
+    sort_by_number(&mut newest, |index| u64::MAX - store.keys[*index].modified);
+    let mut listed: Vec<(usize, usize)> = newest.into_iter().take(LIST_MAX).enumerate().collect();
+    sort_by_number(&mut listed, |(_, index)| *index as u64);
+
+    lines.add(1, COLUMNS, Line::Columns);
+    for (age, index) in listed {
+        lines.add(rank(0, age), ROW, Line::Key(&store.keys[index]));
+    }
+}
+
+/// Adds the revision that each running member has reached.
+fn add_members(scene: &Scene, lines: &mut Lines<Line>) {
+    let members = scene.nodes.iter().enumerate().filter(|(_, node)| node.program.is_none());
+    let revisions: Vec<String> = members
+        .filter_map(|(index, node)| Some(format!("{} {}", node.name, notes(scene, index).pop()?)))
+        .collect();
+    for some in revisions.chunks(3) {
+        lines.add(20, NOTE, Line::Note(some.join(", ")));
+    }
+}
+
+fn add_leases(scene: &Scene, lines: &mut Lines<Line>) {
+    let leases = &view(scene).leases;
+    if !leases.is_empty() {
+        lines.add(15, TITLE, Line::Title(tr!("Leases"), tr!("time left")));
+    }
+    for (item, (leader, id, left)) in leases.iter().take(LIST_MAX).enumerate() {
+        lines.add(rank(2, item), NOTE, Line::Lease(*leader, *id, *left));
+    }
+}
+
+/// Adds each client's last request, and then its last event and its watches. The picture has the
+/// request next to the client too, so the others matter more here.
+fn add_clients<'s>(scene: &'s Scene, lines: &mut Lines<Line<'s>>) {
+    let nodes = scene.nodes.iter().enumerate();
+    let clients = nodes.filter(|(_, node)| node.program.is_some() && !node.is_unused());
+    for (item, (index, client)) in clients.enumerate() {
+        if item == 0 {
+            lines.add(17, TITLE, Line::Title(tr!("Clients"), ""));
+        }
+        lines.add(16 + 2 * item, NOTE, Line::Client(&client.name, node::doing(client)));
+        for (item, note) in notes(scene, index).into_iter().rev().take(LIST_MAX).enumerate() {
+            lines.add(rank(3, item), NOTE, Line::Client(&client.name, note.to_string()));
+        }
     }
 }
 
 /// Shortens a request and its result to a width, at the request's expense. A result that only fits alone is shown alone.
-fn request(text: &str, width: i32) -> String {
-    let Some((request, result)) = text.split_once(": ") else { return text.to_string() };
+fn shortened(text: &str, width: i32) -> String {
+    let Some((request, result)) = text.split_once(": ") else { return fitted_words(text, width) };
     let room = width - 7 * count(result.chars().count() + 2);
-    match (-14..width / 3).contains(&room) {
-        true => result.to_string(),
-        false => format!("{}: {result}", fitted_words(request, room.max(width / 3))),
+    match room < width / 3 {
+        true => fitted_words(result, width),
+        false => format!("{}: {result}", fitted_words(request, room)),
     }
 }
 
-/// Draws the time that each lease has left according to a leader.
-fn leases(plan: &Plan, area: Area, pen: &mut Pen) {
-    let (all, room) = (&plan.view.leases, (area.height() / LEASE) as usize);
-    if all.is_empty() {
-        pen.text("lab2", area.left, area.top + 12, tr!("No leases."));
-    }
-    for (line, (member, id, rest)) in all.iter().take(room).enumerate() {
-        let (y, ttl) =
-            (area.top + LEASE * count(line), plan.view.store.lease(*id).map_or(1, |it| it.ttl.0));
-        let bar = (area.width() - 190).clamp(24, 200);
-        pen.rect("drain", (area.left, y + 3), (bar, 10), 3);
-        pen.rect(
-            "drain rest",
-            (area.left, y + 3),
-            ((bar as u64 * rest.0.min(ttl) / ttl) as i32, 10),
-            3,
-        );
-        let (left, member) = (rest.0 / 1_000, &plan.scene.nodes[member.index()].name);
-        let mut says = tr!("lease {id}: {left} ms at {member}", id, left, member);
-        if line + 1 == room && all.len() > room {
-            says += &format!(", +{}", all.len() - room);
-        }
-        pen.text("lab2", area.left + bar + 6, y + 12, &fitted_words(&says, area.width() - bar + 8));
-    }
+/// Draws the time that a lease has left according to a leader.
+fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Area, pen: &mut Pen) {
+    let ttl = view(scene).store.lease(id).map_or(1, |it| it.ttl.0);
+    let width = (area.width() - 170).clamp(24, 200);
+    lines::bar((area.left, area.top + 4), (width, 10), (100 * left.0.min(ttl) / ttl) as i32, pen);
+
+    let member = &scene.nodes[leader.index()].name;
+    let says = tr!("lease {id}: {left} ms at {member}", id, left = left.0 / 1_000, member);
+    let says = fitted_words(&says, area.width() - width);
+    pen.text("lab2", area.left + width + 6, area.bottom - 5, &says);
 }
 
 /// Draws the revisions around the one that is shown. Each one represents the entry that created it.
-fn ruler(plan: &Plan, store: &Store, shown: u64, pen: &mut Pen) {
-    let Area { left, top, right, .. } = plan.store;
+fn ruler(scene: &Scene, store: &Store, shown: u64, area: Area, pen: &mut Pen) {
+    let Area { left, top, right, .. } = area;
+    pen.text("lab2", left, top + 16, tr!("revision"));
+
     // A restore can bump the revision to a number with many digits.
     let tick = TICK.max(8 * count(store.revision().to_string().len()) + 4);
     let room = ((right - left - 52) / tick).max(1) as u64;
-    pen.text("lab2", left, top + 16, tr!("revision"));
     let last = store.revision().min((shown + room / 2).max(room));
     for (place, revision) in (last.saturating_sub(room) + 1..=last).enumerate() {
-        let (x, mut parts) = (left + 54 + tick * count(place), Pen::default());
-        parts.rect("c", (x, top), (tick - 3, ROW), 4);
+        let x = left + 54 + tick * count(place);
+        let mut parts = Pen::default();
+        parts.rect("c", (x, top), (tick - 3, RULER - 2), 4);
         parts.centred("m", x + tick / 2 - 1, top + 16, &revision.to_string());
         let (class, what) = match revision {
             _ if revision == shown => ("cell item now", tr!("displayed revision")),
             _ if revision < store.compacted => ("cell item compacted", tr!("compacted revision")),
             _ => ("cell item", tr!("revision")),
         };
-        pen.group(class, parts, plan.entry_of(revision), what);
+        pen.group(class, parts, entry_of(scene, revision), what);
     }
 }
 
-/// Draws the keys. If they do not all fit, it shows those up to the most recently changed key.
-fn table(plan: &Plan, store: &Store, area: Area, pen: &mut Pen) {
-    let Area { left, top, right, .. } = area;
-    let numbers = if area.width() < 350 { 0 } else { 4 };
-    let wide = (right - left - NUMBER * numbers) / 2;
-    let row = |pen: &mut Pen, class: &str, y: i32, texts: [&str; 6]| {
-        for (column, text) in (0..2 + numbers).zip(texts) {
-            pen.text(
-                class,
-                left + 6 + wide * column.min(2) + NUMBER * (column - 2).max(0),
-                y,
-                &fitted(text, if column < 2 { wide - 4 } else { NUMBER }),
-            );
+/// The keys as of one revision.
+struct Table<'s> {
+    scene: &'s Scene,
+    revision: u64,
+    has_leases: bool,
+}
+
+impl Table<'_> {
+    /// Draws a key and a value, followed by as many of the numbers as there is room for.
+    fn row(&self, class: &str, texts: [&str; 2], numbers: [&str; 4], area: Area, pen: &mut Pen) {
+        let fitting = ((area.width() - 120) / NUMBER).clamp(0, 3 + i32::from(self.has_leases));
+        let wide = area.width() - 6 - NUMBER * fitting;
+        let key = wide * 58 / 100;
+        let base = area.bottom - if area.height() < ROW { 4 } else { 7 };
+        pen.text(class, area.left + 4, base, &fitted(texts[0], key - 2));
+        pen.text(class, area.left + 4 + key, base, &fitted(texts[1], wide - key));
+
+        for (column, text) in (0..fitting).zip(numbers) {
+            let x = area.right - NUMBER * (fitting - column) + NUMBER / 2;
+            pen.centred(class, x, base, text);
         }
-    };
-    let room = (area.height() / ROW).max(1) as usize;
-    let title = match store.keys.len() {
-        all if all > room && wide >= 120 => tr!("{room} of {all} keys", room, all),
-        all if all > room => tr!("+{hidden} more", hidden = all - room),
-        _ => tr!("key").to_string(),
-    };
-    row(pen, "lab2", top - 5, [&title, tr!("value"), "create", "mod", "version", "lease"]);
-    if store.keys.is_empty() {
-        let mut parts = Pen::default();
-        parts.rect("c", (left, top), (right - left, ROW), 0);
-        parts.text("lab2", left + 6, top + 16, tr!("No keys."));
-        pen.group("cell none", parts, None, "");
     }
-    let changed = store.keys.iter().position(|key| key.modified == store.revision()).unwrap_or(0);
-    for (place, key) in
-        store.keys.iter().skip((changed + 1).saturating_sub(room)).take(room).enumerate()
-    {
-        let (y, mut parts) = (top + ROW * count(place), Pen::default());
-        parts.rect("c", (left, y), (right - left, ROW), 0);
-        let number = |number: u64| if number == 0 { String::new() } else { number.to_string() };
-        row(
-            &mut parts,
+
+    fn columns(&self, hidden: usize, area: Area, pen: &mut Pen) {
+        let title = if hidden > 0 { tr!("+{hidden} more", hidden) } else { tr!("key").to_string() };
+        let numbers = ["create", "mod", if self.has_leases { "lease" } else { "ver" }, "ver"];
+        self.row("lab2", [&title, tr!("value")], numbers, area, pen);
+    }
+
+    fn key(&self, key: &KeyValue, area: Area, pen: &mut Pen) {
+        let third = if self.has_leases { key.lease } else { key.version };
+        let text = |number: u64| match number {
+            0 => String::new(),
+            _ => fitted(&number.to_string(), NUMBER),
+        };
+        let numbers = [key.create, key.modified, third, key.version].map(text);
+
+        let mut parts = Pen::default();
+        parts.rect("c", (area.left, area.top), (area.width(), ROW), 0);
+        self.row(
             "m",
-            y + 16,
-            [
-                &key.key,
-                &key.value,
-                &number(key.create),
-                &number(key.modified),
-                &number(key.version),
-                &number(key.lease),
-            ],
+            [&key.key, &key.value],
+            numbers.each_ref().map(String::as_str),
+            area,
+            &mut parts,
         );
-        pen.group(
-            if key.modified == store.revision() { "cell item now" } else { "cell item" },
-            parts,
-            plan.entry_of(key.modified),
-            "key",
-        );
+        let class = if key.modified == self.revision { "cell item now" } else { "cell item" };
+        pen.group(class, parts, entry_of(self.scene, key.modified), "key");
     }
 }

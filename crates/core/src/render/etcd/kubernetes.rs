@@ -1,6 +1,7 @@
 //! What stands beside the components of Kubernetes: each one's role, the revision of its cache, and its pods. A pod is an
 //! outline while it is only desired, and filled once its container is running.
 
+use super::entry_of;
 use super::plan::Plan;
 use crate::language::{lookup, msg, tr};
 use crate::render::area::{Area, center};
@@ -9,7 +10,6 @@ use crate::render::layout::{Layout, count};
 use crate::render::pen::{Pen, fitted, fitted_words};
 use crate::render::timeline::{Lane, Span};
 use crate::render::{node, px};
-use crate::services::etcd::headlines::POD_COUNT;
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
@@ -64,11 +64,6 @@ pub(super) fn draw(
             pods(plan, status, host, lit.as_ref(), Area { top, bottom: top + 18, ..area }, pen);
         }
     }
-    let (area, summary) = (plan.store, status.summary());
-    if area.height() > 0 && status.desired() > 0 && plan.scene.extras.headline_template != POD_COUNT
-    {
-        pen.text("role now", area.left, area.top + 16, &fitted(&summary, area.width() - 10));
-    }
 }
 
 fn state(plan: &Plan, program: usize) -> String {
@@ -116,16 +111,16 @@ fn pods(
         pen.group(
             &format!("cell {class}{}", if is_lit { " new" } else { "" }),
             parts,
-            plan.entry_of(version),
+            entry_of(plan.scene, version),
             &format!("{} {state}", pod.id),
         );
     }
 }
 
-/// Adds the looks of pods to the key, once there are pods.
-pub(super) fn explain(status: &ClusterStatus, key: &mut Key) {
+/// Adds the looks of pods to the key.
+pub(super) fn explain(key: &mut Key) {
     let looks = [("cell pod runs", tr!("running pod")), ("cell pod", tr!("not running"))];
-    for (class, meaning) in looks.into_iter().filter(|_| status.desired() > 0) {
+    for (class, meaning) in looks {
         let (mut pen, mut parts) = (Pen::default(), Pen::default());
         parts.rect("c", (0, -6), (22, 12), 6);
         pen.group(class, parts, None, "");

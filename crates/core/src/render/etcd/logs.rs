@@ -1,10 +1,10 @@
-//! The members' logs on etcd's stage: the entries around the focused one, and how many disks have that entry.
+//! The members' logs under Kubernetes: the tally, and below it the entries around the focused one.
 
-use super::id;
 use super::plan::Plan;
+use super::{id, notes};
 use crate::language::tr;
 use crate::protocol::command::{CommandKind, written};
-use crate::protocol::headline::{capitalised, in_words};
+use crate::protocol::headline::Count;
 use crate::protocol::inspect::{LogCell, NodeView};
 use crate::render::area::Area;
 use crate::render::key::{Key, Sample};
@@ -12,6 +12,7 @@ use crate::render::layout::count;
 use crate::render::node::{self, latest_view};
 use crate::render::pen::{Pen, fitted, fitted_words};
 use crate::render::target::Target;
+use crate::render::{Shape, tally};
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::scene::NodeScene;
 
@@ -19,9 +20,10 @@ use crate::session::scene::NodeScene;
 const ENTRY: i32 = 92;
 const FOLD: i32 = 32;
 
-/// The heights of the count and of the line of indexes.
-pub const TALLY: i32 = 24;
-pub const INDEXES: i32 = 14;
+/// The heights of the tally as a column and as a line, and that of the line of indexes.
+const TALLY_COLUMN: i32 = 170;
+const TALLY_LINE: i32 = tally::LINE / 10 + 2;
+const INDEXES: i32 = 14;
 
 /// The least height of a row whose member is described above its entries.
 const WITH_LINE: i32 = 54;
@@ -41,8 +43,9 @@ struct Grid {
 
 impl Grid {
     fn new(plan: &Plan) -> Grid {
-        let (logs, rows) = (plan.logs, plan.members.len());
-        let top = logs.top + TALLY + INDEXES + if logs.width() < 220 { 14 } else { 0 };
+        let logs = plan.logs;
+        let rows = plan.members.len();
+        let top = tally_area(plan).bottom + INDEXES;
         let area = Area { top, bottom: logs.bottom.min(top + 84 * count(rows)), ..logs };
         let has_line = area.pitch(rows) >= WITH_LINE;
         let longest =
@@ -78,13 +81,24 @@ impl Grid {
     }
 }
 
-/// Draws the logs. The focused entry is the selected one, or else the last one that is not routine.
+/// The tally is a column if that leaves enough room for the logs.
+fn tally_area(plan: &Plan) -> Area {
+    let logs = plan.logs;
+    let is_roomy =
+        logs.width() >= 200 && logs.height() - TALLY_COLUMN >= 60 * count(plan.members.len());
+    Area { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
+}
+
+/// Draws the tally and the logs. The focused entry is the selected one, the counted one, or else the
+/// last one that is not routine.
 pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut Key, pen: &mut Pen) {
     let views = plan.members.iter().filter_map(|member| latest_view(&plan.scene.nodes[*member]));
     let newest =
         views.max_by_key(|view| view.log.last().map(|last| (last.epoch.number, last.index)));
     let Some(newest) = newest else { return };
-    let usual = plan.scene.extras.index.and_then(|index| find(newest, index));
+    let counted = plan.scene.count.as_ref().filter(|_| counts);
+    let usual = plan.scene.extras.index.or(counted.and_then(|it| it.entry));
+    let usual = usual.and_then(|index| find(newest, index));
     let usual = usual.or(newest.log.iter().rfind(|it| !is_routine(it))).or(newest.log.last());
     let focus = selected.and_then(|index| find(newest, index)).or(usual);
     let mut grid = Grid::new(plan);
@@ -93,6 +107,11 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut K
     // Selecting an entry that is already in view moves nothing.
     let is_in_view = (ending_at(usual)..ending_at(usual) + grid.slots).contains(&focused);
     grid.first = ending_at(if is_in_view { usual } else { focused });
+    if let Some(counted) = counted {
+        pen.0.push(tally::shape(plan.scene, counted, tally_area(plan).bounds()));
+        pen.0.extend(highlights(plan, &grid, counted));
+    }
+
     for (row, member) in plan.members.iter().enumerate() {
         head(plan, &grid, row, *member, pen);
     }
@@ -100,14 +119,25 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut K
     for index in grid.first..(grid.first + grid.slots).min(last + 1) {
         column(plan, &grid, index, index == focused, pen);
     }
-    if last > 0 {
-        key.add(Sample::Cell("ok"), tr!("committed"));
-        key.add(Sample::Cell("hol"), tr!("not committed"));
-    }
-    match focus.filter(|_| counts) {
-        Some(entry) => tally(plan, newest, entry, pen),
-        None => pen.text("role now", plan.logs.left, plan.logs.top + 18, tr!("Logs")),
-    }
+
+    key.add(Sample::Cell("ok"), tr!("committed"));
+    key.add(Sample::Cell("hol"), tr!("not committed"));
+}
+
+/// The bands behind the copies of an entry that decided a key moment.
+fn highlights(plan: &Plan, grid: &Grid, counted: &Count) -> Vec<Shape> {
+    let in_view = grid.first..grid.first + grid.slots;
+    let Some(index) = counted.entry.filter(|it| in_view.contains(it)) else { return Vec::new() };
+
+    let band = |(row, _)| {
+        let Area { left, top, right, bottom } = grid.cell(row, index);
+        let area = Area { left: left - 3, top: top - 3, right: right + 3, bottom: bottom + 3 };
+        tally::highlight(format!("decisive{row}"), area.bounds())
+    };
+    let rows = plan.members.iter().enumerate();
+    rows.filter(|(_, member)| tally::is_decisive(plan.scene, counted, id(**member)))
+        .map(band)
+        .collect()
 }
 
 /// Draws what belongs to a whole row: the member's name and role, and the marks for the entries that are not shown.
@@ -119,7 +149,7 @@ fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
         pen.rect("tray", (area.left - FOLD - 2, area.top - 2), size, 6);
     }
     let role = if node.paused { tr!("paused") } else { node::role_name(node) };
-    let revision = plan.notes(member).pop();
+    let revision = notes(plan.scene, member).pop();
     if grid.has_line {
         let x = left + 9 * count(name.chars().count()) + 9;
         let words = revision
@@ -225,38 +255,5 @@ fn column(plan: &Plan, grid: &Grid, index: u64, is_focused: bool, pen: &mut Pen)
         if std::mem::take(&mut needs_stop) {
             pen.stop_here();
         }
-    }
-}
-
-/// Counts the voters that have an entry on disk, and says whether they are a quorum.
-fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, pen: &mut Pen) {
-    let Some(members) = &newest.members else { return };
-    let (voters, is_committed) = (members.voters(), plan.scene.is_decided(entry));
-    let those = |are: &dyn Fn(&NodeScene) -> bool| {
-        plan.members
-            .iter()
-            .filter(|it| voters.contains(id(**it)) && are(&plan.scene.nodes[**it]))
-            .count()
-    };
-    // Once the entry is committed, what matters is whether enough members are up to commit the next one.
-    let running = those(&|node| node.up);
-    let counts_members = is_committed && running < voters.len();
-    let (have, what) = match counts_members {
-        true => (running, tr!("up")),
-        false => (those(&|node| is_on_disk(node, entry)), tr!("on disk")),
-    };
-    let (area, needed) = (plan.logs, voters.len() / 2 + 1);
-    let state = if is_committed { tr!("committed") } else { tr!("not committed") };
-    let verdict = match counts_members || (!is_committed && have < needed) {
-        true if !members.is_joint() => tr!("{n} needed.", n = capitalised(&in_words(needed))),
-        _ if area.width() < 310 => capitalised(state) + ".",
-        _ => tr!("Entry {index} is {state}.", index = entry.index, state),
-    };
-    let number = format!("{} {what}", tr!("{have} of {all}", have, all = voters.len()));
-    let is_large = area.width() >= 220;
-    pen.text(if is_large { "of tiny" } else { "verdict" }, area.left, area.top + 18, &number);
-    match is_large {
-        true => pen.before("enough small", area.right, area.top + 18, &verdict),
-        false => pen.text("enough small", area.left, area.top + 32, &verdict),
     }
 }

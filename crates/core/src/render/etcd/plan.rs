@@ -1,19 +1,15 @@
-//! The places of the programs, the members, the store and the logs. Every client has a fixed place, even before it is used.
+//! The places of the components of Kubernetes, of etcd's members, and of their logs.
 
-use super::logs::{INDEXES, TALLY};
 use super::{id, view};
+use crate::protocol::service::Program;
 use crate::render::Frame;
 use crate::render::area::{Area, blank_layout, center};
-use crate::render::layout::{Beside, Layout, Port, count};
+use crate::render::layout::{Beside, Layout, Port};
 use crate::render::node::is_long;
 use crate::render::pen::at;
-use crate::render::target::Target;
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
-use crate::session::scene::{NodeScene, Scene};
-
-/// The height of a line of a client's notes.
-pub const NOTE: i32 = 14;
+use crate::session::scene::Scene;
 
 pub struct Plan<'s> {
     pub scene: &'s Scene,
@@ -21,109 +17,73 @@ pub struct Plan<'s> {
     pub frame: Frame,
     pub whole: Area,
     pub members: Vec<usize>,
-    /// The nodes in the left column: the components of Kubernetes, or else the clients.
+    /// The components in the left column.
     pub programs: Vec<usize>,
     pub apis: Vec<usize>,
     /// The clients that bypass the API servers.
     bystanders: Vec<usize>,
-    /// kubectl and its area, if it is drawn as a terminal.
-    pub terminal: Option<(usize, Area)>,
+    /// kubectl, which is drawn as a terminal.
+    pub kubectl: usize,
+    pub terminal: Area,
     radius: i32,
     /// The area of the notes before the programs, and that around the centers of the members.
     notes: Area,
     curve: Area,
-    /// The area for the clients' notes, if there is no room before the clients.
-    pub listing: Option<Area>,
-    /// The area of the keys and the leases, or of the number of pods.
-    pub store: Area,
+    /// The area of the tally and the logs.
     pub logs: Area,
 }
 
 impl<'s> Plan<'s> {
-    pub fn new(scene: &'s Scene, frame: Frame, has_terminal: bool) -> Plan<'s> {
-        let those = |are: &dyn Fn(&NodeScene) -> bool| -> Vec<usize> {
-            (0..scene.nodes.len()).filter(|at| are(&scene.nodes[*at])).collect()
+    pub fn new(scene: &'s Scene, frame: Frame, kubectl: usize) -> Plan<'s> {
+        let those = |are: &dyn Fn(&Program) -> bool| -> Vec<usize> {
+            (0..scene.nodes.len()).filter(|at| scene.nodes[*at].program.is_some_and(are)).collect()
         };
-        let (members, apis) =
-            (scene.members_by_side(), those(&|it| it.program == Some(&API_SERVER)));
-        let clients = those(&|it| it.program.is_some_and(|it| !COMPONENTS.contains(&it)));
-        let components = those(&|it| {
-            it.program.is_some_and(|it| {
-                it.server == Some(&API_SERVER) && (*it != KUBECTL || !has_terminal)
-            })
-        });
-        let (has_apis, whole, is_narrow) =
-            (!apis.is_empty(), Area::within(frame), frame.is_narrow());
-        let (programs, bystanders) =
-            if has_apis { (components, clients) } else { (clients, Vec::new()) };
-        let (mut network, mut panel) = split(whole, frame, has_apis);
-        let reach = (network.width() * if has_apis { 16 } else { 22 } / 100).min(170);
-        let terminal = scene.kubectl().filter(|_| has_terminal).map(|kubectl| {
-            let right = if is_narrow { whole.right } else { (network.right - reach - 96).min(480) };
-            (
-                kubectl,
-                Area { right, bottom: whole.top + (network.height() / 5).clamp(48, 96), ..whole },
-            )
-        });
-        let below = terminal.map_or(whole.top, |(_, area)| area.bottom + 6);
-        if is_narrow {
-            (network.top, panel.top) = (below, panel.top.max(below));
+        let programs = those(&|it| it.server == Some(&API_SERVER) && *it != KUBECTL);
+
+        let whole = Area::within(frame);
+        let (mut network, mut logs) = split(whole, frame);
+        let reach = (network.width() * 16 / 100).min(170);
+        let right =
+            if frame.is_narrow() { whole.right } else { (network.right - reach - 96).min(480) };
+        let terminal =
+            Area { right, bottom: whole.top + (network.height() / 5).clamp(48, 96), ..whole };
+        let below = terminal.bottom + 6;
+        if frame.is_narrow() {
+            network.top = below;
+            logs.top = logs.top.max(below);
         }
-        let lines = if whole.strip(frame) > 0 { 3 } else { 4 };
-        let listing = (is_narrow && !has_apis)
-            .then_some(Area { top: network.bottom - lines * NOTE, ..network });
-        network.bottom = listing.map_or(network.bottom, |area| area.top) - whole.strip(frame);
+        network.bottom -= whole.strip(frame);
+
         let column = Area { top: below, ..network };
         let largest = (network.width() / 16).clamp(16, 26);
         let radius = (column.pitch(programs.len()) * 2 / 5).clamp(15, largest);
-        let width = match (is_narrow, has_apis) {
-            (true, false) => 0,
-            (true, true) => {
-                if network.width() < 340 {
-                    38
-                } else {
-                    72
-                }
-            }
-            (false, false) => (network.width() * 30 / 100).min(200),
-            (false, true) => (network.width() / 5).min(170),
+        let notes = match network.width() {
+            width if !frame.is_narrow() => (width / 5).min(170),
+            ..340 => 38,
+            _ => 72,
         };
         let far = network.right - radius - 24;
-        let store = match has_apis {
-            true => {
-                if panel.width() >= 240 {
-                    26
-                } else {
-                    0
-                }
-            }
-            false => {
-                let rows = (panel.height() * 28 / 100)
-                    .clamp(18 * count(members.len()), 44 * count(members.len()));
-                panel.height() - TALLY - INDEXES - rows - if panel.width() < 220 { 14 } else { 0 }
-            }
-        };
+
         Plan {
             view: view(scene),
-            notes: Area { right: column.left + width, ..column },
+            members: scene.members_by_side(),
+            apis: those(&|it| *it == API_SERVER),
+            bystanders: those(&|it| !COMPONENTS.contains(&it)),
+            notes: Area { right: column.left + notes, ..column },
             curve: Area {
                 left: far - reach,
                 top: network.top + radius + 12,
                 right: far,
                 bottom: network.bottom - radius - 14,
             },
-            store: Area { bottom: panel.top + store, ..panel },
-            logs: Area { top: panel.top + store, ..panel },
             scene,
             frame,
             whole,
-            members,
             programs,
-            apis,
-            bystanders,
+            kubectl,
             terminal,
             radius,
-            listing,
+            logs,
         }
     }
 
@@ -152,9 +112,7 @@ impl<'s> Plan<'s> {
         let (scene, size, radius) = (self.scene, self.scene.nodes.len(), self.radius);
         let mut layout = blank_layout(self.frame, beside, size, radius);
         layout.links = self.links();
-        let is_hidden = |at: &usize| {
-            scene.nodes[*at].is_unused() || self.terminal.is_some_and(|(kubectl, _)| kubectl == *at)
-        };
+        let is_hidden = |at: &usize| scene.nodes[*at].is_unused() || *at == self.kubectl;
         layout.without_figure = (0..size).filter(is_hidden).map(id).collect();
         for (row, member) in self.members.iter().enumerate() {
             layout.places[*member] = self.curve.on_curve(row, self.members.len(), true);
@@ -177,30 +135,30 @@ impl<'s> Plan<'s> {
             let aside = [0, -1, 1][(place / 2 % 3) as usize] * (2 * radius + 6);
             layout.places[*client] = at(middle + aside, y);
         }
-        if let Some((kubectl, area)) = self.terminal {
-            layout.places[kubectl] = at(area.across(50), area.row(0, 1));
-            for api in &self.apis {
-                let port = at((middle - 12).min(area.right - 14), area.bottom + 2);
-                let other = layout.exit(*api, port);
-                layout.ports.push(Port { from: kubectl, to: *api, at: port, rise: 0 });
-                layout.ports.push(Port { from: *api, to: kubectl, at: other, rise: 0 });
-            }
+
+        let kubectl = self.kubectl;
+        layout.places[kubectl] = at(self.terminal.across(50), self.terminal.row(0, 1));
+        for api in &self.apis {
+            let port = at((middle - 12).min(self.terminal.right - 14), self.terminal.bottom + 2);
+            let other = layout.exit(*api, port);
+            layout.ports.push(Port { from: kubectl, to: *api, at: port, rise: 0 });
+            layout.ports.push(Port { from: *api, to: kubectl, at: other, rise: 0 });
         }
+
         let labels: Vec<Area> =
             self.apis.iter().filter_map(|it| self.api_label(&layout, *it)).collect();
         let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
-        let fixed = [self.notes, self.store, self.logs, key].into_iter().chain(self.listing);
-        let all = fixed.chain(labels).chain(self.terminal.map(|(_, area)| area));
+        let all = [self.notes, self.logs, self.terminal, key].into_iter().chain(labels);
         layout.lettered = all.map(Area::bounds).collect();
         layout
     }
 
     /// The links to draw: between members, between connected nodes, and wherever a link is cut.
     fn links(&self) -> Vec<(usize, usize)> {
-        let (size, kubectl) = (self.scene.nodes.len(), self.scene.kubectl());
+        let size = self.scene.nodes.len();
         let is_drawn = |from: usize, to: usize| {
             let is_used = self.view.connections.contains(&(id(from), id(to)))
-                || (Some(from) == kubectl && to == self.apis[0]);
+                || (from == self.kubectl && self.apis.first() == Some(&to));
             is_used
                 || (self.members.contains(&from) && self.members.contains(&to))
                 || self.scene.cuts.contains(&(from, to))
@@ -217,30 +175,14 @@ impl<'s> Plan<'s> {
         }
         links
     }
-
-    /// The view's notes about a node.
-    pub fn notes(&self, place: usize) -> Vec<&'s str> {
-        let notes = self.view.notes.iter().filter(|(node, _)| *node == id(place));
-        notes.map(|(_, note)| &**note).collect()
-    }
-
-    /// The entry that created a revision, as a click target in the leader's log, or else in the first member's log.
-    pub fn entry_of(&self, revision: u64) -> Option<Target> {
-        Some(Target::Cell(self.scene.leader().unwrap_or(0), self.view.commit_of(revision)?.0))
-    }
 }
 
-/// Divides the picture into the network and the panel with the store and the logs.
-fn split(whole: Area, frame: Frame, has_apis: bool) -> (Area, Area) {
+/// Divides the picture into the network and the panel with the tally and the logs.
+fn split(whole: Area, frame: Frame) -> (Area, Area) {
     if whole.is_stacked(frame) {
-        let top = whole.bottom - whole.height() * if has_apis { 32 } else { 50 } / 100;
+        let top = whole.bottom - whole.height() * 32 / 100;
         return (Area { bottom: top - 6, ..whole }, Area { top, ..whole });
     }
-    let left = whole.across(match (has_apis, frame.is_narrow()) {
-        (true, true) => 70,
-        (true, false) => 67,
-        (false, true) => 53,
-        (false, false) => 58,
-    });
+    let left = whole.across(if frame.is_narrow() { 70 } else { 67 });
     (Area { right: left - 6, ..whole }, Area { left, ..whole })
 }

@@ -1,8 +1,7 @@
-//! The terminal that stands for kubectl while the console is closed.
+//! The terminal that stands for kubectl.
 
 use super::plan::Plan;
 use crate::language::tr;
-use crate::render::area::Area;
 use crate::render::count::wrapped;
 use crate::render::layout::count;
 use crate::render::node;
@@ -14,7 +13,8 @@ const LETTER: i32 = 8;
 const LINE: i32 = 18;
 
 /// The last command, and what kubectl has printed.
-pub(super) fn draw(plan: &Plan, kubectl: usize, area: Area, pen: &mut Pen) {
+pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
+    let Plan { kubectl, terminal: area, .. } = *plan;
     let (left, top, width, height) = (area.left, area.top, area.width(), area.height());
     let mut parts = Pen::default();
     let (node, state) = (&plan.scene.nodes[kubectl], plan.view.kubectl.as_ref());

@@ -1,194 +1,140 @@
-//! A client's row: its belief, its state according to the service, its session, and its last write.
+//! A client's row: its belief, its session, and its own node according to the service.
 
-use super::plan::Plan;
-use super::tree;
-use crate::language::{lookup, tr};
+use super::data::has_own_nodes;
+use super::{events, tree, view};
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::area::Area;
 use crate::render::pen::{Pen, fitted_words};
+use crate::render::service::lines;
 use crate::render::sign::PADLOCK;
+use crate::services::recipe::Lock;
 use crate::services::recipe::view::{Column, Session};
-use crate::services::recipe::{Lock, Token};
+use crate::session::scene::Scene;
 
-/// The least width of a column with words beside its pictures.
-const WITH_WORDS: i32 = 210;
+/// The side of a client's square.
+const SQUARE: i32 = 24;
 
-pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
-    let [nodes, sessions, writes] = plan.edges;
-    if plan.view.columns.is_empty() {
-        let says = fitted_words(tr!("No client requests yet."), plan.rows.width() + 10);
-        return pen.text("lab2", plan.rows.left, plan.rows.top - 6, &says);
+/// The widths of a session's bars, of the padlock before a node, and of the watchers after it.
+const BARS: i32 = 34;
+const LOCK: i32 = 14;
+const WATCHERS: i32 = 39;
+
+/// The left edge of the padlock, which the client's own node follows.
+pub(super) fn own_node_left(row: Area) -> i32 {
+    row.right - WATCHERS - (row.width() * 28 / 100).clamp(52, 110) - LOCK
+}
+
+pub(super) fn draw(scene: &Scene, column: &Column, row: Area, pen: &mut Pen) {
+    let y = row.row(0, 1);
+    if column.is_wrong {
+        pen.rect("differs", (row.left - 4, row.top), (row.width() + 8, row.height()), 8);
     }
-    headings(plan, pen);
-    for column in &plan.view.columns {
-        let row = plan.row(column);
-        let y = row.row(0, 1);
-        if column.is_wrong {
-            pen.rect(
-                "differs",
-                (row.left - 5, row.top + 1),
-                (sessions - row.left + 3, row.height() - 2),
-                8,
-            );
-        }
-        if plan.is_stacked {
-            pen.row_name(plan.whole.left, y + 5, &plan.scene.nodes[column.client.index()].name);
-        }
-        let end = match (plan.has_nodes, sessions < writes) {
-            (true, _) => nodes,
-            (false, true) => sessions,
-            (false, false) => row.right,
-        };
-        let session = plan.session(column);
-        belief(
-            plan,
-            column,
-            Area { right: end - 4, ..row },
-            session.is_some() && sessions == writes,
-            pen,
-        );
-        match session {
-            Some(session) if sessions < writes => {
-                self::session(session, Area { left: sessions + 4, right: writes - 8, ..row }, pen);
-            }
-            Some(session) => bars(session, (row.left, y + 5), (50, 3), 5, pen),
-            None => {}
-        }
-        own_node(plan, column, Area { left: nodes, right: sessions - 4, ..row }, pen);
-        if let Some(write) = column.write.filter(|_| plan.shows_write(column)) {
-            last_write(write, Area { left: writes, ..row }, pen);
-        }
+
+    let mut square = Pen::default();
+    square.rect("c", (row.left, y - SQUARE / 2), (SQUARE, SQUARE), 6);
+    square.centred(
+        "verdict m",
+        row.left + SQUARE / 2,
+        y + 4,
+        &scene.nodes[column.client.index()].name,
+    );
+    pen.group("cell who", square, None, "");
+
+    let rest = Area { left: row.left + SQUARE + 7, ..row };
+    if has_own_nodes(view(scene)) {
+        let left = own_node_left(row);
+        in_queue(scene, column, Area { right: left - 2, ..rest }, pen);
+        own_node(scene, column, Area { left, ..row }, pen);
+    } else {
+        with_session(scene, column, rest, pen);
     }
 }
 
-fn headings(plan: &Plan, pen: &mut Pen) {
-    let ([service, session], [nodes, sessions, writes]) =
-        (plan.view.titles.map(lookup), plan.edges);
-    let mut heading = |x: i32, first: &str, second: &str| {
-        pen.text("lab2 heading", x, plan.rows.top - 16, first);
-        pen.text("lab2", x, plan.rows.top - 3, second);
+/// Draws the state of a client's session, and below it the client's last result. The bars appear
+/// only once the session is at risk.
+fn with_session(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
+    let client = &scene.nodes[column.client.index()];
+    let server = column.server.filter(|_| column.is_connected);
+    let state = match (column.session, server) {
+        (None, _) => tr!("no session").to_string(),
+        (Some(session), _) if session.is_ended => tr!("ended").to_string(),
+        _ if client.paused => tr!("open, but paused").to_string(),
+        (_, None) => tr!("open, but disconnected").to_string(),
+        (_, Some(server)) => tr!("open at {server}", server = scene.nodes[server.index()].name),
     };
-    heading(plan.rows.left, tr!("Clients"), tr!("believe"));
-    if plan.has_nodes {
-        heading(nodes + if sessions < writes { 10 } else { -6 }, service, tr!("says"));
-    }
-    if sessions < writes && plan.view.columns.iter().any(|it| plan.session(it).is_some()) {
-        heading(sessions + 4, session, tr!("time left"));
-    }
-    if plan.resource.is_some() {
-        let fencing = if plan.scene.is_fenced { tr!("fencing on") } else { tr!("fencing off") };
-        heading((writes + 6).min(plan.rows.right - 56), tr!("Resource"), fencing);
-        pen.line("wall", (writes, plan.rows.top + 2), (writes, plan.rows.bottom - 2));
+
+    let y = area.row(0, 1);
+    let at_risk = column.session.filter(|it| !it.is_ended && (server.is_none() || client.paused));
+    let room = area.width() - if at_risk.is_some() { BARS + 4 } else { 0 };
+    pen.text("remark", area.left, y - 3, &fitted_words(&state, area.width()));
+    belief(scene, column, (area.left, y + 11), room, pen);
+    if let Some(session) = at_risk {
+        bars(session, (area.right - BARS, y + 3), pen);
     }
 }
 
-/// Draws what a client believes, and below it whatever is wrong with the client, unless its session takes that line.
-fn belief(plan: &Plan, column: &Column, area: Area, has_bars: bool, pen: &mut Pen) {
-    let (client, cuts) = (column.client.index(), &plan.scene.cuts);
-    let (node, server) = (&plan.scene.nodes[client], column.server.map(|it| it.index()));
-    let is_cut = |server| cuts.contains(&(client, server)) || cuts.contains(&(server, client));
-    let state = match server {
-        _ if node.paused => tr!("paused").to_string(),
-        Some(server) if is_cut(server) => tr!("cut off").to_string(),
-        Some(server) if !column.is_connected => {
-            tr!("tries {name}", name = plan.scene.nodes[server].name)
-        }
-        _ if column.events > 0 => super::events(column.events),
+/// Draws what a client believes, and below it its session and whatever is wrong with the client.
+fn in_queue(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
+    let y = area.row(0, 1);
+    belief(scene, column, (area.left, y - 3), area.width(), pen);
+
+    let state = trouble(scene, column);
+    let is_ended = column.session.is_some_and(|it| it.is_ended);
+    let has_room_for_both = area.width() >= BARS + 50;
+    let session = column.session.filter(|_| has_room_for_both || !is_ended);
+    if let Some(session) = session {
+        bars(session, (area.left, y + 3), pen);
+    }
+
+    if !state.is_empty() && (has_room_for_both || session.is_none()) {
+        let left = area.left + if session.is_some() { BARS + 5 } else { 0 };
+        let class = if is_ended { "verdict" } else { "lab2" };
+        pen.text(class, left, y + 11, &fitted_words(&state, area.right - left));
+    }
+}
+
+/// What is wrong with a client, or else the number of events that it has received.
+fn trouble(scene: &Scene, column: &Column) -> String {
+    let client = column.client.index();
+    let is_cut =
+        |server| [(client, server), (server, client)].iter().any(|it| scene.cuts.contains(it));
+    match column.server {
+        _ if column.session.is_some_and(|it| it.is_ended) => tr!("ended").to_string(),
+        _ if scene.nodes[client].paused => tr!("paused").to_string(),
+        Some(server) if is_cut(server.index()) => tr!("cut off").to_string(),
+        _ if column.events > 0 => events(column.events),
         _ => String::new(),
-    };
-    let (holds, y) = (node.up && column.lock == Lock::Held, area.row(0, 1));
-    let is_large = area.width() >= 180 && area.height() >= 44;
-    let class = match (holds, is_large) {
-        (true, true) => "verdict large",
-        (true, false) => "verdict",
-        (false, true) => "remark large",
-        (false, false) => "remark",
-    };
-    let room = if is_large { area.width() * 12 / 14 } else { area.width() + 4 };
-    let has_state = !has_bars && !state.is_empty();
-    let base = if has_bars || has_state { y - 1 } else { y + 4 };
-    if !node.up {
-        pen.text(class, area.left, base, tr!("crashed"));
-    } else if !column.believes.is_empty() {
-        pen.text(
-            class,
-            area.left,
-            base,
-            &format!("“{}”", fitted_words(&column.believes, room - 6)),
-        );
     }
-    if has_state {
-        pen.text("lab2", area.left, y + 13, &fitted_words(&state, area.width()));
+}
+
+fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &mut Pen) {
+    let class = if column.lock == Lock::Held { "verdict" } else { "remark" };
+    if !scene.nodes[column.client.index()].up {
+        pen.text("remark", x, y, tr!("crashed"));
+    } else if !column.believes.is_empty() {
+        pen.text(class, x, y, &format!("“{}”", fitted_words(&column.believes, width - 6)));
     }
 }
 
 /// Draws a client's own node, after a padlock if it holds the lock, and before the clients that watch it.
-fn own_node(plan: &Plan, column: &Column, area: Area, pen: &mut Pen) {
+fn own_node(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
     let Some(node) = &column.node else { return };
-    let (y, has_words) = (area.row(0, 1), area.width() >= WITH_WORDS);
-    // In the narrowest rows, the watchers stand in the resource's column until there is a write.
-    let has_watchers = area.width() >= 96;
-    let end = area.right - if has_words { 56 } else { 0 };
-    let cell =
-        Area { left: area.left + 14, right: end - if has_watchers { 40 } else { 0 }, ..area };
-    tree::own_node(plan, node, cell, column.holds, pen);
+    let y = area.row(0, 1);
+    let cell = Area { left: area.left + LOCK, right: area.right - WATCHERS, ..area };
+
+    tree::own_node(scene, node, cell, pen);
     if column.holds {
-        pen.path("padlock", area.left + 2, y + 6, PADLOCK);
+        pen.path("padlock", area.left + 1, y + 6, PADLOCK);
     }
-    if has_watchers || column.write.is_none() && !plan.has_write_in_flight(column) {
-        tree::flag(plan, node, (cell.right + if has_watchers { 2 } else { 8 }, y - 8), 1, pen);
-    }
-    if has_words {
-        pen.text(if column.holds { "verdict" } else { "remark" }, end + 4, y + 4, column.says);
-    }
+    tree::flag(scene, node, (cell.right + 2, y - 8), 1, pen);
 }
 
 /// Draws the time that a session has left according to the leader, and below it according to the client.
-fn session(session: Session, area: Area, pen: &mut Pen) {
-    let (y, has_names) = (area.row(0, 1), area.width() >= 96 && area.height() >= 30);
-    let left = area.left + if has_names { 42 } else { 0 };
-    if has_names {
-        pen.text("lab2", area.left, y - 3, tr!("leader"));
-        pen.text("lab2", area.left, y + 11, tr!("client"));
-    }
-    let width = (area.right - left).min(110);
-    if session.is_ended {
-        pen.text("verdict", left, y - 3, tr!("ended"));
-        bar(pen, (left, y + 4), (width, 6), share(session, session.at_client));
-    } else {
-        bars(session, (left, y - 10), (width, 6), 14, pen);
-    }
-}
-
-fn bars(session: Session, (x, y): (i32, i32), size: (i32, i32), pitch: i32, pen: &mut Pen) {
-    bar(pen, (x, y), size, share(session, session.at_leader));
-    bar(pen, (x, y + pitch), size, share(session, session.at_client));
-}
-
-/// The percentage of a session's timeout that is left.
-fn share(session: Session, left: Option<Micros>) -> i32 {
-    (100 * left.unwrap_or_default().min(session.timeout).0 / session.timeout.0.max(1)) as i32
-}
-
-pub fn bar(pen: &mut Pen, corner: (i32, i32), (width, height): (i32, i32), percent: i32) {
-    pen.rect("drain", corner, (width, height), height / 2);
-    pen.rect("drain rest", corner, (width * percent / 100, height), height / 2);
-}
-
-/// Draws the last write. A write by an earlier holder that follows one by a later holder is marked, even if it was
-/// rejected.
-fn last_write((token, is_taken, is_late): (Token, bool, bool), area: Area, pen: &mut Pen) {
-    let (x, y) = (area.left + if area.width() >= 70 { 7 } else { 3 }, area.row(0, 1));
-    if is_late {
-        let height = (area.height() - 2).min(38);
-        pen.rect(
-            "differs",
-            (area.left + 1, y - height / 2),
-            (area.width().min(104) + 2, height),
-            5,
-        );
-    }
-    let word = if area.width() >= 90 { tr!("write ") } else { "" };
-    pen.text("lab2 m", x, y - 2, &format!("{word}{token}"));
-    pen.text("verdict", x, y + 11, if is_taken { tr!("accepted") } else { tr!("rejected") });
+fn bars(session: Session, (x, y): (i32, i32), pen: &mut Pen) {
+    let percent = |left: Option<Micros>| {
+        (100 * left.unwrap_or_default().min(session.timeout).0 / session.timeout.0.max(1)) as i32
+    };
+    lines::bar((x, y), (BARS, 4), percent(session.at_leader), pen);
+    lines::bar((x, y + 5), (BARS, 4), percent(session.at_client), pen);
 }

@@ -7,18 +7,18 @@ use crate::protocol::deferred::Deferred;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::ballots::BALLOTS;
 use crate::render::certificates::CERTIFICATES;
-use crate::render::etcd::{ETCD, ETCD_BESIDE_CONSOLE};
-use crate::render::recipes::RECIPES;
 use crate::render::ring::RING;
+use crate::render::service::{self, ServiceStages};
+use crate::render::target::Target;
 use crate::render::transaction::TRANSACTION;
+use crate::render::{Frame, Shape, etcd, recipes};
 use crate::session::scene::Scene;
 
 static BALLOTS_STAGE: Deferred<&Stage> = Deferred::new(&BALLOTS);
 static TRANSACTION_STAGE: Deferred<&Stage> = Deferred::new(&TRANSACTION);
 static CERTIFICATES_STAGE: Deferred<&Stage> = Deferred::new(&CERTIFICATES);
-static RECIPES_STAGE: Deferred<&Stage> = Deferred::new(&RECIPES);
-static ETCD_STAGE: Deferred<&Stage> = Deferred::new(&ETCD);
-static ETCD_CONSOLE_STAGE: Deferred<&Stage> = Deferred::new(&ETCD_BESIDE_CONSOLE);
+static RECIPES_STAGES: Deferred<&ServiceStages> = Deferred::new(&recipes::STAGES);
+static ETCD_STAGES: Deferred<&ServiceStages> = Deferred::new(&etcd::STAGES);
 
 /// Says where a client of this protocol or service sends a request if the user names no node.
 pub fn default_server(name: &str) -> &'static str {
@@ -52,14 +52,34 @@ pub(super) fn certificates() -> &'static Stage {
     get(&CERTIFICATES_STAGE)
 }
 
-/// The stage for a scene of a service. Both services use the stage of recipes, etcd only for its lock.
-pub(super) fn stage(scene: &Scene) -> &'static Stage {
-    get(if scene.recipes().is_some() { &RECIPES_STAGE } else { &ETCD_STAGE })
+/// The stages of a scene's service. Both services use those of recipes, etcd only for its lock.
+fn service_stages(scene: &Scene) -> Option<&'static ServiceStages> {
+    scene.service.as_ref()?;
+    if scene.recipes().is_some() { RECIPES_STAGES.get() } else { ETCD_STAGES.get() }
 }
 
-/// The stage for a scene of a service whose console is open.
+/// The stage for a scene of a service.
+pub(super) fn stage(scene: &Scene) -> &'static Stage {
+    service_stages(scene).map_or(&RING, |stages| stages.alone)
+}
+
+/// The stages of a service whose data shares a column with its console. Kubernetes has its pods on the stage.
+fn with_column(scene: &Scene) -> Option<&'static ServiceStages> {
+    service_stages(scene).filter(|_| scene.kubectl().is_none())
+}
+
+/// The stage that has a console to its right. It leaves out what [`above_console`] draws.
 pub fn beside_console(scene: &Scene) -> &'static Stage {
-    if scene.kubectl().is_some() { get(&ETCD_CONSOLE_STAGE) } else { super::of(scene) }
+    with_column(scene).map_or_else(|| super::of(scene), |stages| &stages.beside_console)
+}
+
+/// The picture of a service's data that stands above the console, next to a stage of this height.
+pub fn above_console(
+    scene: &Scene,
+    selected: Option<Target>,
+    stage_height: u32,
+) -> Option<(Vec<Shape>, Frame)> {
+    Some(service::column(with_column(scene)?.data, scene, selected, stage_height))
 }
 
 #[cfg(feature = "split")]
@@ -106,15 +126,14 @@ mod chunks {
 
     #[wasm_split_helpers::wasm_split(etcd, fallible)]
     pub fn etcd_stages() -> Result<(), Missing> {
-        RECIPES_STAGE.provide(&RECIPES);
-        ETCD_STAGE.provide(&ETCD);
-        ETCD_CONSOLE_STAGE.provide(&ETCD_BESIDE_CONSOLE);
+        RECIPES_STAGES.provide(&recipes::STAGES);
+        ETCD_STAGES.provide(&etcd::STAGES);
         Ok(())
     }
 
     #[wasm_split_helpers::wasm_split(zookeeper, fallible)]
     pub fn zookeeper_stages() -> Result<(), Missing> {
-        RECIPES_STAGE.provide(&RECIPES);
+        RECIPES_STAGES.provide(&recipes::STAGES);
         Ok(())
     }
 }

@@ -1,0 +1,146 @@
+//! The stage of a service: its protocol's ring with the service's clients around it, and the
+//! service's data in a column beside it or in a band below it.
+
+mod cluster;
+pub(super) mod lines;
+pub(super) mod program;
+
+use super::area::Area;
+use super::layout::{Beside, Layout};
+use super::pen::Pen;
+use super::ring::RING;
+use super::stage::{Seen, Stage};
+use super::target::Target;
+use super::{Frame, Shape};
+use crate::session::scene::Scene;
+use cluster::Numbering;
+use program::Program;
+
+/// The width of the data's column, in pixels. The page's console has the same.
+const COLUMN: u32 = 296;
+const NARROW_COLUMN: u32 = 224;
+
+/// The least width of a picture whose column has its full width.
+const WIDE: u32 = 840;
+
+/// The least size in which a ring has room for several clients and for its logs.
+const WITH_LOGS: Frame = Frame { width: 540, height: 220 };
+
+/// What a service adds to its protocol's picture. Lengths are in pixels.
+pub(super) struct Data {
+    /// Draws as much of the data as fits into an area, and returns the lower edge of what it drew.
+    pub draw: fn(&Scene, Option<Target>, Area, &mut Pen) -> i32,
+    /// The height of the lines that a picture should not leave out.
+    pub least_height: fn(&Scene) -> i32,
+    /// True if the data matters more than the logs, in a picture that has no room for both.
+    pub may_replace_logs: bool,
+    /// The server that the client with this index talks to, and the words next to that client.
+    pub server_of: fn(&Scene, usize) -> Option<usize>,
+    pub status_of: fn(&Scene, usize) -> String,
+}
+
+/// The stages of a service.
+pub(super) struct ServiceStages {
+    pub alone: &'static Stage,
+    /// The stage without the data, which the page then draws above the console.
+    pub beside_console: Stage,
+    pub data: &'static Data,
+}
+
+/// The places that only a service's picture has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ServiceLayout {
+    /// The part of the picture that the ring and its logs have.
+    cluster: Frame,
+    data: Option<Area>,
+    pub(super) programs: Vec<Program>,
+}
+
+/// Lays out the cluster and its clients in the whole frame.
+pub(super) fn layout(data: &Data, scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+    lay_out(data, scene, frame, beside, None)
+}
+
+/// Divides the frame between the cluster and the data.
+pub(super) fn layout_with_data(data: &Data, scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+    let whole = Area { left: 0, top: 0, right: frame.width as i32, bottom: frame.height as i32 };
+    let least = (data.least_height)(scene) + 6;
+    let band = least.max(whole.height() / 4);
+    let height = (whole.height() - band).max(1) as u32;
+    if frame.is_narrow() && (height >= WITH_LOGS.height || !data.may_replace_logs) {
+        let area = Area { top: height as i32, ..whole };
+        return lay_out(data, scene, Frame { height, ..frame }, beside, Some(area));
+    }
+
+    let column = if frame.width >= WIDE { COLUMN } else { NARROW_COLUMN };
+    let width = frame.width - column.min(frame.width * 3 / 5);
+    let has_logs = width >= WITH_LOGS.width || !data.may_replace_logs;
+    let beside = if has_logs { beside } else { Beside::Nothing };
+    lay_out(
+        data,
+        scene,
+        Frame { width, ..frame },
+        beside,
+        Some(Area { left: width as i32, ..whole }),
+    )
+}
+
+fn lay_out(data: &Data, scene: &Scene, frame: Frame, beside: Beside, area: Option<Area>) -> Layout {
+    let numbering = Numbering::of(scene);
+    let ring = (RING.layout)(&numbering.cluster(data, scene), frame, beside);
+    let programs = program::place(data, scene, &ring);
+
+    let mut layout = numbering.whole_layout(ring);
+    program::connect(data, scene, &programs, &mut layout);
+    layout.service = Some(ServiceLayout { cluster: frame, data: area, programs });
+    layout
+}
+
+/// Draws the logs, the tally and the key as the protocol does, and then the data.
+pub(super) fn beside(data: &Data, scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+    let Some(own) = &layout.service else { return Vec::new() };
+    let numbering = Numbering::of(scene);
+    let cluster = numbering.cluster(data, scene);
+    let before = seen.before.map(|before| Numbering::of(before).cluster(data, before));
+
+    let ring = (RING.layout)(&cluster, own.cluster, layout.beside);
+    let selected = seen.selected.and_then(|target| numbering.target_in_ring(target));
+    let mut shapes = (RING.beside)(&cluster, &ring, Seen { selected, before: before.as_ref() });
+    numbering.restore_keys(&mut shapes);
+
+    if let Some(area) = own.data {
+        let mut pen = Pen::default();
+        pen.rect("data-back", (area.left, area.top), (area.width(), area.height()), 0);
+        (data.draw)(scene, seen.selected, inside(area), &mut pen);
+        shapes.push(pen.into_group("data"));
+    }
+    shapes
+}
+
+/// An area without its margins.
+fn inside(area: Area) -> Area {
+    let margin = if area.width() >= COLUMN as i32 { 16 } else { 8 };
+    Area {
+        left: area.left + margin,
+        top: area.top + 4,
+        right: area.right - margin,
+        bottom: area.bottom - 2,
+    }
+}
+
+/// Draws the data for the column above the console, next to a stage of this height. The picture is
+/// as high as the data needs, within limits that leave room for the console.
+pub(super) fn column(
+    data: &Data,
+    scene: &Scene,
+    selected: Option<Target>,
+    stage_height: u32,
+) -> (Vec<Shape>, Frame) {
+    let least = (stage_height * 39 / 100).min(170);
+    let most = stage_height * 62 / 100;
+    let area = Area { left: 0, top: 0, right: COLUMN as i32, bottom: most as i32 };
+
+    let mut pen = Pen::default();
+    let bottom = (data.draw)(scene, selected, inside(area), &mut pen);
+    (pen.0, Frame { width: COLUMN, height: (bottom.unsigned_abs() + 8).max(least) })
+}
