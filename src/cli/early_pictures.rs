@@ -10,11 +10,12 @@ mod story;
 
 use super::Failure;
 use super::first_screens::compiled_lesson;
-use quorarium::web::lab::state::{LabState, SEED};
+use quorarium::web::lab::state::{LabState, SEED, open_session};
 use quorarium_core::catalog::entries;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::live::style_sheets;
 use quorarium_core::protocols::ProtocolEntry;
 use quorarium_core::render::diagram::Diagram;
@@ -40,9 +41,9 @@ const LAB: [Grid; 4] = [
 /// The console takes a part of a service's stage.
 const SERVICE_LAB: [Grid; 4] = [
     Grid { widths: &[340, 430, 639], heights: &[360, 480] },
-    Grid { widths: &[390, 639, 640, 860], heights: &[340, 600, 800] },
-    Grid { widths: &[820, 1010, 1180], heights: &[340, 440, 600, 800] },
-    Grid { widths: &[1180, 1480, 2120], heights: &[440, 600, 800] },
+    Grid { widths: &[390, 639, 640, 882], heights: &[340, 600, 800] },
+    Grid { widths: &[760, 883, 1069, 1322], heights: &[340, 440, 600, 800] },
+    Grid { widths: &[1200, 1480, 2263], heights: &[440, 600, 800] },
 ];
 
 const LESSON: [Grid; 4] = [
@@ -70,7 +71,12 @@ struct Picture {
 pub fn list(page: &Path) -> Result<String, Failure> {
     let mut all = Map::new();
     for entry in entries() {
-        all.insert(format!("lab/{}", entry.name), lab(entry).map_err(Failure::invalid)?.json());
+        let state = fresh_state(entry).map_err(Failure::invalid)?;
+        all.insert(format!("lab/{}", entry.name), lab(entry.title, state).json());
+    }
+    for ready in &READY_LABS {
+        let state = LabState::new(open_session(ready.scenario).map_err(Failure::invalid)?);
+        all.insert(format!("lab/{}", ready.name), lab(ready.title, state).json());
     }
     for entry in lessons() {
         let lesson = compiled_lesson(entry.id, page).map_err(Failure::invalid)?;
@@ -83,24 +89,27 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     Ok(format!("{}\n", Value::Object(all)))
 }
 
-fn lab(entry: &ProtocolEntry) -> Result<Picture, String> {
+fn fresh_state(entry: &ProtocolEntry) -> Result<LabState, String> {
     let protocol = entry.protocol().ok_or_else(|| format!("{} has no code", entry.name))?;
-    let state = LabState::fresh(protocol, SEED, &[])?;
+    LabState::fresh(protocol, SEED, &[])
+}
+
+fn lab(title: &str, state: LabState) -> Picture {
     let has_console = state.run.shown.scene.service.is_some();
     let html = format!(
         "<div class=\"early app lab lab-page\">{}{}{}</div>",
-        frame::lab_header(entry.title),
+        frame::lab_header(title),
         frame::stagebox(&state, has_console, None),
         frame::dock(true)
     );
-    Ok(Picture {
+    Picture {
         view: View { has_console, ..View::default() },
         grids: if has_console { &SERVICE_LAB } else { &LAB },
         style: style_sheets!("early-picture.css"),
         recalls: Vec::new(),
         state,
         html,
-    })
+    }
 }
 
 fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
@@ -192,7 +201,7 @@ impl Picture {
                 "html": self.html,
                 "widths": grid.widths,
                 "heights": grid.heights,
-                "stages": self.view.draw(&self.state, grid),
+                "stages": self.view.draw(&self.state, grid, layout == LAYOUTS[0]),
             });
             (layout.to_string(), picture)
         };

@@ -63,7 +63,7 @@ fn the_console_runs_commands_and_an_old_revision_can_be_viewed() {
         page.viewport(1440, 900).await?;
         page.open("#/lab/etcd?scenario=control-plane-lost").await?;
         page.press("#prompt").await?;
-        assert_eq!(page.count(".stage .terminal").await?, 0);
+        assert_eq!(page.count(".stage .terminal").await?, 1);
         // Like a person, the test sees the line before and after it completes or recalls it.
         for keys in [TypingData::from("kubectl get no"), Key::Tab + "", Key::Enter + ""] {
             page.keys(keys).await?;
@@ -79,7 +79,11 @@ fn the_console_runs_commands_and_an_old_revision_can_be_viewed() {
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
 
         page.open("#/lab/etcd?scenario=keys-and-leases&k=70").await?;
-        page.query(By::Css("[aria-label='2 (revision)']")).first().await?.click().await?;
+        page.query(By::Css(".service-data [aria-label='2 (revision)']"))
+            .first()
+            .await?
+            .click()
+            .await?;
         page.until("the old value", "document.querySelector('[aria-label^=\"/a 1 \"]')").await?;
         page.settle().await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
@@ -99,7 +103,7 @@ fn etcd_and_kubernetes_are_separate_sandboxes() {
         {
             page.press(".top [data-do='sheet labs']").await?;
             page.press_labeled(".sheet .links b", lab).await?;
-            page.sees(".top h1", &format!("{lab}, ")).await?;
+            page.sees(".top h1", &format!("{lab}, 3")).await?;
             page.replace_text("#prompt", command + Key::Enter).await?;
             page.sees(".console .log", reply).await?;
             assert_eq!(page.count(".departure, .branch-name, .notice").await?, 0, "{lab}");

@@ -2,7 +2,7 @@
 
 use quorarium::web::lab::state::LabState;
 use quorarium::web::lab::view::headline;
-use quorarium_core::render::stage;
+use quorarium_core::render::{Shape, stage, svg};
 use quorarium_core::text::escaped;
 
 /// The note in the place of the controls.
@@ -33,7 +33,10 @@ pub fn stagebox(state: &LabState, has_console: bool, authored: Option<&str>) -> 
         escaped(&stage::title(scene, run.title()))
     );
     if has_console {
-        stage = format!("<div class=\"workbench open\">{stage}<div class=\"console\"></div></div>");
+        let column = format!("{}<div class=\"console\"></div>", service_data(state));
+        stage = format!(
+            "<div class=\"workbench open\">{stage}<div class=\"console-column\">{column}</div></div>"
+        );
     }
     if state.shows_history() {
         stage += "<div class=\"client-history\"></div>";
@@ -54,6 +57,15 @@ pub fn stagebox(state: &LabState, has_console: bool, authored: Option<&str>) -> 
         headline::length(headline),
         escaped(headline),
     )
+}
+
+/// The service's data above the console, as it is next to a laptop's stage.
+fn service_data(state: &LabState) -> String {
+    let Some((shapes, frame)) = stage::above_console(&state.run.shown.scene, None, 438) else {
+        return String::new();
+    };
+    let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
+    format!("<div class=\"service-data\">{}</div>", svg::document(&shapes, frame, ""))
 }
 
 /// The bottom bar without its controls. It has its final height, so that the stage does not move.

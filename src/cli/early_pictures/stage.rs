@@ -32,14 +32,17 @@ pub struct View {
 }
 
 impl View {
-    /// The contents of the `svg` element, by width and then by height.
-    pub fn draw(&self, state: &LabState, grid: &Grid) -> Vec<Vec<String>> {
+    /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage.
+    pub fn draw(&self, state: &LabState, grid: &Grid, is_phone: bool) -> Vec<Vec<String>> {
         let shown = &state.run.shown;
         let (mut scene, mut before) =
             (Scene::clone(&shown.scene), shown.before.as_deref().cloned());
         before.iter_mut().chain([&mut scene]).for_each(|scene| self.emphasis.apply(scene));
-        let stage =
-            if self.has_console { stage::beside_console(&scene) } else { stage::of(&scene) };
+        let stage = if self.has_console && !is_phone {
+            stage::beside_console(&scene)
+        } else {
+            stage::of(&scene)
+        };
         let (beside, clock) = (self.beside, state.on_stage().1);
         let draw = |frame| {
             let layout = (stage.layout)(&scene, frame, beside);

@@ -20,6 +20,8 @@ use quorarium_core::scenario::statement::RECIPE;
 pub struct Console {
     /// Whether the console is shown.
     pub is_open: bool,
+    /// True if it stands to the right of the stage, and not below it as on a phone.
+    is_column: bool,
     /// Whether the reader opened or closed the console, or `None` if the page decides.
     choice: Option<bool>,
     was_presenting: bool,
@@ -60,6 +62,11 @@ struct Aside {
 }
 
 impl Console {
+    /// True if it is open in a column, which the service's data shares.
+    pub(crate) fn has_column(&self) -> bool {
+        self.is_open && self.is_column
+    }
+
     /// Clears everything that refers to the current run, because another run is replacing it.
     pub fn forget_run(&mut self) {
         *self = Console { choice: self.choice, ..Console::default() };
@@ -89,9 +96,9 @@ impl LabState {
         (options.view, options.sheet, options.panel) = (View::Stage, None, None);
     }
 
-    /// The stage on the screen, which leaves out its own terminal while the console is open.
+    /// The stage on the screen, which leaves out the service's data while the console's column has that.
     pub(crate) fn stage(&self) -> &'static Stage {
-        match self.console.is_open {
+        match self.console.has_column() {
             true => stage::beside_console(&self.run.shown.scene),
             false => self.run.stage(),
         }
@@ -110,5 +117,6 @@ impl LabState {
         }
         let is_wanted = console.choice.unwrap_or(is_default && !is_presenting);
         console.is_open = is_wanted;
+        console.is_column = has_room;
     }
 }

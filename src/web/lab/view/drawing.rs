@@ -56,6 +56,8 @@ pub struct Drawing {
     /// The shapes next to the nodes, such as their logs and the quorum count.
     pub beside: Rc<Vec<Shape>>,
     beside_of: Option<BesideInputs>,
+    /// The picture of a service's data above the console, with its size.
+    pub data: Option<(Rc<Vec<Shape>>, Frame)>,
     /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
     emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
     /// The subject of the story's stop at which the run stands.
@@ -91,6 +93,7 @@ impl Default for Drawing {
             shapes: Rc::default(),
             beside: Rc::default(),
             beside_of: None,
+            data: None,
             emphasized: None,
             subject: None,
             views: ViewCache::new(),
@@ -196,9 +199,14 @@ impl Drawing {
     ) {
         let key =
             (scene.clone(), self.frame, state.view_options.selected, kind, highlights.clone());
-        if self.beside_of.as_ref() == Some(&key) {
+        let has_column = state.console.has_column();
+        if self.beside_of.as_ref() == Some(&key) && (has_column || self.data.is_none()) {
             return;
         }
+
+        let data = has_column.then(|| stage::above_console(scene, key.2, self.frame.height));
+        self.data = data.flatten().map(|(shapes, frame)| (Rc::new(shapes), frame));
+
         // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
         let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
         let before = state.run.shown.before.as_ref().or(drawn);
