@@ -3,7 +3,7 @@
 use super::oracle::{Oracle, Question, Verdict, number};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium::claims;
+use quorarium::protocol::assertion::claims;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::command::in_sentence;
 use quorarium::protocol::value::Value;

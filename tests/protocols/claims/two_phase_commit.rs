@@ -5,7 +5,7 @@ use super::oracle::{Oracle, Question, Verdict, number};
 use super::runs::faults_of;
 use super::simulator::has_sent;
 use super::texts::Text;
-use quorarium::claims;
+use quorarium::protocol::assertion::claims;
 use quorarium::protocol::cluster::{NodeId, NodeSet};
 use quorarium::protocol::value::Value;
 use quorarium::sim::world::World;
