@@ -61,9 +61,7 @@ fn assert_replays(state: &LabState) {
 
 #[test]
 fn the_first_apply_plays_from_its_beginning_and_skips_no_step() {
-    let mut state = lab(
-        "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n",
-    );
+    let mut state = lab(quorarium_core::link::ready::KUBERNETES.scenario);
     state.playback.reduced_motion = false;
     let start = state.run.step();
     enter(&mut state, &["kubectl apply -f web.yaml"]);

@@ -3,28 +3,29 @@
 use super::{FRAME_MS, Viewer};
 use crate::web::action::{Panel, UiAction};
 use crate::web::pace::Speed;
+use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::protocol::headline::Count;
 use quorarium_core::protocols::PROTOCOLS;
 
 const RAFT: &str = "cluster raft 5\nseed 7\nrun until leader != none\nrun 20ms";
 
-const KUBERNETES: &str =
-    "raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle";
-
-/// Each lab's cluster, and what a viewer does there. An empty action waits for the first leader.
-const LABS: [(&str, &[&str]); 11] = [
-    ("raft 5", &["", "request x=1", "request x=2", "crash leader", "request x=3"]),
-    ("multi-paxos 5", &["", "request x=1", "request x=2", "crash leader", "request x=3"]),
-    ("zab 5", &["", "request x=1", "request x=2", "crash leader", "request x=3"]),
-    ("paxos 5", &["propose P1 X", "propose P2 Y"]),
-    ("quorum-register 5", &["request x=1 to A", "request get x to E"]),
-    ("two-phase-commit 3", &["propose C1 commit"]),
-    ("two-phase-commit-raft 3", &["", "propose leader commit"]),
-    ("pbft 4", &["request x=1", "request x=2"]),
-    ("etcd 3", &["", "request put foo bar", "crash leader", "request put foo baz as c2 to leader"]),
-    ("zookeeper 3", &["", "request create /app", "crash leader"]),
-    (KUBERNETES, &["kubectl apply web replicas=2"]),
+/// Each lab's scenario, and what a viewer does there. An empty action waits for the first leader.
+const LABS: [(&str, &[&str]); 12] = [
+    ("cluster raft 5", FAILOVER),
+    ("cluster multi-paxos 5", FAILOVER),
+    ("cluster zab 5", FAILOVER),
+    ("cluster paxos 5", &["propose P1 X", "propose P2 Y"]),
+    ("cluster quorum-register 5", &["request x=1 to A", "request get x to E"]),
+    ("cluster two-phase-commit 3", &["propose C1 commit"]),
+    ("cluster two-phase-commit-raft 3", &["", "propose leader commit"]),
+    ("cluster pbft 4", &["request x=1", "request x=2"]),
+    ("cluster pbft 4\ncrash A", &["request x=1"]),
+    ("cluster etcd 3", &["", "request put foo bar", "request get foo", "crash leader"]),
+    ("cluster zookeeper 3", &["", "request create /app", "crash leader"]),
+    (KUBERNETES.scenario, &["kubectl apply web replicas=2"]),
 ];
+
+const FAILOVER: &[&str] = &["", "request x=1", "request x=2", "crash leader", "request x=3"];
 
 impl Viewer {
     /// Watches until there is a leader if the lab needs one, and only routine has happened for a while.
@@ -55,13 +56,13 @@ fn is_deciding(count: &Count) -> bool {
 fn the_deciding_count_of_every_election_and_request_stays_long_enough() {
     // The plain register decides nothing, and a learner's code has no lab until it is written.
     let counting = PROTOCOLS.iter().filter(|it| it.name != "register");
-    for protocol in counting.map(|it| format!("{} ", it.name)) {
+    for protocol in counting.map(|it| format!("cluster {} ", it.name)) {
         assert!(LABS.iter().any(|(cluster, _)| cluster.starts_with(&protocol)), "{protocol}");
     }
 
     let mut failures = Vec::new();
     for (cluster, actions) in LABS {
-        let mut viewer = Viewer::new(&format!("cluster {cluster}\n"));
+        let mut viewer = Viewer::new(cluster);
         for action in actions {
             viewer.frame();
             let first = viewer.tallies.0.len();
@@ -77,6 +78,9 @@ fn the_deciding_count_of_every_election_and_request_stays_long_enough() {
                 failures.push(format!("{cluster}, \"{action}\": {lengths:?}"));
             }
         }
+
+        // With `--nocapture`, this shows how each lab is paced.
+        println!("{cluster}: {:.0?}", viewer.headlines.0);
 
         let held = viewer.holds.0.iter().filter_map(|(step, ms)| step.filter(|_| *ms >= 1_200.0));
         let moments = viewer.lab.run.session().key_moments();
