@@ -1,8 +1,6 @@
-//! Small signs: a padlock, signatures, and for a reply a tick, a cross, or three dots while it is in flight.
+//! Small signs: a padlock, a signer's initial, and for a reply a tick, a cross, or three dots while it is in flight.
 
-use super::{Anchor, Form, Length, Point, Shape};
-use crate::protocol::cluster::NodeSet;
-use crate::session::scene::Scene;
+use super::{Form, Length, Point, Shape};
 
 /// A padlock that is 11 pixels wide, with its origin at its lower left corner.
 pub(super) const PADLOCK: &str =
@@ -48,26 +46,4 @@ pub(crate) fn shape(key: &str, sign: Sign, hue: &str, at: Point, radius: i32) ->
 pub(super) fn initial(name: &str) -> String {
     let digit = name.chars().next_back().filter(char::is_ascii_digit);
     digit.or(name.chars().next()).into_iter().collect()
-}
-
-/// The width of a signature, including the gap after it.
-pub(super) const SIGNATURE: i32 = 185;
-
-/// Draws this many places for signatures in a row that starts at the origin. A signature is a disc with its node's initial.
-pub(super) fn signatures(scene: &Scene, signers: NodeSet, places: usize) -> Vec<Shape> {
-    let mut names = signers.iter().filter_map(|node| Some(&scene.nodes.get(node.index())?.name));
-    let signature = |place: usize| {
-        let mut parts =
-            vec![Shape::new("disc", "disc", Point::default(), Form::Circle { radius: Length(85) })];
-        let initial = names.next().map(|name| initial(name));
-        parts.extend(
-            initial
-                .as_ref()
-                .map(|it| Shape::text("initial", "", Point::new(0, 42), Anchor::Middle, it)),
-        );
-        let class = if initial.is_some() { "signature" } else { "signature unsigned" };
-        let at = Point::new(85 + SIGNATURE * place as i32, 0);
-        Shape::new(format!("signature{place}"), class, at, Form::Group { parts })
-    };
-    (0..places).map(signature).collect()
 }

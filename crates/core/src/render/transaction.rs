@@ -123,8 +123,10 @@ fn key(scene: &Scene, layout: &Layout) -> Option<Shape> {
         tr!("locked"),
     );
 
-    let record = if scene.has_leaders() { tr!("committed by Raft") } else { tr!("record on disk") };
-    key.add(Sample::Cell("ok"), record);
+    match scene.has_leaders() {
+        true => key.add(Sample::Cell("ok"), tr!("committed by Raft")),
+        false => key.add(Sample::Cell(""), tr!("record on disk")),
+    }
 
     let width = SWATCH.0 + 60;
     let arrow = waits::arrow("sample", Point::default(), Point::new(width, 0));

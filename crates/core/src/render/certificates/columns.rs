@@ -3,7 +3,6 @@
 //! Lengths are in tenths of a pixel.
 
 use super::of;
-use crate::language::tr;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::Signatures;
 use crate::render::layout::{Rows, count, letters};
@@ -77,8 +76,7 @@ pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
         return vec![subject("Prepare", proved.unwrap_or(sequence)), subject("ViewChange", view)];
     }
 
-    let is_deciding = scene.moment.as_ref().is_some_and(|it| it.is_now)
-        && counted.is_some_and(|it| it.entry.is_some());
+    let is_deciding = scene.moment.is_some() && counted.is_some_and(|it| it.entry.is_some());
     match latest("Checkpoint") {
         Some(checkpoint) if checkpoint >= sequence && !is_deciding => {
             vec![subject("Checkpoint", checkpoint)]
@@ -126,17 +124,20 @@ impl Column {
     /// The longest heading that fits. The names of messages are not translated.
     pub fn heading(&self) -> String {
         let Subject { title, needed, number } = self.subject;
-        let wordings = match title {
-            "Prepare" if needed == 1 => vec!["PrePrepare".to_string()],
-            "Prepare" if needed == 2 => vec!["PrePrepare + Prepare".to_string()],
-            "Prepare" => vec![format!("PrePrepare + {} Prepares", needed - 1)],
-            "Checkpoint" => vec![tr!("{needed} Checkpoints for {number}", needed, number)],
-            _ => Vec::new(),
+        let parts = match (title, needed) {
+            ("Prepare", 1) => "PrePrepare".to_string(),
+            ("Prepare", 2) => "PrePrepare + Prepare".to_string(),
+            ("Prepare", _) => format!("PrePrepare + {} Prepares", needed - 1),
+            _ => format!("{needed} {title}s"),
         };
-        let counted = (!self.subject.has_pre_prepare()).then(|| format!("{needed} {title}s"));
+
+        // The first column names the sequence number, unless that is the first request's.
+        let is_numbered = matches!(title, "Prepare" | "Checkpoint") && number > 1;
+        let numbered = [format!("n = {number}: {parts}"), format!("n = {number}: {title}")];
 
         let fits = |it: &String| LETTER * letters(it) <= self.right() - self.left + GAP / 2;
-        wordings.into_iter().chain(counted).find(fits).unwrap_or_else(|| title.to_string())
+        let mut wordings = numbered.into_iter().filter(|_| is_numbered).chain([parts]);
+        wordings.find(fits).unwrap_or_else(|| title.to_string())
     }
 }
 

@@ -81,7 +81,7 @@ fn status(column: &Column, certificate: &Signatures) -> Option<Shape> {
         }
         (true, _) => ("certified", tr!("complete").to_string()),
         (false, 0) => return None,
-        (false, missing) => ("axis", tr!("needs {missing} more", missing)),
+        (false, missing) => ("lacking", tr!("needs {missing} more", missing)),
     };
 
     let at = Point::new(column.end_of_signatures() + 120, 46);
