@@ -33,6 +33,8 @@ fn read(session: &mut Session, reached: &mut Reached) {
         assert!(claim.ends_with('.') && !claim.contains(['{', '}']), "{claim}");
         assert_agrees_with_tally(session, says, &claim);
         reached.insert((session.protocol(), says));
+        // A key moment can stand in front of the state's own headline.
+        reached.insert((session.protocol(), session.world().state_headline().0));
     }
     session.seek(here);
 }

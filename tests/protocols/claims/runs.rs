@@ -113,7 +113,10 @@ fn options(protocol: &'static dyn AnyProtocol, seed: u32) -> SwarmOptions {
     let mut options = SwarmOptions { events: EVENTS, ..SwarmOptions::default() };
     let round = seed as usize / 8;
     let profile = protocol.profile();
-    let has_option = |name: &str| profile.all_options().any(|it| it.name == name);
+    let has_option = |name: &str| {
+        profile.all_options().any(|it| it.name == name)
+            && protocol.refusals().of_option(name).is_none()
+    };
 
     match seed % 8 {
         1 => {

@@ -27,12 +27,7 @@ pub const HEADLINES: &[Headline<Pbft>] = &[
     ("{request} is prepared.", |now| {
         asserting(is_at(now, Stage::Prepared), claims![is prepared(sequence)])
     }),
-    ("{request} must be prepared again.", |now| {
-        asserting(is_at(now, Stage::AcceptedAgain), claims![not prepared(sequence, in_view, view)])
-    }),
-    ("{request} is not prepared yet.", |now| {
-        asserting(is_at(now, Stage::Accepted), claims![not prepared(sequence)])
-    }),
+    ("{request} is not prepared yet.", is_not_prepared),
     ("{request} has sequence number {sequence}.", |now| is_at(now, Stage::Assigned)),
     ("Only {replica} wants view {view}.", |now| wants_view(now, false)),
     ("Primary {primary} is down.", is_down),
@@ -204,6 +199,18 @@ fn is_at(now: &Now, wanted: Stage) -> Option<Claim> {
     };
     let claim = now.claim(facts![request = named(&assignment.request), sequence, view])?;
     Some(Claim { count: count.filter(agrees), ..claim })
+}
+
+fn is_not_prepared(now: &Now) -> Option<Claim> {
+    let Some(again) = is_at(now, Stage::AcceptedAgain) else {
+        return asserting(is_at(now, Stage::Accepted), claims![not prepared(sequence)]);
+    };
+
+    let caption = msg!("A certificate from an earlier view does not count in view {view}.");
+    asserting(
+        Some(again.with_caption(caption, &[])),
+        claims![not prepared(sequence, in_view, view)],
+    )
 }
 
 fn is_down(now: &Now) -> Option<Claim> {

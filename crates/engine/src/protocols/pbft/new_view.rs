@@ -143,7 +143,10 @@ impl Pbft {
         let requests = DisplayList { items: &requests };
         let executed = DisplayList { items: &self.executed_among(pre_prepares) };
         let signers = new_view.signers();
-        out.cite(&ENTER_VIEW, facts![view, sender, requests, executed, signers, sent = "Prepare"]);
+
+        // A primary that has lost its disk can receive its own NewView, and sends no Prepare.
+        let sent = (sender != self.me).then_some("Prepare");
+        out.cite(&ENTER_VIEW, facts![view, sender, requests, executed, signers, sent]);
         self.enter_view(new_view, out);
     }
 

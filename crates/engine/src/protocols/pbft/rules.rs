@@ -104,7 +104,7 @@ rules! {
         ["when the log has PrePrepare(v, n, m)", "    and 2f matching Prepares:", "  prepared(m, v, n) := true"],
         line 2,
         what "{me} has prepared {request} with sequence number {sequence}.",
-        why "It has the PrePrepare, and Prepares from {backups|}. With the rule off, it does not wait for more than {too_few|} of the signatures. It has already executed number {executed|}, and takes part only so that other replicas can commit it.",
+        why "It has the PrePrepare, and Prepares from {backups|}. With the rule off, it acts on only {too_few|} of the signatures that a certificate needs. It has already executed number {executed|}, and takes part only so that other replicas can commit it.",
         claims [is prepared(me, request, sequence), is executed(me, executed)];
     COMMIT_PHASE = "commit-phase", "PBFT §4.2", safety(&["execute_when_prepared"], "SafetyInv"),
         "A replica that has prepared a request multicasts a Commit, and does not execute the request yet. It may be the only replica that has prepared it, and a view change could miss its certificate.",

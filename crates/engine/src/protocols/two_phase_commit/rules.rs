@@ -131,7 +131,7 @@ rules! {
         ["on decision timeout, if prepared:", "  send DecisionRequest to the coordinator", "  with cooperative termination, also to every participant"], line 1,
         what "{me} asks {asked} for the decision.",
         why "It has voted yes, and does not know the outcome. Its last request got no reply, so {blocked|} is blocked.",
-        claims [is sent(me, asked, DecisionRequest), is voted(me, yes)];
+        claims [is sent(me, asked, DecisionRequest), is voted(me, yes), is blocked(blocked)];
     TELL_DECISION = "tell-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A node that knows the decision tells any participant that asks. A participant that has not voted yet aborts first, so that it has a decision to tell.",
         ["on DecisionRequest:", "  if not prepared and undecided: abort", "  if decided: reply Commit or Abort"], line 2,

@@ -14,16 +14,14 @@ pub const HEADLINES: &[Headline<TwoPhaseCommitRaft>] = &[
     ("Every participant has aborted.", |now| is_everywhere(now, Decision::Abort)),
     ("{node} is blocked, and keeps its lock.", one_is_blocked),
     ("{count} participants are blocked.", several_are_blocked),
-    ("The coordinator has lost its quorum.", too_few_run),
+    ("The coordinator has no quorum.", too_few_run),
     ("The coordinator has no leader.", has_no_leader),
     ("{leader} is taking over as the coordinator.", takes_over),
     ("{node} is replicating the {record} record.", is_replicating),
     ("{node} has decided to commit.", |now| has_decided(now, Decision::Commit)),
     ("{node} has decided to abort.", |now| has_decided(now, Decision::Abort)),
     ("{node} is waiting for votes.", awaits_votes),
-    ("{leader} leads the coordinator's Raft group.", |now| {
-        Some(Claim { count: election(now), ..leads(now)? })
-    }),
+    ("{leader} leads the coordinator's Raft group.", leads),
 ];
 
 fn takes_over(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
