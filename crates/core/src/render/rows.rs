@@ -13,7 +13,7 @@ use super::layout::{Beside, Layout, Rows, count, letters};
 use super::node::{latest_view, shortened};
 use super::selection::{self, Mark::Selected};
 use super::stage::Seen;
-use super::table::TERM_LABEL;
+use super::table::{TERM_LABEL, Tally};
 use super::target::Target;
 use super::{Anchor, Form, Point, Shape, count as tally, key, ranking, values};
 use crate::language::{lookup, tr};
@@ -266,12 +266,16 @@ impl Logs<'_> {
         self.scene.extras.timeouts || self.scene.nodes[place].fsync.is_some()
     }
 
-    /// True if there is room for a line below a row, and no value, gauge or overwritten entry needs it.
+    /// True if there is room for a line below a row, and no value, gauge, wall or overwritten entry
+    /// needs it.
     fn is_line_below_free(&self, place: usize) -> bool {
         let Logs { scene, layout, .. } = *self;
         let (plain, underlined) = LINE_BELOW;
+        let next = neighbor(scene, layout.rows, place, 1);
+
         layout.rows.gap() >= if self.shows_knowledge() { underlined } else { plain }
             && is_free_below(scene, layout.rows, place)
+            && next.is_none_or(|next| !layout.partition.separates(place, next))
             && !self.has_gauges(place)
             && !values::is_right_below(scene, layout)
     }
@@ -314,9 +318,9 @@ impl Logs<'_> {
             Some(_) => rows.gap() - if self.shows_knowledge() { 70 } else { 20 },
             None if rows.middle(place) != rows.first => rows.gap() / 2 + 40,
             // The indexes move up to make room, unless the tally or a side's label stands above them.
-            None if self.layout.is_partitioned() || rows.table.is_stacked => label,
-            None if !scene.tallies().is_empty() && rows.bracket >= rows.table.right => label,
-            None => rows.head() - 170,
+            None if self.layout.is_partitioned() => label,
+            None if !scene.tallies().is_empty() && rows.table.tally == Tally::Above => label,
+            None => rows.head() - rows.table.tally_area.top - 170,
         };
 
         let has_word = free >= STRUCK.0 + STRUCK_WORD;

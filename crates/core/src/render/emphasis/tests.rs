@@ -109,7 +109,7 @@ fn a_new_leader_counts_only_the_replies_that_it_has_received() {
 #[test]
 fn a_count_names_the_smaller_quorum_while_the_majority_rule_is_off() {
     let script = "cluster raft 4\nrule off raft.majority=n/2\ntimeout A";
-    assert_draws(&scene(script, "votes", &[]), LESSON, &["quorum is 2.|"]);
+    assert_draws(&scene(script, "votes", &[]), LESSON, &["quorum is 2|"]);
 }
 
 #[test]
@@ -170,14 +170,14 @@ fn replicas_are_those_of_one_entry_on_disk() {
     assert_eq!(count(diverged, "replicas q=9"), "0 of 3 have q←9");
     let writing = format!("cluster raft 3\nset disk 1ms\n{WRITTEN}request y=2");
     assert_eq!(count(&writing, "replicas"), "0 of 3 have y←2");
-    assert_draws(&scene(&writing, "", &[]), LESSON, &["memory 1|y←2|", "fsync|"]);
+    assert_draws(&scene(&writing, "", &[]), LESSON, &["memory y←2|", "fsync|"]);
     assert_draws(
         &scene(&writing, "replicas", &[]),
         LESSON,
         &["0 of 3|A has counted|copies of entry 3|"],
     );
     let later = scene(&format!("{writing}\nrequest z=3"), "replicas z=3", &[]);
-    assert_draws(&later, LESSON, &["0 of 3|have z←3 on disk|"]);
+    assert_draws(&later, LESSON, &["0 of 3|Only you can see|have z←3 on disk|"]);
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn a_phone_keeps_the_entries_the_count_and_the_clients() {
     assert_draws(
         &scene(&script, "", &[]),
         PHONE,
-        &["x←1|", "x←2|", "confirmed the read|", "c2|", "waiting|"],
+        &["x←1|", "x←2|", "heartbeat replies|", "c2|", "waiting|"],
     );
 }
 
@@ -243,10 +243,10 @@ fn zab_names_its_sync_messages_and_shows_what_is_buffered() {
         crash A\nrequest y=2\nsettle\nrestart A\ndeliver A->* Notification all\n\
         deliver *->A Notification all\ndeliver A->C FOLLOWERINFO\ndeliver C->A LEADERINFO\n";
     let after = |more| scene(&format!("{reporting}{more}"), "", &[]);
-    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "Synchronization|"]);
+    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "Deliver|"]);
     assert_draws(&after("deliver A->C ACKEPOCH"), LESSON, &["awaits DIFF, PROPOSAL, "]);
     let received = after("deliver A->C ACKEPOCH\ndeliver C->A DIFF\ndeliver C->A PROPOSAL");
-    assert_draws(&received, LESSON, &["memory 1.2|y←2|", "buffered in memory|"]);
+    assert_draws(&received, LESSON, &["memory y←2|", "buffered in memory|"]);
 }
 
 /// A has written x←1 to x←30, and its next write is on its way.

@@ -105,7 +105,7 @@ fn add_pointers(scene: &Scene, layout: &Layout, key: &mut Key) {
     let Some(names) = scene.leadership.pointers.filter(|_| layout.is_ring()) else { return };
     let at = Point::new(55, 0);
     for (mark, variable) in [(matched_mark(at), names.matched), (next_mark(at), names.next)] {
-        key.add(Sample::Own(vec![mark], 110), tr!("leader's {variable}", variable));
+        key.add_as("pointers", Sample::Own(vec![mark], 110), tr!("leader's {variable}", variable));
     }
 }
 

@@ -141,7 +141,8 @@ fn a_chosen_value_is_solid_before_any_node_learns_it() {
         deliver A->B Accept";
     let drawn = beside(&session(accepted).scene());
     assert!(drawn.get("cell-1-1").unwrap().class.starts_with("cell ok unlearned"));
-    assert_eq!(drawn.signs(), ["yes", "awaited"]);
+    assert_eq!(drawn.signs(), ["yes", "yes"]);
+    assert!(drawn.text().contains("Only you can see|2 of 3|"), "{}", drawn.text());
 }
 
 #[test]

@@ -33,7 +33,7 @@ impl Logs<'_> {
         let [counted] = self.tallies() else { return Vec::new() };
         let rows = self.layout.rows;
         let half = (rows.cell().max(2 * rows.sign()) / 2 + 60).min(rows.pitch / 2 - 15);
-        let reach = rows.sign() + 50;
+        let reach = rows.sign() + 40;
         let column = self.shown().find(|column| Some(column.first) == counted.entry);
 
         let mut all = Vec::new();

@@ -32,7 +32,9 @@ fn a_tally_awaits_no_reply_from_a_node_that_is_still_writing() {
         );
         assert!(!drawn(&writing, LAB).signs().contains(&"awaited"), "{protocol}");
         let written = drawn(&format!("{writing}; run until count(disk = syncing) = 0"), LAB);
-        assert!(written.signs().contains(&"awaited"), "{protocol}");
+        // Multi-Paxos counts acceptances here, and not their replies.
+        let counts_replies = protocol != "multi-paxos";
+        assert_eq!(written.signs().contains(&"awaited"), counts_replies, "{protocol}");
     }
 }
 

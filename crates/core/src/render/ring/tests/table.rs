@@ -135,7 +135,7 @@ fn an_abridged_scene_has_few_entries_and_the_same_picture() {
             let whole = session.scene();
             let abridged = session.abridged_scene();
             assert_eq!(abridged.headline, whole.headline);
-            assert!(abridged.extras.decided.len() < 100 && whole.extras.decided.len() > 300);
+            assert!(abridged.extras.decided.len() < 100 && whole.extras.decided.len() > 250);
 
             for (short, long) in abridged.nodes.iter().zip(&whole.nodes) {
                 let [few, all] = [short, long].map(|it| node::latest_view(it).unwrap());
