@@ -79,7 +79,7 @@ impl SpaceTime {
     }
 }
 
-/// A key moment at which a count reached its threshold.
+/// A step in which a count reached its threshold.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -93,8 +93,8 @@ pub struct QuorumMark {
 }
 
 impl QuorumMark {
-    /// The mark of the step that a world has just taken at a node.
-    fn of(world: &World, node: NodeId) -> Option<QuorumMark> {
+    /// The mark of the key moment that a world has just reached at a node.
+    fn of_moment(world: &World, node: NodeId) -> Option<QuorumMark> {
         let moment = world.latest_key_moment().filter(|it| it.step == world.steps())?;
         let is_reached = |it: &Count| !it.has_no_threshold && it.known.len() >= it.needed();
         let count = moment.count.clone().filter(is_reached)?;
@@ -353,7 +353,7 @@ impl Weaver {
             Cause::Step(cause) if kind == EventKind::Sync => Some(cause),
             _ => None,
         };
-        self.weave.quorums.extend(QuorumMark::of(world, node));
+        self.mark_quorums(world, &event, node);
         let says = TraceLine::new(event, world.cluster()).says;
         let node = node.index();
         let appearance = after;
@@ -370,6 +370,18 @@ impl Weaver {
             is_routine: world.last_notable_step() < step,
             written_in,
         });
+    }
+
+    /// Records the quorum of a step's key moment, and those that its rules report. Only the first
+    /// node that reaches a quorum may have a key moment.
+    fn mark_quorums(&mut self, world: &World, event: &Event, node: NodeId) {
+        let phases = self.weave.phases.iter();
+        let cited = phases.filter_map(|it| it.cited_quorum(&event.citations, world.cluster()));
+        let mark =
+            |count| QuorumMark { step: event.step, at: MessageEnd::Node(node.index()), count };
+
+        self.weave.quorums.extend(QuorumMark::of_moment(world, node));
+        self.weave.quorums.extend(cited.map(mark));
     }
 
     /// Updates the message that a Byzantine node has changed in this step.

@@ -1,6 +1,10 @@
 //! The phases that a protocol's messages belong to. Each is a column of the space-time diagram.
 
+use super::cluster::{Cluster, NodeId};
+use super::fact::Citation;
 use super::headline::{Count, CountKind};
+use super::rule::Rule;
+use super::value::Value;
 use crate::translation::msg;
 
 /// One round of messages, such as PBFT's Prepare phase.
@@ -18,6 +22,8 @@ pub struct MessagePhase {
     pub is_for_heartbeats: bool,
     /// What a quorum of its messages decides, if anything.
     pub outcome: Option<PhaseOutcome>,
+    /// The rule that a node cites when it has that quorum, and the fact that lists the counted nodes.
+    pub quorum_rule: Option<(&'static Rule, &'static str)>,
 }
 
 /// What a quorum in a phase decides.
@@ -47,7 +53,14 @@ impl MessagePhase {
         subtitle: &'static str,
         kinds: &'static [&'static str],
     ) -> MessagePhase {
-        MessagePhase { name, subtitle, kinds, is_for_heartbeats: false, outcome: None }
+        MessagePhase {
+            name,
+            subtitle,
+            kinds,
+            is_for_heartbeats: false,
+            outcome: None,
+            quorum_rule: None,
+        }
     }
 
     /// The same phase, for a protocol whose heartbeats share their kind with other messages.
@@ -63,6 +76,27 @@ impl MessagePhase {
     /// Like [`MessagePhase::deciding`], for a quorum that no node can see.
     pub const fn deciding_unseen(self, count: CountKind, word: &'static str) -> MessagePhase {
         MessagePhase { outcome: Some(PhaseOutcome { count, is_observed: true, word }), ..self }
+    }
+
+    /// The same phase, whose quorums are marked wherever this rule is cited, even if that is no key
+    /// moment. The citation's `fact` lists the nodes that were counted.
+    pub const fn by_rule(self, rule: &'static Rule, fact: &'static str) -> MessagePhase {
+        MessagePhase { quorum_rule: Some((rule, fact)), ..self }
+    }
+
+    /// The quorum of this phase that a step's citations report, if there is one.
+    #[doc(hidden)]
+    pub fn cited_quorum(&self, citations: &[Citation], cluster: &Cluster) -> Option<Count> {
+        let (rule, fact) = self.quorum_rule?;
+        let citation = citations.iter().find(|it| it.rule == rule)?;
+        let names = match &citation.facts.iter().find(|(name, _)| *name == fact)?.1 {
+            Value::List(names) => names.as_slice(),
+            name => std::slice::from_ref(name),
+        };
+
+        let is_named = |node: &NodeId| names.contains(&Value::from_text(cluster.name(*node)));
+        let known = cluster.nodes().filter(is_named).collect();
+        Some(Count { kind: self.outcome?.count, known, ..Count::default() })
     }
 
     /// The phase of a kind of message. A kind that is not declared is a phase of its own.

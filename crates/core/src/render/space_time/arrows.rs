@@ -170,16 +170,12 @@ impl Tick<'_> {
         parts.extend(word.map(|word| Shape::text("word", "event-note", base, Anchor::End, word)));
 
         let class = format!("reached{}", diagram.fading(step));
-        let shape = Shape::new(format!("reached{step}"), class, at, Form::Group { parts });
+        let shape =
+            Shape::new(format!("reached{step}at{}", at.x.0), class, at, Form::Group { parts });
         if step < mark.step {
             return shape;
         }
-        let words = tr!(
-            "Step {step}: a quorum of {have} of {all}",
-            step,
-            have = mark.count.known.len(),
-            all = mark.count.of
-        );
+        let words = tr!("Step {step}: a quorum is reached", step);
         shape.labelled("img", format!("{} {words}", word.unwrap_or_default()).trim().to_string())
     }
 }

@@ -287,10 +287,12 @@ impl<'c, 'w> Band<'c, 'w> {
         for mark in &self.column.marks {
             let y = lanes.y(&mark.at);
             let word = arrows::outcome(self.column, mark).filter(|_| Some(y) == topmost);
-            // The word goes on the side where fewer arrows come in.
+            // The word goes on the side where fewer arrows come in, unless a label is there.
             let senders = self.column.messages().filter(|it| it.to == mark.at);
             let from_above: i32 = senders.map(|it| (y - lanes.y(&it.from)).signum()).sum();
-            let is_below = from_above > 0 && y + 250 <= diagram.area.bottom;
+            let is_under_label =
+                diagram.frame.is_narrow() && self.labels.iter().any(|it| *it.sender() == mark.at);
+            let is_below = (from_above > 0 || is_under_label) && y + 250 <= diagram.area.bottom;
             let tick = Tick {
                 step: mark.step,
                 at: Point::new(self.goal(lanes), y),

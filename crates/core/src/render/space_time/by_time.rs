@@ -107,7 +107,10 @@ impl<'a> Timed<'a> {
                 let at = self.at(mark.step, &mark.at);
                 let tick =
                     Tick { step: mark.step, at, radius: 90, hue, word: None, is_below: false };
-                all.push(tick.shape(self.diagram, mark));
+                let shape = tick.shape(self.diagram, mark);
+                // One step can complete the quorums of two phases.
+                all.retain(|it: &Shape| it.key != shape.key);
+                all.push(shape);
             }
         }
         all

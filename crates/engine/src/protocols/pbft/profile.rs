@@ -2,7 +2,7 @@
 
 use super::design_choices::DESIGN_CHOICES;
 use super::options::{CHECKPOINT_INTERVAL, STATUS_INTERVAL, VIEW_CHANGE_TIMEOUT};
-use super::rules::RULES;
+use super::rules::{COMMIT_QUORUM, PREPARE_QUORUM, RULES};
 use crate::protocol::domain::Domain;
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
@@ -55,9 +55,11 @@ const PHASES: &[MessagePhase] = &[
         &["PrePrepare"],
     ),
     MessagePhase::new(msg!("Prepare"), msg!("Did we all hear the same?"), &["Prepare"])
-        .deciding(CountKind::Accepts, msg!("prepared")),
+        .deciding(CountKind::Accepts, msg!("prepared"))
+        .by_rule(&PREPARE_QUORUM, "backups"),
     MessagePhase::new(msg!("Commit"), msg!("Have enough of us prepared?"), &["Commit"])
-        .deciding(CountKind::Prepares, msg!("committed")),
+        .deciding(CountKind::Prepares, msg!("committed"))
+        .by_rule(&COMMIT_QUORUM, "signers"),
     MessagePhase::new(msg!("Reply"), msg!("Execute and reply"), &["Reply"]),
     MessagePhase::new(msg!("Forward"), msg!("Backups tell the primary"), &["Forward"]),
     MessagePhase::new(

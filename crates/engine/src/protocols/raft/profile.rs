@@ -89,7 +89,8 @@ const PHASES: &[MessagePhase] = &[
         .deciding(CountKind::Votes, msg!("elected")),
     MessagePhase::new(msg!("Replicate"), msg!("{sender} sends its entries"), &["AppendEntries"]),
     MessagePhase::new(msg!("Acknowledge"), msg!("Do the logs match?"), &["AppendEntriesReply"])
-        .deciding(CountKind::Replicas, msg!("committed")),
+        .deciding(CountKind::Replicas, msg!("committed"))
+        .by_rule(&COMMIT_MAJORITY, "holders"),
     MessagePhase::new(msg!("Heartbeat"), msg!("{sender} shows that it is up"), &["AppendEntries"])
         .for_heartbeats(),
     MessagePhase::new(
