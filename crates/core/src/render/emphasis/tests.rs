@@ -183,12 +183,12 @@ fn replicas_are_those_of_one_entry_on_disk() {
 #[test]
 fn paxos_counts_promises_first_and_tells_values_apart() {
     let promised = "cluster paxos 5\nnetwork manual\npropose P1 long_value_X\ndeliver P1->A1\ndeliver P1->A2\n";
-    assert_draws(&scene(promised, "", &[]), LESSON, &["0 of 5|promises|counted|"]);
+    assert_draws(&scene(promised, "", &[]), LESSON, &["0 of 5|P1 has counted|promises for 1.P1|"]);
     let one_lost = format!("{promised}deliver A1->P1\ndrop A2->P1");
-    assert_draws(&scene(&one_lost, "", &[]), LESSON, &["1 of 5|promises|counted|"]);
-    assert_draws(&scene(promised, "accepts", &[]), LESSON, &["0 of 5|accepted|"]);
+    assert_draws(&scene(&one_lost, "", &[]), LESSON, &["1 of 5|P1 has counted|promises for 1.P1|"]);
+    assert_eq!(count(promised, "accepts"), "");
     let chosen = scene(&format!("{promised}settle\npropose P2 value_Y\nsettle"), "", &[]);
-    assert_draws(&chosen, PHONE, &["1.P1|X|X|", "5 of 5|accepted|chosen|"]);
+    assert_draws(&chosen, PHONE, &["1.P1|X|X|", "X is chosen|3 of 5|P2 has counted|"]);
 }
 
 #[test]
