@@ -355,6 +355,10 @@ impl Playback {
         let is_touring = self.is_touring();
         if let Some(transition) = &mut self.transition {
             if transition.tick(at, &mut self.traffic) {
+                // After a step back, the messages of a key moment return to their dock.
+                if transition.scene.step == run.step() {
+                    self.place_messages(run);
+                }
                 self.transition = None;
             }
         } else if let Some(replay) = self.replay.filter(|_| !self.is_replay_paused) {

@@ -19,7 +19,7 @@ const LABS: [(&str, &[&str]); 12] = [
     ("cluster two-phase-commit 3", &["propose C1 commit"]),
     ("cluster two-phase-commit-raft 3", &["", "propose leader commit"]),
     ("cluster pbft 4", &["request x=1", "request x=2"]),
-    ("cluster pbft 4\ncrash A", &["request x=1"]),
+    ("cluster pbft 4\ncrash A", &["request x=1 to B"]),
     ("cluster etcd 3", &["", "request put foo bar", "request get foo", "crash leader"]),
     ("cluster zookeeper 3", &["", "request create /app", "crash leader"]),
     (KUBERNETES.scenario, &["kubectl apply web replicas=2"]),
@@ -160,6 +160,22 @@ fn space_and_why_pause_a_hold_and_a_step_or_an_action_ends_it() {
             (viewer.lab.run.step(), viewer.lab.playback.is_playing),
             (step + steps, plays_on)
         );
+    }
+}
+
+#[test]
+fn stepping_back_to_a_key_moment_docks_its_messages_again() {
+    let mut viewer = Viewer::new("cluster raft 5\ntimeout A");
+    viewer.until(Viewer::is_holding);
+    let lab = &mut viewer.lab;
+    let next = lab.run.shown.scene.moment.clone().expect("a moment").next;
+
+    for steps in [1, -1] {
+        lab.apply(UiAction::StepBy(steps));
+        [0.0, 1_000.0].into_iter().for_each(|at| lab.tick(at));
+        let trips = lab.playback.flights(&lab.run, None).trips.iter();
+        let drawn = trips.filter(|it| it.is_drawn() && next.contains(&it.message.number));
+        assert_eq!(drawn.count() == 0, steps < 0);
     }
 }
 
