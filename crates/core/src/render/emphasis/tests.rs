@@ -186,7 +186,7 @@ fn paxos_counts_promises_first_and_tells_values_apart() {
     assert_draws(&scene(promised, "", &[]), LESSON, &["0 of 5|P1 has counted|promises for 1.P1|"]);
     let one_lost = format!("{promised}deliver A1->P1\ndrop A2->P1");
     assert_draws(&scene(&one_lost, "", &[]), LESSON, &["1 of 5|P1 has counted|promises for 1.P1|"]);
-    assert_eq!(count(promised, "accepts"), "");
+    assert_eq!(count(promised, "accepts"), "0 of 5 accepted 1.P1");
     let chosen = scene(&format!("{promised}settle\npropose P2 value_Y\nsettle"), "", &[]);
     assert_draws(&chosen, PHONE, &["1.P1|X|X|", "X is chosen|3 of 5|P2 has counted|"]);
 }

@@ -22,8 +22,11 @@ pub fn all(now: &Moment<Paxos>) -> Vec<Count> {
         let Some(n) = disk.number() else { continue };
         counts.push(promises(now, me, n));
 
-        let proposal = now.ghost.values_of(n).next().map(|value| Vote { n, value: value.clone() });
-        counts.extend(proposal.map(|proposal| acceptances(now, &proposal)));
+        counts.push(match now.ghost.values_of(n).next() {
+            Some(value) => acceptances(now, &Vote { n, value: value.clone() }),
+            // A lesson may ask for the acceptances while the proposal is still in Phase 1.
+            None => Count { checklist: None, ..observed(now, n, NodeSet::EMPTY) },
+        });
     }
     counts
 }
@@ -59,14 +62,17 @@ pub fn promises(now: &Moment<Paxos>, me: NodeId, n: Ballot) -> Count {
 
 /// The acceptors that have persisted a proposal. Its value is chosen exactly when they are a quorum.
 pub fn acceptances(now: &Moment<Paxos>, proposal: &Vote) -> Count {
-    let voters = now.ghost.voters(proposal, now.cluster());
-    let count = toward_choice(now, proposal, voters, 3);
-    Count { is_observed: true, owner: proposal.n.proposer(), ..count }
+    observed(now, proposal.n, now.ghost.voters(proposal, now.cluster()))
+}
+
+fn observed(now: &Moment<Paxos>, n: Ballot, voters: NodeSet) -> Count {
+    Count { is_observed: true, owner: n.proposer(), ..toward_choice(now, n, voters, voters, 3) }
 }
 
 /// The Accepted messages for a proposal that a node has received.
 pub fn replies(now: &Moment<Paxos>, me: NodeId, proposal: &Vote, known: NodeSet) -> Count {
-    toward_choice(now, proposal, known, 4).of_kind(CountKind::Accepts, me)
+    let voters = now.ghost.voters(proposal, now.cluster());
+    toward_choice(now, proposal.n, known, voters, 4).of_kind(CountKind::Accepts, me)
 }
 
 /// The replies from which a node has learned a value, if it has.
@@ -84,10 +90,15 @@ pub fn learned(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Count> {
 }
 
 /// A count of acceptors that ends this phase of the checklist once it is a quorum.
-fn toward_choice(now: &Moment<Paxos>, proposal: &Vote, known: NodeSet, phase: usize) -> Count {
-    let number = proposal.n.shown(now.cluster());
+fn toward_choice(
+    now: &Moment<Paxos>,
+    n: Ballot,
+    known: NodeSet,
+    voters: NodeSet,
+    phase: usize,
+) -> Count {
+    let number = n.shown(now.cluster());
     let needed = commit_quorum(now.cluster());
-    let voters = now.ghost.voters(proposal, now.cluster());
     let enough = msg!("{n} needed to choose a value.");
 
     let count = Count::toward_quorum(&number, known, voters, (needed, size(now)), enough)
