@@ -56,7 +56,8 @@ impl World {
             let host = &mut self.hosts[node.index()];
             let time = host.time_at(self.now);
             let cited_before = self.scratch.citations.len();
-            let held_before = host.held.len();
+            let held_before =
+                host.held.iter().rev().take_while(|it| it.made_in == self.steps).count();
             if let Some(process) = &mut host.process {
                 let clock = Clock { now: self.now, rate: host.clock, timers: &host.timers };
                 let mut step = Step {

@@ -64,8 +64,9 @@ impl World {
         if !self.scratch.telling {
             return;
         }
-        let waiting =
-            self.receivers_by_kind(self.hosts[node.index()].held.iter().skip(held_before));
+        // Closing a connection removes its older messages, so `held_before` counts only this step's.
+        let held = self.hosts[node.index()].held.iter().filter(|it| it.made_in == self.steps);
+        let waiting = self.receivers_by_kind(held.skip(held_before));
         let citations = self.scratch.citations.iter_mut().skip(cited_before);
         let sends = citations.filter(|it| it.rule.describes_send && !waiting.is_empty());
         if sends.map(Citation::leave_out_send).count() == 0 {
