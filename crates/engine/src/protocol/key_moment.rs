@@ -36,6 +36,8 @@ pub struct KeyMoment {
     pub ranking: Option<Ranking>,
     /// False if playback goes on, as it does for the same moment at another node.
     pub holds: bool,
+    /// The variables of its node that its words rely on. It ends when one of them changes.
+    pub relies_on: &'static [&'static str],
 }
 
 /// A sentence with facts in braces, and what it claims.
@@ -216,5 +218,6 @@ fn moment(step: u64, rule: &'static Rule, headline: Phrase) -> KeyMoment {
         count: None,
         ranking: None,
         holds: true,
+        relies_on: &[],
     }
 }

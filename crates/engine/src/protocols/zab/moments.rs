@@ -30,6 +30,9 @@ pub const KEY_RULES: &[&Rule] = &[
     &LOSE_QUORUM,
 ];
 
+/// The variables whose change ends a moment of an election, because its server has moved on.
+const VOTE: &[&str] = &["vote", "round"];
+
 /// The most important moment of a step.
 pub fn find(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let all =
@@ -99,7 +102,8 @@ fn changes_vote(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let (says, reason) = describe_vote(now, server.vote, beaten);
     let moment = cited.moment(says.0, says.1).with_count(counts::votes(now, server)?);
     let moment = moment.with_facts(now.cluster(), facts![epoch, zxid, round = server.round]);
-    let moment = KeyMoment { ranking: Some(ranking(now, server.vote, beaten)), ..moment };
+    let moment =
+        KeyMoment { ranking: Some(ranking(now, server.vote, beaten)), relies_on: VOTE, ..moment };
 
     Some(match step.cited(&FINALIZE) {
         Some(finalize) => explain_wait(moment.with_detail(reason.0, reason.1), finalize),
@@ -198,6 +202,7 @@ fn has_quorum_of_votes(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> 
     let moment = cited.moment(says, claims![is voted(voters, leader, earlier), is quorum(voters)]);
     let moment = moment.with_facts(now.cluster(), facts![round = server.round]);
     let moment = decided_by(moment, step, msg!("{sender}'s vote completes the quorum."));
+    let moment = KeyMoment { relies_on: VOTE, ..moment };
     Some(explain_wait(moment, cited).with_count(counts::votes(now, server)?))
 }
 

@@ -25,6 +25,8 @@ struct Recorded {
     message: Option<Packet>,
     /// The headline of the state after its step.
     hides: (&'static str, Vec<(&'static str, Value)>),
+    /// The values of the variables that it relies on.
+    relied_on: Vec<Option<Value>>,
     /// True if its words may promise safety.
     has_guarantees: bool,
 }
@@ -65,7 +67,8 @@ impl World {
     /// that it does not describe.
     pub fn key_moment(&self) -> Option<&KeyMoment> {
         let moments = self.moments.as_ref()?;
-        let Recorded { moment, hides, has_guarantees, .. } = moments.latest.as_deref()?;
+        let Recorded { moment, hides, relied_on, has_guarantees, .. } =
+            moments.latest.as_deref()?;
         if moment.step < moments.last_action
             || *has_guarantees != self.has_guarantees()
             || self.load.is_on()
@@ -77,7 +80,7 @@ impl World {
 
         let is_unchanged = || {
             let (says, claim) = self.state_headline();
-            (says, claim.facts) == *hides
+            (says, claim.facts) == *hides && self.relied_on(moment) == *relied_on
         };
         (moment.step == self.steps || is_unchanged()).then_some(moment)
     }
@@ -87,6 +90,11 @@ impl World {
     pub fn new_key_moment(&self) -> Option<&KeyMoment> {
         self.latest_key_moment().filter(|it| it.step == self.steps && it.holds)?;
         self.key_moment()
+    }
+
+    /// The current values of the variables that a moment relies on.
+    fn relied_on(&self, moment: &KeyMoment) -> Vec<Option<Value>> {
+        moment.relies_on.iter().map(|name| self.variable(moment.node?, name)).collect()
     }
 
     /// The latest key moment, even if it no longer holds the headline.
@@ -150,6 +158,7 @@ impl World {
 
         let (says, claim) = self.state_headline();
         let latest = Rc::new(Recorded {
+            relied_on: self.relied_on(&moment),
             moment,
             message,
             hides: (says, claim.facts),
