@@ -75,9 +75,8 @@ rules! {
     WRITE = "write", "Chubby §2.4", Switch::Fixed,
         "When a client writes to the shared resource, it sends the fencing token that it had when it started its work.",
         ["if lock = held:", "  work", "  write with my fencing token"], line 2,
-        what "{me} sends a write with fencing token {token}.",
-        why "{me} checked that it held the lock before it started the work.",
-        claims [is sent(me, resource)];
+        what "{me} finishes its work, and issues a write with fencing token {token}.",
+        why "{me} checked that it held the lock before it started the work.";
 
     TAKE_WRITE = "take-write", "Chubby §2.4", Switch::Fixed,
         "The resource that the lock protects knows nothing about the lock service. If fencing is off, the resource accepts every write.",
