@@ -35,9 +35,11 @@ fn told(scenario: &str) -> String {
 #[test]
 fn a_write_a_read_and_an_expiry_hold_at_their_quorum() {
     let requests = "request put foo bar to B; run 50ms; request get foo to C; run 50ms; \
+        request get foo to A; run 50ms; \
         request grant 7 ttl=500ms; run 50ms; request keepalive 7; run 1s";
     let expected = [
         "foo is committed as revision 2. 2 of 3",
+        "A is still leader, so the read is current. 2 of 3",
         "A is still leader, so the read is current. 2 of 3",
         "Lease 7 is granted. 2 of 3",
         "The expired lease is revoked. 2 of 3",

@@ -24,6 +24,7 @@ pub const RECIPES: Oracle =
 /// - `reached(member, revision)` and `cached(program, revision)`: its store or its cache is that recent.
 /// - `granted(member, lease)`: its store has the lease.
 /// - `lost(client, server)`: their connection has broken.
+/// - `told(member, node)` and `told(member, node, Kind)`: a message left that never waits for an fsync.
 /// - `running(pods)`: the kubelets run exactly this many containers.
 /// - `holds_lock(client)`: its key is the oldest in the queue.
 fn decide(question: &Question) -> Option<Verdict> {
@@ -48,6 +49,12 @@ fn decide(question: &Question) -> Option<Verdict> {
             number(&world.variable(question.node(0)?, "cache")?)? == question.number(1)?
         }
         ("lost", _, 2) => has_lost_connection(question, question.node(0)?, question.node(1)?),
+        ("told", ..) => has_sent(question, question.node(0)?, question.node(1)?, &question.word(2)),
+        ("sent", _, 2) => {
+            let from = question.node(0)?;
+            let has_left = |to| has_sent(question, from, to, "") || has_other_id(world, from, to);
+            question.nodes(1).iter().all(has_left)
+        }
         ("running", _, 1) => containers(world) == question.number(0)?,
         ("holds_lock", _, 1) => global(world, "holder")?.to_string() == question.word(0),
         _ => return None,
@@ -55,14 +62,14 @@ fn decide(question: &Question) -> Option<Verdict> {
     Some(is_true.into())
 }
 
-/// - `sent(node)`: a request left it in this step.
+/// - `sent(node)`: a message left it in this step.
 /// - `believes_lock(client)`: it acts as the holder.
 fn decide_recipe(question: &Question) -> Option<Verdict> {
     let node = question.node(0)?;
     let is_true = match (question.verb, question.arguments.len()) {
         ("sent", 1) => {
             let mut others = question.world.cluster().others(node);
-            others.any(|server| has_sent(question, node, server, "Request"))
+            others.any(|server| has_sent(question, node, server, ""))
         }
         ("believes_lock", 1) => question.variable(node, "lock") == "held",
         _ => return None,
@@ -84,11 +91,22 @@ fn is_committed(question: &Question) -> Option<Verdict> {
     Some((holds(question.world) || is_reported).into())
 }
 
-/// A wipe breaks a server's connections and opens new ones in a single step.
+/// A lost message or a wipe breaks a connection and opens a new one in a single step.
 fn has_lost_connection(question: &Question, client: NodeId, server: NodeId) -> bool {
-    let is_replaced = question.event.kind.is_on_disk();
-    is_replaced
-        || [question.before, question.world].iter().any(|it| it.links().is_broken(client, server))
+    let kind = question.event.kind;
+    let is_broken = |world: &World| world.links().is_broken(client, server);
+    kind == EventKind::Lose
+        || kind.is_on_disk()
+        || is_broken(question.before)
+        || is_broken(question.world)
+}
+
+/// True if the server at a member's address runs under an ID that was removed. Raft sends to it, but
+/// etcd cannot open a connection, so the message is lost as on a cut link.
+fn has_other_id(world: &World, from: NodeId, to: NodeId) -> bool {
+    let sender = world.protocol().service().zip(world.host(from).process.as_deref());
+    let ids = sender.map(|(service, process)| service.member_ids(process, to)).unwrap_or_default();
+    ids.last().is_some_and(|id| *id != world.cluster().member_id(to))
 }
 
 fn global(world: &World, name: &str) -> Option<Value> {

@@ -40,12 +40,13 @@ fn decide(question: &Question) -> Option<Verdict> {
     Some(is_true.into())
 }
 
-/// True if a message of a kind, or of any kind if that is empty, left in this step. It may have been lost at once.
+/// True if a message of a kind, or of any kind if that is empty, left in this step. It may have arrived or been lost at once.
 pub fn has_sent(question: &Question, from: NodeId, to: NodeId, kind: &str) -> bool {
     let labels = question.world.labels().chain(question.event.stopped.iter().cloned());
-    let mut left = labels.filter(|it| it.sent_in == question.event.step);
+    let left = labels.filter(|it| it.sent_in == question.event.step);
+    let mut all = left.map(|it| (it.from, it.to, it.kind)).chain(question.event.immediate.clone());
     let link = (Endpoint::Node(from), Endpoint::Node(to));
-    from == to || left.any(|it| (it.from, it.to) == link && (kind.is_empty() || it.kind == kind))
+    from == to || all.any(|it| (it.0, it.1) == link && (kind.is_empty() || it.2 == kind))
 }
 
 fn was_removed_entry_committed(world: &World) -> Option<bool> {

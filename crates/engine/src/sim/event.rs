@@ -158,6 +158,10 @@ pub struct Event {
     pub changed: bool,
     /// Messages that left in it and were lost at once, at a cut link.
     pub stopped: Vec<MessageLabel>,
+    /// The sender, the receiver and the kind of each message that arrived at once, because clients
+    /// have no network. They are collected only if tracing is on.
+    #[doc(hidden)]
+    pub immediate: Vec<(Endpoint, Endpoint, &'static str)>,
     /// True if some node became a leader in it.
     pub elected: bool,
     /// The leader that stepped down in it, if any. A leader that crashes or loses its disk does not step down.

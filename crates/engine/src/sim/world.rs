@@ -268,6 +268,8 @@ struct Scratch {
     stopped: Vec<MessageLabel>,
     /// Those losses by kind, sender and whether the link is cut, each with its remark's position and its receivers.
     losses: LiteMap<(&'static str, NodeId, bool), (usize, NodeSet)>,
+    /// The messages that arrived as they were sent. They too are collected only if tracing is on.
+    immediate: Vec<(Endpoint, Endpoint, &'static str)>,
     /// The message that was delivered. It is kept only if key moments are recorded.
     delivered: Option<Packet>,
 }

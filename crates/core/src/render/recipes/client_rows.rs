@@ -22,7 +22,7 @@ const WATCHERS: i32 = 39;
 
 /// The left edge of the padlock, which the client's own node follows.
 pub(super) fn own_node_left(row: Area) -> i32 {
-    row.right - WATCHERS - (row.width() * 28 / 100).clamp(52, 110) - LOCK
+    row.right - WATCHERS - (row.width() * 28 / 100 - 5).clamp(50, 110) - LOCK
 }
 
 pub(super) fn draw(scene: &Scene, column: &Column, row: Area, pen: &mut Pen) {

@@ -26,26 +26,36 @@ pub const KEY_RULES: &[&Rule] =
 /// The most letters that a headline has room for in a key and its revision together.
 const KEY_AND_REVISION: usize = 20;
 
-/// The moment of a step, given Raft's.
+/// The moment of a step, given Raft's. If the clients have no network, one of them can take the
+/// lock in the step in which Raft confirms its read.
 pub fn find(now: &Moment, step: &LastStep, below: Option<KeyMoment>) -> Option<KeyMoment> {
-    match below {
-        Some(raft) if raft.rule == &COMMIT_MAJORITY => {
+    let own = now.ghost.locks.takes_lock(step);
+    own.or_else(|| retell(now, step, below?)).or_else(|| kubernetes::find(now, step))
+}
+
+/// Raft's moment in etcd's words, unless it is about a request that no user waits for.
+fn retell(now: &Moment, step: &LastStep, raft: KeyMoment) -> Option<KeyMoment> {
+    match raft.rule {
+        rule if rule == &COMMIT_MAJORITY => {
             let commits = now.ghost.latest_commits.iter().filter(|it| it.step == step.number);
             commits.rev().find_map(|commit| is_committed(now, commit, raft.clone()))
         }
-        Some(raft) if raft.rule == &STILL_LEADS => {
+        rule if rule == &STILL_LEADS => {
             let client = step.cited(&CONFIRM_READS)?.node("client")?;
             is_users_read(now, client).then_some(raft)
         }
-        Some(raft) => Some(raft),
-        None => kubernetes::find(now, step).or_else(|| now.ghost.locks.takes_lock(step)),
+        _ => Some(raft),
     }
 }
 
 /// False for the reads that the lock recipe and the components of Kubernetes make by themselves.
 fn is_users_read(now: &Moment, client: NodeId) -> bool {
     match now.nodes.get(client) {
-        Some(Etcd::Client(client)) => client.last.is_some() && client.heard.is_none(),
+        Some(Etcd::Client(client)) => {
+            // Without a network, the client already has its reply.
+            let is_waiting = client.last.is_some() && client.heard.is_none();
+            is_waiting || client.mutex.belief.lock == Lock::None
+        }
         Some(Etcd::ApiServer(_)) => kubernetes::kubectl(now).is_some_and(|it| it.awaits_objects()),
         _ => false,
     }

@@ -16,7 +16,7 @@ rules! {
         ["forward to the leader", "wait"],
         what "{me} forwards {client}'s request to {leader}.",
         why "As far as {me} knows, {leader} is the leader.",
-        claims [is sent(me, leader)];
+        claims [is told(me, leader)];
 
     HOLD = "hold", "etcd-io/raft, node.go; etcd, v3_server.go", Switch::Fixed,
         "If a member does not know who the leader is, it holds client requests until it finds out.",
@@ -69,7 +69,7 @@ rules! {
         ["reply with the result and the revision"],
         also "{me} replies to {client} with \"{answer}\".",
         why "{reason|}.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     TIME_OUT = "time-out", "etcd, v3_server.go", Switch::Fixed,
         "A request that takes too long fails with an error. A write that timed out may still be committed later.",
@@ -109,14 +109,14 @@ rules! {
         ["next ← from, or revision + 1"],
         what "{me} starts a watch for {client} from revision {from}.",
         why "{reason}.",
-        claims [is sent(me, client)];
+        claims [is told(me, client)];
 
     SEND_EVENT = "send-event", "etcd, watchable_store.go", Switch::Fixed,
         "Once a member has applied a change, it sends that change to the clients that are watching for it. The member sends changes in order and without gaps, one whole revision at a time.",
         ["for each revision ≥ next: send its changes"],
         also "{me} sends {client} the events of revision {revision}.",
         why "It has applied that revision, which changes a key that {client} watches.",
-        claims [is sent(me, client, Event), is reached(me, revision)];
+        claims [mentions sent(), is told(me, client, Event), is reached(me, revision)];
 
     REFUSE_COMPACTED = "refuse-compacted", "etcd, watcher_group.go", safety(&[], "Watch Complete"),
         "If a watch needs a revision that has been compacted, the member cancels the watch and reports the oldest revision still available.",

@@ -337,6 +337,7 @@ impl World {
             return self.hear(from, CallId { client, sequence: *sequence }, reply, *seen);
         }
         if from.node().zip(to.node()).is_some_and(|pair| self.is_immediate(pair)) {
+            self.scratch.immediate.extend(self.scratch.telling.then(|| (from, to, body.kind())));
             return self.hand_over(from, to, body);
         }
         self.count(body.kind(), true);

@@ -362,6 +362,7 @@ impl World {
             broke: Vec::new(),
             changed: false,
             stopped: Vec::new(),
+            immediate: Vec::new(),
             elected: false,
             stepped_down: None,
             committed: false,
@@ -386,6 +387,7 @@ impl World {
         // The scratch list keeps its capacity, so that it does not grow again in every step.
         event.citations = self.scratch.citations.split_off(0);
         event.stopped = std::mem::take(&mut self.scratch.stopped);
+        event.immediate = std::mem::take(&mut self.scratch.immediate);
         if !self.scratch.remarks.is_empty() {
             let first_loss = self.scratch.losses.values().map(|(remark, _)| *remark).min();
             self.scratch.losses.clear();
