@@ -71,7 +71,7 @@ fn beside_the_console_the_data_is_in_its_column_and_not_on_the_stage() {
     let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     let on_stage =
         contents(&stage::beside_console(&scene).picture(&scene, Seen::default(), params));
-    assert!(on_stage.contains(&"tally".to_string()) && !on_stage.contains(&"Znodes".to_string()));
+    assert!(on_stage.contains(&"log-0".to_string()) && !on_stage.contains(&"Znodes".to_string()));
 
     let (shapes, column) = stage::above_console(&scene, None, frame.height).unwrap();
     assert!(contents(&shapes).contains(&"Znodes".to_string()));

@@ -26,6 +26,9 @@ const WIDE: u32 = 840;
 /// The least size in which a ring has room for several clients and for its logs.
 const WITH_LOGS: Frame = Frame { width: 540, height: 220 };
 
+/// The greatest height of a band that even a low picture has room for.
+const LOW_BAND: i32 = 120;
+
 /// What a service adds to its protocol's picture. Lengths are in pixels.
 pub(super) struct Data {
     /// Draws as much of the data as fits into an area, and returns the lower edge of what it drew.
@@ -33,7 +36,7 @@ pub(super) struct Data {
     /// The height of the lines that a picture should not leave out.
     pub least_height: fn(&Scene) -> i32,
     /// True if the data matters more than the logs, in a picture that has no room for both.
-    pub may_replace_logs: bool,
+    pub outranks_logs: fn(&Scene) -> bool,
     /// The server that the client with this index talks to, and the words next to that client.
     pub server_of: fn(&Scene, usize) -> Option<usize>,
     pub status_of: fn(&Scene, usize) -> String,
@@ -67,14 +70,14 @@ pub(super) fn layout_with_data(data: &Data, scene: &Scene, frame: Frame, beside:
     let least = (data.least_height)(scene) + 6;
     let band = least.max(whole.height() / 4);
     let height = (whole.height() - band).max(1) as u32;
-    if frame.is_narrow() && (height >= WITH_LOGS.height || !data.may_replace_logs) {
+    if frame.is_narrow() && (height >= WITH_LOGS.height || band <= LOW_BAND) {
         let area = Area { top: height as i32, ..whole };
         return lay_out(data, scene, Frame { height, ..frame }, beside, Some(area));
     }
 
     let column = if frame.width >= WIDE { COLUMN } else { NARROW_COLUMN };
     let width = frame.width - column.min(frame.width * 3 / 5);
-    let has_logs = width >= WITH_LOGS.width || !data.may_replace_logs;
+    let has_logs = width >= WITH_LOGS.width || !(frame.is_narrow() || (data.outranks_logs)(scene));
     let beside = if has_logs { beside } else { Beside::Nothing };
     lay_out(
         data,

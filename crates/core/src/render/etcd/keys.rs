@@ -20,7 +20,7 @@ use crate::sim::swarm::LEADER_COMPLETENESS;
 pub(in crate::render) static KEYS: Data = Data {
     draw,
     least_height: |_| RULER + COLUMNS + ROW + NOTE,
-    may_replace_logs: false,
+    outranks_logs: |_| false,
     server_of: |scene, client| {
         let mut connections = view(scene).connections.iter();
         connections.rfind(|(from, _)| from.index() == client).map(|(_, server)| server.index())

@@ -20,9 +20,7 @@ use crate::session::scene::NodeScene;
 const ENTRY: i32 = 92;
 const FOLD: i32 = 32;
 
-/// The heights of the tally as a column and as a line, and that of the line of indexes.
-const TALLY_COLUMN: i32 = 170;
-const TALLY_LINE: i32 = tally::LINE / 10 + 2;
+/// The height of the line of indexes.
 const INDEXES: i32 = 14;
 
 /// The least height of a row whose member is described above its entries.
@@ -45,7 +43,7 @@ impl Grid {
     fn new(plan: &Plan) -> Grid {
         let logs = plan.logs;
         let rows = plan.members.len();
-        let top = tally_area(plan).bottom + INDEXES;
+        let top = logs.top + INDEXES;
         let area = Area { top, bottom: logs.bottom.min(top + 84 * count(rows)), ..logs };
         let has_line = area.pitch(rows) >= WITH_LINE;
         let longest =
@@ -81,14 +79,6 @@ impl Grid {
     }
 }
 
-/// The tally is a column if that leaves enough room for the logs.
-fn tally_area(plan: &Plan) -> Area {
-    let logs = plan.logs;
-    let is_roomy =
-        logs.width() >= 200 && logs.height() - TALLY_COLUMN >= 60 * count(plan.members.len());
-    Area { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
-}
-
 /// Draws the tally and the logs. The focused entry is the selected one, the counted one, or else the
 /// last one that is not routine.
 pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut Key, pen: &mut Pen) {
@@ -108,7 +98,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut K
     let is_in_view = (ending_at(usual)..ending_at(usual) + grid.slots).contains(&focused);
     grid.first = ending_at(if is_in_view { usual } else { focused });
     if let Some(counted) = counted {
-        pen.0.push(tally::shape(plan.scene, counted, tally_area(plan).bounds()));
+        pen.0.push(tally::shape(plan.scene, counted, plan.tally.bounds()));
         pen.0.extend(highlights(plan, &grid, counted));
     }
 

@@ -2,14 +2,18 @@
 
 use super::{id, view};
 use crate::protocol::service::Program;
-use crate::render::Frame;
 use crate::render::area::{Area, blank_layout, center};
-use crate::render::layout::{Beside, Layout, Port};
+use crate::render::layout::{Beside, Layout, Port, count};
 use crate::render::node::is_long;
 use crate::render::pen::at;
+use crate::render::{Frame, tally};
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
 use crate::session::scene::Scene;
+
+/// The heights of the tally as a column and as a line.
+const TALLY_COLUMN: i32 = 170;
+const TALLY_LINE: i32 = tally::LINE / 10 + 2;
 
 pub struct Plan<'s> {
     pub scene: &'s Scene,
@@ -29,7 +33,7 @@ pub struct Plan<'s> {
     /// The area of the notes before the programs, and that around the centers of the members.
     notes: Area,
     curve: Area,
-    /// The area of the tally and the logs.
+    pub tally: Area,
     pub logs: Area,
 }
 
@@ -47,12 +51,21 @@ impl<'s> Plan<'s> {
             if frame.is_narrow() { whole.right } else { (network.right - reach - 96).min(480) };
         let terminal =
             Area { right, bottom: whole.top + (network.height() / 5).clamp(48, 96), ..whole };
-        let below = terminal.bottom + 6;
+        let mut below = terminal.bottom + 6;
+
+        // Logs beside a narrow network are too narrow for the tally, which then spans the picture.
+        let members = scene.members_by_side();
+        let is_roomy = logs.height() - TALLY_COLUMN >= 60 * count(members.len());
+        let tally = if frame.is_narrow() && !whole.is_stacked(frame) {
+            below += TALLY_LINE;
+            Area { top: below - TALLY_LINE, bottom: below, ..whole }
+        } else {
+            Area { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
+        };
+        logs.top = tally.bottom;
         if frame.is_narrow() {
             network.top = below;
-            logs.top = logs.top.max(below);
         }
-        network.bottom -= whole.strip(frame);
 
         let column = Area { top: below, ..network };
         let largest = (network.width() / 16).clamp(16, 26);
@@ -66,7 +79,6 @@ impl<'s> Plan<'s> {
 
         Plan {
             view: view(scene),
-            members: scene.members_by_side(),
             apis: those(&|it| *it == API_SERVER),
             bystanders: those(&|it| !COMPONENTS.contains(&it)),
             notes: Area { right: column.left + notes, ..column },
@@ -79,10 +91,12 @@ impl<'s> Plan<'s> {
             scene,
             frame,
             whole,
+            members,
             programs,
             kubectl,
             terminal,
             radius,
+            tally,
             logs,
         }
     }
@@ -148,7 +162,7 @@ impl<'s> Plan<'s> {
         let labels: Vec<Area> =
             self.apis.iter().filter_map(|it| self.api_label(&layout, *it)).collect();
         let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
-        let all = [self.notes, self.logs, self.terminal, key].into_iter().chain(labels);
+        let all = [self.notes, self.tally, self.logs, self.terminal, key].into_iter().chain(labels);
         layout.lettered = all.map(Area::bounds).collect();
         layout
     }

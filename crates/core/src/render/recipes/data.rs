@@ -18,7 +18,7 @@ use crate::session::scene::Scene;
 pub(in crate::render) static TREE: Data = Data {
     draw,
     least_height,
-    may_replace_logs: true,
+    outranks_logs: |scene| has_own_nodes(view(scene)),
     server_of: |scene, client| Some(view(scene).column(client)?.server?.index()),
     status_of,
 };
@@ -103,11 +103,11 @@ fn lines(scene: &Scene) -> Lines<Line<'_>> {
         lines.add(2, CLIENT, Line::Client(column));
     }
     if let Some(woken) = view.woken {
-        lines.add(6, NOTE, Line::Herd(woken));
+        lines.add(5, NOTE, Line::Herd(woken));
     }
 
     if has_resource(view) {
-        lines.add(5, TITLE, Line::Resource);
+        lines.add(6, TITLE, Line::Resource);
         for (column, write) in view.columns.iter().filter_map(|it| Some((it, it.write?))) {
             lines.add(4, NOTE, Line::Write(column, write));
         }
