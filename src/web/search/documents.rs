@@ -12,6 +12,7 @@ use quorarium_core::language::{in_english, msg};
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::link::lesson_source::along;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::fleet;
@@ -100,6 +101,7 @@ fn page(entry: Entry) -> Document {
 fn lab(entry: Entry) -> Document {
     let name =
         entry.address.split('?').next().and_then(|it| it.rsplit('/').next()).unwrap_or_default();
+    let name = ReadyLab::named(name).map_or(name, |it| it.title);
     let names = vec![name.to_string(), format!("{name} lab"), format!("{} lab", entry.title)];
     Document { names, ..page(entry) }
 }

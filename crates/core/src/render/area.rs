@@ -31,11 +31,6 @@ impl Area {
         frame.is_narrow() && self.height() >= STACKED
     }
 
-    /// The height of a strip that is kept free for cards. A small picture has no room for them between its nodes.
-    pub fn strip(self, frame: Frame) -> i32 {
-        if frame.width < 500 && !self.is_stacked(frame) { 36 } else { 0 }
-    }
-
     pub fn width(self) -> i32 {
         self.right - self.left
     }
