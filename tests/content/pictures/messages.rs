@@ -12,6 +12,9 @@ use quorarium::session::scene::{MessageScene, Scene};
 /// The most cards in a picture.
 const CARDS_MAX: usize = 4;
 
+/// The side of the smallest figure of a service's client, in tenths of a pixel.
+const PROGRAM: i32 = 280;
+
 /// The number of letters of a value that a token always has room for.
 const LETTERS: usize = 9;
 
@@ -144,7 +147,11 @@ impl Look<'_> {
             }
             for (index, node) in self.scene.nodes.iter().enumerate() {
                 let has_figure = !self.layout.without_figure.contains(NodeId(index as u8));
-                if has_figure && self.layout.body(index).meets(bounds) {
+                let body = match node.program {
+                    Some(_) => Bounds::around(self.layout.places[index], PROGRAM, PROGRAM),
+                    None => self.layout.body(index),
+                };
+                if has_figure && body.meets(bounds) {
                     complain(&format!("covers node {}", node.name));
                 }
             }

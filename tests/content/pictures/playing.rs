@@ -8,6 +8,7 @@ use quorarium::render::layout::{Bounds, Layout};
 use quorarium::render::message::Flights;
 use quorarium::render::stage::{self, Seen, StageParams};
 use quorarium::render::{Form, Shape};
+use quorarium::session::scene::MessageScene;
 use quorarium::session::traffic::{Tempo, Traffic, Trip};
 use std::collections::BTreeSet;
 use std::env;
@@ -56,10 +57,11 @@ struct Fixed {
     /// True if a note or the speed meter takes the end of the key's line.
     has_notes: bool,
     layout: Option<Layout>,
+    messages: Vec<MessageScene>,
 }
 
 impl Fixed {
-    fn of(shapes: &[Shape], layout: &Layout) -> Fixed {
+    fn of(shapes: &[Shape], layout: &Layout, trips: &[Trip]) -> Fixed {
         let card = |(card, bounds): (&Shape, Bounds)| {
             let is_lit = matches!(&card.form, Form::Group { parts } if parts[0].class == "decides");
             (words(card), is_lit, bounds)
@@ -70,6 +72,7 @@ impl Fixed {
             key: key.cloned().collect(),
             has_notes: shapes.iter().any(|it| it.key == "notes" || it.key == "meter"),
             layout: Some(layout.clone()),
+            messages: trips.iter().map(|trip| trip.message.clone()).collect(),
         }
     }
 
@@ -82,6 +85,17 @@ impl Fixed {
             return Vec::new();
         }
 
+        // Two nodes can broadcast the same thing, and then their cards read alike.
+        let messages = || self.messages.iter().chain(&before.messages);
+        let are_twins = |one: &MessageScene, other: &MessageScene| {
+            let is_one_round = one.from == other.from || (one.is_reply && one.to == other.to);
+            one.card == other.card && !is_one_round
+        };
+        let has_twin = |words: &str| {
+            let mut named = messages().filter(|it| words.contains(&it.card.name));
+            named.any(|one| messages().any(|other| are_twins(one, other)))
+        };
+
         let mut wrong = Vec::new();
         for card in &self.cards {
             let has_left = |it: &&(String, bool, Bounds)| {
@@ -89,7 +103,7 @@ impl Fixed {
             };
             if before.cards.contains(card) {
                 *stays += 1;
-            } else if before.cards.iter().any(|it| has_left(&it)) {
+            } else if before.cards.iter().any(|it| has_left(&it)) && !has_twin(&card.0) {
                 wrong.push(format!("the card \"{}\" has moved", card.0));
             }
         }
@@ -139,7 +153,7 @@ fn play(
         let moving = stage::frame(scene, layout, params, Flights::new(traffic.trips()), beside);
         let shapes = [&beside[..], &moving].concat();
 
-        let fixed = Fixed::of(&shapes, layout);
+        let fixed = Fixed::of(&shapes, layout, traffic.trips());
         let mut complaints = fixed.changes_since(&before, &mut findings.stays);
         if number % CHECKED == 0 {
             let look = Look { scene, layout, fonts, class: &stretch.class };

@@ -33,6 +33,15 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();
 
     let mut key = Key::default();
+    if let Some(names) = scene.leadership.pointers.filter(|_| layout.rows.table.is_stacked) {
+        // A phone has room for three items, and the pointers are the hardest to guess.
+        key.add(Sample::Cell("ok"), lookup(scene.vocabulary.decided));
+        key.add(pointer(matched_mark), names.matched);
+        key.add(pointer(next_mark), names.next);
+        all.extend(key.shape(footer.left, end, frame));
+        return all;
+    }
+
     add_entries(scene, &mut key);
     if frame.width < IN_TWO_PARTS || !layout.is_ring() {
         if !frame.is_narrow() {
@@ -103,10 +112,12 @@ fn add_knowledge(scene: &Scene, key: &mut Key) {
 /// Adds the leader's pointers into the logs of its followers.
 fn add_pointers(scene: &Scene, layout: &Layout, key: &mut Key) {
     let Some(names) = scene.leadership.pointers.filter(|_| layout.is_ring()) else { return };
-    let at = Point::new(55, 0);
-    for (mark, variable) in [(matched_mark(at), names.matched), (next_mark(at), names.next)] {
-        key.add_as("pointers", Sample::Own(vec![mark], 110), tr!("leader's {variable}", variable));
-    }
+    key.add(pointer(matched_mark), tr!("leader's {variable}", variable = names.matched));
+    key.add(pointer(next_mark), tr!("leader's {variable}", variable = names.next));
+}
+
+fn pointer(mark: fn(Point) -> Shape) -> Sample {
+    Sample::Own(vec![mark(Point::new(55, 0))], 110)
 }
 
 /// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.

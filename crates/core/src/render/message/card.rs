@@ -114,9 +114,14 @@ fn senders(scene: &Scene, copies: &[&Shown]) -> String {
 fn card(scene: &Scene, dock: Dock, copies: &[&Shown]) -> Shape {
     let shown = copies[0];
     let message = shown.message;
-    let face = Face::of(scene, shown);
-    let indent = face.size.0 + 2 * PADDING;
-    let room = dock.room.right - dock.room.left - indent - PADDING;
+    let inside = dock.room.right - dock.room.left - PADDING;
+
+    // In a narrow dock, the name matters more than the copy of a token that is in view anyway.
+    let indent = |face: &Face| face.size.0 + 2 * PADDING;
+    let leaves_room = |face: &Face| indent(face) + width(&message.card.short_name, TITLE) <= inside;
+    let face = Some(Face::of(scene, shown)).filter(|face| shown.is_docked() || leaves_room(face));
+    let indent = face.as_ref().map_or(PADDING, indent);
+    let room = inside - indent;
 
     let (title, line) = title_and_line(scene, dock, copies, room);
     let title_width = width(&title, TITLE);
@@ -136,14 +141,9 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown]) -> Shape {
 
     let middle = (bounds.top + bounds.bottom) / 2;
     let hue = scene.hue(message.epoch);
-    parts.push(face.copy(&hue, Point::new(left - indent / 2, middle)));
-    parts.push(Shape::text(
-        "title",
-        "ht",
-        Point::new(left, middle + 46 - rise),
-        Anchor::Start,
-        title,
-    ));
+    parts.extend(face.map(|face| face.copy(&hue, Point::new(left - indent / 2, middle))));
+    let at = Point::new(left, middle + 46 - rise);
+    parts.push(Shape::text("title", "ht", at, Anchor::Start, title));
     if !line.is_empty() {
         let at = Point::new(left + line_start, middle + 46 + rise);
         parts.push(Shape::text("line", "detail", at, Anchor::Start, line));

@@ -24,7 +24,8 @@ pub(super) struct Lane<'a> {
     from: Point,
     to: Point,
     length: i32,
-    /// True for the replies of Basic Paxos, whose links meet too closely in front of the receiver.
+    /// True for replies that would cover each other in front of the receiver: those of Basic Paxos,
+    /// whose links meet at narrow angles, and those that report a value, which are wide.
     waits_halfway: bool,
 }
 
@@ -37,7 +38,8 @@ impl<'a> Lane<'a> {
             from,
             to,
             length: length(to.x.0 - from.x.0, to.y.0 - from.y.0).max(1),
-            waits_halfway: scene.picture == Picture::Ballots && message.is_reply,
+            waits_halfway: message.is_reply
+                && (scene.picture == Picture::Ballots || message.card.reports_value()),
         })
     }
 

@@ -144,7 +144,9 @@ fn value(scene: &Scene, message: &MessageScene) -> Option<(String, String)> {
     }
 
     let first = card.cells.first()?;
-    let mut text = shortened(&written(first.name()), LETTERS);
+    let name = written(first.name());
+    let mut text =
+        shortened(if card.reports_value() { &name } else { first_words(&name) }, LETTERS);
     let is_numbered = !first.label.is_empty() && !first.number.is_empty();
     let is_own = first.number == words::badge(scene, message.epoch);
     if card.reports_value() && is_numbered && !is_own && !scene.extras.omits.epochs {
@@ -155,6 +157,16 @@ fn value(scene: &Scene, message: &MessageScene) -> Option<(String, String)> {
         text = format!("{text} +{others}");
     }
     Some((cell_class(scene, first), text))
+}
+
+/// As many whole words of a command as fit on a token, but at least one.
+fn first_words(mut command: &str) -> &str {
+    while let Some((start, _)) =
+        command.rsplit_once(' ').filter(|_| command.chars().count() > LETTERS)
+    {
+        command = start;
+    }
+    command
 }
 
 /// The classes of a carried entry, which looks like its copies in the logs. If the message does not

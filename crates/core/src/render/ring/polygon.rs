@@ -80,7 +80,7 @@ fn with_docks_at_radius(room: Room) -> Option<Polygon> {
     let docks: Vec<Dock> = places.iter().enumerate().map(dock).collect();
 
     let fits = |Dock { room, .. }: &Dock| {
-        room.top >= area.top + HALO / 2 && room.right - room.left >= CARD.0 + CARD.0 / 6
+        room.top >= area.top + HALO / 2 && room.right - room.left >= CARD.0 + CARD.0 / 20
     };
     (shortest_side(&places) >= SIDE_LEAST && docks.iter().all(fits)).then(|| Polygon {
         places,
