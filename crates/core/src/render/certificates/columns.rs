@@ -135,7 +135,7 @@ impl Column {
         let is_numbered = matches!(title, "Prepare" | "Checkpoint") && number > 1;
         let numbered = [format!("n = {number}: {parts}"), format!("n = {number}: {title}")];
 
-        let fits = |it: &String| LETTER * letters(it) <= self.right() - self.left + GAP / 2;
+        let fits = |it: &String| LETTER * letters(it) <= self.right() - self.left;
         let mut wordings = numbered.into_iter().filter(|_| is_numbered).chain([parts]);
         wordings.find(fits).unwrap_or_else(|| title.to_string())
     }
