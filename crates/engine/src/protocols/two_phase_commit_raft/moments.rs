@@ -9,9 +9,10 @@ use crate::protocol::headline::Moment;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::protocols::raft::Raft;
-use crate::protocols::raft::rules::{BECOME_LEADER, COMMIT_MAJORITY};
+use crate::protocols::raft::rules::{BECOME_LEADER, COMMIT_MAJORITY, STEP_DOWN};
+use crate::protocols::two_phase_commit::headlines::is_everywhere;
 use crate::protocols::two_phase_commit::moments::{self, durable, is_blocked};
-use crate::protocols::two_phase_commit::record::Record;
+use crate::protocols::two_phase_commit::record::{Decision, Record};
 use crate::protocols::two_phase_commit::rules::*;
 use crate::translation::msg;
 
@@ -28,11 +29,12 @@ pub const KEY_RULES: &[&Rule] = &[
     &COMMIT_BEFORE_ANNOUNCING,
     &COMMIT_MAJORITY,
     &BECOME_LEADER,
+    &STEP_DOWN,
 ];
 
 /// The most important moment of a step.
 pub fn find(now: &Now, step: &LastStep) -> Option<KeyMoment> {
-    [decides, is_replicated, wins, is_blocked].iter().find_map(|find| find(now, step))
+    [decides, is_replicated, changes_leader, is_blocked].iter().find_map(|find| find(now, step))
 }
 
 fn decides(now: &Now, step: &LastStep) -> Option<KeyMoment> {
@@ -59,7 +61,11 @@ fn is_replicated(now: &Now, step: &LastStep) -> Option<KeyMoment> {
     Some(KeyMoment { count, ..durable(now, step, moment, decision) })
 }
 
-fn wins(now: &Now, step: &LastStep) -> Option<KeyMoment> {
-    step.cited(&BECOME_LEADER)?;
+/// A server wins an election or steps down. Once the transaction is over, its outcome matters more.
+fn changes_leader(now: &Now, step: &LastStep) -> Option<KeyMoment> {
+    step.cited(&BECOME_LEADER).or(step.cited(&STEP_DOWN))?;
+    if [Decision::Commit, Decision::Abort].iter().any(|it| is_everywhere(now, *it).is_some()) {
+        return None;
+    }
     as_raft(now, |now| Raft::key_moment(now, step))
 }
