@@ -376,7 +376,7 @@ pub fn caption(
     let is_small = width < ROLES && (width <= ROLES_SHORT || 88 * letters(role_name(node)) > width);
     let class = ["role", "role now", "role small", "role now small"];
     let class = class[usize::from(is_bold) + 2 * usize::from(is_small)];
-    let role = shortened(role_name(node), if is_small { (width / 64) as usize } else { 14 });
+    let role = shortened(role_name(node), if is_small { ((width - 60) / 60) as usize } else { 14 });
     let (more_class, more) = status(node, scene, clock, fit);
     let has_room = width >= ROLES || more.chars().count() <= fit;
     let has_more = !more.is_empty() && layout.rows.pitch >= 440 && has_room;
