@@ -35,9 +35,11 @@ async fn cost(page: &Page, speed: &str) -> WebDriverResult<f64> {
 
     let mut costs = Vec::new();
     for _ in 0..ROUNDS {
+        let state = page.fingerprint().await?;
         let (frames_before, seconds_before) = sample().await?;
         tokio::time::sleep(PLAYED).await;
         let (frames, seconds) = sample().await?;
+        assert_ne!(page.fingerprint().await?, state, "the lab is not playing");
         costs.push((seconds - seconds_before) * 1e3 / (frames - frames_before).max(1.0));
     }
 
@@ -88,6 +90,10 @@ async fn cost_after(page: &Page, protocol: &str, writes: u32, speed: &str) -> We
     let written = format!("run until answered >= {writes} within 1000s");
     let statements = ["set clients 8", &written, "set clients 0", "run 100ms"];
     open(page, protocol, &[&statements[..], &["request x=1", "run 100ms"]].concat()).await?;
+
+    let indexes = "[...document.querySelectorAll('.stage [data-key^=cell-]')]
+        .map(cell => Number(cell.dataset.key.split('-')[2]))";
+    page.until("a long log", &format!("{indexes}.some(index => index >= {writes})")).await?;
     cost(page, speed).await
 }
 
