@@ -237,7 +237,11 @@ fn label_above(
             if is_left { (left, Anchor::Start) } else { (bounds.right - 100, Anchor::End) };
         Shape::text("", class, Point::new(x, bounds.top + 170), anchor, text)
     };
-    parts.push(text("side-label", is_left, label(scene, side)));
+    let full = label(scene, side);
+    let is_too_long = left + LETTER * letters(&full) > tenths(layout.frame.width);
+    let shown = verdict(scene, side).filter(|_| is_too_long).map_or(full, str::to_string);
+    parts.push(text("side-label", is_left, shown));
+
     let room = bounds.right - 100 - left - label_width(scene, side);
     let counts = counts_in(scene, layout, place);
     let lines: Vec<String> = counts.iter().map(|it| count_line(scene, it)).collect();

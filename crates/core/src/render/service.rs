@@ -26,6 +26,9 @@ const WIDE: u32 = 840;
 /// The least size in which a ring has room for several clients and for its logs.
 const WITH_LOGS: Frame = Frame { width: 540, height: 220 };
 
+/// The least height in which a ring has room for the sides of a partition and for their legend.
+const WITH_PARTITION: u32 = 250;
+
 /// The greatest height of a band that even a low picture has room for.
 const LOW_BAND: i32 = 120;
 
@@ -70,7 +73,11 @@ pub(super) fn layout_with_data(data: &Data, scene: &Scene, frame: Frame, beside:
     let least = (data.least_height)(scene) + 6;
     let band = least.max(whole.height() / 4);
     let height = (whole.height() - band).max(1) as u32;
-    if frame.is_narrow() && (height >= WITH_LOGS.height || band <= LOW_BAND) {
+    let has_room_for_band = match scene.sides().is_empty() {
+        true => height >= WITH_LOGS.height || band <= LOW_BAND,
+        false => height >= WITH_PARTITION,
+    };
+    if frame.is_narrow() && has_room_for_band {
         let area = Area { top: height as i32, ..whole };
         return lay_out(data, scene, Frame { height, ..frame }, beside, Some(area));
     }
