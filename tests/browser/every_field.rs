@@ -211,7 +211,11 @@ async fn try_field(page: &Page, field: &Field, way: Return) -> WebDriverResult<O
         page.settle().await?;
     } else {
         page.press(selector).await?;
-        page.keys(edit_of(&before)).await?;
+        // A story keeps only a subject that it can read.
+        let is_subject = page.count(&format!("{selector}.stop-subject")).await? > 0;
+        let keys =
+            if is_subject && before.is_empty() { "up".to_string() } else { edit_of(&before) };
+        page.keys(keys).await?;
     }
     let typed = page.content_of(selector).await?;
     if typed == before {

@@ -269,7 +269,7 @@ impl<'c, 'w> Band<'c, 'w> {
         let height = if is_narrow { lanes.size().min(180) } else { lanes.size() };
         let shape = |(number, label): (usize, &Label)| {
             let left = self.left + Band::inset(diagram);
-            let top = lanes.y(label.sender()) - if is_narrow { height } else { height / 2 };
+            let top = lanes.y(label.sender()) - if is_narrow { height + 50 } else { height / 2 };
             let room = Bounds { left, top, right: left + label.width(), bottom: top + height };
             label.shape(diagram, format!("label{place}of{number}"), room)
         };

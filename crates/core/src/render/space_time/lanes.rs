@@ -47,7 +47,7 @@ impl Lanes {
 
     /// The x coordinate at which the lines begin.
     pub fn left(diagram: &Diagram) -> i32 {
-        diagram.area.left + if diagram.is_wide() { 1_100 } else { 360 }
+        diagram.area.left + if diagram.is_wide() { 1_160 } else { 360 }
     }
 
     /// The height of a lane. A client without a lane of its own is on the first.
