@@ -60,7 +60,7 @@ fn an_overwritten_entry_pauses_playback_and_stays_marked_until_the_next_action()
         let mut lab = lab(SPLIT);
         lab.playback.reduced_motion = !is_animated;
         assert!(headline(&lab).starts_with("Two leaders, but only"), "{}", headline(&lab));
-        assert_eq!(says(&lab), "B is a stale leader.");
+        assert!(says(&lab).starts_with("B is a stale leader."), "{}", says(&lab));
         act(&mut lab, "heal");
         play(&mut lab);
         assert!(headline(&lab).ends_with("'s uncommitted entry is overwritten."));

@@ -12,8 +12,8 @@ pub(super) struct KeyMoments {
     /// The rules whose citations keep their facts.
     rules: Rc<[&'static Rule]>,
     latest: Option<Rc<Recorded>>,
-    /// The last step in which the user intervened.
-    last_action: u64,
+    /// The moments before this step no longer hold the headline.
+    over_before: u64,
     /// True once a step was taken outside the protocol's assumptions, or a disk has lost data.
     has_lost_guarantees: bool,
 }
@@ -25,6 +25,9 @@ struct Recorded {
     message: Option<Packet>,
     /// The headline of the state after its step.
     hides: (&'static str, Vec<(&'static str, Value)>),
+    /// True if that headline has a caption of its own, such as a warning about a stale leader. The
+    /// moment then gives way as soon as the cluster is back to its routine.
+    gives_way: bool,
     /// The values of the variables that it relies on.
     relied_on: Vec<Option<Value>>,
     /// True if its words may promise safety.
@@ -59,7 +62,7 @@ impl World {
     pub fn watch_key_moments(&mut self) {
         let rules = self.protocol.key_rules().into();
         self.moments =
-            Some(KeyMoments { rules, latest: None, last_action: 0, has_lost_guarantees: false });
+            Some(KeyMoments { rules, latest: None, over_before: 0, has_lost_guarantees: false });
     }
 
     /// The key moment that holds the headline. It does so until the user acts, the next one comes, or
@@ -69,7 +72,7 @@ impl World {
         let moments = self.moments.as_ref()?;
         let Recorded { moment, hides, relied_on, has_guarantees, .. } =
             moments.latest.as_deref()?;
-        if moment.step < moments.last_action
+        if moment.step < moments.over_before
             || *has_guarantees != self.has_guarantees()
             || self.load.is_on()
             || !self.breaches.is_empty()
@@ -118,16 +121,20 @@ impl World {
     /// Asks the protocol whether the step was a key moment. Under load, no single request matters.
     pub(super) fn note_key_moment(&mut self, event: &Event) {
         let is_unsound = self.moments.is_some() && !self.is_sound();
+        let is_quiet = self.last_notable_step() < event.step;
         let Some(moments) = &mut self.moments else { return };
+        if is_quiet && moments.latest.as_ref().is_some_and(|it| it.gives_way) {
+            moments.over_before = event.step;
+        }
         moments.has_lost_guarantees |= is_unsound;
         let message = self.scratch.delivered.take();
         if event.by_hand && event.kind.is_intervention() {
-            moments.last_action = event.step;
+            moments.over_before = event.step;
             moments.has_lost_guarantees |=
                 event.kind.is_on_disk() && event.kind != EventKind::Backup;
         }
         let has_key_rule = event.citations.iter().any(|it| moments.rules.contains(&it.rule));
-        let is_routine = self.last_notable_step() < event.step && !event.changed && !has_key_rule;
+        let is_routine = is_quiet && !event.changed && !has_key_rule;
         if is_routine || self.load.is_on() {
             return;
         }
@@ -161,6 +168,7 @@ impl World {
             relied_on: self.relied_on(&moment),
             moment,
             message,
+            gives_way: claim.caption.is_some(),
             hides: (says, claim.facts),
             has_guarantees: self.has_guarantees(),
         });
