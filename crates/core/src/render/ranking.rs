@@ -15,8 +15,9 @@ use std::cmp::Ordering;
 const COLUMN: i32 = 740;
 const COLUMN_LEAST: i32 = 580;
 
-/// The width that the logs keep beside wide columns, and beside narrow ones.
-const LOGS: i32 = 1_700;
+/// The width that the logs keep beside two wide columns, beside one, and beside narrow ones.
+const LOGS: i32 = 2_400;
+const LOGS_NARROW: i32 = 1_700;
 const LOGS_LEAST: i32 = 700;
 
 /// The width of a letter in a column.
@@ -37,7 +38,7 @@ const RESULT: i32 = 920;
 const OPERAND_STEP: i32 = 520;
 
 /// The least width of a comparison that has room for its whole title.
-const WITH_TITLE: i32 = 4_400;
+const WITH_TITLE: i32 = 4_100;
 
 /// The height that the rows leave free for the comparison. It does not depend on whether there is
 /// an election, so that the rows never move. `network` is the width of the ring beside them.
@@ -64,6 +65,7 @@ fn votes<'s>(scene: &'s Scene, layout: &Layout) -> Vec<(usize, &'s VoteView)> {
 fn widths(rows: Rows) -> (i32, i32) {
     match rows.log.1 - rows.log.0 {
         room if room >= 2 * COLUMN + LOGS => (COLUMN, COLUMN),
+        room if room >= COLUMN_LEAST + COLUMN + LOGS_NARROW => (COLUMN_LEAST, COLUMN),
         room if room >= 2 * COLUMN_LEAST + LOGS_LEAST => (COLUMN_LEAST, COLUMN_LEAST),
         room if room >= COLUMN_LEAST + LOGS_LEAST => (0, COLUMN_LEAST),
         _ => (0, 0),
