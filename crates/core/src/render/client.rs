@@ -96,7 +96,11 @@ pub(super) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
         let area = layout.area_of(client.node);
         // A shorter status is better than a covered link, and a covered link is better than a missing client.
         let forms = [(1_200, true), (1_000, false), (560, true), (500, false), (0, false)];
-        let mut forms = forms.into_iter().map(|it| (it, true)).chain([((0, false), false)]);
+        // In a narrow network, the first client must leave room for the status of a second one.
+        let share = (area.right - area.left) / count(scene.clients.len().min(2));
+        let forms =
+            forms.into_iter().filter(|(room, _)| *room == 0 || room + SQUARE + 120 <= share);
+        let mut forms = forms.map(|it| (it, true)).chain([((0, false), false)]);
         let spot = forms.find_map(|((room, is_below), spares_links)| {
             let is_free = |spot: &Spot| {
                 let bounds = spot.bounds();
@@ -120,8 +124,9 @@ pub(super) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
 fn along_edges(area: Bounds, spot: Spot) -> impl Iterator<Item = Spot> {
     const STEPS: i32 = 6;
     let own = spot.bounds();
-    let (left, top) = (area.left + 40 - own.left, area.top + 20 - own.top);
-    let (width, height) = (area.right - 40 - own.right - left, area.bottom - 20 - own.bottom - top);
+    // The margin holds a focus ring.
+    let (left, top) = (area.left + 50 - own.left, area.top + 50 - own.top);
+    let (width, height) = (area.right - 50 - own.right - left, area.bottom - 50 - own.bottom - top);
     let grid = (0..=STEPS).rev().flat_map(|y| (0..=STEPS).map(move |x| (x, y)));
     grid.filter(move |(x, y)| (x % STEPS == 0 || y % STEPS == 0) && width >= 0 && height >= 0).map(
         move |(x, y)| Spot {

@@ -1,9 +1,9 @@
 //! Places the nodes of a connected cluster on a regular ring, clockwise, with the docks outside it.
 
 use super::SMALLEST;
-use crate::render::Point;
 use crate::render::docks::{CARD, DEPTH, Dock, Docks, Side};
 use crate::render::layout::{Bounds, count, length, outer_radius};
+use crate::render::{Point, client};
 
 /// The most nodes that get a dock each.
 const DOCKED_MAX: usize = 5;
@@ -17,6 +17,9 @@ const TIGHT: i32 = 1_300;
 
 /// The least distance between two neighbors that get a dock each.
 const SIDE_LEAST: i32 = 1_650;
+
+/// A network is slim if it is narrower than this, and at least this high.
+const SLIM: (i32, i32) = (2_000, 2_600);
 
 /// The width of the highlight around a node.
 const HALO: i32 = 55;
@@ -92,7 +95,12 @@ fn with_docks_at_radius(room: Room) -> Option<Polygon> {
 /// The ring above a dock that all nodes share. The nodes get smaller until their links can be seen.
 pub(super) fn with_shared_dock(room: Room) -> Polygon {
     let dock = Dock::under(room.area);
-    let inner = Bounds { top: room.area.top + HALO, bottom: dock.ceiling(), ..room.area };
+    let Bounds { left, top, right, bottom } = room.area;
+
+    // A slim network has no corners for its clients, so they get a line above the ring.
+    let is_slim = right - left < SLIM.0 && bottom - top >= SLIM.1 && room.size <= DOCKED_MAX;
+    let top = top + HALO + if is_slim { client::LINE + HALO } else { 0 };
+    let inner = Bounds { top, bottom: dock.ceiling(), ..room.area };
     let spacing = if room.size <= DOCKED_MAX { 38 } else { 29 };
 
     let mut radius = room.radius;
