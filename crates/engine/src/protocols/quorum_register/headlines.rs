@@ -7,7 +7,7 @@ use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::{Fact, facts};
 use crate::protocol::headline::*;
-use crate::translation::msg;
+use crate::translation::{msg, tr};
 
 type Now<'a> = Moment<'a, QuorumRegister>;
 
@@ -18,8 +18,7 @@ pub const HEADLINES: &[Headline<QuorumRegister>] = &[
     ("{node} queries the replicas for {client}'s {kind}.", queries),
     ("{node} is writing {write} back.", |now| stores(now, false)),
     ("{node} waits for acknowledgments of {write}.", |now| stores(now, true)),
-    ("{write} is on a write quorum.", |now| is_stored(now, true)),
-    ("{write} is not on a write quorum.", |now| is_stored(now, false)),
+    ("{write} is on {replicas}.", is_stored),
     ("No replica has a value yet.", otherwise),
 ];
 
@@ -62,7 +61,7 @@ fn stores(now: &Now, is_write: bool) -> Option<Claim> {
 
 /// Counts the disks that hold the newest version of a key. That is the key with the highest
 /// timestamp among those that were stored last.
-fn is_stored(now: &Now, is_on_quorum: bool) -> Option<Claim> {
+fn is_stored(now: &Now) -> Option<Claim> {
     let disks = || now.cluster().nodes().map(|node| now.witness.disk(node));
     let last =
         disks().filter_map(|disk| Some((&disk.last_key, disk.versions.get(&disk.last_key)?)));
@@ -71,13 +70,12 @@ fn is_stored(now: &Now, is_on_quorum: bool) -> Option<Claim> {
     let version = versions.max_by_key(|version| version.timestamp)?;
 
     let count = counts::holders(now, key, version);
-    ((count.known.len() >= count.needed()) == is_on_quorum).then_some(())?;
+    let (replicas, asserts) = match count.known.len() >= count.needed() {
+        true => (tr!("a write quorum"), claims![is on_quorum(key, timestamp)]),
+        false => (tr!("less than a write quorum"), claims![not on_quorum(key, timestamp)]),
+    };
 
     let write = Named(&version.write, msg!("The write"), None);
-    let claim = now.claim(facts![write, key = *key, timestamp = version.timestamp])?;
-    let asserts = match is_on_quorum {
-        true => claims![is on_quorum(key, timestamp)],
-        false => claims![not on_quorum(key, timestamp)],
-    };
+    let claim = now.claim(facts![write, replicas, key = *key, timestamp = version.timestamp])?;
     Some(Claim { count: Some(count), asserts, ..claim })
 }
