@@ -35,6 +35,14 @@ fn decide(question: &Question) -> Option<Verdict> {
             let status = world.status(question.node(0)?)?;
             (status.leads && status.epoch.number == question.number(1)?).into()
         }
+        ("began", 2) => {
+            // The headline can stay while the primary is already asking for a later view.
+            let status = world.status(question.node(0)?)?;
+            let view = question.number(1)?;
+            let is_later = world.latest_key_moment()?.step < world.steps();
+            let is_primary = status.leads && status.epoch.number == view;
+            (is_primary || (is_later && status.epoch.number > view)).into()
+        }
         ("prepared", 1) => {
             let sequence = question.number(0)?;
             honest(world).any(|it| request_at(world, it, "prepared", sequence).is_some()).into()

@@ -51,7 +51,7 @@ fn decide(question: &Question) -> Option<Verdict> {
         ("decided", _) => has_decided(question, nodes, record_of(&word)),
         ("committed", "") if !nodes.is_empty() => has_decided(question, nodes, "commit"),
         ("committed", "") if question.number(0).is_none() && question.word(0) != "removed" => {
-            stays_durable(question, world.coordinators(), record_of(&question.word(0)))
+            stays_durable(question, question.event.node?.into(), record_of(&question.word(0)))
         }
         ("committed", "own_term") => has_committed_in_term(world, question.node(0)?),
         ("stored", _) if question.number(1).is_none() => {
@@ -80,7 +80,11 @@ fn is_off(world: &World, rule: &str) -> bool {
 fn is_durable(world: &World, node: NodeId, record: &str) -> bool {
     let is_server = world.variable(node, "currentTerm").is_some();
     let disk = || world.disk_view(node).or_else(|| world.node_view(node)).map(|it| it.log);
-    let log = if is_server { world.decided() } else { disk().unwrap_or_default() };
+    let mut log = if is_server { world.decided() } else { disk().unwrap_or_default() };
+
+    // The ghost keeps one entry for each index. Without its guarantees, Raft can commit a second.
+    let own = world.node_view(node).filter(|_| is_server).map(|it| it.log).unwrap_or_default();
+    log.extend(own.into_iter().filter(|cell| cell.committed));
     log.iter().any(|cell| cell.label == record)
 }
 

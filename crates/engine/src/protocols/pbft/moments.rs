@@ -178,7 +178,7 @@ fn starts_view(now: &Now, step: &LastStep) -> Option<KeyMoment> {
     let replica = now.witness.node(primary(view, now.cluster()))?;
 
     let says = msg!("View {view} begins: it is {me}'s turn.");
-    let mut moment = cited.moment(says, claims![is primary(me, view)]);
+    let mut moment = cited.moment(says, claims![is began(me, view)]);
     let requests = step.cited(&HIGHEST_VIEW).and_then(|it| it.fact("requests"));
     moment.facts.extend(requests.map(|it| ("requests", it.clone())));
     let caption = match requests {
