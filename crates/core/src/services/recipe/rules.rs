@@ -8,9 +8,8 @@ rules! {
     LIST = "list", "ZooKeeper, Recipes: Locks", Switch::Fixed,
         "After a client joins the queue for a lock, it lists the entries in the queue without setting a watch.",
         ["create my own node", "list all nodes of the lock"], line 1,
-        what "{me} has joined the lock's queue as {node}, and asks who else is in it.",
-        why "{me} needs to find out whether any client is still ahead of it.",
-        claims [is sent(me)];
+        what "{me} has joined the lock's queue as {node}, and must list who else is in it.",
+        why "{me} needs to find out whether any client is still ahead of it.";
 
     HOLD = "hold", "Our own rule, after ZooKeeper, Recipes: Locks", Switch::Fixed,
         "A client gets the lock once no client ahead of it in the queue is blocking it. Its fencing token is higher than that of every earlier holder of the write lock.",
