@@ -221,7 +221,7 @@ fn is_down(now: &Now) -> Option<Claim> {
 fn is_unassigned(now: &Now) -> Option<Claim> {
     let is_new = |request: &&Command| {
         let is_ordered = |it: &Pbft| it.stable.accepted().any(|it| it.request == **request);
-        honest(now).all(|it| !it.has_executed(request) && !(it.is_primary() && is_ordered(it)))
+        honest(now).all(|it| !(it.has_executed(request) || (it.is_primary() && is_ordered(it))))
     };
     let request = honest(now).flat_map(|it| &it.pending).find(is_new)?;
     now.claim(facts![request = named(request)])
