@@ -67,7 +67,7 @@ fn read(state: &LabState) -> Suggestion {
     let name = &scene.nodes[node.index()].name;
     let request = Statement::Request {
         command: CommandText::Operation(Operation::Get { key: key.to_string() }),
-        client: Some(Word::new(&free_client(scene, node))),
+        client: Some(Word::new(free_client(scene, node))),
         to: Some(Word::new(name)),
     };
     let target = tr!("{key} from {name}", key, name);
