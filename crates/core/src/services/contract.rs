@@ -207,6 +207,8 @@ pub struct Outbox<'o, 's, S> {
     /// Servers: the member's role when this step began.
     pub(super) role: &'static str,
     pub(super) step: &'o mut Step<'s>,
+    /// The rules whose citations keep their facts even if tracing is off.
+    pub(super) key_rules: &'o [&'static Rule],
     pub(super) parts: &'static Parts,
     /// Inputs for the protocol, which handles them within this step.
     pub(super) inputs: Vec<Input>,
@@ -270,7 +272,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     /// Cites the rule that this step applies, with its values.
     #[track_caller]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
-        let needs_facts = self.step.telling || self.step.key_rules.contains(&rule);
+        let needs_facts = self.step.telling || self.key_rules.contains(&rule);
         let reader = needs_facts.then_some(self.cluster());
         let citation = Citation::new(rule, self.me, facts, reader);
         // Several calls may fail in one step, for one reason.

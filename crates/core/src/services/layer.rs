@@ -133,12 +133,18 @@ impl<S: Service> Layer<S> {
         Moment { nodes: nodes(witness), ghost, with_quorum, is_led }
     }
 
-    fn outbox<'o, 's>(&self, node: Option<&Node<S>>, step: &'o mut Step<'s>) -> Outbox<'o, 's, S> {
+    fn outbox<'o, 's>(
+        &self,
+        node: Option<&Node<S>>,
+        step: &'o mut Step<'s>,
+        key_rules: &'o [&'static Rule],
+    ) -> Outbox<'o, 's, S> {
         Outbox {
             me: step.me,
             leader: node.and_then(Node::leader),
             role: node.map_or("", |it| it.status().role),
             step,
+            key_rules,
             parts: self.parts(),
             inputs: Vec::new(),
             service: PhantomData,
@@ -170,7 +176,7 @@ impl<S: Service> Node<S> {
                 Input::Message { letter, .. } => Some(letter.clone()),
                 _ => None,
             };
-            out.parts.below.handle(&mut **member, input, out.step);
+            out.parts.below.handle_keeping_facts(&mut **member, input, out.step, out.key_rules);
             if let Some(call) = proposed.filter(|_| out.step.effects.len() == first) {
                 self.process.on_refused(call.into(), out);
             }
@@ -346,7 +352,7 @@ impl<S: Service> AnyProtocol for Layer<S> {
     fn start(&self, me: NodeId, disk: &AnyStable, step: &mut Step) -> Box<dyn AnyNode> {
         let (program, first) = (step.environment.cluster.program(me), step.effects.len());
         let member = program.is_none().then(|| self.below().start(me, disk, step));
-        let out = &mut self.outbox(None, step);
+        let out = &mut self.outbox(None, step, S::KEY_RULES);
         let mut node =
             Node { process: S::start(out), member, role: program.map_or("", |it| it.role) };
         node.take_effects(first, out);
@@ -355,8 +361,19 @@ impl<S: Service> AnyProtocol for Layer<S> {
     }
 
     fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step) {
+        self.handle_keeping_facts(node, input, step, &[]);
+    }
+
+    fn handle_keeping_facts(
+        &self,
+        node: &mut dyn AnyNode,
+        input: Input,
+        step: &mut Step,
+        key_rules: &[&'static Rule],
+    ) {
         let Some(node) = (node as &mut dyn Any).downcast_mut::<Node<S>>() else { return };
-        let (out, timers) = (&mut self.outbox(Some(node), step), self.below().timer_count());
+        let out = &mut self.outbox(Some(node), step, key_rules);
+        let timers = self.below().timer_count();
         let process = &mut node.process;
         match input {
             Input::Message { from, letter } if self.owns(&letter) => {

@@ -177,7 +177,6 @@ impl Fleet {
             me: id.node,
             environment: &self.placements[range.placement].0,
             telling: false,
-            key_rules: &[],
             last_write: replica.disk.last_write(),
             clock: Clock { now: self.now, rate: 1000, timers: &timers },
             time: self.now,

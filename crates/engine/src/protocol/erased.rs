@@ -154,6 +154,17 @@ pub trait AnyProtocol: Sync {
     }
     /// A node handles one input.
     fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step);
+    /// The same, but the citations of these rules keep their facts even if tracing is off.
+    #[doc(hidden)]
+    fn handle_keeping_facts(
+        &self,
+        node: &mut dyn AnyNode,
+        input: Input,
+        step: &mut Step,
+        _key_rules: &[&'static Rule],
+    ) {
+        self.handle(node, input, step);
+    }
     /// Checks every invariant against the node that just changed, if it is honest, reports each violation with what was observed, and only
     /// then records the node's state in the ghost.
     fn observe(
@@ -390,7 +401,16 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         node::start::<P>(me, disk.read::<P::Stable>().clone(), step, true)
     }
     fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step) {
-        node::handle::<P>(node, input, step);
+        node::handle::<P>(node, input, step, &[]);
+    }
+    fn handle_keeping_facts(
+        &self,
+        node: &mut dyn AnyNode,
+        input: Input,
+        step: &mut Step,
+        key_rules: &[&'static Rule],
+    ) {
+        node::handle::<P>(node, input, step, key_rules);
     }
     fn observe(
         &self,

@@ -65,9 +65,6 @@ pub struct Step<'a> {
     pub environment: &'a Environment,
     /// True if tracing is on.
     pub telling: bool,
-    /// The rules whose citations keep their facts even if tracing is off.
-    #[doc(hidden)]
-    pub key_rules: &'a [&'static Rule],
     /// The last write that the node has issued.
     pub last_write: WriteId,
     /// The node's clock.
@@ -149,7 +146,7 @@ pub(super) fn start<P: Protocol>(
     step: &mut Step,
     is_restart: bool,
 ) -> Box<dyn AnyNode> {
-    let out = &mut outbox(step);
+    let out = &mut outbox(step).keeping_facts_of(P::KEY_RULES);
     let mut node = P::start(me, disk, out);
     if is_restart {
         node.on_restart(out);
@@ -158,15 +155,21 @@ pub(super) fn start<P: Protocol>(
 }
 
 fn outbox<'a, P: Protocol>(step: &'a mut Step) -> Outbox<'a, P> {
-    let Step { me, environment, telling, key_rules, last_write, clock, .. } = *step;
+    let Step { me, environment, telling, last_write, clock, .. } = *step;
     Outbox::new(me, environment, telling, last_write, clock, step.effects, step.citations)
-        .keeping_facts_of(key_rules)
 }
 
 /// A node handles one input.
-pub(super) fn handle<P: Protocol>(node: &mut dyn AnyNode, input: Input, step: &mut Step) {
+pub(super) fn handle<P: Protocol>(
+    node: &mut dyn AnyNode,
+    input: Input,
+    step: &mut Step,
+    key_rules: &[&'static Rule],
+) {
     let node: &mut dyn Any = node;
-    let (node, mut out): (&mut P, _) = (own(node.downcast_mut()), outbox(step));
+    let node: &mut P = own(node.downcast_mut());
+    let mut out = outbox(step).keeping_facts_of(key_rules);
+
     match input {
         Input::Message { from, letter } => node.on_message(from, letter.open(), &mut out),
         Input::Timer(index) => node.on_timer(P::Timer::ALL[index], &mut out),

@@ -99,7 +99,6 @@ impl Node {
             me: self.me,
             environment: world.environment(),
             telling: false,
-            key_rules: &[],
             last_write,
             clock: Clock { timers: &timers, ..Clock::STOPPED },
             time: Micros::ZERO,

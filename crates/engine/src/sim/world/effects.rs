@@ -15,7 +15,6 @@ impl World {
             me: node,
             environment: &self.environment,
             telling: self.scratch.telling,
-            key_rules: KeyMoments::rules(&self.moments, &self.load),
             last_write: host.disk.last_write(),
             clock: host.clock_at(self.now),
             time: host.time_at(self.now),
@@ -64,7 +63,6 @@ impl World {
                     me: node,
                     environment: &self.environment,
                     telling: self.scratch.telling,
-                    key_rules: KeyMoments::rules(&self.moments, &self.load),
                     last_write: host.disk.last_write(),
                     clock,
                     time,
@@ -74,7 +72,8 @@ impl World {
                     effects: &mut self.scratch.effects,
                     citations: &mut self.scratch.citations,
                 };
-                self.protocol.handle(&mut **process, input, &mut step);
+                let key_rules = KeyMoments::rules(&self.moments, &self.load);
+                self.protocol.handle_keeping_facts(&mut **process, input, &mut step, key_rules);
                 self.mark_changed(node);
                 self.apply_effects(node);
                 self.remark_wait(node, cited_before, held_before);

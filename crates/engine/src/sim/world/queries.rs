@@ -337,7 +337,6 @@ impl World {
             me: node,
             environment: &self.environment,
             telling: false,
-            key_rules: &[],
             last_write: WriteId(0),
             clock: Clock::STOPPED,
             time: Micros::ZERO,
