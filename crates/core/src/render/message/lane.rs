@@ -59,7 +59,7 @@ impl<'a> Lane<'a> {
             ..=WAITING => reach + (waiting - reach) * progress / WAITING,
             _ => waiting + (short - reach) * (progress - WAITING) / (1_000 - WAITING),
         };
-        let done = done - behind as i32 * (2 * reach + 100);
+        let done = (done - behind as i32 * (2 * reach + 100)).max(0);
         let share = done * 1_000 / self.length;
 
         // On a short link, the two directions wait at almost the same place, so each keeps right.

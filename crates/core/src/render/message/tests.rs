@@ -178,3 +178,13 @@ fn a_waiting_token_keeps_its_distance_and_an_arriving_one_never_goes_back() {
         assert!((0..20).all(|step| left(50 * step) >= left(50 * step + 50)));
     }
 }
+
+#[test]
+fn a_long_queue_of_tokens_ends_at_its_sender() {
+    let scene = scene("cluster raft 5; timeout A");
+    let layout = (stage::of(&scene).layout)(&scene, PHONE, Beside::All);
+    let lane = Lane::new(&scene, &layout, &scene.messages[0]).unwrap();
+
+    let (last, _) = lane.place(750, (600, 240), 9);
+    assert!(distance(last, layout.places[0]) <= 2 * layout.outer());
+}
