@@ -70,10 +70,10 @@ pub fn words(shape: &Shape) -> String {
 /// The values of a message that must be visible.
 fn values(message: &MessageScene) -> Vec<String> {
     let card = &message.card;
-    match card.cells.first() {
+    match () {
         _ if message.is_changed => message.falsified.iter().map(|it| it.told.clone()).collect(),
         _ if !card.reports_value() => Vec::new(),
-        Some(cell) if card.label.is_empty() => vec![written(cell.name())],
+        _ if card.label.is_empty() => card.cells.iter().map(|it| written(it.name())).collect(),
         _ => vec![card.label.clone()],
     }
 }

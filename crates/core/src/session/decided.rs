@@ -1,7 +1,7 @@
 //! Which entries the cluster has committed or chosen, whatever each node knows about them.
 
 use super::scene::Scene;
-use crate::protocol::inspect::LogCell;
+use crate::protocol::inspect::{BallotRow, LogCell};
 use crate::protocol::profile::Workload;
 
 /// The entry with this index in a log, which may have gaps.
@@ -40,6 +40,19 @@ impl Scene {
     #[doc(hidden)]
     pub fn is_decided(&self, cell: &LogCell) -> bool {
         self.copy_in(&self.extras.decided, cell).is_some() || self.is_learned(cell)
+    }
+
+    /// The look of a ballot's value. A lesson's open question hides that a value is chosen until some learner knows it.
+    pub(crate) fn ballot_look(&self, ballot: &BallotRow) -> &'static str {
+        if !ballot.chosen {
+            return "hol";
+        }
+
+        let views = self.nodes.iter().filter_map(|node| node.latest_view());
+        let mut cells = views.flat_map(|view| &view.log);
+        let is_learned =
+            cells.any(|cell| cell.committed && Some(&cell.label) == ballot.value.as_ref());
+        if is_learned { "ok" } else { "ok unlearned" }
     }
 
     /// The CSS classes of a copy of an entry. It is solid if it is decided, dashed if it is not, and plain in a protocol

@@ -14,8 +14,8 @@ pub struct Card {
     pub short_name: String,
     /// `Some(true)` for a reply that grants or acknowledges, and `Some(false)` for a rejection.
     pub verdict: Option<bool>,
-    /// The first entries that the message carries or reports, of which the token shows one. An entry
-    /// whose index is unknown has the index 0.
+    /// The first entries that the message carries or reports. A request's token shows only one. An
+    /// entry whose index is unknown has the index 0.
     pub cells: Vec<LogCell>,
     /// The number of further entries.
     pub more_cells: usize,

@@ -10,7 +10,7 @@ use crate::protocol::inspect::{BallotCell, BallotRow, LogCell};
 use crate::protocol::sort::sort_by_number;
 use crate::render::area::Area;
 use crate::render::layout::{Layout, count};
-use crate::render::node::{latest_view, shortened};
+use crate::render::node::shortened;
 use crate::render::pen::{Pen, at, fitted_words};
 use crate::render::rows::memory_tag;
 use crate::render::{Form, Point, Shape, px, sign, tally};
@@ -178,7 +178,12 @@ impl Table<'_> {
             } else {
                 tr!("chosen")
             };
-            pen.centred(&format!("sum small {}", look(scene, ballot)), x, area.bottom + 14, words);
+            pen.centred(
+                &format!("sum small {}", scene.ballot_look(ballot)),
+                x,
+                area.bottom + 14,
+                words,
+            );
         }
         pen
     }
@@ -206,7 +211,7 @@ impl Table<'_> {
         parts.rect("c", (-width / 2, -height / 2), (width, height), 4);
         parts.centred(if is_large { "v large" } else { "v" }, 0, 5, &abbreviated(value, width));
 
-        let class = format!("cell {} {}", look(scene, ballot), scene.hue(ballot.epoch));
+        let class = format!("cell {} {}", scene.ballot_look(ballot), scene.hue(ballot.epoch));
         let form = Form::Group { parts: parts.0 };
         pen.0.push(Shape::new(format!("outcome{}", cell.acceptor), class, at(x, y), form));
     }
@@ -279,16 +284,6 @@ fn chip(scene: &Scene, report: &LogCell, area: Area, pen: &mut Pen) {
 
     let ballot = outcome::all(scene).find(|it| it.epoch == report.epoch);
     let ballot = ballot.filter(|it| it.value.as_ref() == Some(&report.label));
-    let look = ballot.map_or("hol", |ballot| look(scene, ballot));
+    let look = ballot.map_or("hol", |ballot| scene.ballot_look(ballot));
     pen.group(&format!("cell report {look} {}", scene.hue(report.epoch)), parts, None, "");
-}
-
-/// The look of a ballot's value. A lesson's open question hides that a value is chosen until some learner knows it.
-fn look(scene: &Scene, ballot: &BallotRow) -> &'static str {
-    if !ballot.chosen {
-        return "hol";
-    }
-    let mut cells = scene.nodes.iter().filter_map(latest_view).flat_map(|view| &view.log);
-    let is_learned = cells.any(|cell| cell.committed && Some(&cell.label) == ballot.value.as_ref());
-    if is_learned { "ok" } else { "ok unlearned" }
 }

@@ -128,6 +128,13 @@ fn every_promise_shows_the_value_that_it_reports() {
 }
 
 #[test]
+fn a_promise_for_several_slots_shows_each_value() {
+    let lines = "cluster multi-paxos 3; timeout A; settle; network manual; request x=1; \
+        request x=2 as c2; deliver A->C all; timeout B; deliver B->C";
+    assert!(tokens(lines, PHONE).contains(&"x←1|x←2|".to_string()));
+}
+
+#[test]
 fn small_and_crowded_pictures_have_one_card() {
     assert_eq!(cards(LYING, LAPTOP).len(), 3);
     assert_eq!(cards(LYING, PHONE).len(), 1);

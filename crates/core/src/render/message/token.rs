@@ -57,15 +57,15 @@ impl Face {
             return Face::signature(&sign::initial(name), signature.is_solid);
         }
 
-        match (card.verdict, value(scene, message)) {
-            (Some(is_yes), None) => Face::verdict(is_yes),
-            (Some(is_yes), Some((class, text))) => Face::report(is_yes, &class, &text),
-            (None, Some((class, text))) => {
-                let mut face = Face::request(&text);
-                face.parts = vec![cell(&class, &text, Point::default(), face.size)];
-                face
+        let values = values(scene, message);
+        match card.verdict {
+            Some(is_yes) if values.is_empty() => Face::verdict(is_yes),
+            Some(is_yes) => Face::report(is_yes, &values),
+            None if !values.is_empty() => {
+                let (width, parts) = cells(&values, 0, HEIGHT);
+                Face { size: (width, HEIGHT), parts, ..Face::request("") }
             }
-            (None, None) => match words::badge(scene, message.epoch) {
+            None => match words::badge(scene, message.epoch) {
                 _ if scene.extras.omits.epochs => Face::request(""),
                 badge if badge.is_empty() => Face::request(&shortened(&card.short_name, LETTERS)),
                 badge => Face::request(&badge),
@@ -101,16 +101,17 @@ impl Face {
         Face { class, size: (HEIGHT, HEIGHT), corner: HEIGHT / 2, parts }
     }
 
-    /// A reply with its tick or cross, followed by the value that it reports.
-    fn report(is_yes: bool, class: &str, text: &str) -> Face {
-        let value = MONO * letters(text) + 80;
-        let width = HEIGHT + value + 90;
+    /// A reply with its tick or cross, followed by the values that it reports.
+    fn report(is_yes: bool, values: &[Carried]) -> Face {
+        let (row, cells) = cells(values, HEIGHT / 2 - 35, VALUE);
+        let width = HEIGHT + row + 90;
         let center = Point::new((HEIGHT - width) / 2 + 10, 0);
-        let parts = vec![
+        let mut parts = vec![
             Shape::new("disc", "disc", center, Form::Circle { radius: Length(95) }),
             Shape::path("ink", center, if is_yes { TICK } else { CROSS }),
-            cell(class, text, Point::new((width - value) / 2 - 80, 0), (value, VALUE)),
         ];
+        parts.extend(cells);
+
         let class = if is_yes { "reports granted" } else { "reports rejected" };
         Face { class, size: (width, HEIGHT + 20), corner: HEIGHT / 2 + 10, parts }
     }
@@ -136,27 +137,39 @@ impl Face {
     }
 }
 
-/// The value on a message's token, with the classes of its cell.
-fn value(scene: &Scene, message: &MessageScene) -> Option<(String, String)> {
+/// A value on a token, with the classes of its cell.
+struct Carried {
+    class: String,
+    text: String,
+}
+
+/// The values on a message's token. A request shows its first entry, and a report all that its card
+/// has. A last cell counts the others, as a fold does in a log.
+fn values(scene: &Scene, message: &MessageScene) -> Vec<Carried> {
     let card = &message.card;
+    let plain = |text: String| Carried { class: "cell".to_string(), text };
     if !card.label.is_empty() {
-        return Some(("cell".to_string(), shortened(&card.label, LETTERS)));
+        return vec![plain(shortened(&card.label, LETTERS))];
     }
 
-    let first = card.cells.first()?;
-    let name = written(first.name());
-    let mut text =
-        shortened(if card.reports_value() { &name } else { first_words(&name) }, LETTERS);
-    let is_numbered = !first.label.is_empty() && !first.number.is_empty();
-    let is_own = first.number == words::badge(scene, message.epoch);
-    if card.reports_value() && is_numbered && !is_own && !scene.extras.omits.epochs {
-        text = format!("{} {text}", first.number);
-    }
-    let others = card.cells.len() - 1 + card.more_cells;
-    if others > 0 {
-        text = format!("{text} +{others}");
-    }
-    Some((cell_class(scene, first), text))
+    // Among several values, only the color tells the ballot.
+    let shows_number = card.reports_value() && card.cells.len() == 1 && !scene.extras.omits.epochs;
+    let carried = |cell: &LogCell| {
+        let name = written(cell.name());
+        let mut text =
+            shortened(if card.reports_value() { &name } else { first_words(&name) }, LETTERS);
+        let is_numbered = !cell.label.is_empty() && !cell.number.is_empty();
+        if shows_number && is_numbered && cell.number != words::badge(scene, message.epoch) {
+            text = format!("{} {text}", cell.number);
+        }
+        Carried { class: cell_class(scene, cell), text }
+    };
+
+    let most = if card.reports_value() { card.cells.len() } else { 1 };
+    let mut all: Vec<Carried> = card.cells.iter().take(most).map(carried).collect();
+    let others = card.cells.len() - all.len() + card.more_cells;
+    all.extend((others > 0).then(|| plain(format!("+{others}"))));
+    all
 }
 
 /// As many whole words of a command as fit on a token, but at least one.
@@ -169,21 +182,38 @@ fn first_words(mut command: &str) -> &str {
     command
 }
 
-/// The classes of a carried entry, which looks like its copies in the logs. If the message does not
-/// know the index, the logs do.
+/// The classes of a carried entry, which looks like its copies in the logs or in the table of
+/// ballots. If the message does not know the index, the logs do.
 fn cell_class(scene: &Scene, cell: &LogCell) -> String {
+    if let Some(ballot) = scene.ballots.iter().find(|it| it.number == cell.number) {
+        return format!("cell {} {}", scene.ballot_look(ballot), scene.hue(cell.epoch));
+    }
+
     let logs = scene.nodes.iter().filter_map(latest_view).map(|view| &view.log);
     let copy = || logs.filter_map(|log| log.iter().rfind(|it| it.number == cell.number)).next();
     let copy = (cell.index == 0 && cell.origin.is_some()).then(copy).flatten();
     scene.cell_class(copy.unwrap_or(cell))
 }
 
-fn cell(class: &str, text: &str, center: Point, (width, height): (i32, i32)) -> Shape {
-    let parts = vec![
-        Shape::new("back", "c", Point::new(-width / 2, -height / 2), Form::rect(width, height, 40)),
-        Shape::text("value", "v", Point::new(0, 43), Anchor::Middle, text),
-    ];
-    Shape::new("value", class, center, Form::Group { parts })
+/// Draws values side by side, centered on `middle`. Also returns their width.
+fn cells(values: &[Carried], middle: i32, height: i32) -> (i32, Vec<Shape>) {
+    let padding = if height == HEIGHT && values.len() == 1 { 120 } else { 80 };
+    let width_of = |it: &Carried| (MONO * letters(&it.text) + padding).max(height);
+    let whole: i32 = values.iter().map(width_of).sum();
+
+    let mut left = middle - whole / 2;
+    let mut all = Vec::new();
+    for (position, value) in values.iter().enumerate() {
+        let width = width_of(value);
+        let parts = vec![
+            Shape::new("back", "c", Point::new(0, -height / 2), Form::rect(width, height, 40)),
+            Shape::text("value", "v", Point::new(width / 2, 43), Anchor::Middle, &*value.text),
+        ];
+        let key = format!("value{position}");
+        all.push(Shape::new(key, &*value.class, Point::new(left, 0), Form::Group { parts }));
+        left += width;
+    }
+    (whole, all)
 }
 
 /// A token at its place in the picture.
