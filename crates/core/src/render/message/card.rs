@@ -11,7 +11,7 @@ use crate::render::layout::{Beside, Bounds, Layout};
 use crate::render::node::shortened;
 use crate::render::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::scene::{MessageEnd, Scene};
+use crate::session::scene::{MessageEnd, MessageScene, Scene};
 
 /// The most cards in a picture.
 const CARDS_MAX: usize = 4;
@@ -38,12 +38,22 @@ pub(super) fn copies<'a>(messages: &'a [Shown<'a>], shown: &'a Shown<'a>) -> Vec
     std::iter::once(shown).chain(messages.iter().filter(is_copy)).collect()
 }
 
+/// True for a vote whose sender has changed it since. Its card would contradict the sender's row.
+fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
+    let mut later = messages.iter().map(|it| it.message).filter(|it| it.number > vote.number);
+    vote.card.is_report
+        && later.any(|it| it.from == vote.from && it.card.is_report && it.card != vote.card)
+}
+
 /// Draws the cards. Also returns the numbers of the messages that they cover.
 pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
     // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
     let is_calm = messages.iter().all(|it| it.is_dot);
-    let is_worth_a_card =
-        |it: &&Shown| it.rank != Rank::Heartbeat || (is_calm && !it.message.is_reply);
+    let is_worth_a_card = |it: &&Shown| match it.rank {
+        Rank::Heartbeat => is_calm && !it.message.is_reply,
+        Rank::Report => !is_superseded(messages, it.message),
+        _ => true,
+    };
     let mut candidates: Vec<&Shown> = messages.iter().filter(is_worth_a_card).collect();
     sort_by_number(&mut candidates, |it| it.order());
 

@@ -195,3 +195,11 @@ fn a_long_queue_of_tokens_ends_at_its_sender() {
     let (last, _) = lane.place(750, (600, 240), 9);
     assert!(distance(last, layout.places[0]) <= 2 * layout.outer());
 }
+
+#[test]
+fn a_vote_that_its_sender_has_changed_gets_no_card() {
+    let lines = "cluster zab 5; network manual; deliver E->A; deliver A->E";
+    let cards = cards(lines, LAPTOP).concat();
+    assert!(cards.contains("Vote for E") && !cards.contains("Vote for A"), "{cards}");
+    assert!(tokens(lines, LAPTOP).contains(&"A|".to_string()));
+}

@@ -17,12 +17,18 @@ impl ZabMessage {
             ZabMessage::Notification(notification) => {
                 let leader = cluster.name(notification.vote.leader);
                 let zxid = notification.vote.zxid;
+
+                // Among more servers, wide tokens would cover each other, so only the card has the zxid.
+                let label = match cluster.founders().len() {
+                    ..=3 => format!("{leader} {zxid}"),
+                    _ => leader.to_string(),
+                };
                 match notification.state {
                     ServerState::Looking => Card {
                         is_report: true,
                         ..Card::new(&tr!("Vote for {leader}", leader))
                             .or_short(tr!("Vote"))
-                            .with_label(&format!("{leader} {zxid}"))
+                            .with_label(&label)
                             .with_note(format!("zxid {zxid}"))
                     },
                     _ => Card::new(&tr!("leader is {leader}", leader)).with_label(leader),
