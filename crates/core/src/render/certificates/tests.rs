@@ -1,5 +1,6 @@
 //! The certificates in the rows, and the tally beside them.
 
+use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
@@ -62,4 +63,23 @@ fn the_tally_follows_the_selected_replica_or_else_the_honest_one_that_is_furthes
     assert!(tally(None).starts_with("B has counted 2 of 4"), "{}", tally(None));
     assert!(tally(Some(0)).starts_with("A has counted 1 of 4"), "{}", tally(Some(0)));
     assert!(tally(Some(3)).starts_with("D has counted 3 of 4"), "{}", tally(Some(3)));
+}
+
+#[test]
+fn the_subject_is_never_folded_to_make_room_for_the_certificates() {
+    let text = format!("cluster pbft 4\n{}", "request x=1\nrun 50ms\n".repeat(3));
+    let mut scene = open_scenario(&text).unwrap().session.scene();
+    Emphasis::parse("", &["about entry 2".to_string()]).unwrap().apply(&mut scene);
+
+    for width in (700..1_400).step_by(20) {
+        let frame = Frame { width, ..LAPTOP };
+        let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+        let shapes = stage::of(&scene).shapes(&scene, look);
+        assert!(has_key(&shapes, &Target::Cell(1, 2).to_string()), "{width}");
+    }
+}
+
+fn has_key(shapes: &[Shape], key: &str) -> bool {
+    let is_inside = |it: &Shape| matches!(&it.form, Form::Group { parts } if has_key(parts, key));
+    shapes.iter().any(|it| it.key == key || is_inside(it))
 }

@@ -258,6 +258,18 @@ impl Plan<'_> {
         self.fits(&shown).then(|| self.columns(&shown))
     }
 
+    /// The columns where only one fold fits beside an index. The fold of the earlier entries is left
+    /// out, because the index tells their number.
+    fn only(&self, index: u64) -> Vec<Column> {
+        let mut all = self.columns(&[self.measure(index)]);
+        all.retain(|it| it.first >= index);
+
+        let shift = all[0].x - self.left;
+        all.iter_mut().for_each(|it| it.x -= shift);
+        all.retain(|it| it.x + it.width <= self.right);
+        all
+    }
+
     /// Columns for the indexes that matter, and then for as many of the latest as fit.
     fn folded(&self, selected: Option<Target>) -> Vec<Column> {
         let mut shown: Vec<Shown> = Vec::new();
@@ -273,8 +285,10 @@ impl Plan<'_> {
 
         let exists =
             |it: &u64| (1..=self.last).contains(it) && self.scene.extras.window.contains(*it);
-        for index in that_matter(self.scene, selected).filter(exists) {
-            show(index);
+        for (rank, index) in that_matter(self.scene, selected).filter(exists).enumerate() {
+            if !show(index) && rank == 0 {
+                return self.only(index);
+            }
         }
         (1..=self.last).rev().take(SHOWN as usize).all(show);
         self.columns(&shown)
