@@ -216,9 +216,15 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
 /// The sentence of the step, its reason and its section, in lines; each with the class that styles it.
 fn caption_lines(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
     let step = session.position();
-    let Some(TraceLine { says, why, section, .. }) = session.tell(step, step).pop() else {
+    let Some(line) = session.tell(step, step).pop() else {
         return vec![("says", lookup(NOTHING_YET).to_string())];
     };
+
+    // A reply that comes after a key moment says nothing about the headline.
+    let moment = session.world().key_moment().filter(|_| session.is_late_reply(&line));
+    let deciding = moment.and_then(|it| session.tell(it.step, it.step).pop());
+    let TraceLine { says, why, section, .. } = deciding.unwrap_or(line);
+
     let parts = [("says", says), ("why", why), ("lab2", section)];
     let lines = parts
         .iter()
@@ -232,4 +238,17 @@ fn warnings(scene: &Scene, letters: usize) -> impl Iterator<Item = (&'static str
     let lost = consequences.lost.iter().map(LostWrite::sentence);
     let sentences = lost.chain(consequences.warning());
     sentences.flat_map(move |text| wrapped(&text, letters)).map(|line| ("strong", line))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::caption_lines;
+    use crate::session::open::open_scenario;
+
+    #[test]
+    fn a_finished_run_describes_its_outcome_and_not_a_late_reply() {
+        let session = open_scenario("cluster paxos 5\npropose P1 X\nsettle").unwrap().session;
+        let (_, says) = &caption_lines(&session, 200)[0];
+        assert!(says.contains("chosen"), "{says}");
+    }
 }
