@@ -11,7 +11,11 @@ use quorarium::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["raft", "etcd", "two-phase-commit-raft"],
-    wording: &[("will have this", "permanent"), ("no other node can", "only_leader")],
+    wording: &[
+        ("will have this", "permanent"),
+        ("no other node can", "only_leader"),
+        ("the read is current", "latest_leader"),
+    ],
     decide,
 };
 
@@ -23,6 +27,11 @@ fn decide(question: &Question) -> Option<Verdict> {
         }
         ("elected", 2) => leads_in(world, question.node(0)?, question.number(1)?).into(),
         ("only_leader", 2) => is_only_leader(question, question.node(0)?, question.number(1)?),
+        ("latest_leader", 1) => {
+            let own = world.status(question.node(0)?)?;
+            let mut all = world.cluster().nodes().filter_map(|node| world.status(node));
+            (own.leads && !all.any(|it| it.leads && it.epoch > own.epoch)).into()
+        }
         ("stored", 2) => {
             let index = question.number(1)?;
             let has_it = |node| disk(world, node).is_some_and(|it| last_index(&it) >= index);

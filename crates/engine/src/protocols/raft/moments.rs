@@ -133,12 +133,17 @@ fn confirms_read(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&STILL_LEADS)?;
     let count = counts::read_of(now, server(now, cited)?, cited.nodes("servers")).reached();
 
-    let says = match step.has_guarantees {
-        true => msg!("{me} is still leader, so the read is current."),
-        false => msg!("{me} confirms its term and serves the read."),
+    // Another leader can be elected while the replies are in flight.
+    let is_latest = now.leader().is_some_and(|(leader, _)| Some(leader) == cited.node("me"));
+    let moment = match step.has_guarantees && is_latest {
+        true => cited.moment(
+            msg!("{me} is still leader, so the read is current."),
+            claims![is latest_leader(me)],
+        ),
+        false => cited.moment(msg!("{me} confirms its term and serves the read."), &[]),
     };
     let caption = msg!("A quorum ({servers}) replied after the read arrived.");
-    Some(cited.moment(says, &[]).with_caption(caption, &[]).with_count(count))
+    Some(moment.with_caption(caption, &[]).with_count(count))
 }
 
 fn steps_down(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
