@@ -20,6 +20,7 @@ mod zab;
 mod zookeeper;
 
 use oracle::Oracle;
+use quorarium::session::open::open_scenario;
 
 /// An oracle is asked before those that follow it, so a service comes before its protocol.
 const ORACLES: &[&Oracle] = &[
@@ -80,4 +81,15 @@ fn every_protocol_is_checked() {
     let all = quorarium::catalog::loaded().filter(|it| !it.profile().rules.is_empty());
     let unchecked = all.map(|it| it.profile().name).filter(|name| !PROTOCOLS.contains(name));
     assert_eq!(Vec::from_iter(unchecked), [""; 0]);
+}
+
+#[test]
+fn a_stale_leader_steps_down_without_announcing_an_earlier_write() {
+    for protocol in ["raft", "multi-paxos"] {
+        let scenario = format!(
+            "cluster {protocol} 5\ntimeout A\nrun 20ms\npartition A B | C D E\nrun 1s\n\
+            request x=3 to leader\nrun 20ms\nheal\nrun until A.role = follower"
+        );
+        assert_eq!(open_scenario(&scenario).unwrap().session.scene().headline, "A steps down.");
+    }
 }

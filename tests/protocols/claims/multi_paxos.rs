@@ -9,7 +9,6 @@ use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::inspect::LogCell;
 use quorarium::protocol::value::Value;
 use quorarium::protocols::multi_paxos::node::Persistent;
-use quorarium::session::open::open_scenario;
 use quorarium::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
@@ -105,12 +104,4 @@ fn a_value_is_not_chosen_while_only_its_leader_has_it() {
 
     assert!(faults_of(&text, write).contains("is false"));
     assert_eq!(faults_of(&text, &format!("{write}; run 20ms")), "");
-}
-
-#[test]
-fn a_stale_leader_steps_down_without_announcing_an_earlier_write() {
-    let scenario = "cluster multi-paxos 5\ntimeout A\nrun 20ms\npartition A B | C D E\nrun 1s\n\
-        request x=3 to leader\nrun 20ms\nheal\nrun until A.role = follower";
-    let scene = open_scenario(scenario).unwrap().session.scene();
-    assert_eq!(scene.headline, "A steps down.");
 }

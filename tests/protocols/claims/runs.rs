@@ -1,7 +1,7 @@
 //! The runs whose claims are checked: the built-in ones, and random ones with every kind of fault.
 
 use super::checker::{Checker, Findings};
-use super::texts::Text;
+use super::texts::{self, Text};
 use crate::files::files_below;
 use crate::full_run::repetitions;
 use quorarium::catalog;
@@ -180,4 +180,22 @@ pub fn faults_of(text: &Text, scenario: &str) -> String {
         checker.texts(before, world, event, texts);
     });
     findings.faults().join("\n")
+}
+
+/// Some false sentences use no verb that makes a claim, so their scenarios name them in a comment.
+#[test]
+fn no_run_says_what_its_scenario_rules_out() {
+    for file in files_below("tests/data/claims", "scenario") {
+        let scenario = fs::read_to_string(&file).unwrap();
+        let session = open_scenario(&scenario).unwrap().session;
+        let mut said = Vec::new();
+        visit(&session, session.last_step(), |_, world, event| {
+            said.extend(texts::of_step(world, event).into_iter().map(|it| it.words));
+        });
+        assert!(!said.is_empty(), "{}", file.display());
+
+        for words in scenario.lines().filter_map(|line| line.strip_prefix("# Must not say: ")) {
+            assert_eq!(said.iter().find(|it| it.contains(words)), None, "{}", file.display());
+        }
+    }
 }
