@@ -21,7 +21,7 @@ use crate::session::subject::last_index;
 /// | `read` | the nodes that confirmed the leader's latest read (Raft with ReadIndex or leases) |
 /// | `synced` | the nodes that have the new leader's history (ZAB) |
 /// | `up` | the voters that are running |
-/// | `replicas` | the nodes that have the newest entry on disk, or their acknowledgments if the headline counts those |
+/// | `replicas` | the nodes that have the newest entry on disk, or only those that the leader has counted if the headline is about that entry |
 /// | `replicas 3` | the nodes that have the entry at index 3 on disk |
 /// | `replicas x=1` | the nodes that have this command on disk, which may be none of them |
 ///

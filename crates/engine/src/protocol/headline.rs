@@ -76,7 +76,7 @@ pub struct Count {
     pub quorum: Option<usize>,
     /// How many are enough, and for what: "Three needed to elect a leader."
     pub enough: String,
-    /// The words below the number: "copies of entry 10". If it is empty, [`Count::subject`] is used.
+    /// The words below the number: "replicas of entry 10". If it is empty, [`Count::subject`] is used.
     pub label: String,
     /// The client that counts, if it is not a node.
     pub client: Option<ClientId>,

@@ -170,7 +170,7 @@ fn the_tally_counts_only_the_replies_that_have_arrived() {
     let after = |more: &str| beside(&session(&format!("{stored}; {more}")).scene());
     let drawn = after("deliver B->A");
     assert_eq!(drawn.signs(), ["yes", "yes", "awaited"]);
-    assert!(drawn.text().contains("2 of 5|copies of entry 3|"), "{}", drawn.text());
+    assert!(drawn.text().contains("2 of 5|replicas of entry 3|"), "{}", drawn.text());
     assert_eq!(after("drop C->A").signs(), ["yes", "awaited"]);
 }
 

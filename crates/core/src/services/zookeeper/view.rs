@@ -86,7 +86,7 @@ pub fn view(ghost: &Ghost, nodes: &Nodes) -> Payload {
         _ => None,
     });
     let viewer = Viewer { ghost, nodes, servers: servers.collect() };
-    // The ephemeral children of one znode are drawn above their clients. That znode is the lock, or else the parent of the
+    // The ephemeral children of one znode are drawn in their clients' rows. That znode is the lock, or else the parent of the
     // newest ephemeral znode.
     let latest = tree.nodes.iter().filter(|it| it.owner.is_some()).max_by_key(|it| it.czxid);
     let (parent, only) = match &ghost.locks.lock {

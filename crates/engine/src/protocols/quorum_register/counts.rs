@@ -64,7 +64,8 @@ pub fn acknowledgments(now: &Now, run: &Run, known: NodeSet) -> Count {
 pub fn holders(now: &Now, key: &str, version: &Version) -> Count {
     let holders = now.disks(|disk| disk.timestamp(key) == Some(version.timestamp));
     let what = Named(&version.write, msg!("the write"), None).to_string();
-    let count = toward_write_quorum(now, &what, holders).with_label(tr!("copies of {what}", what));
+    let count =
+        toward_write_quorum(now, &what, holders).with_label(tr!("replicas of {what}", what));
     Count { is_observed: true, ..count }
 }
 

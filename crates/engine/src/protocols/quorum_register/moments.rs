@@ -73,7 +73,7 @@ fn writes_back(now: &Now, step: &LastStep) -> Option<KeyMoment> {
             claims![is was_on_quorum(key, timestamp)],
         ),
         false => (
-            msg!("It had not reached a write quorum, and a read may not return it before it has."),
+            msg!("It had not reached a write quorum, so the read cannot return it yet."),
             claims![is was_short_of_quorum(key, timestamp)],
         ),
     };

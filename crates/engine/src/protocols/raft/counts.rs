@@ -101,7 +101,7 @@ pub fn replicas_of(now: &Moment<Raft>, leader: &Raft, index: u64, known: NodeSet
     let words = (what.as_str(), msg!("{n} needed to commit."));
     let count = toward(now, leader, (Commit, CountKind::Replicas), (known, holders), words)
         .of_entry(index)
-        .with_label(tr!("copies of entry {index}", index));
+        .with_label(tr!("replicas of entry {index}", index));
 
     let is_committed = leader.commit_index >= index;
     if !is_committed && entry.is_some_and(|it| it.term < leader.stable.current_term) {

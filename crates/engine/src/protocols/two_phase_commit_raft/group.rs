@@ -73,6 +73,6 @@ pub fn replicas(
         Some(holders) => counts::replicas_of(now, raft, index, holders).reached(),
         None => counts::replicas(now, raft, index),
     });
-    let label = tr!("copies of the {record} record", record = record.name());
+    let label = tr!("{record} records stored", record = record.name());
     Some(count.with_label(label).with_checklist(checklist(node.coordinator()?.phase)))
 }

@@ -19,7 +19,7 @@ fn row_text(scene: &Scene, frame: Frame, place: usize) -> String {
 fn the_tally_stays_at_the_deciding_number_and_highlights_the_deciding_rows() {
     let after = |more: &str| beside(&session(&format!("{TENTH}{more}")).scene());
     let running = after("");
-    assert!(running.text().contains("A has counted|2 of 5|copies of entry 10|"));
+    assert!(running.text().contains("A has counted|2 of 5|replicas of entry 10|"));
     assert_eq!([running.count("taken"), running.count("decisive")], [2, 0]);
 
     let decided = after("; deliver C->A");
