@@ -69,7 +69,7 @@ pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<C
         Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
         Sheet::Branches => (tr!("Branches"), branches::branches(state)),
         Sheet::More => (tr!("More"), menus::more(state, has_story)),
-        Sheet::View => (tr!("View"), menus::views(state)),
+        Sheet::View => (tr!("View"), menus::views(state, has_story)),
         Sheet::Write => (tr!("Send a request"), menus::requests(state)),
         Sheet::Heal => (tr!("Heal"), menus::repairs(state)),
         Sheet::Search => (tr!("Search"), search::events(state)),

@@ -11,7 +11,7 @@ use quorarium_core::link::View;
 use quorarium_core::protocol::headline::capitalised;
 use yew::prelude::*;
 
-pub fn views(state: &LabState) -> Html {
+pub fn views(state: &LabState, is_lab: bool) -> Html {
     let choice = |view: &View| {
         let ((data, name), is_on) = (view_label(*view), *view == state.view_options.view);
         html! {
@@ -33,19 +33,25 @@ pub fn views(state: &LabState) -> Html {
                 }
                 { item(icon::MENU, tr!("List of steps"), "", "panel steps") }
                 if !state.is_recording() { { item(icon::DELIVER, tr!("Messages in flight"), "", "sheet messages") } }
+                if is_lab { { can_this_happen(state) } }
             </div>
         </>
     }
 }
 
-/// `is_lab` is true on the lab's own page. The model checker cannot explore a service or the reader's own code.
-pub fn more(state: &LabState, is_lab: bool) -> Html {
+/// The model checker cannot explore a service or the reader's own code.
+fn can_this_happen(state: &LabState) -> Option<Html> {
     let can_explore = state.run.shown.scene.service.is_none()
         && !state.run.session().world().has_code()
         && !state.is_recording();
+    can_explore.then(|| item(icon::FORK, tr!("Can this happen?"), "", "explore open"))
+}
+
+/// `is_lab` is true on the lab's own page.
+pub fn more(state: &LabState, is_lab: bool) -> Html {
     html! {
         <>
-            if is_lab && can_explore { { item(icon::FORK, tr!("Can this happen?"), "", "explore open") } }
+            if is_lab { { can_this_happen(state) } }
             { item(icon::TICK, tr!("Invariants"), "", "sheet invariants") }
             if is_lab {
                 <div class="items phone">{ item(icon::STAGE, tr!("View"), view_label(state.view_options.view).1, "sheet view") }</div>
