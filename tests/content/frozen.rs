@@ -161,6 +161,12 @@ fn a_language_file_still_translates_steps_and_headlines() {
     let labels = ["on disk", "voted for", "for A", "for B", "crashed, kept on disk"];
     let is_label = |text: &str| text.contains(" voted for ") || text.starts_with("node knows");
     texts.retain(|text| !labels.contains(&&**text) && !is_label(text));
+    // The headlines of a candidate and of a commit, and the labels of the tally, are newer too.
+    let endings = [" asks for votes in term", " is enough", " has counted", "replicas of entry"];
+    texts.retain(|text| {
+        let words = text.trim_end_matches(|it: char| !it.is_alphabetic());
+        text != "Tell the followers" && !endings.iter().any(|it| words.ends_with(it))
+    });
     assert_eq!(english(texts), [""; 0]);
 }
 
