@@ -133,7 +133,7 @@ rules! {
         "Once a majority accepts a value in the leader's ballot, the value is chosen and the leader sends Commit to the other nodes.",
         ["when acceptedBy[slot] is a majority:", "  decided[slot] := value", "  send Commit(ballot, slot) to all others"], line 1,
         what "{me} concludes that {command} is chosen in slot {slot}.",
-        why "{me} has counted Accepted messages for slot {slot} from {acceptors} ({count} of {size} nodes).",
+        why "{me} has counted Accepted messages for slot {slot} in ballot {ballot} from {acceptors} ({count} of {size} nodes).",
         claims [is chosen(at, me, slot, command)],
         counts acceptors through COUNT_ACCEPTED: "chosen {slot}";
 
