@@ -4,6 +4,7 @@ use super::layout::{Layout, along};
 use super::target::Target;
 use super::{Form, Length, Point, Shape, client, votes};
 use crate::language::tr;
+use crate::protocol::profile::Picture;
 use crate::session::scene::Scene;
 
 /// The radius of the mark of a cut link.
@@ -51,6 +52,7 @@ fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
         let class = match cut(scene, from, to) {
             _ if is_lossy(scene, from, to) => "lk lossy",
+            (false, false) if scene.picture == Picture::Ballots => "lk sheer",
             (false, false) => "lk",
             _ => "lk cut",
         };
