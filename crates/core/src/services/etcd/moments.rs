@@ -11,9 +11,9 @@ use crate::language::msg;
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
+use crate::protocol::headline::CountKind;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
-use crate::protocols::raft::rules::{COMMIT_MAJORITY, STILL_LEADS};
 use crate::services::contract::{self, Text};
 use crate::services::recipe::{self, Lock};
 
@@ -35,12 +35,13 @@ pub fn find(now: &Moment, step: &LastStep, below: Option<KeyMoment>) -> Option<K
 
 /// Raft's moment in etcd's words, unless it is about a request that no user waits for.
 fn retell(now: &Moment, step: &LastStep, raft: KeyMoment) -> Option<KeyMoment> {
-    match raft.rule {
-        rule if rule == &COMMIT_MAJORITY => {
+    let decided = raft.count.as_ref().filter(|it| !it.has_no_threshold);
+    match decided.map(|it| it.kind) {
+        Some(CountKind::Replicas) => {
             let commits = now.ghost.latest_commits.iter().filter(|it| it.step == step.number);
             commits.rev().find_map(|commit| is_committed(now, commit, raft.clone()))
         }
-        rule if rule == &STILL_LEADS => {
+        Some(CountKind::Read) => {
             let client = step.cited(&CONFIRM_READS)?.node("client")?;
             is_users_read(now, client).then_some(raft)
         }
