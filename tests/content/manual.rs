@@ -12,6 +12,7 @@ use quorarium::compare::find_comparison;
 use quorarium::exercise::catalog::find_exercise_lesson;
 use quorarium::lesson::course::lessons;
 use quorarium::lesson::path::LearningPath;
+use quorarium::link::ready::ReadyLab;
 use quorarium::link::route::Route;
 use quorarium::link::{Link, QUESTION_PARAMETERS, Source};
 use quorarium::practice::topics::TOPICS;
@@ -85,6 +86,7 @@ pub fn is_page_of_the_app(address: &str) -> bool {
     let route = Route::parse(address);
     let id = |name: &str| name.split('/').next().unwrap_or_default().to_string();
     let has_content = match &route {
+        Route::Lab { query, .. } if ReadyLab::of_query(query).is_some() => !address.contains('?'),
         Route::Lab { protocol, query } => match Link::parse(&of_the_run(query)) {
             (_, problems) if !problems.is_empty() => false,
             (Link { source: Some(Source::Named(name)), .. }, _) => presets::exists(protocol, &name),

@@ -178,14 +178,29 @@ fn rafts_headlines_and_counts_use_the_configured_sizes() {
     let led = |lines: &str| format!("timeout A; settle; {lines}");
     let no_quorum = "No quorum: too many nodes are down.";
     for (sizes, lines, headline, needed) in [
-        (("4", "2"), "timeout A".to_string(), "A needs three more votes.", Some(4)),
+        (("4", "2"), "timeout A".to_string(), "A asks for votes in term 1.", Some(4)),
         (("4", "2"), "crash D E".to_string(), no_quorum, None),
-        (("3", "4"), led("crash D E"), no_quorum, Some(3)),
-        (("4", "2"), led("request x=1"), "x←1 needs one more reply to commit.", Some(2)),
-        (("4", "2"), led("crash C D E; request x=1; settle"), "x←1 is committed.", Some(2)),
-        (("5", "1"), led("isolate A; request x=1"), "x←1 is committed.", Some(1)),
-        (("3", "4"), led("partition A B C | D E"), "Leader A cannot reach a quorum.", Some(3)),
-        (("4", "2"), led("set reads read-index; request get x"), "A is the leader.", Some(2)),
+        (("3", "4"), led("crash D E"), no_quorum, None),
+        (("4", "2"), led("request x=1"), "x←1 is not committed yet.", Some(2)),
+        (
+            ("4", "2"),
+            led("crash C D E; request x=1; settle"),
+            "A commits x←1: two of five is enough.",
+            Some(2),
+        ),
+        (
+            ("5", "1"),
+            led("isolate A; request x=1"),
+            "A commits x←1: one of five is enough.",
+            Some(1),
+        ),
+        (("3", "4"), led("partition A B C | D E"), "Leader A cannot reach a quorum.", None),
+        (
+            ("4", "2"),
+            led("set reads read-index; request get x"),
+            "A checks that it is still the leader.",
+            Some(2),
+        ),
     ] {
         let scene = scene("raft", sizes, &lines);
         let shown = (&*scene.headline, scene.count.as_ref().map(|count| count.needed()));

@@ -65,7 +65,7 @@ fn a_commit_goes_back_to_the_request_through_the_answers_counted() {
     assert_eq!(
         of_step(&format!("{ELECTED}{COMMITTED}")),
         "A receives E's reply, which acknowledges entry 1. | A raises its matchIndex for E to 1.
-A commits index 1. | A reached a quorum for index 1 with the replicas on A, D and E (3 of 5). The entry is from term 1.
+A commits index 1. | A has counted A, D and E for index 1, and they are a quorum (3 of 5). The entry is from term 1.
 A applies entry 1. | A's commitIndex is 1. c1 learns that its request #1 succeeded.
   19 (you) D appends entry 1 from A. < sent the AppendEntriesReply that arrived in step 21
     18 (you) c1 sends x←1 to A. A appends x←1 at index 1. < sent the AppendEntries

@@ -121,10 +121,11 @@ fn a_sequence_diagram_has_a_first_step_and_other_forms_have_none() {
 #[test]
 fn the_space_time_diagram_is_rendered_by_rounds_or_by_time() {
     let request = file("one-request.scenario", "cluster pbft 4\nseed 39\nrequest x=1\nrun 20ms\n");
+    let column = ">A gives it number 1<";
     let (code, rounds, _) = render(&[&request, "--space-time", "rounds"]);
-    assert!(code == Some(0) && rounds.contains(">Pre-prepare<") && rounds.contains(">PrePrepare<"));
+    assert!(code == Some(0) && rounds.contains(column) && rounds.contains(">PrePrepare<"));
     let (code, time, _) = render(&[&request, "--space-time", "time"]);
-    assert!(code == Some(0) && time.contains(">time (ms)<") && !time.contains(">Pre-prepare<"));
+    assert!(code == Some(0) && time.contains(">time (ms)<") && !time.contains(column));
 
     for wrong in [
         &[&*request, "--space-time", "rounds", "--format", "text"][..],

@@ -7,6 +7,7 @@ use quorarium::exercise::catalog::EXERCISE_LESSONS;
 use quorarium::exercise::suites::Suites;
 use quorarium::fleet::variables;
 use quorarium::lesson::{Control, Detail};
+use quorarium::link::ready::READY_LABS;
 use quorarium::link::{Link, QUESTION_PARAMETERS, View};
 use quorarium::practice::Group;
 use quorarium::presets::LECTURE_CARDS;
@@ -64,7 +65,8 @@ fn the_events_and_fields_of_the_json_output_are_listed() {
 #[test]
 fn the_labs_and_the_parameters_of_their_links_are_listed() {
     let labs = catalog::entries().map(|it| it.name).filter(|name| !is_custom(name));
-    assert_eq!(listed(LAB, "The labs are", "."), names(labs.chain(["kubernetes"])));
+    assert_eq!(listed(LAB, "The labs are", "."), names(labs));
+    assert_eq!(listed(LAB, "The menu lists", "."), names(READY_LABS.iter().map(|it| it.name)));
     assert_eq!(listed(LAB, "| `v` |", "|"), names(View::ALL.iter().map(|it| it.name())));
 
     // Of the strings in the parser, the parameters are those that it does not reject as unknown.

@@ -106,7 +106,7 @@ fn a_phone_shows_the_whole_booking_in_a_message() {
 }
 
 #[test]
-fn a_zookeeper_clients_line_ends_level_with_the_client() {
+fn a_zookeeper_clients_line_leads_to_its_own_server() {
     let scene = session(
         "cluster zookeeper 3; run until leader != none; run 50ms; \
         request create /x 1 to C; run 50ms; request get /x as c2 to A; run 50ms",
@@ -114,6 +114,6 @@ fn a_zookeeper_clients_line_ends_level_with_the_client() {
     .scene();
     let layout = (stage::of(&scene).layout)(&scene, LAB, Beside::All);
     let lines = layout.links.iter().filter(|(_, client)| scene.nodes[*client].program.is_some());
-    let is_level = |&(server, client)| layout.edge(client, server).y == layout.places[client].y;
-    assert_eq!(lines.map(is_level).collect::<Vec<_>>(), [true, true]);
+    let ends = lines.map(|&(server, client)| [client, server].map(|it| &*scene.nodes[it].name));
+    assert_eq!(ends.collect::<Vec<_>>(), [["c1", "C"], ["c2", "A"]]);
 }
