@@ -11,7 +11,7 @@ use super::pen::Pen;
 use super::ring::RING;
 use super::stage::{Seen, Stage};
 use super::target::Target;
-use super::{Frame, Shape};
+use super::{Frame, Shape, tally};
 use crate::session::scene::Scene;
 use cluster::Numbering;
 use program::Program;
@@ -31,6 +31,9 @@ const WITH_PARTITION: u32 = 250;
 
 /// The greatest height of a band that even a low picture has room for.
 const LOW_BAND: i32 = 120;
+
+/// The height of the tally's line above the data.
+const TALLY: i32 = 42;
 
 /// What a service adds to its protocol's picture. Lengths are in pixels.
 pub(super) struct Data {
@@ -59,6 +62,8 @@ pub(crate) struct ServiceLayout {
     /// The part of the picture that the ring and its logs have.
     cluster: Frame,
     data: Option<Area>,
+    /// The tally's line, if the data has taken the place of the logs.
+    tally: Option<Area>,
     pub(super) programs: Vec<Program>,
 }
 
@@ -85,14 +90,19 @@ pub(super) fn layout_with_data(data: &Data, scene: &Scene, frame: Frame, beside:
     let column = if frame.width >= WIDE { COLUMN } else { NARROW_COLUMN };
     let width = frame.width - column.min(frame.width * 3 / 5);
     let has_logs = width >= WITH_LOGS.width || !(frame.is_narrow() || (data.outranks_logs)(scene));
-    let beside = if has_logs { beside } else { Beside::Nothing };
-    lay_out(
-        data,
-        scene,
-        Frame { width, ..frame },
-        beside,
-        Some(Area { left: width as i32, ..whole }),
-    )
+    let cluster = Frame { width, ..frame };
+    let area = Area { left: width as i32, ..whole };
+    if has_logs {
+        return lay_out(data, scene, cluster, beside, Some(area));
+    }
+
+    let has_tally = beside == Beside::All && area.height() >= least + TALLY;
+    let top = if has_tally { TALLY } else { 0 };
+    let mut layout = lay_out(data, scene, cluster, Beside::Nothing, Some(Area { top, ..area }));
+    if let Some(own) = &mut layout.service {
+        own.tally = has_tally.then_some(Area { bottom: top, ..area });
+    }
+    layout
 }
 
 fn lay_out(data: &Data, scene: &Scene, frame: Frame, beside: Beside, area: Option<Area>) -> Layout {
@@ -102,7 +112,7 @@ fn lay_out(data: &Data, scene: &Scene, frame: Frame, beside: Beside, area: Optio
 
     let mut layout = numbering.whole_layout(ring);
     program::connect(data, scene, &programs, &mut layout);
-    layout.service = Some(ServiceLayout { cluster: frame, data: area, programs });
+    layout.service = Some(ServiceLayout { cluster: frame, data: area, tally: None, programs });
     layout
 }
 
@@ -118,6 +128,9 @@ pub(super) fn beside(data: &Data, scene: &Scene, layout: &Layout, seen: Seen) ->
     let mut shapes = (RING.beside)(&cluster, &ring, Seen { selected, before: before.as_ref() });
     numbering.restore_keys(&mut shapes);
 
+    if let Some((area, count)) = own.tally.zip(cluster.count.as_ref()) {
+        shapes.push(tally::shape(&cluster, count, inside(area).bounds()));
+    }
     if let Some(area) = own.data {
         let mut pen = Pen::default();
         pen.rect("data-back", (area.left, area.top), (area.width(), area.height()), 0);

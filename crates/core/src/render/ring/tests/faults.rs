@@ -117,3 +117,11 @@ fn a_zookeeper_clients_line_leads_to_its_own_server() {
     let ends = lines.map(|&(server, client)| [client, server].map(|it| &*scene.nodes[it].name));
     assert_eq!(ends.collect::<Vec<_>>(), [["c1", "C"], ["c2", "A"]]);
 }
+
+#[test]
+fn a_lock_on_a_phone_keeps_its_tally() {
+    let lines = "cluster zookeeper 3; run 1s; recipe c1 lock /lock; run 100ms; \
+        recipe c2 lock /lock; run 100ms; recipe c1 release; run until holder = c2";
+    let text = drawn(lines, Frame { width: 390, height: 356 }).text();
+    assert!(text.contains("2 of 3|C has counted|"), "{text}");
+}
