@@ -32,7 +32,9 @@ fn has_same_link(one: &Shown, other: &Shown) -> bool {
 /// The stacks of the messages that are on their links, in back-to-front order.
 pub(super) fn of<'a>(scene: &Scene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>> {
     let mut stacks: Vec<Stack> = Vec::new();
-    for shown in messages.iter().filter(|it| !it.is_docked()) {
+    // The dots come last, so that a heartbeat never pushes another token back.
+    let moving = |is_dot| messages.iter().filter(move |it| !it.is_docked() && it.is_dot == is_dot);
+    for shown in moving(false).chain(moving(true)) {
         let on_link = || (0..stacks.len()).filter(|at| has_same_link(stacks[*at].top(), shown));
         let at_place = || on_link().filter(|at| stacks[*at].top().progress() == shown.progress());
         let is_pickable = scene.network_manual
@@ -68,10 +70,13 @@ fn has_value(shown: &Shown) -> bool {
     shown.message.is_changed || shown.message.card.reports_value()
 }
 
-/// True if two messages can share a token without hiding a value or a loss.
+/// True if two messages can share a token without hiding a value or a loss. A heartbeat under
+/// another token would look like a second copy of that message.
 fn can_share(one: &Shown, other: &Shown) -> bool {
     let state = |it: &Shown| it.trip.map(|trip| (trip.is_in_flight(), trip.is_struck()));
     let is_copy =
         one.message.card == other.message.card && one.message.falsified == other.message.falsified;
-    state(one) == state(other) && (is_copy || !(has_value(one) || has_value(other)))
+    state(one) == state(other)
+        && one.is_dot == other.is_dot
+        && (is_copy || !(has_value(one) || has_value(other)))
 }
