@@ -94,7 +94,7 @@ pub struct Count {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Checklist {
-    /// What they are the phases of: "The write x←1".
+    /// What they are the phases of: "Writing x←1".
     pub title: String,
     /// Their English names, in order.
     pub phases: &'static [&'static str],

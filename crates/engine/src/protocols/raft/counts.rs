@@ -120,7 +120,7 @@ pub fn replicas_of(now: &Moment<Raft>, leader: &Raft, index: u64, known: NodeSet
         true => 2,
         false => usize::from(known.contains(leader.me)),
     };
-    count.with_checklist(Checklist::new(tr!("The write {what}", what), WRITE, phase))
+    count.with_checklist(Checklist::new(tr!("Writing {what}", what), WRITE, phase))
 }
 
 /// The servers that have confirmed a leader's oldest pending read, or else its latest round of heartbeats.

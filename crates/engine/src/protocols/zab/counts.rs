@@ -139,5 +139,5 @@ pub fn acks_of(now: &Moment<Zab>, leader: &Zab, index: u64, known: NodeSet) -> O
         .of_entry(index)
         .for_leader(leader.me)
         .with_label(tr!("ACKs of {zxid}", zxid = transaction.zxid));
-    Some(count.with_checklist(Checklist::new(tr!("The write {what}", what), WRITE, phase)))
+    Some(count.with_checklist(Checklist::new(tr!("Writing {what}", what), WRITE, phase)))
 }
