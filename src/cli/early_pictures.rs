@@ -32,9 +32,9 @@ use std::rc::Rc;
 const LAYOUTS: [&str; 4] = ["phone", "tablet", "laptop", "desktop"];
 
 const LAB: [Grid; 4] = [
-    Grid { widths: &[340, 430], heights: &[420, 550, 650, 720] },
-    Grid { widths: &[690, 859, 860, 946, 1099], heights: &[500, 790, 1000] },
-    Grid { widths: &[1180, 1499], heights: &[330, 420, 540, 670, 790] },
+    Grid { widths: &[340, 430], heights: &[420, 460, 550, 630, 650, 720] },
+    Grid { widths: &[690, 740, 820, 859, 860, 1099], heights: &[500, 790, 1000] },
+    Grid { widths: &[1180, 1499], heights: &[330, 420, 440, 500, 540, 670, 790] },
     Grid { widths: &[1620, 2560], heights: &[480, 699, 700, 790, 1000] },
 ];
 
@@ -49,7 +49,7 @@ const SERVICE_LAB: [Grid; 4] = [
 const LESSON: [Grid; 4] = [
     Grid { widths: &[340, 375, 390, 639], heights: &[190, 291] },
     Grid { widths: &[440, 639, 640, 820, 999], heights: &[250, 400, 600] },
-    Grid { widths: &[700, 920, 1099], heights: &[380, 455, 540, 620, 705] },
+    Grid { widths: &[700, 840, 920, 970, 1099], heights: &[380, 455, 540, 620, 705] },
     Grid { widths: &[1100, 1370, 1499, 1500, 1870, 2040], heights: &[530, 699, 700, 790, 900] },
 ];
 
