@@ -67,7 +67,12 @@ pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
     };
 
     let running = counted.or(scene.extras.counts.first());
-    let sequence = running.and_then(|it| it.entry).or(latest("Prepare")).unwrap_or_default();
+
+    // A client counts the replies to a committed request, although a later number may be open.
+    let committed = all("Commit").filter(|it| it.is_complete).map(|it| it.number).max();
+    let counted_sequence = running.and_then(|it| it.entry.or(it.client.and(committed)));
+    let sequence = counted_sequence.or(latest("Prepare")).unwrap_or_default();
+
     let is_changing = |it: &&Count| it.kind == CountKind::ViewChanges;
     let others = scene.extras.counts.iter().filter(|_| counted.is_none());
     if let Some(view) = counted.into_iter().chain(others).find(is_changing) {
