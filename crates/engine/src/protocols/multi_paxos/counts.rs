@@ -52,7 +52,10 @@ pub fn promises_of(now: &Moment<MultiPaxos>, node: &MultiPaxos, known: NodeSet) 
 pub fn acceptances(now: &Moment<MultiPaxos>, slot: u64, ballot: Ballot, decree: &Decree) -> Count {
     let voters = now.ghost.voters(slot, ballot, decree);
     let phase = if voters.len() >= now.commit_quorum() { 2 } else { 1 };
-    Count { is_observed: true, ..toward_choice(now, (slot, decree), (voters, voters), phase) }
+    Count {
+        is_observed: true,
+        ..toward_choice(now, (slot, ballot, decree), (voters, voters), phase)
+    }
 }
 
 /// The acceptances that chose a slot's value, unless a wipe has taken some of them.
@@ -81,13 +84,13 @@ pub fn replies_of(
         false => 1,
     };
     let voters = now.ghost.voters(slot, ballot, decree);
-    toward_choice(now, (slot, decree), (known, voters), phase)
+    toward_choice(now, (slot, ballot, decree), (known, voters), phase)
         .of_kind(CountKind::Accepts, leader.me)
 }
 
 fn toward_choice(
     now: &Moment<MultiPaxos>,
-    (slot, decree): (u64, &Decree),
+    (slot, ballot, decree): (u64, Ballot, &Decree),
     (known, voters): (NodeSet, NodeSet),
     phase: usize,
 ) -> Count {
@@ -95,7 +98,7 @@ fn toward_choice(
     let quorum = (now.commit_quorum(), now.cluster().size());
     let count =
         Count::toward_quorum(&value, known, voters, quorum, msg!("{n} needed to choose a value."))
-            .with_label(tr!("acceptances of {value}", value))
+            .with_label(tr!("acceptances in {ballot}", ballot = ballot.shown(now.cluster())))
             .with_checklist(Checklist::new(tr!("Slot {slot}", slot), WRITE, phase));
     Count { kind: CountKind::Accepts, ..count.of_entry(slot) }
 }
