@@ -20,6 +20,9 @@ use program::Program;
 const COLUMN: u32 = 296;
 const NARROW_COLUMN: u32 = 224;
 
+/// The greatest height of the data above the console.
+const COLUMN_HEIGHT_MAX: u32 = 340;
+
 /// The least width of a picture whose column has its full width.
 const WIDE: u32 = 840;
 
@@ -37,8 +40,8 @@ const TALLY: i32 = 42;
 
 /// What a service adds to its protocol's picture. Lengths are in pixels.
 pub(super) struct Data {
-    /// Draws as much of the data as fits into an area, and returns the lower edge of what it drew.
-    pub draw: fn(&Scene, Option<Target>, Area, &mut Pen) -> i32,
+    /// Draws as much of the data as fits into an area.
+    pub draw: fn(&Scene, Option<Target>, Area, &mut Pen),
     /// The height of the lines that a picture should not leave out.
     pub least_height: fn(&Scene) -> i32,
     /// True if the data matters more than the logs, in a picture that has no room for both.
@@ -151,19 +154,18 @@ fn inside(area: Area) -> Area {
     }
 }
 
-/// Draws the data for the column above the console, next to a stage of this height. The picture is
-/// as high as the data needs, within limits that leave room for the console.
+/// Draws the data for the column above the console, next to a stage of this height. The picture's
+/// height does not depend on the data, so that the console's tabs never move.
 pub(super) fn column(
     data: &Data,
     scene: &Scene,
     selected: Option<Target>,
     stage_height: u32,
 ) -> (Vec<Shape>, Frame) {
-    let least = (stage_height * 39 / 100).min(170);
-    let most = stage_height * 62 / 100;
-    let area = Area { left: 0, top: 0, right: COLUMN as i32, bottom: most as i32 };
+    let height = (stage_height * 58 / 100).min(COLUMN_HEIGHT_MAX);
+    let area = Area { left: 0, top: 0, right: COLUMN as i32, bottom: height as i32 };
 
     let mut pen = Pen::default();
-    let bottom = (data.draw)(scene, selected, inside(area), &mut pen);
-    (pen.0, Frame { width: COLUMN, height: (bottom.unsigned_abs() + 8).max(least) })
+    (data.draw)(scene, selected, inside(area), &mut pen);
+    (pen.0, Frame { width: COLUMN, height })
 }

@@ -52,7 +52,7 @@ enum Line<'s> {
 
 /// Draws the store after the selected entry, or else after all committed entries. Once a leader
 /// has lost committed entries, it draws what the cluster serves instead.
-fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) -> i32 {
+fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) {
     let view = view(scene);
     let has_lost_entries = scene.broken.contains(&LEADER_COMPLETENESS);
     let served = view.served.as_ref().filter(|_| has_lost_entries);
@@ -96,7 +96,6 @@ fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) -> i
             }
         }
     }
-    placed.last().map_or(area.top, |(_, last)| last.bottom)
 }
 
 /// The rank of an item in a list. The first item has its own, and the others take turns with those

@@ -115,7 +115,7 @@ fn lines(scene: &Scene) -> Lines<Line<'_>> {
     lines
 }
 
-fn draw(scene: &Scene, _: Option<Target>, area: Area, pen: &mut Pen) -> i32 {
+fn draw(scene: &Scene, _: Option<Target>, area: Area, pen: &mut Pen) {
     let view = view(scene);
     let placed = lines(scene).fit(area);
     let paths = placed.iter().filter(|(line, _)| matches!(line, Line::Path(_))).count();
@@ -155,7 +155,6 @@ fn draw(scene: &Scene, _: Option<Target>, area: Area, pen: &mut Pen) -> i32 {
             Line::Write(column, write) => draw_write(scene, column, *write, *area, pen),
         }
     }
-    placed.last().map_or(area.top, |(_, last)| last.bottom)
 }
 
 /// Draws each server's own copy of the most recently changed node, which is what a local read would
