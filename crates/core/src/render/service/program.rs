@@ -94,8 +94,14 @@ impl Program {
         if node.up && node.paused {
             parts.push(node::pause_tag(Point::new(left + width, -SQUARE / 2)));
         }
-        if letters(&node.name) <= 3 {
-            parts.extend(self.spot.status(&self.spot.fitted(&self.status)));
+
+        let status = self.spot.fitted(if letters(&node.name) <= 3 { &self.status } else { "" });
+        parts.extend(self.spot.status(&status));
+
+        // Speech control matches the visible words, so they come first.
+        let mut words = node::describe(node, &scene.vocabulary);
+        if !status.is_empty() {
+            words = words.replacen(&node.name, &format!("{}: {status}", node.name), 1);
         }
 
         let state = match node.up {
@@ -106,8 +112,8 @@ impl Program {
         let class =
             format!("node {state} t0{}", if attention.is_touched { " touched" } else { "" });
         let key = Target::Node(self.node).to_string();
-        let mut shape = Shape::new(key, class, self.spot.at, Form::Group { parts })
-            .labelled("button", node::describe(node, &scene.vocabulary));
+        let mut shape =
+            Shape::new(key, class, self.spot.at, Form::Group { parts }).labelled("button", words);
         shape.label.iter_mut().for_each(|label| label.is_tab_stop = attention.is_tab_stop);
         if attention.is_selected {
             selection::frame(&mut shape, Mark::Selected);
