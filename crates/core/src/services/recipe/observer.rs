@@ -167,10 +167,13 @@ impl Observer {
 
     /// The headline's facts if several clients believe that they hold an exclusive lock.
     pub fn several_believe<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
-        now.claim(
-            self.is_contested,
-            facts![several = capitalised(&in_words(self.now().believers.len()))],
-        )
+        let believers = self.now().believers;
+        let several = capitalised(&in_words(believers.len()));
+        let claim = now.claim(self.is_contested, facts![several, believers])?;
+        Some(claim.with_caption(
+            msg!("The lock is exclusive, but {believers} each believe that they have it."),
+            &[],
+        ))
     }
 
     /// The headline's facts if the lock has a single holder.
