@@ -168,3 +168,15 @@ fn the_phases_are_those_of_the_leader_that_the_headline_names() {
     assert_eq!(scene.headline, "B is elected, and waits for followers.");
     assert_eq!(scene.hub().map(|place| &*scene.nodes[place].name), Some("B"));
 }
+
+#[test]
+fn a_leader_in_the_minority_keeps_the_tally_of_its_write() {
+    for protocol in ["raft", "multi-paxos"] {
+        let text = format!(
+            "cluster {protocol} 5\ntimeout A\nsettle\npartition A B | C D E\nrequest x=1 to A\nsettle"
+        );
+        let scene = open::open_within(&text, None).unwrap().session.scene();
+        assert_eq!(scene.headline, "Leader A cannot reach a quorum.");
+        assert_eq!(scene.count.map(|it| it.known.len()), Some(2), "{protocol}");
+    }
+}

@@ -49,6 +49,17 @@ pub fn asserting(claim: Option<Claim>, asserts: &'static [Assertion]) -> Option<
     Some(Claim { asserts, ..claim? })
 }
 
+/// Gives a headline about a leader that is cut off the tally of the write that it cannot commit.
+pub(crate) fn with_pending_write<P: Protocol>(
+    now: &Moment<P>,
+    is_cut_off: fn(&Moment<P>) -> Option<Claim>,
+    is_pending: fn(&Moment<P>) -> Option<Claim>,
+) -> Option<Claim> {
+    let claim = is_cut_off(now)?;
+    let count = claim.count.or_else(|| is_pending(now)?.count);
+    Some(Claim { count, ..claim })
+}
+
 /// A tally: the nodes that one node has counted toward a decision.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Count {

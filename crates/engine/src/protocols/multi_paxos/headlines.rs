@@ -13,8 +13,12 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("{one} and {other} can both choose values.", both_can_commit),
     ("{candidates} compete for promises.", are_rivals),
     ("{candidate} asks for promises for {ballot}.", asks_for_promises),
-    ("{leader} is the leader, but isolated.", leads_alone),
-    ("Leader {leader} cannot reach a quorum.", leads_too_few),
+    ("{leader} is the leader, but isolated.", |now| {
+        with_pending_write(now, leads_alone, is_being_accepted)
+    }),
+    ("Leader {leader} cannot reach a quorum.", |now| {
+        with_pending_write(now, leads_too_few, is_being_accepted)
+    }),
     ("Slot {later} is waiting for slot {gap}.", waits_for_a_gap),
     ("{leader} proposes {value} again.", is_repeated),
     ("{value} is chosen, but no node knows it.", is_unknown),

@@ -20,8 +20,12 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("The vote is split {ways} ways.", |now| is_split(now, 3..=usize::MAX)),
     ("{candidates} compete for votes.", are_rivals),
     ("{candidate} asks for votes in term {term}.", asks_for_votes),
-    ("{leader} is the leader, but isolated.", leads_alone),
-    ("Leader {leader} cannot reach a quorum.", leads_too_few),
+    ("{leader} is the leader, but isolated.", |now| {
+        with_pending_write(now, leads_alone, is_uncommitted)
+    }),
+    ("Leader {leader} cannot reach a quorum.", |now| {
+        with_pending_write(now, leads_too_few, is_uncommitted)
+    }),
     ("{server} does not know it was removed.", is_removed),
     ("Joint consensus needs two quorums.", |now| if_flexible(now, is_joint)),
     ("Joint consensus needs two majorities.", is_joint),

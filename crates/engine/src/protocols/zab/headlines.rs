@@ -15,8 +15,12 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("{leader} starts epoch {epoch}.", has_promises),
     ("{leader} synchronizes its followers.", synchronizes),
     ("{candidate} wins unless a better vote arrives.", waits_for_better_vote),
-    ("{leader} is the leader, but isolated.", leads_alone),
-    ("Leader {leader} cannot reach a quorum.", cannot_reach_quorum),
+    ("{leader} is the leader, but isolated.", |now| {
+        with_pending_write(now, leads_alone, is_outstanding)
+    }),
+    ("Leader {leader} cannot reach a quorum.", |now| {
+        with_pending_write(now, cannot_reach_quorum, is_outstanding)
+    }),
     ("{entry} is not committed yet.", is_outstanding),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_committed),
