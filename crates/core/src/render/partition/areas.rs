@@ -107,7 +107,7 @@ impl Areas {
             Tally::Above => Labels::AboveLogs,
             Tally::Column => Labels::Large,
         };
-        let has_wide_walls = network.bottom >= 3_400;
+        let has_wide_walls = network.bottom >= 3_200;
         let wall = if has_wide_walls { WALL } else { WALL_THIN };
         let title = if labels == Labels::Large { TITLE_LARGE } else { TITLE };
         let mut indexes = if beside == Beside::Nothing || is_stacked { 0 } else { INDEXES };
