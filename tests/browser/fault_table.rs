@@ -259,7 +259,7 @@ pub const OF_PAXOS: &[Fault] = &[
         action: "do timeout {F} retry",
         letter: Some("t"),
         shows: "{node}.ariaLabel.includes('2.{F}')",
-        says: "{F} retries",
+        says: "{F} starts proposal 2.{F}",
     },
     Fault {
         on: On::Role("proposer"),

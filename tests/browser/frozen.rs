@@ -28,6 +28,9 @@ const ONE_AT_A_TIME: &str = "A Raft leader sends a follower that is behind one A
 
 const AMBIGUOUS: &str = "An ambiguous command is sent as it is, with a warning.";
 
+const TERMINAL: &str =
+    "kubectl is drawn as a terminal with its last command, instead of an empty box.";
+
 const TERM_7: &str = "Figure 7 starts with the votes that elected the leader of term 7.";
 
 fn state_differs() -> Value {
@@ -93,11 +96,21 @@ const CORRECTIONS: &[Correction] = &[
             json!({ "notice": "The state at this step differs from the one that was shared. \
                 The scenario or the simulator has changed since the link was created. \
                 Older links may replay differently because \
-                Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems.",
-                "nodes": ["A leader", "B follower", "C follower", "kubectl", "api1", "cm1", "s1", "n1", "n2"] })
+                Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems." })
         },
-        reason: "Kubernetes objects name their owner by its UID, which is part of the state. Next to the console, kubectl \
-            is drawn as a node instead of a terminal.",
+        reason: "Kubernetes objects name their owner by its UID, which is part of the state.",
+    },
+    Correction {
+        release: "958bf616",
+        link: "etcd, kubectl apply",
+        now: || json!({ "nodes": ["A leader", "B follower", "C follower", "api1", "cm1", "s1", "n1", "n2"] }),
+        reason: TERMINAL,
+    },
+    Correction {
+        release: "e84b297b",
+        link: "kubernetes, apply and a crash",
+        now: || json!({ "nodes": ["A down", "B follower", "C follower", "api1", "cm1", "s1", "n1", "n2"] }),
+        reason: TERMINAL,
     },
     Correction {
         release: "8f70330",

@@ -27,13 +27,15 @@ window.geometry = (() => {
       const { left, top, right, bottom } = box(it);
       // The box of a text is as high as its line, of which the letters take the middle.
       const rest = (bottom - top) / 5;
-      return { name: `"${it.textContent.trim()}"`, box: { left, top: top + rest, right, bottom: bottom - rest } };
+      // A token passes over whatever is in its way.
+      const moves = it.closest('.msg') && !it.closest('.docked, .looks');
+      return { name: `"${it.textContent.trim()}"`, moves, box: { left, top: top + rest, right, bottom: bottom - rest } };
     });
     if (texts.length < 3) found.push('hardly anything is written in the picture');
     texts.forEach((one, place) => {
       if (!within(one.box, box(room))) found.push(say('is cut off by', one, { name: 'the stage', box: box(room) }));
       for (const other of texts.slice(place + 1)) {
-        if (meet(one.box, other.box)) found.push(say('overlaps', one, other));
+        if (!one.moves && !other.moves && meet(one.box, other.box)) found.push(say('overlaps', one, other));
       }
     });
     return found;

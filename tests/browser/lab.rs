@@ -152,7 +152,7 @@ fn a_request_is_committed_in_every_log() {
             .filter(cell => cell.textContent.includes('x←1')).length === 5";
         page.play_until("x=1 is committed", everywhere).await?;
         let headline = page.text(".headline").await?;
-        assert!(matches!(&*headline, "x←1 is committed." | "x←1 is chosen."), "{headline}");
+        assert!(["commits", "x←1 is chosen"].iter().any(|it| headline.contains(it)), "{headline}");
         page.screenshot(&format!("lab-{}-committed", lab.name)).await?;
         Ok(())
     });
@@ -309,7 +309,7 @@ fn during_fast_playback_every_part_follows_the_run_and_after_a_pause_all_agree()
             .map(it => document.querySelector(it))
             .map(it => Number((it?.value ?? it?.textContent)?.match(/\\d+/)))";
         page.until("later steps in all parts", &format!("{steps}.every(it => it > 60)")).await?;
-        page.sees(".claim .headline", "lead").await?;
+        page.sees(".claim .headline", "wins term").await?;
         page.sees(".stage", "leader").await?;
         page.press(".transport .play").await?;
         page.reach_control(".transport .play", "Play").await?;

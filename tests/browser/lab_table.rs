@@ -103,7 +103,7 @@ pub const LABS: [Lab; 7] = [
     Lab {
         name: "multi-paxos",
         stands: "{F} starts ballot 2.{F}",
-        notable: &["becomes the leader", "is chosen"],
+        notable: &["becomes the leader", "is chosen", "leads ballot"],
         mutant: "accept_ignores_promise",
         preset: Some(Preset {
             name: "gaps",
@@ -120,7 +120,7 @@ pub const LABS: [Lab; 7] = [
         stands: "{F} stops following",
         faults: fault_table::OF_ZAB,
         messages: fault_table::OF_CONNECTIONS,
-        notable: &["becomes the leader", "is committed"],
+        notable: &["becomes the leader", "is committed", "votes for", "starts epoch", "leads"],
         mutant: "newepoch_ge",
         preset: Some(Preset {
             name: "late-read",

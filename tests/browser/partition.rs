@@ -126,14 +126,15 @@ fn no_control_moves_with_a_story_and_the_console_open() {
 }
 
 #[test]
-fn a_fresh_lab_has_at_most_twenty_controls() {
+fn a_fresh_lab_has_at_most_twenty_controls_and_its_main_action() {
     in_every_lab(async |page, lab| {
         // "Why?" and the timeline need a step.
         lab.open(page).await?;
         page.act("step").await?;
         let script = format!("return {CONTROLS}.map(it => it.ariaLabel ?? it.textContent)");
         let names: Vec<String> = page.evaluate(&script).await?.convert()?;
-        assert!((19..=20).contains(&names.len()), "{names:#?}");
+        let main_action = usize::from(page.count(".acts-now > button").await? == 5);
+        assert!((19..=20).contains(&(names.len() - main_action)), "{names:#?}");
         Ok(())
     });
 }

@@ -49,9 +49,13 @@ impl Page {
     pub async fn clipboard_after(&self, button: &str) -> WebDriverResult<String> {
         let permissions = ["clipboardReadWrite", "clipboardSanitizedWrite"];
         self.devtools("Browser.grantPermissions", json!({ "permissions": permissions })).await?;
-        self.until("no earlier outcome", "!document.querySelector('.done')?.textContent").await?;
+        self.until(
+            "no earlier outcome",
+            "!document.querySelector('.done:not(svg *)')?.textContent",
+        )
+        .await?;
         self.press_labeled(button, "Copy").await?;
-        self.sees(".done", "Copied.").await?;
+        self.sees(".done:not(svg *)", "Copied.").await?;
         self.evaluate("return navigator.clipboard.readText()").await?.convert()
     }
 }

@@ -124,7 +124,9 @@ async fn build(page: &Page, protocol: &str) -> WebDriverResult<String> {
     page.press_button("Add a stop here").await?;
     page.until("the first caption", has_focus).await?;
     page.keys(Key::Enter + "").await?;
-    while !page.text(".headline").await?.contains("is the leader") {
+    let is_elected =
+        |headline: String| ["wins term", " leads"].iter().any(|it| headline.contains(it));
+    while !is_elected(page.text(".headline").await?) {
         assert!(page.step().await? < 100, "no leader was elected");
         page.keys(Key::PageDown + "").await?;
     }

@@ -32,7 +32,7 @@ fn a_crash_blocks_the_participants_unless_the_coordinator_is_replicated() {
         crash_after_the_votes(page).await?;
         page.change("do run 900ms").await?;
         page.sees(".headline", "Three participants are blocked.").await?;
-        assert_eq!(page.count(".waits[data-key^=wait]").await?, 3);
+        assert_eq!(page.count(".waits:not(.looks *)").await?, 3);
         assert_eq!(page.count(".booking .padlock").await?, 3);
         page.press_labeled(BUTTONS, "Read").await?;
         page.press_labeled(".sheet button", "Read hotel").await?;
