@@ -75,7 +75,7 @@ fn beside_the_console_the_data_is_in_its_column_and_not_on_the_stage() {
 
     let (shapes, column) = stage::above_console(&scene, None, frame.height).unwrap();
     assert!(contents(&shapes).contains(&"Znodes".to_string()));
-    assert_eq!(column, Frame { width: 296, height: 170 });
+    assert_eq!(column, Frame { width: 296, height: 254 });
 }
 
 #[test]

@@ -74,7 +74,7 @@ fn the_subject_is_never_folded_to_make_room_for_the_certificates() {
     for width in (700..1_400).step_by(20) {
         let frame = Frame { width, ..LAPTOP };
         let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-        let shapes = stage::of(&scene).shapes(&scene, look);
+        let shapes = stage::of(&scene).picture(&scene, Seen::default(), look);
         assert!(has_key(&shapes, &Target::Cell(1, 2).to_string()), "{width}");
     }
 }

@@ -206,7 +206,7 @@ fn a_vote_that_its_sender_has_changed_gets_no_card() {
 
 #[test]
 fn a_heartbeat_does_not_count_as_a_copy_of_an_entry() {
-    let lines =
-        "cluster raft 2; timeout A; settle; network manual; heartbeat A; heartbeat A; request x=1";
+    let lines = "cluster multi-paxos 2; timeout A; settle; network manual; heartbeat A; heartbeat A; \
+        request x=1";
     assert_eq!(tokens(lines, LAPTOP), ["×2|", "x←1|"]);
 }
