@@ -15,7 +15,7 @@ const PERMANENT: [&str; 3] = ["committed", "chosen", "final"];
 /// The verbs that promise safety, and so may be used only while the run has its guarantees.
 const PROMISES: [&str; 2] = ["final", "permanent"];
 
-/// The number of steps between two checks of the permanent claims.
+/// The least number of steps between two checks of the permanent claims.
 const RECHECK_EVERY: u64 = 16;
 
 /// The faults of many runs, each kind with its first example.
@@ -49,6 +49,8 @@ pub struct Checker<'f> {
     run: String,
     has_lost_guarantees: bool,
     promises: BTreeMap<String, Promise>,
+    /// The step at which the promises are checked again.
+    next_check: u64,
 }
 
 impl<'f> Checker<'f> {
@@ -58,6 +60,7 @@ impl<'f> Checker<'f> {
             run: run.to_string(),
             has_lost_guarantees: false,
             promises: BTreeMap::new(),
+            next_check: RECHECK_EVERY,
         }
     }
 
@@ -70,8 +73,12 @@ impl<'f> Checker<'f> {
             }
         }
         self.check_tally(world);
-        if event.step.is_multiple_of(RECHECK_EVERY) {
+
+        // Each promise reads whole logs, so a run with many of them checks less often.
+        if event.step >= self.next_check {
             self.check_promises(world);
+            let cost = (self.promises.len() as u64).pow(2) / RECHECK_EVERY;
+            self.next_check = event.step + cost.max(RECHECK_EVERY);
         }
     }
 
