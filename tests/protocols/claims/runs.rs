@@ -26,6 +26,9 @@ const EVENTS: u64 = 400;
 /// The number of steps of a built-in run that a default test checks. The longer ones repeat themselves.
 const STEPS: u64 = 1_500;
 
+/// The seeds that reach rare cases, which every sample therefore includes.
+const RARE: &[(&str, u32)] = &[("raft", 339), ("etcd", 1_249), ("etcd", 1_395)];
+
 /// True if a scenario runs this protocol or service. It is not played to find out.
 fn is_about(scenario: &str, protocol: &str) -> bool {
     Session::open(&parse(scenario).unwrap()).unwrap().protocol() == protocol
@@ -104,7 +107,8 @@ pub fn random(name: &str) -> Findings {
     let runs = std::env::var("CLAIM_RUNS").map_or(repetitions(16, 2_000), |it| it.parse().unwrap());
 
     let mut findings = Findings::default();
-    (1..=runs).for_each(|seed| check_random_run(protocol, seed, &mut findings));
+    let rare = RARE.iter().filter(|(of, seed)| *of == name && *seed > runs).map(|it| it.1);
+    (1..=runs).chain(rare).for_each(|seed| check_random_run(protocol, seed, &mut findings));
     findings
 }
 

@@ -126,7 +126,7 @@ fn cannot_commit(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     );
     let count = counts::replicas_of(now, leader, index, cited.nodes("holders"));
     let moment = cited.moment(says, claims![not committed(index)]).with_caption(caption, &[]);
-    Some(moment.with_count(count))
+    Some(KeyMoment { relies_on: &["commitIndex"], ..moment.with_count(count) })
 }
 
 fn confirms_read(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {

@@ -1,7 +1,7 @@
 //! Keeps the observer's record of consequences up to date, and decides when a consequence holds the headline.
 
 use super::*;
-use crate::protocol::consequence::{Consequence, Overwrite};
+use crate::protocol::consequence::{Consequence, LostEntry, Overwrite};
 use crate::protocol::headline::Claim;
 use crate::protocol::recovery::DURABILITY;
 use crate::sim::consequences::{Consequences, Noticed};
@@ -28,7 +28,8 @@ impl World {
             Consequence::StaleRead(_) | Consequence::Violated { .. } => true,
             Consequence::LeaseExpired { .. } | Consequence::SessionExpired { .. } => false,
         };
-        let is_current = last.step == self.steps || self.state_headline().0 == hidden;
+        let is_current = last.step == self.steps
+            || (self.state_headline().0 == hidden && !self.is_outdated(&last.what));
         (is_current && (is_worse || self.breaches.is_empty())).then_some(last)
     }
 
@@ -51,16 +52,26 @@ impl World {
             .unwrap_or_else(|| self.protocol.headline(&self.ghost, &self.witness(), &cuts))
     }
 
+    fn is_committed_entry(&self, entry: &LostEntry) -> bool {
+        match entry.command.is_internal() {
+            // The observer records only the clients' commands.
+            true => {
+                self.decided().iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
+            }
+            false => self.observer.is_committed(entry),
+        }
+    }
+
+    /// True if an entry was uncommitted when a node removed it, but other nodes have committed it since.
+    fn is_outdated(&self, consequence: &Consequence) -> bool {
+        let Consequence::Overwritten(it) = consequence else { return false };
+        !it.was_committed && it.entries.first().is_some_and(|entry| self.is_committed_entry(entry))
+    }
+
     pub(super) fn note_overwrite(&mut self, mut overwrite: Overwrite) {
         let is_honest = self.cluster().is_honest(overwrite.node);
         let Some(first) = overwrite.entries.first().filter(|_| is_honest) else { return };
-        overwrite.was_committed = match first.command.is_internal() {
-            // The observer records only the clients' commands.
-            true => {
-                self.decided().iter().any(|it| (it.index, it.epoch) == (first.index, first.epoch))
-            }
-            false => self.observer.is_committed(first),
-        };
+        overwrite.was_committed = self.is_committed_entry(first);
         // A service numbers its calls differently, and its clients time out by themselves.
         if !self.cluster().has_programs() {
             for entry in &overwrite.entries {
