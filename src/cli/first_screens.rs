@@ -11,6 +11,7 @@ use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::practice::families;
+use quorarium_core::practice::worksheet::usual_topics;
 use quorarium_core::presets;
 use quorarium_core::reference_pages::REFERENCE_PAGES;
 use quorarium_core::scenario::parse::parse;
@@ -82,7 +83,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     screens.add("studio", "Embed", &["studio"], &[]);
     screens.add("teach", "Teach", &["teach"], &[]);
     let protocols: BTreeSet<String> =
-        families().flat_map(|it| it.protocols).flat_map(|it| chunks(it)).collect();
+        usual_topics().iter().flat_map(|it| it.protocols).flat_map(|it| chunks(it)).collect();
     screens.add("teach/worksheets", "Worksheets", &["teach"], &Vec::from_iter(protocols));
     screens.add("notes", "Notes", &["slides"], &[]);
     screens.add("multi-raft", "Multi-Raft", &["fleet", "raft"], &[]);
