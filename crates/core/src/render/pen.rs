@@ -71,7 +71,7 @@ impl Pen {
             class,
             x,
             y,
-            Form::Rect { width: px(width.max(0)), height: px(height), corner: px(corner) },
+            Form::Rect { width: px(width.max(0)), height: px(height.max(0)), corner: px(corner) },
         );
     }
 
