@@ -27,6 +27,9 @@ pub(super) struct Lane<'a> {
     /// True for replies that would cover each other in front of the receiver: those of Basic Paxos,
     /// whose links meet at narrow angles, and those that report a value, which are wide.
     waits_halfway: bool,
+    /// True for the requests of every second proposer, if the reader has to pick each of them. They
+    /// wait one place further back, because the links of two proposers cross near the acceptors.
+    stands_back: bool,
 }
 
 impl<'a> Lane<'a> {
@@ -40,6 +43,10 @@ impl<'a> Lane<'a> {
             length: length(to.x.0 - from.x.0, to.y.0 - from.y.0).max(1),
             waits_halfway: message.is_reply
                 && (scene.picture == Picture::Ballots || message.card.reports_value()),
+            stands_back: scene.picture == Picture::Ballots
+                && scene.network_manual
+                && !message.is_reply
+                && matches!(message.from, MessageEnd::Node(sender) if sender % 2 == 1),
         })
     }
 
@@ -54,6 +61,7 @@ impl<'a> Lane<'a> {
             false => (self.length * (1_000 - WAITING) / 1_000).max(SHORT + reach).min(half),
         };
 
+        let short = if self.stands_back { (short + 2 * reach + 100).min(half) } else { short };
         let waiting = self.length - short;
         let done = match progress {
             ..=WAITING => reach + (waiting - reach) * progress / WAITING,
