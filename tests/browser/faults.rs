@@ -9,12 +9,22 @@ use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 /// The first message that nothing covers and that shares its token with no other: its number, and its ends.
-const CAPSULE: &str = "const cap = [...document.querySelectorAll('.stage .msg.cap')].find(cap => {
+const CAPSULE: &str = "const caps = [...document.querySelectorAll('.stage .msg.cap')];
+const way = cap => cap.ariaLabel.match(/from \\w+ to \\w+/)[0];
+const company = cap => caps.filter(other => way(other) === way(cap)).length;
+const cap = caps.toSorted((one, other) => company(one) - company(other)).find(cap => {
     const box = cap.querySelector('.bx').getBoundingClientRect();
     const at = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2);
     return at && cap.contains(at) && !cap.querySelector('.under');
 });
-return [cap.dataset.key.slice('message-'.length), cap.ariaLabel.match(/from \\w+ to \\w+/)[0]]";
+return [cap.dataset.key.slice('message-'.length), way(cap)]";
+
+/// A point of a link that no token covers. The middle comes first, because a cut link has its scissors there.
+const FREE_POINT: &str = "const line = document.querySelector(`${arguments[0]} .hit`);
+return [0.5, 0.3, 0.7, 0.15, 0.85]
+    .map(share => line.getPointAtLength(share * line.getTotalLength()).matrixTransform(line.getScreenCTM()))
+    .map(({ x, y }) => [Math.round(x), Math.round(y)])
+    .find(([x, y]) => !document.elementFromPoint(x, y).closest('.msg'))";
 
 /// The ways to cause a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -114,9 +124,12 @@ impl Page {
 
     /// Presses a target, and a button of the panel that opens.
     async fn point_and_click(&self, fault: &Fault, key: &str, action: &str) -> WebDriverResult<()> {
-        // The scissors lie on the middle of a link that is cut.
         let part = if fault.on == On::Message { " .bx" } else { "" };
-        let (x, y) = self.middle(&format!(".stage [data-key='{key}']{part}")).await?;
+        let target = format!(".stage [data-key='{key}']{part}");
+        let (x, y) = match fault.on {
+            On::Link => self.execute(FREE_POINT, vec![target.into()]).await?.convert()?,
+            _ => self.middle(&target).await?,
+        };
         self.pointer().move_to(x, y).click().perform().await?;
         let button = format!(".target [data-do=\"{action}\"]");
         self.press_in_panel(&button, "").await

@@ -130,9 +130,9 @@ impl Page {
         let script = format!(
             "const cap = document.querySelector('.stage [data-key={key}]');
             const [, from, to] = cap.ariaLabel.match(/from (\\w+) to (\\w+)/);
-            const nodes = [...document.querySelectorAll('.stage .node')];
+            const nodes = [...document.querySelectorAll('.stage :is(.node, .client)')];
             const place = name => {{
-                const node = nodes.find(it => it.ariaLabel.split(', ')[0] === name);
+                const node = nodes.find(it => it.ariaLabel.split(/[, ]/)[0] === name);
                 const box = node.querySelector('.body').getBoundingClientRect();
                 return [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
             }};
