@@ -81,7 +81,7 @@ impl LabParts<'_> {
         let stage = html! {
             <div class="stage" ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
-                { layer(&drawing.beside, (self.state.run.stage().describe)(scene)) }
+                { layer(&drawing.beside, drawing.description.clone()) }
                 { self.drop_button().unwrap_or_default() }
             </div>
         };

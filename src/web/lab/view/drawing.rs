@@ -58,6 +58,8 @@ pub struct Drawing {
     beside_of: Option<BesideInputs>,
     /// The picture of a service's data above the console, with its size.
     pub data: Option<(Rc<Vec<Shape>>, Frame)>,
+    /// What the shapes next to the nodes show, in words.
+    pub(crate) description: String,
     /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
     emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
     /// The subject of the story's stop at which the run stands.
@@ -94,6 +96,7 @@ impl Default for Drawing {
             beside: Rc::default(),
             beside_of: None,
             data: None,
+            description: String::new(),
             emphasized: None,
             subject: None,
             views: ViewCache::new(),
@@ -169,7 +172,10 @@ impl Drawing {
         if self.turns.is_due(Part::Timeline) {
             self.views.draw(state);
         }
-        self.draw_beside(state, scene, (kind, &layout), (emphasis, highlights));
+        // The tally and the logs change together with the headline that is about them.
+        if self.turns.is_due(Part::Words) {
+            self.draw_beside(state, scene, (kind, &layout), (emphasis, highlights));
+        }
         let options = &state.view_options;
         let selected = options.selected_node();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
@@ -216,6 +222,7 @@ impl Drawing {
         let mut beside = (stage.beside)(scene, layout, seen);
         highlights.apply(&mut beside);
         self.beside = Rc::new(beside);
+        self.description = (stage.describe)(state.on_stage().0);
         self.beside_of = Some(key);
     }
 
