@@ -408,7 +408,7 @@ impl Playback {
             Advance::Step => self.show_next_wave(run),
             Advance::Nothing => {}
         }
-        if run.session().position() != before {
+        if run.session().position() != before || !self.is_running() {
             run.refresh(self.is_running());
         }
         if let Some(news) = self.captions.follow(run, at).filter(|_| !self.hides_captions) {

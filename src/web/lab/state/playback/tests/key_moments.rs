@@ -235,3 +235,12 @@ fn headline_navigation_stops_at_each_key_moment_of_the_branch() {
     lab.apply(UiAction::Statement("crash leader".to_string()));
     assert_eq!(lab.run.session().key_moments(), moments[..2]);
 }
+
+#[test]
+fn a_run_that_has_played_to_its_end_rests_on_its_outcome() {
+    let mut viewer = Viewer::new("cluster pbft 4\nrequest x=1");
+    viewer.until(|it| !it.lab.playback.is_moving());
+
+    let says = &viewer.lab.run.shown.explanation.as_ref().unwrap().says;
+    assert!(says.ends_with("so the result is correct."), "{says}");
+}
