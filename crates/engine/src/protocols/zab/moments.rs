@@ -156,7 +156,7 @@ fn describe_vote(now: &Moment<Zab>, better: Vote, beaten: Vote) -> (Words, Words
                 claims![is voted(me, leader), is higher(leader, rival)],
             ),
             (
-                msg!("{leader} and {rival} tie on epoch and last zxid, so the server ID decides."),
+                msg!("{leader} and {rival} tie on epoch and last zxid."),
                 claims![is equal(epoch, rival_epoch), is equal(zxid, rival_zxid)],
             ),
         ),
