@@ -257,6 +257,11 @@ fn the_why_panel_explains_a_step_and_shows_its_source_code() {
         }
         page.query(By::Css(".brief [data-do='panel why']")).first().await?.click().await?;
         page.until("a reason", "document.querySelector('.reasons [data-do^=seek]')").await?;
+        // A run can end with replies to a client, which applies no rule.
+        while page.count(".rule [data-do^=source]").await? == 0 {
+            page.change("back").await?;
+            page.settle().await?;
+        }
         page.find(By::Css(".rule [data-do^=source]")).await?.click().await?;
         let source = "document.querySelector('pre.source')?.textContent.includes('fn ')";
         page.until("our source", source).await?;

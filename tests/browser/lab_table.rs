@@ -120,7 +120,14 @@ pub const LABS: [Lab; 7] = [
         stands: "{F} stops following",
         faults: fault_table::OF_ZAB,
         messages: fault_table::OF_CONNECTIONS,
-        notable: &["becomes the leader", "is committed", "votes for", "starts epoch", "leads"],
+        notable: &[
+            "becomes the leader",
+            "is committed",
+            "votes for",
+            "starts epoch",
+            "leads",
+            "established leader",
+        ],
         mutant: "newepoch_ge",
         preset: Some(Preset {
             name: "late-read",
