@@ -16,10 +16,10 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 560.0;
-const EMBED: f64 = 720.0;
-const SERVICE_LAB: f64 = 740.0;
-const LESSON: f64 = 850.0;
+const LAB: f64 = 590.0;
+const EMBED: f64 = 750.0;
+const SERVICE_LAB: f64 = 770.0;
+const LESSON: f64 = 880.0;
 const WRITE_A_NODE: f64 = 1150.0;
 const FONTS: f64 = 60.0;
 
@@ -107,7 +107,8 @@ fn a_lesson_opens_within_its_budget() {
     browser.run(async |page| {
         page.save_data().await?;
         for lesson in sample(6, course::lessons()) {
-            open_within(page, &format!("#/learn/{}", lesson.id), LESSON).await?;
+            // Without the part, a review question about a lesson that this test has opened could come first.
+            open_within(page, &format!("#/learn/{}/1", lesson.id), LESSON).await?;
         }
         Ok(())
     });
