@@ -1,7 +1,7 @@
 //! During fast playback, the parts around the picture take turns at being redrawn.
 //!
 //! At such speeds nearly every frame shows a new step, and a slow device cannot also lay out and paint the text, the dock
-//! and the panel in every frame. Nobody can read them that fast, so each frame redraws the picture and one other part.
+//! and the panel in every frame. Nobody can read them that fast, so each frame redraws the network and one other part.
 
 use crate::web::widgets::memo::{Memo, memo};
 use std::cell::OnceCell;
@@ -13,6 +13,7 @@ use yew::Html;
 pub(crate) enum Part {
     /// The header, and the countdowns next to the nodes.
     Header,
+    /// The headline and its caption, with the tally and the logs.
     Words,
     Transport,
     Timeline,
