@@ -2,7 +2,6 @@
 
 use super::reading::{passage, read};
 use quorarium::catalog::SERVICES;
-use quorarium::presets;
 use quorarium::protocols::PROTOCOLS;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::session::open::open_scenario;
@@ -26,16 +25,15 @@ fn the_scenario_passes_and_fails_without_its_partition() {
 
 #[test]
 fn the_description_of_the_picture_is_true_at_its_step() {
-    let step = passage("README.md", "#/lab/raft?scenario=figure-8&k=", " ").parse().unwrap();
-    let figure = presets::named("raft", "figure-8").unwrap();
-    let mut session = open_scenario(figure.text).unwrap().session;
-    session.seek(step);
+    let file = passage("README.md", "the last step of ", " ");
+    let mut session = open_scenario(&read(&file)).unwrap().session;
+    assert!(session.scene().moment.unwrap().caption.starts_with("C's reply decides it."));
 
     for claim in [
-        "leader = S1 and S1.currentTerm = 4",
-        "S5.up = false",
-        "count(log contains 2:x=2) = 3",
-        "not committed contains x=2",
+        "leader = A and A.commitIndex = 10",
+        "A.matchIndex[B] = 10 and A.matchIndex[C] = 10",
+        "D.log.length = 10 and A.matchIndex[D] = 9",
+        "E.log.length < 10",
     ] {
         let expectation = parse_statement(&format!("expect {claim}")).unwrap();
         assert_eq!(session.perform(&expectation), Ok(()));
