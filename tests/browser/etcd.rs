@@ -9,10 +9,10 @@ use crate::harness::Browser;
 
 /// Goes to each step in turn, and notes whether `created` stands anywhere, and whether the leader's entry for web is solid.
 const EACH_STEP: &str = r#"
-    const [last, done] = arguments;
+    const [first, last, done] = arguments;
     const seen = [];
     (async () => {
-        for (let step = 0; step <= last; step++) {
+        for (let step = first; step <= last; step++) {
             const slider = document.querySelector('.scrub');
             slider.value = step;
             slider.dispatchEvent(new Event('input', { bubbles: true }));
@@ -43,8 +43,14 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
         page.open("#/lab/etcd?scenario=kubectl-apply").await?;
         page.until("the console", "document.querySelector('.console')").await?;
         page.take_over().await?;
-        let seen: Vec<(bool, bool)> =
-            page.execute_async(EACH_STEP, vec![last.into()]).await?.convert()?;
+
+        // A few steps at a time stay within the driver's limit for one script.
+        let mut seen: Vec<(bool, bool)> = Vec::new();
+        for first in (0..=last).step_by(10) {
+            let steps = vec![first.into(), last.min(first + 9).into()];
+            seen.append(&mut page.execute_async(EACH_STEP, steps).await?.convert()?);
+        }
+
         let created = seen.iter().position(|(is_said, _)| *is_said).expect("it is said");
         let solid = seen.iter().position(|(_, is_solid)| *is_solid).expect("it turns solid");
         println!("{} steps: committed in {solid}, created in {created}", seen.len());
