@@ -26,7 +26,7 @@ struct Recorded {
     /// The headline of the state after its step.
     hides: (&'static str, Vec<(&'static str, Value)>),
     /// True if that headline has a caption of its own, such as a warning about a stale leader. The
-    /// moment then gives way as soon as the cluster is back to its routine.
+    /// moment then ends as soon as the cluster is back to its routine.
     gives_way: bool,
     /// The values of the variables that it relies on.
     relied_on: Vec<Option<Value>>,
@@ -157,7 +157,7 @@ impl World {
             return;
         };
 
-        // A consequence that was told as a key moment gives way to the next one.
+        // A consequence that was told as a key moment ends with the next one.
         let previous = self.latest_key_moment().zip(self.headline_consequence());
         if previous.is_some_and(|(moment, consequence)| describes(moment, consequence)) {
             self.observer.consequences.hides = None;
