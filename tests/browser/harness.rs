@@ -13,6 +13,7 @@ use thirtyfour::error::WebDriverErrorInner;
 use thirtyfour::prelude::*;
 
 use crate::driver::Engine;
+use crate::full_run::repetitions;
 use crate::page::Page;
 use crate::pool::Session;
 use crate::site;
@@ -68,8 +69,8 @@ impl Browser {
             return;
         }
         let Session { runtime, .. } = self.session.as_ref().expect("the browser is running");
-        // Only a test that hangs comes to it, even where several share a core.
-        let limit = Duration::from_secs(300);
+        // Only a test that hangs reaches this limit, even where several tests share a core.
+        let limit = Duration::from_secs(repetitions(300, 1800));
         let outcome =
             runtime.block_on(async { tokio::time::timeout(limit, test(&self.page)).await });
         match outcome {

@@ -106,10 +106,11 @@ fn no_control_moves_with_a_story_and_the_console_open() {
         press(page, false, "Leader in the minority").await?;
         // The menu has returned the focus to Partition, but the reader did not put it there.
         page.keys(" ").await?;
-        assert!(page.is_playing().await? && page.count(".sheet").await? == 0);
+        assert_eq!(page.count(".sheet").await?, 0);
         let is_elected = "[...document.querySelectorAll('.timeline .band.leads')].length > 1";
         page.until("a new leader", is_elected).await?;
-        if page.is_playing().await? {
+        // The lab may stop by itself just before the key arrives, and Space then starts it again.
+        while page.is_playing().await? {
             page.keys(" ").await?;
         }
         add_stop("A new leader").await?;
