@@ -37,6 +37,8 @@ pub(crate) struct Dock {
     pub middle: i32,
     /// The end of the tail that points at the sender. A shared dock has none.
     pub tip: Option<Point>,
+    /// True if the sender's label stands there while the sender has no message in flight.
+    pub has_label: bool,
 }
 
 /// The side of a node on which its dock is.
@@ -83,7 +85,7 @@ impl Dock {
         let right = right.min(start + WIDEST);
         let middle = x.0.min(right - CARD.0 / 2).max(start + CARD.0 / 2);
         let room = Bounds { left: start, top, right, bottom: top + CARD.1 };
-        Dock { room, middle, tip: Some(away(clear + 15)) }
+        Dock { room, middle, tip: Some(away(clear + 15)), has_label: false }
     }
 
     /// The shared dock along the lower edge of an area.
@@ -96,7 +98,7 @@ impl Dock {
             right: area.right - MARGIN,
             bottom,
         };
-        Dock { room, middle: (area.left + area.right) / 2, tip: None }
+        Dock { room, middle: (area.left + area.right) / 2, tip: None, has_label: false }
     }
 
     /// The lowest y coordinate that the nodes above a shared dock may reach.

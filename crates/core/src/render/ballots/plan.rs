@@ -188,8 +188,9 @@ impl<'s> Plan<'s> {
     fn docks(&self, layout: &Layout) -> Docks {
         if self.has_own_docks() {
             let between = (0, px(self.network.right).0);
-            let dock = |node: usize| {
-                Dock::beside(layout.places[node], layout.outer(), Side::Left, between)
+            let dock = |node: usize| Dock {
+                has_label: true,
+                ..Dock::beside(layout.places[node], layout.outer(), Side::Left, between)
             };
             let docks =
                 (0..layout.places.len()).map(|node| self.left.contains(&node).then(|| dock(node)));

@@ -63,7 +63,8 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     let mut cards = Vec::new();
     for shown in candidates {
         let Some(dock) = docks::of(layout, shown.dock_owner()) else { continue };
-        if taken.contains(&dock) || covered.contains(&shown.message.number) {
+        let is_label_back = dock.has_label && shown.trip.is_some_and(|it| !it.is_in_flight());
+        if is_label_back || taken.contains(&dock) || covered.contains(&shown.message.number) {
             continue;
         }
 
