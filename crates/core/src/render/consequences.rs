@@ -2,11 +2,10 @@
 //! if its row has no room for that word.
 
 use super::count::wrapped;
-use super::docks::Docks;
 use super::layout::{Bounds, Layout, count, tenths};
 use super::rows::struck_word_key;
 use super::table::Tally;
-use super::{Anchor, Form, Frame, Length, Point, Shape, client, figures, node};
+use super::{Anchor, Form, Frame, Length, Point, Shape, client, docks, figures, node};
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
@@ -39,6 +38,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
     let mut room = Room { layout, spares_links: false, taken: figures::obstacles(scene, layout) };
     room.taken.extend(bodies);
+    room.taken.extend(docks::shared(layout).map(|dock| dock.room));
     shapes.iter().for_each(|shape| room.take(shape, Point::default()));
     let (mut all, mut marked) = (Vec::new(), Vec::new());
     for (place, mark) in marks.iter().enumerate().rev() {
@@ -136,11 +136,10 @@ impl Room<'_> {
     fn is_free(&self, spot: Bounds) -> bool {
         let is_on_ring = || self.layout.is_ring() && self.layout.is_on_a_link(spot);
         // The docks at the nodes take so much room that a mark may have to cover one.
-        let spares_docks = self.spares_links || matches!(self.layout.docks, Docks::Shared(_));
+        let is_on_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
         spot.is_in(self.layout.frame)
             && self.taken.iter().all(|it| !it.meets(&spot))
-            && !(self.spares_links && is_on_ring())
-            && !(spares_docks && self.layout.docks.rooms().any(|it| it.meets(&spot)))
+            && !(self.spares_links && (is_on_ring() || is_on_dock()))
     }
 
     /// Takes the first free rectangle with one of these upper left corners.

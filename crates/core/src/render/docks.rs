@@ -136,10 +136,17 @@ impl Docks {
 /// The dock for the cards of a sender, if it has one.
 pub(super) fn of(layout: &Layout, sender: &MessageEnd) -> Option<Dock> {
     match (&layout.docks, sender) {
-        (Docks::Anywhere, _) => anywhere(layout),
-        (Docks::Shared(dock), _) => Some(*dock),
         (Docks::AtNodes(docks), MessageEnd::Node(index)) => *docks.get(*index)?,
-        (Docks::AtNodes(_), MessageEnd::Client(_)) => None,
+        _ => shared(layout),
+    }
+}
+
+/// The dock that all senders share, if there is one.
+pub(super) fn shared(layout: &Layout) -> Option<Dock> {
+    match &layout.docks {
+        Docks::Anywhere => anywhere(layout),
+        Docks::Shared(dock) => Some(*dock),
+        Docks::AtNodes(_) => None,
     }
 }
 
