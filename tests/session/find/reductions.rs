@@ -193,6 +193,8 @@ fn reduced(scenario: &str, conditions: &[String], bounds: Bounds) -> Vec<Option<
     let (text, asked) = (scenario.to_string(), conditions.to_vec());
     let query = Query { scenario: text, fingerprint, conditions: asked, bounds, repairs: false };
     let mut reach = Reach::new(&query).unwrap();
+    // Only a finished search can be compared, and PBFT's view changes outgrow the page's limits.
+    reach.limits = Limits { situations: usize::MAX, bytes: 2 << 30, ..reach.limits };
     while reach.step().ending.is_none() {}
     let length = |index| match reach.report.answer(index) {
         Answer::Yes(Schedule { lines, steps, fingerprint, is_shortest }) => {
