@@ -110,10 +110,15 @@ impl Dice {
         }
         changes.push((NodeId(0), "role = leader".to_string()));
         let (node, change) = self.pick(&changes);
+
+        // A participant's variable is an error for a coordinator, and only a coordinator can lead.
+        let is_participant =
+            !later.coordinators().is_empty() && !later.coordinators().contains(node);
+        let last_owner = if is_participant { "any" } else { "leader" };
         match self.below(14) {
             0..=2 => format!("{}.{change}", later.cluster().name(node)),
             3 | 4 => format!("{name}.{change}"),
-            5 | 6 => format!("{}.{change}", self.pick(&["any", "all", "majority", "leader"])),
+            5 | 6 => format!("{}.{change}", self.pick(&["any", "all", "majority", last_owner])),
             7 | 8 => format!("count({change}) {}", self.pick(&[">= 1", ">= 2", "= 2", "< 1"])),
             _ if later.global("chosen").is_some() => {
                 format!("chosen = {}", self.pick(&explore::VALUES[..2]))
