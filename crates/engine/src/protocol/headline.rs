@@ -19,6 +19,18 @@ use std::fmt;
 /// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
 pub type Headline<P> = (&'static str, fn(&Moment<P>) -> Option<Claim>);
 
+/// The headline of a working leader. Why? explains it by that leader's election.
+#[doc(hidden)]
+pub const LEADER_HEADLINE: &str = "{leader} is the leader.";
+
+/// The headline of the leader's latest commit. Why? explains it by the step that committed the counted entry.
+#[doc(hidden)]
+pub const COMMITTED_HEADLINE: &str = "{entry} is committed.";
+
+/// The same for a protocol whose entries are chosen.
+#[doc(hidden)]
+pub const CHOSEN_HEADLINE: &str = "{value} is chosen.";
+
 /// What a headline says.
 #[derive(Clone, Debug, Default)]
 pub struct Claim {

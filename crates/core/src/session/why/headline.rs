@@ -6,6 +6,7 @@ use super::search::Search;
 use crate::language::tr;
 use crate::protocol::consequence::Consequence;
 use crate::protocol::fact::fill;
+use crate::protocol::headline::{CHOSEN_HEADLINE, COMMITTED_HEADLINE, LEADER_HEADLINE};
 use crate::protocol::key_moment::KeyMoment;
 use crate::protocol::rule::Rule;
 use crate::session::consequences::explain;
@@ -13,12 +14,6 @@ use crate::session::explanation::main_sentence;
 use crate::sim::history::History;
 use crate::sim::trace::{Sentence, TraceLine};
 use crate::sim::world::World;
-
-/// The template of the headline that an election makes true.
-const OF_ELECTION: &str = "{leader} is the leader.";
-
-/// The templates of the headlines that the leader's commit makes true.
-const OF_COMMIT: [&str; 2] = ["{entry} is committed.", "{value} is chosen."];
 
 impl Search<'_> {
     /// Explains the current headline. `blame` is the sentence that blames a violation on the starting state.
@@ -97,7 +92,7 @@ fn election_or_commit(history: &History) -> Option<u64> {
     let world = history.world();
     let leader = world.leader()?;
     let (says, claim) = world.state_headline();
-    if says == OF_ELECTION {
+    if says == LEADER_HEADLINE {
         let leads = |past: &World| {
             leader.index() < past.cluster().size() && past.status(leader).is_some_and(|it| it.leads)
         };
@@ -106,7 +101,7 @@ fn election_or_commit(history: &History) -> Option<u64> {
 
     let index = claim.count?.entry?;
     let is_committed = |past: &World| cell(past, leader, index).is_some_and(|it| it.committed);
-    if !OF_COMMIT.contains(&says) || !is_committed(world) {
+    if ![COMMITTED_HEADLINE, CHOSEN_HEADLINE].contains(&says) || !is_committed(world) {
         return None;
     }
     history.last_became_true(world.steps(), &is_committed)

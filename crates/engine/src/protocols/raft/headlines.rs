@@ -35,8 +35,8 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("{entry} is on a majority, but not committed.", is_of_an_older_term),
     ("{entry} is not committed yet.", is_uncommitted),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
-    ("{entry} is committed.", is_committed),
-    ("{leader} is the leader.", leads),
+    (COMMITTED_HEADLINE, is_committed),
+    (LEADER_HEADLINE, leads),
     ("{old} is a stale leader.", is_deposed),
     ("There is no leader.", otherwise),
 ];
