@@ -210,3 +210,10 @@ fn a_voter_or_a_participant_waits_once_no_leader_can_be_elected() {
         assert!(why.contains("A new leader needs"), "{why}");
     }
 }
+
+#[test]
+fn an_answer_uses_the_word_that_its_protocol_has_for_the_leader() {
+    let session = open("cluster pbft 4; crash A; crash B; run 1s");
+    let why = session.why_not(Subject::Cluster).unwrap().to_string();
+    assert!(why.contains("A new primary needs") && !why.contains("leader"), "{why}");
+}

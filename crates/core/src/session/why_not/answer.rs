@@ -159,7 +159,7 @@ fn stranded(history: &History, cell: &LogCell) -> WhyNot {
     let entry = subject(cell);
     let says = match world.leader().map(|it| (world.cluster().name(it), has_entry(world, it, cell)))
     {
-        None => tr!("{entry} is waiting for a leader.", entry),
+        None => tr!("{entry} is waiting for a {role}.", entry, role = leader_role(world)),
         Some((leader, true)) => {
             tr!("{entry} is in {leader}'s log, but {leader} is not replicating it.", entry, leader)
         }
@@ -223,6 +223,11 @@ pub(super) fn can_elect(world: &World) -> bool {
     best_connected(world).is_some_and(|it| reachable(world, it).len() >= election_quorum(world))
 }
 
+/// The protocol's word for its leader.
+pub(super) fn leader_role(world: &World) -> &'static str {
+    lookup(world.protocol().profile().words.leader)
+}
+
 fn without_leader(history: &History) -> WhyNot {
     let world = history.world();
     let center = world.leader().or_else(|| best_connected(world));
@@ -247,10 +252,11 @@ fn without_leader(history: &History) -> WhyNot {
         }
         None if reached == 0 => tr!("Every voter is down or paused.").to_string(),
         None if can_elect(world) => {
-            tr!("There is no leader, and no node is a candidate.").to_string()
+            tr!("There is no {role}, and no node is a candidate.", role = leader_role(world))
         }
         None => tr!(
-            "A new leader needs {needed} of {all} nodes, but no node can reach more than {reached}.",
+            "A new {role} needs {needed} of {all} nodes, but no node can reach more than {reached}.",
+            role = leader_role(world),
             needed = election_quorum(world),
             all,
             reached

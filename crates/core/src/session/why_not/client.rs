@@ -1,5 +1,6 @@
 //! What has happened to the request of a client that is still waiting.
 
+use super::answer::leader_role;
 use super::cause::names;
 use super::wait::{Wait, committed_at, reachable};
 use crate::language::{lookup, tr};
@@ -95,7 +96,13 @@ fn unattended(world: &World, call: CallId, state: &Client, command: &str) -> Str
     let holders = holders(world, state);
     if !holders.is_empty() {
         let nodes = names(world, holders);
-        return tr!("{command} is on {nodes}, but no leader is replicating it.", command, nodes);
+        let role = leader_role(world);
+        return tr!(
+            "{command} is on {nodes}, but no {role} is replicating it.",
+            command,
+            nodes,
+            role
+        );
     }
 
     let host = world.host(state.target);
