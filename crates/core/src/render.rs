@@ -57,6 +57,7 @@ pub(crate) mod tally;
 pub mod target;
 #[cfg(test)]
 pub(crate) mod test_support;
+mod text_width;
 pub mod timeline;
 mod transaction;
 pub mod undecided;

@@ -2,20 +2,23 @@
 //! the messages that synchronize it with a new leader.
 
 use super::attachment::Attachment;
-use super::layout::{Layout, count, tenths};
-use super::node::{latest_view, shortened, time_left};
+use super::layout::{Layout, tenths};
+use super::node::{latest_view, time_left};
 use super::rows::is_free_below;
 use super::table::has_logs;
-use super::{Anchor, Form, Length, Point, Shape, values};
+use super::{Anchor, Form, Length, Point, Shape, text_width, values};
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 
-/// The height of a bar, the width of a letter, and the space between a bar and its label.
+/// The height of a bar, and the space between a bar and its label.
 const BAR: i32 = 60;
-const LETTER: i32 = 66;
 const SPACE: i32 = 60;
+
+/// The size of a label, in percent, and the least width that is worth one.
+const LABEL_SIZE: i32 = 90;
+const LABEL_LEAST: i32 = 330;
 
 /// The height that a label needs between two rows.
 const LINE: i32 = 130;
@@ -87,15 +90,15 @@ fn line(
             all.push(Shape::new(key, format!("span {class}"), at, Form::Group { parts }));
             x += full + SPACE;
         }
-        let letters = usize::try_from((right - x) / LETTER).unwrap_or_default();
-        if letters >= 5 && (room >= LINE || !has_logs) {
+        if right - x >= LABEL_LEAST && (room >= LINE || !has_logs) {
             // Like the captions, the labels are redrawn less often than the bars.
-            let (key, label) = (
-                Attachment::Caption.key(format_args!("{index}-{number}")),
-                shortened(&label, letters),
-            );
+            let key = Attachment::Caption.key(format_args!("{index}-{number}"));
+            let label = text_width::fitted(&label, LABEL_SIZE, right - x);
             let at = Point::new(x, y + 42);
-            x += LETTER * count(label.chars().count()) + 2 * SPACE;
+
+            // A countdown's digits differ in width, and must not move the next gauge.
+            let widest = label.replace(|it: char| it.is_ascii_digit(), "0");
+            x += text_width::width(&widest, LABEL_SIZE) + 2 * SPACE;
             all.push(Shape::text(key, "lab2 gauged", at, Anchor::Start, label));
         }
     }

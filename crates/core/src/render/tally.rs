@@ -4,7 +4,7 @@
 use super::count::{enough, needed, share, subject, wrapped};
 use super::layout::{Bounds, count, letters};
 use super::node::{latest_view, shortened};
-use super::{Anchor, Form, Length, Point, Shape};
+use super::{Anchor, Form, Length, Point, Shape, text_width};
 use crate::language::lookup;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Count;
@@ -138,6 +138,7 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     const UPPER: i32 = 140;
     const LOWER: i32 = 295;
     const SPACE: i32 = 100;
+    const PHASE_SIZE: i32 = 96;
     let small = |words: &str| LETTER_SMALL * letters(words);
 
     let number = share(counted);
@@ -173,7 +174,7 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
 
     let (_, phases) = phases(scene, counted);
     if let Some((name, state)) = current(&phases) {
-        let start = width - 70 * letters(name) - 160;
+        let start = width - text_width::width(name, PHASE_SIZE) - 160;
         if start >= bar_area.right.max(left + small(&title)) + SPACE {
             let at = Point::new(160, 0);
             let words = text("name", &format!("{} small", class_of(state)), at, name);

@@ -8,8 +8,8 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
 use crate::render::docks::{self, Dock};
 use crate::render::layout::{Beside, Bounds, Layout};
-use crate::render::node::shortened;
 use crate::render::target::Target;
+use crate::render::text_width::{fitted, width};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::scene::{MessageEnd, MessageScene, Scene};
 
@@ -198,29 +198,6 @@ fn tail(card: Bounds, tip: Point) -> Shape {
     Shape::path("tail", tip, &format!("M{one}L0 0L{other}"))
 }
 
-/// The sizes of the title and of the line, in percent of the widths in [`letter_width`].
+/// The sizes of the title and of the line, in percent.
 const TITLE: i32 = 100;
 const LINE: i32 = 92;
-
-fn width(text: &str, size: i32) -> i32 {
-    text.chars().map(letter_width).sum::<i32>() * size / 100
-}
-
-/// The text, or as much of it as fits if it is wider than the whole dock.
-fn fitted(text: &str, size: i32, room: i32) -> String {
-    let cuts = (2..=text.chars().count().min(60)).rev().map(|letters| shortened(text, letters));
-    let mut forms = std::iter::once(text.to_string()).chain(cuts);
-    forms.find(|form| width(form, size) <= room).unwrap_or_default()
-}
-
-/// The width of a letter of a title. It is an estimate, because pictures are the same in every
-/// browser.
-fn letter_width(letter: char) -> i32 {
-    match letter {
-        'i' | 'l' | 'j' | 'I' | ' ' | '.' | ',' | ':' | '·' => 38,
-        'f' | 't' | 'r' | '1' | '/' | '-' => 55,
-        'm' | 'w' | 'M' | 'W' | '←' | '…' | '\u{2e80}'.. => 126,
-        'A'..='Z' => 94,
-        _ => 80,
-    }
-}
