@@ -311,7 +311,15 @@ fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
         let x = if x < layout.places[0].x { x.0 - aside } else { x.0 + aside };
         // Where there is room for docks, the badge clears a token that touches the node.
         let has_room = matches!(layout.docks, Docks::AtNodes(_));
-        Point::new(x, y.0 - if has_room { layout.outer() } else { layout.radius * 78 / 100 })
+        let up = if has_room { layout.outer() } else { layout.radius * 78 / 100 };
+
+        let hides_name = |y: i32| {
+            let text = Bounds::around(Point::new(x, y), 2 * half - 100, 130);
+            let mut others = layout.places.iter().filter(|it| **it != layout.places[place]);
+            others.any(|it| Bounds::around(*it, layout.radius, layout.radius).meets(&text))
+        };
+        let goes_below = hides_name(y.0 - up) && !hides_name(y.0 + up);
+        Point::new(x, if goes_below { y.0 + up } else { y.0 - up })
     };
     Bounds::around(middle, 2 * half, 210)
 }
