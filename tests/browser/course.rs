@@ -372,7 +372,8 @@ impl Learner {
         session: &mut Session,
         delivers: bool,
     ) -> WebDriverResult<bool> {
-        let statement = parse_statement(line).expect("a statement");
+        // A line about several nodes or links is not a single press.
+        let Ok(statement) = parse_statement(line) else { return Ok(false) };
         if let Some(count) = steps(&statement, session) {
             match self {
                 Learner::Typing => page.keys(".".repeat(count)).await?,
