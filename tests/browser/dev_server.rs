@@ -178,7 +178,8 @@ async fn rust_and_titles_are_compiled(page: &Page, server: &mut Server) -> WebDr
 /// The generator may still be compiling, and the lesson then has to wait for it.
 async fn the_lab_works_and_a_lesson_is_not_missing(page: &Page) -> WebDriverResult<()> {
     page.open("#/lab/raft?scenario=figure-8").await?;
-    page.press_button("Step forward").await?;
+    page.press_button("Next").await?;
+    page.sees(".lab", "2 of 8").await?;
     let lesson = format!("{}lessons/quorums.lesson", page.base());
     assert!(ureq::get(lesson).call().is_ok_and(|reply| reply.status() == 200));
     Ok(())
