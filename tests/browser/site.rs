@@ -26,10 +26,14 @@ pub fn origin(address: &str) -> String {
     address.split('/').take(3).collect::<Vec<_>>().join("/")
 }
 
-/// `dist/`, built first if it is absent, older than a source, or made for debugging.
+/// The folder that `TEST_PAGE` names, or else `dist/`, which is built first if it is absent, older than a source, or made for
+/// debugging.
 pub fn built_page() -> PathBuf {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     let build = || {
+        if let Some(folder) = std::env::var_os("TEST_PAGE") {
+            return root().join(folder);
+        }
         if !sources::is_built(root()) {
             xtask(&["build"]);
         }
