@@ -1,6 +1,7 @@
 //! The course: its lessons in order, as lists show them, and the terms that they explain. It is compiled in.
 
 use crate::language::ENGLISH;
+use crate::link::lesson_source::{LessonSource, along};
 use serde::{Deserialize, Serialize};
 
 /// Lessons that belong together.
@@ -12,6 +13,14 @@ pub struct CoursePart {
     pub says: &'static str,
     /// The lessons, in order.
     pub lessons: &'static [Entry],
+}
+
+impl CoursePart {
+    /// Its name in addresses, such as `real-systems`.
+    #[doc(hidden)]
+    pub fn id(&self) -> String {
+        self.title.to_ascii_lowercase().replace(' ', "-")
+    }
 }
 
 /// A lesson, as a list shows it.
@@ -51,6 +60,57 @@ pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course_f
 /// All lessons, in order.
 pub fn lessons() -> impl Iterator<Item = &'static Entry> {
     COURSE.iter().flat_map(|part| part.lessons)
+}
+
+/// All lessons without their descriptions, in the form that the lessons of every course have.
+#[doc(hidden)]
+pub fn listed() -> Vec<Listed> {
+    lessons().map(|it| it.listed("")).collect()
+}
+
+/// A lesson that shows a whole protocol in five minutes.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Overview {
+    /// The id of the lesson.
+    pub id: &'static str,
+    /// The title of the protocol.
+    pub protocol: &'static str,
+    /// The path that begins with it, and that a reader is put on.
+    pub path: Option<&'static str>,
+}
+
+impl Overview {
+    /// The overview that a newcomer is offered.
+    pub const FIRST: Overview =
+        Overview { id: "raft-overview", protocol: "Raft", path: Some("raft-in-45-minutes") };
+
+    /// All overviews, in the order of the course.
+    pub const ALL: [Overview; 3] = [
+        Overview { id: "paxos-overview", protocol: "Paxos", path: None },
+        Overview::FIRST,
+        Overview { id: "zab-overview", protocol: "ZAB", path: None },
+    ];
+
+    /// The title of the lesson.
+    pub fn title(&self) -> &'static str {
+        lessons().find(|it| it.id == self.id).map_or(self.protocol, |it| it.title)
+    }
+
+    /// The address of its first part, which skips the review questions.
+    pub fn address(&self) -> String {
+        along(LessonSource::Ours(self.id.to_string()).address(0), self.path)
+    }
+}
+
+/// The path whose lessons are the core of the course, together with the overviews.
+const CORE_PATH: &str = "one-evening";
+
+/// True if a lesson belongs to the core of the course.
+#[doc(hidden)]
+pub fn is_core(id: &str) -> bool {
+    Overview::ALL.iter().any(|it| it.id == id)
+        || PATHS.iter().any(|([path, ..], ids)| *path == CORE_PATH && ids.contains(&id))
 }
 
 /// A term as the glossary prints it. In a lowercase name such as `split-vote`, hyphens stand for spaces. A name with a
@@ -96,7 +156,34 @@ impl Outline {
 
 #[cfg(test)]
 mod tests {
-    use super::headword;
+    use super::*;
+
+    #[test]
+    fn fourteen_lessons_are_the_core_and_each_overview_begins_its_path() {
+        assert_eq!(lessons().filter(|it| is_core(it.id)).count(), 14);
+
+        for overview in Overview::ALL {
+            assert_eq!(overview.title(), format!("{} in five minutes", overview.protocol));
+            let path = PATHS.iter().find(|([id, ..], _)| Some(*id) == overview.path);
+            assert_eq!(path.map(|(_, ids)| ids[0]), overview.path.map(|_| overview.id));
+        }
+    }
+
+    #[test]
+    fn the_start_page_links_to_the_first_overview_before_its_program_has_loaded() {
+        let page = include_str!("../../../../index.html");
+        let link = format!("href=\"{}\">{}<", Overview::FIRST.address(), Overview::FIRST.title());
+        assert!(page.contains(&link), "{link}");
+    }
+
+    #[test]
+    fn the_chapters_keep_their_addresses() {
+        let released = "foundations paxos multi-paxos raft membership-changes zab real-systems \
+            performance multi-raft distributed-transactions byzantine-faults";
+        for id in released.split(' ') {
+            assert_eq!(COURSE.iter().filter(|it| it.id() == id).count(), 1, "{id}");
+        }
+    }
 
     #[test]
     fn hyphens_become_spaces_only_in_lowercase_names_without_spaces() {

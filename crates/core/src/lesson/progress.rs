@@ -1,5 +1,11 @@
 //! The lesson parts that a reader has completed. They are stored in the browser, and a code transfers them to another one.
 
+#[doc(hidden)]
+pub mod last_part;
+#[doc(hidden)]
+pub mod onward;
+
+use super::course::Listed;
 use crate::text::is_invisible;
 use std::fmt;
 use std::str::FromStr;
@@ -26,6 +32,17 @@ impl Progress {
     /// The number of completed parts of a lesson.
     pub fn count(&self, lesson: &str) -> usize {
         self.parts(lesson).len()
+    }
+
+    /// True if all parts of a lesson are completed.
+    #[doc(hidden)]
+    pub fn has_completed(&self, lesson: &Listed) -> bool {
+        self.count(&lesson.id) >= lesson.parts
+    }
+
+    /// The lessons, in the order in which the reader completed a first part of them.
+    fn begun(&self) -> impl DoubleEndedIterator<Item = &str> {
+        self.lessons.iter().map(|(lesson, _)| lesson.as_str())
     }
 
     /// Marks a part as completed, and returns true if it was not completed before.

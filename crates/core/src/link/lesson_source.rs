@@ -144,11 +144,33 @@ pub fn along(address: String, path: Option<&str>) -> String {
 #[doc(hidden)]
 pub const ENDING: &str = "end";
 
-/// The parameters that name the lesson. `present` belongs to the presenter, and the other two to the reader's path.
+/// The parameter that makes a part take back the work that the reader left there.
+#[doc(hidden)]
+pub const RESUME: &str = "resume";
+
+/// The address of a part, for a reader who returns to it.
+#[doc(hidden)]
+pub fn resuming(address: String) -> String {
+    let (page, mut query) = Query::split(&address);
+    query.push(RESUME, "1");
+    query.address(page)
+}
+
+/// The parameter that opens a chapter of the built-in course's list.
+#[doc(hidden)]
+pub const CHAPTER: &str = "chapter";
+
+/// True if the name and the query after `#/learn` stand for the built-in course's list.
+#[doc(hidden)]
+pub fn is_list(name: &str, query: &str) -> bool {
+    name.is_empty() && Query::parse(query).parameters().iter().all(|it| it.name() == CHAPTER)
+}
+
+/// The parameters that name the lesson. `present` belongs to the presenter, and the others to the reader's place.
 fn parameters(query: &str) -> Query {
     let mut query = Query::parse(query);
     query.take(&|parameter| {
-        parameter.text() == "present=1" || ["path", ENDING].contains(&parameter.name())
+        parameter.text() == "present=1" || ["path", ENDING, RESUME].contains(&parameter.name())
     });
     query
 }
@@ -181,7 +203,7 @@ mod tests {
                 Ok((source, Some(part)))
             );
         }
-        for query in ["", "present=1", "&"] {
+        for query in ["", "present=1", "&", "path=a&resume=1"] {
             assert_eq!(LessonSource::parse("zab", query).map(|(_, part)| part), Ok(None));
         }
     }
