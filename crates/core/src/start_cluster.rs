@@ -4,22 +4,24 @@ use crate::catalog::find_protocol;
 use crate::protocol::command::Operation;
 use crate::protocol::time::Micros;
 use crate::protocols::ProtocolEntry;
+use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::{Frame, Shape, svg};
 use crate::session::Session;
 use crate::session::reader::{SEED, fresh};
 use crate::session::scene::Scene;
+use crate::sim::event::EventKind;
 
 /// The protocol that the start page runs.
 pub const START_PROTOCOL: &str = "raft";
 
-/// How many writes the cluster runs before it is shown, and the maximum number of steps to spend on them.
-const WRITES: u64 = 6;
+/// How many writes the cluster has committed when it is shown, and the maximum number of steps to spend on them.
+const WRITES: u64 = 3;
 const STEPS_MAX: u64 = 600;
 
-/// The simulated time between the client's requests.
-const REQUEST_INTERVAL: Micros = Micros::from_millis(120);
+/// The least simulated time between two writes. With the heartbeats in between, it takes about six seconds to watch.
+const REQUEST_INTERVAL: Micros = Micros::from_millis(75);
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<Session, String> {
@@ -38,18 +40,36 @@ pub fn open() -> Result<Session, String> {
     Ok(session)
 }
 
-/// Sends the leader the next request if it is due. Returns true if a request was sent.
+/// Sends the leader the next request if it is due and the network is quiet. Returns true if a request was sent.
 pub fn request_if_due(session: &mut Session) -> bool {
-    let scene = session.scene();
-    let is_due = scene.now.0 / REQUEST_INTERVAL.0 > scene.requests;
-    let (key, value) = ("x".to_string(), (scene.requests % 9 + 1).to_string());
-    scene.leader().is_some() && is_due && session.request(Operation::Put { key, value }).is_ok()
+    let world = session.world();
+    if world.leader().is_none() || !world.in_flight().is_empty() {
+        return false;
+    }
+
+    let records = session.records().into_iter().flatten().rev();
+    let mut recent =
+        records.take_while(|it| world.now().saturating_sub(it.time) < REQUEST_INTERVAL);
+    if recent.any(|it| it.kind == EventKind::Request) {
+        return false;
+    }
+
+    let value = (session.scene().requests % 9 + 1).to_string();
+    session.request(Operation::Put { key: "x".to_string(), value }).is_ok()
+}
+
+/// Leaves the terms out of the picture's messages, because the page does not explain them.
+#[doc(hidden)]
+pub fn emphasis(scene: &Scene) -> Emphasis {
+    let mut emphasis = Emphasis::default();
+    emphasis.hidden_badges.push(scene.vocabulary.letter);
+    emphasis
 }
 
 /// The stage's size in the most common windows, each with the class in home.css that shows the picture of that size.
 const FRAMES: [(&str, Frame); 3] = [
-    ("wide", Frame { width: 744, height: 470 }),
-    ("small", Frame { width: 640, height: 470 }),
+    ("wide", Frame { width: 680, height: 410 }),
+    ("small", Frame { width: 480, height: 380 }),
     ("narrow", Frame { width: 358, height: 300 }),
 ];
 

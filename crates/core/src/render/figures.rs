@@ -31,7 +31,8 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<S
         }
     }));
     all.extend(nodes().filter_map(|(at, it)| node::caption(at, it, scene, layout, look.clock)));
-    all.extend(nodes().filter_map(|(at, it)| node::badge_in(&hue(it), at, it, layout)));
+    let with_badges = nodes().filter(|_| !layout.is_calm());
+    all.extend(with_badges.filter_map(|(at, it)| node::badge_in(&hue(it), at, it, layout)));
     all
 }
 

@@ -253,6 +253,11 @@ pub(super) fn outer_radius(radius: i32) -> i32 {
 }
 
 impl Layout {
+    /// True for the start page's picture, which has no clients, no badges, and cards only for broadcasts.
+    pub(super) fn is_calm(&self) -> bool {
+        self.beside == Beside::Writes
+    }
+
     /// True if the picture shows the sides of a network partition.
     pub(crate) fn is_partitioned(&self) -> bool {
         self.partition != Areas::default()

@@ -4,6 +4,7 @@
 //! A frame depends only on the scene and on the progress of each message, so nothing is kept from
 //! one frame to the next.
 
+mod calm;
 mod card;
 mod lane;
 mod stack;
@@ -162,7 +163,8 @@ pub(super) struct Layers {
 
 /// Draws one frame of the messages.
 pub(super) fn draw(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
-    let mut messages = flights.messages(scene);
+    let trips = calm::trips(layout, flights.trips);
+    let mut messages = Flights { trips: &trips, ..flights }.messages(scene);
     if !flights.shows_tokens {
         let trails = lane::trails(scene, layout, messages.iter().filter(|it| it.trip.is_some()));
         return Layers { trails, ..Layers::default() };

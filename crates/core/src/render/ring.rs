@@ -77,7 +77,9 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let rows = layout.rows;
     let caption = |row| Some((Point::new(rows.role?, rows.middle(row)), Anchor::Start));
     layout.captions = (0..scene.nodes.len()).map(caption).collect();
-    layout.clients = client::around_ring(scene, &layout);
+    if !layout.is_calm() {
+        layout.clients = client::around_ring(scene, &layout);
+    }
     rivals::make_room(scene, &mut layout);
     layout
 }

@@ -85,7 +85,9 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     let is_service = matches!(scene.picture, Picture::Store | Picture::Recipes);
     match beside {
         Beside::Nothing => width,
-        Beside::Writes => width * 58 / 100,
+        Beside::Writes if frame.is_narrow() => width * 58 / 100,
+        // This leaves room for a card at each node.
+        Beside::Writes => width * 70 / 100,
         _ if frame.is_narrow() => (width - LOGS_NARROW).clamp(width * 45 / 100, width / 2),
         _ if scene.extras.is_on_slide => width * 42 / 100,
         _ if scene.extras.favors_logs => (width * 46 / 100).min(most),

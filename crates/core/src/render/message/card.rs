@@ -7,7 +7,7 @@ use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
 use crate::render::docks::{self, Dock};
-use crate::render::layout::{Beside, Bounds, Layout};
+use crate::render::layout::{Bounds, Layout};
 use crate::render::target::Target;
 use crate::render::text_width::{fitted, width};
 use crate::render::{Anchor, Form, Point, Shape};
@@ -50,6 +50,7 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
     let is_calm = messages.iter().all(|it| it.is_dot);
     let is_worth_a_card = |it: &&Shown| match it.rank {
+        _ if layout.is_calm() => !it.message.is_reply && !it.message.card.is_heartbeat,
         Rank::Heartbeat => is_calm && !it.message.is_reply,
         Rank::Report => !is_superseded(messages, it.message),
         _ => true,
@@ -57,7 +58,7 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     let mut candidates: Vec<&Shown> = messages.iter().filter(is_worth_a_card).collect();
     sort_by_number(&mut candidates, |it| it.order());
 
-    let most = if layout.beside == Beside::Writes { 1 } else { CARDS_MAX };
+    let most = if layout.is_calm() { 1 } else { CARDS_MAX };
     let mut taken = Vec::new();
     let mut covered = Vec::new();
     let mut cards = Vec::new();

@@ -148,6 +148,22 @@ fn small_and_crowded_pictures_have_one_card() {
 }
 
 #[test]
+fn the_start_page_has_a_card_only_for_a_broadcast_and_no_client_or_badge() {
+    let calm = |lines: &str| {
+        let scene = scene(&format!("cluster raft 5; timeout A; settle; {lines}"));
+        still(&scene, Frame { width: 680, height: 410 }, Beside::Writes)
+    };
+
+    assert!(texts(&calm("heartbeat A"), "docked").is_empty());
+    assert!(texts(&calm("request x=1"), "msg").is_empty());
+    let write = calm("request x=1; run until A.log.length = 2");
+    let cards = texts(&write, "docked");
+    assert!(cards.len() == 1 && cards[0].contains("Append|"), "{cards:?}");
+    assert!(!texts(&write, "msg").concat().contains('x'));
+    assert!(!write.iter().any(|it| it.has_class("bdg") || it.key.contains("client")));
+}
+
+#[test]
 fn a_heartbeat_is_a_dot_unless_it_brings_a_new_term() {
     let dots = |lines: &str| texts(&still(&scene(lines), LAPTOP, Beside::All), "beat").len();
     assert_eq!(dots("cluster raft 3; timeout A; settle; heartbeat A"), 2);
