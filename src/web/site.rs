@@ -1,8 +1,8 @@
 //! The list of pages, from which the menus and the search are built, and the part of the manual that explains each page.
 
 use quorarium_core::catalog;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::link::ready::ReadyLab;
+use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::ProtocolEntry;
 use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
@@ -30,26 +30,90 @@ fn lab(entry: &ProtocolEntry) -> Entry {
     }
 }
 
-/// All labs, including Kubernetes and Multi-Raft.
-pub fn labs() -> Vec<Entry> {
-    let multi_raft = entry(
+fn multi_raft() -> Entry {
+    entry(
         "#/multi-raft",
         "Multi-Raft",
         tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
         "range, region, shard",
-    );
-    let kubernetes = entry(
+    )
+}
+
+fn kubernetes() -> Entry {
+    entry(
         "#/lab/kubernetes",
         "Kubernetes",
         tr!("Type kubectl commands, and watch the control plane act on them through etcd."),
         "k8s, kubectl, pods, control plane",
-    );
-    catalog::entries().map(lab).chain([kubernetes, multi_raft]).collect()
+    )
+}
+
+/// All labs, including Kubernetes and Multi-Raft.
+pub fn labs() -> Vec<Entry> {
+    catalog::entries().map(lab).chain([kubernetes(), multi_raft()]).collect()
+}
+
+/// The labs of the menu's first column, each with its name, a short title and a few words about it.
+pub const CONSENSUS_LABS: [(&str, &str, &str); 4] = [
+    ("paxos", "Paxos", msg!("Agree on one value")),
+    ("multi-paxos", "Multi-Paxos", msg!("Agree on a log")),
+    ("raft", "Raft", msg!("A log with a strong leader")),
+    ("zab", "ZAB", msg!("ZooKeeper's broadcast")),
+];
+
+/// Pairs of labs that share an entry of the menu. It opens the first one, and each lab's own menu leads to the other.
+const PAIRED_LABS: [[&str; 2]; 3] = [
+    ["quorum-register", "register"],
+    ["two-phase-commit", "two-phase-commit-raft"],
+    ["etcd", KUBERNETES.name],
+];
+
+/// The columns of the Labs menu, each with its heading. A protocol that no table above names gets an entry of its own.
+pub fn lab_menu() -> [(&'static str, Vec<Entry>); 4] {
+    let consensus = CONSENSUS_LABS
+        .map(|(name, title, about)| entry(&format!("#/lab/{name}"), title, lookup(about), ""));
+
+    let is_placed = |name: &str| {
+        CONSENSUS_LABS.iter().any(|it| it.0 == name) || PAIRED_LABS.iter().any(|it| it[1] == name)
+    };
+    let others = || catalog::entries().filter(|it| !is_placed(it.name));
+    let protocols = others().filter(|it| it.on.is_none()).map(lab);
+    let service = |it: &ProtocolEntry| match it.name == KUBERNETES.service {
+        true => Entry { title: tr!("etcd and Kubernetes"), ..lab(it) },
+        false => lab(it),
+    };
+    let systems = others().filter(|it| it.on.is_some()).map(service).chain([multi_raft()]);
+
+    // The adversary is on the page of Find a bug.
+    let [compare, experiments, find, _] = all_tools();
+    let performance = Entry { title: tr!("Performance"), ..experiments };
+
+    [
+        (tr!("Consensus"), consensus.into()),
+        (tr!("More protocols"), protocols.collect()),
+        (tr!("Real systems"), systems.collect()),
+        (tr!("Explore"), vec![compare, performance, find]),
+    ]
+}
+
+/// The lab that shares an entry of the menu with the lab of this name.
+pub fn paired_lab(name: &str) -> Option<Entry> {
+    let pair = PAIRED_LABS.iter().find(|pair| pair.contains(&name))?;
+    let other = pair.iter().find(|it| **it != name)?;
+
+    match *other == KUBERNETES.name {
+        true => Some(kubernetes()),
+        false => catalog::find_protocol(other).map(lab),
+    }
 }
 
 /// The pages that run many simulations to answer one question.
 pub fn tools() -> Vec<Entry> {
-    vec![
+    all_tools().into()
+}
+
+fn all_tools() -> [Entry; 4] {
+    [
         entry(
             "#/compare",
             tr!("Compare"),
@@ -185,6 +249,30 @@ pub fn help(route: &Route) -> Option<&'static str> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_menu_has_thirteen_entries_and_leads_to_every_lab() {
+        let menu = lab_menu();
+        let titles = menu.each_ref().map(|(_, all)| Vec::from_iter(all.iter().map(|it| it.title)));
+        assert_eq!(
+            titles.map(|it| it.join(", ")),
+            [
+                "Paxos, Multi-Paxos, Raft, ZAB",
+                "Quorum register, Two-phase commit, PBFT",
+                "etcd and Kubernetes, ZooKeeper, Multi-Raft",
+                "Compare, Performance, Find a bug",
+            ]
+        );
+
+        let mut reached = Vec::from_iter(menu.into_iter().flat_map(|it| it.1).map(|it| it.address));
+        for [listed, other] in PAIRED_LABS {
+            assert!(reached.contains(&paired_lab(other).unwrap().address), "{listed}");
+            reached.push(paired_lab(listed).unwrap().address);
+        }
+        for lab in labs() {
+            assert!(reached.contains(&lab.address), "{}", lab.title);
+        }
+    }
 
     #[test]
     fn the_help_of_every_lab_and_tool_is_a_section_of_the_manual() {

@@ -104,11 +104,12 @@ fn etcd_and_kubernetes_are_separate_sandboxes() {
         page.viewport(1366, 768).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/lab/raft").await?;
+        page.press_in_menu("labs", "etcd and Kubernetes").await?;
+        page.sees(".top h1", "etcd, 3").await?;
         for (lab, command, reply) in
             [("Kubernetes", "kubectl apply -f web.yaml", "created"), ("etcd", "put x 1", "OK")]
         {
-            page.press(".top [data-do='sheet labs']").await?;
-            page.press_labeled(".sheet .links b", lab).await?;
+            page.press_in_menu("cluster", &format!("Switch to {lab}")).await?;
             page.sees(".top h1", &format!("{lab}, 3")).await?;
             page.replace_text("#prompt", command + Key::Enter).await?;
             page.sees(".console .log", reply).await?;

@@ -23,8 +23,12 @@ const HOLDS_NO_WORK: [&str; 4] = [
 ];
 
 /// The pages that the header's menus do not lead to directly, or only with a random seed.
-const PAGES: [&str; 10] = [
+const PAGES: [&str; 14] = [
     "#/lab/raft",
+    "#/lab/register",
+    "#/lab/two-phase-commit-raft",
+    "#/lab/kubernetes",
+    "#/find/adversary",
     "#/lab/raft?scenario=figure-8&story=1",
     "#/learn",
     "#/learn/raft-retries/1",

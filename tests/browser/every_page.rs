@@ -192,8 +192,8 @@ fn the_header_leads_from_any_page_to_any_other() {
         for (menu, entry, title) in [
             ("labs", "Multi-Paxos", "Multi-Paxos"),
             ("labs", "Compare", "Compare"),
-            ("labs", "Experiments", "Experiments"),
-            ("labs", "The adversary", "Find a bug"),
+            ("labs", "Performance", "Experiments"),
+            ("labs", "Find a bug", "Find a bug"),
             ("practice", "Exam problems", "Practice"),
             ("teach", "Embed", "Embed"),
             ("practice", "Write a node", "Write a node"),

@@ -26,15 +26,12 @@ pub fn menu(sheet: Sheet, teaching: Teaching, own: Html) -> (&'static str, Html)
     };
     match sheet {
         Sheet::Language => (tr!("Language"), languages()),
-        Sheet::Labs => (
-            tr!("Labs"),
-            html! {
-                <div class="columns">
-                    { column("", tr!("Labs"), site::labs()) }
-                    { column("", tr!("Explore"), site::tools()) }
-                </div>
-            },
-        ),
+        Sheet::Labs => {
+            let classes = ["described", "titles", "titles", "titles"];
+            let columns = classes.into_iter().zip(site::lab_menu());
+            let columns = columns.map(|(class, (title, entries))| column(class, title, entries));
+            (tr!("Labs"), html! { <div class="columns">{ for columns }</div> })
+        }
         Sheet::Practice => (
             tr!("Practice"),
             html! {

@@ -3,11 +3,13 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::recording::READ_ONLY;
 use crate::web::lab::view::toolbar::origin;
+use crate::web::site;
 use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
 use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::protocol::cluster::MemberRole;
 use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::protocol::options::OptionSpec;
@@ -41,6 +43,7 @@ pub fn menu(state: &LabState) -> Html {
                 }
                 if !has_code { { item(icon::BOOK, tr!("About this protocol and our design choices"), "", "sheet about") } }
             </div>
+            { paired_lab(state) }
             if is_live {
                 <div class="size">
                     { size_and_seed(state) }
@@ -54,6 +57,20 @@ pub fn menu(state: &LabState) -> Html {
             }
         </>
     }
+}
+
+/// The link to the lab that shares this one's entry of the Labs menu.
+fn paired_lab(state: &LabState) -> Option<Html> {
+    let name = match state.run.shown.scene.kubectl() {
+        Some(_) => KUBERNETES.name,
+        None => state.run.session().protocol(),
+    };
+    let lab = site::paired_lab(name).filter(|_| !state.sharing.is_embedded)?;
+    let label = tr!("Switch to {lab}", lab = lab.title);
+
+    Some(
+        html! { <div class="items">{ linked_item(icon::ONWARD, &label, lab.address, "close") }</div> },
+    )
 }
 
 pub fn size_and_seed(state: &LabState) -> Html {
