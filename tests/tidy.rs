@@ -84,6 +84,7 @@ const SHELL_ONLY: &[(&str, &[&str])] = &[
     (
         "location::set_address(",
         &[
+            "learn/chapters.rs",
             "player/address_bar.rs",
             "practice/page.rs",
             "studio/page.rs",

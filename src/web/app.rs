@@ -14,6 +14,7 @@ use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::language::{is_translating, lookup, tr};
 use quorarium_core::lesson::course::lessons;
+use quorarium_core::link::lesson_source::is_list;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::protocols::{Missing, ProtocolEntry};
@@ -254,7 +255,7 @@ fn chunk(route: &Route, mode: &Mode) -> Option<Lazy<Draw>> {
 /// What a language must cover to be used for a page. A lesson decides this itself, once it has been downloaded.
 fn subjects(route: &Route) -> Option<Vec<&'static str>> {
     let own: &[&str] = match route {
-        Route::Learn { lesson, query } if !(lesson.is_empty() && query.is_empty()) => return None,
+        Route::Learn { lesson, query } if !is_list(lesson, query) => return None,
         Route::Learn { .. } => &["course-page"],
         Route::Reference { name, .. } if name == GLOSSARY => &["course-page"],
         // No language file has this section, because these pages are built in English.

@@ -1,53 +1,65 @@
-//! The start page: a live cluster that the reader can break right away, and links to the rest of the site.
+//! The start page: a lesson to start or to continue, a live cluster to break, and links to the rest of the site.
 
 use super::action::UiAction;
 use super::browser::lazy::lazy;
-use super::browser::location;
+use super::browser::{files, location};
 use super::lab::live::LiveLab;
 use super::lab::state::LabState;
-use super::learn::{continue_link, syllabus};
+use super::learn::continue_card;
 use super::pages::Draw;
 use super::player::header::header;
 use super::player::page::Page;
 use super::player::{Playable, Remote, Snapshot, bare, built_around, player};
+use super::start_cluster::Announcer;
 use super::widgets::icon::{self, icon};
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
+use super::widgets::transport::labeled_play_button;
 use super::{browser, site, start_cluster};
-use quorarium_core::language::tr;
-use quorarium_core::lesson::course::lessons;
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::Overview;
 use quorarium_core::live::style_sheets;
+use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_core::render::layout::Beside;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
-const STYLE: &str = style_sheets!("start.css", "paths.css");
+const STYLE: &str = style_sheets!("start.css", "continue.css");
+
+/// The name of the setting that remembers Pause, and its value while the cluster is paused.
+const PLAYBACK: &str = "quorarium-start-page";
+const PAUSED: &str = "paused";
 
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 
 /// The page's cluster, which plays by itself.
-struct StartCluster(LiveLab);
+struct StartCluster {
+    lab: LiveLab,
+    announcer: Announcer,
+    /// The card that leads back into the course. It is empty for a newcomer.
+    continue_card: Html,
+}
 
 impl StartCluster {
     fn open(remote: &Remote) -> Result<StartCluster, String> {
         let mut state = start_cluster::open()?;
         state.view_options.can_present = false;
         state.playback.reduced_motion = browser::prefers_reduced_motion();
-        let should_play = !state.playback.reduced_motion;
+        let should_play = !state.playback.reduced_motion && files::stored(PLAYBACK) != PAUSED;
 
-        let mut cluster = StartCluster(LiveLab::new(remote, state));
-        cluster.0.appearance.beside = Beside::Writes;
+        let mut lab = LiveLab::new(remote, state);
+        lab.appearance.beside = Beside::Writes;
+        lab.appearance.emphasis = start_cluster::emphasis(&lab.state.run.shown.scene);
         if should_play {
-            cluster.apply(UiAction::TogglePlay)?;
+            lab.apply(UiAction::TogglePlay)?;
         }
-        Ok(cluster)
+
+        Ok(StartCluster { lab, announcer: Announcer::default(), continue_card: continue_card() })
     }
 }
 
 impl Playable for StartCluster {
-    built_around!(0);
+    built_around!(lab);
 
     fn class(&self) -> String {
         "lab hero-lab".to_string()
@@ -55,18 +67,23 @@ impl Playable for StartCluster {
 
     /// Lays out the header, the introduction and the cluster.
     fn view(&self) -> Html {
-        let (state, parts) = (&self.0.state, self.0.parts());
-        let is_disturbed = start_cluster::is_disturbed(state);
+        let (state, parts) = (&self.lab.state, self.lab.parts());
         html! {
             <>
                 { header(None, state.view_options.sheet) }
                 <div class="words">
                     <h1>{ tr!("An interactive guide to distributed consensus") }</h1>
                     { introduction() }
-                    <p class="ways">{ button(state) }</p>
-                    <p class={classes!("narration", is_disturbed.then_some("live"))}>{ start_cluster::narration(state.on_stage().0, is_disturbed) }</p>
+                    <p class="ways">
+                        <a class="btn pri lg" href={Overview::FIRST.address()}>
+                            { lookup(Overview::FIRST.title()) }{ icon(icon::ONWARD) }
+                        </a>
+                        { button(state) }
+                    </p>
+                    <div class="returning">{ self.continue_card.clone() }</div>
                 </div>
                 { parts.picture() }
+                <div class="under">{ caption(state) }{ labeled_play_button(state.playback.is_playing) }</div>
                 { parts.panel() }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
             </>
@@ -74,27 +91,58 @@ impl Playable for StartCluster {
     }
 
     fn root(&self) -> Root {
-        Root { is_nested: true, ..self.0.root() }
+        let state = &self.lab.state;
+        let status = if state.refusal.is_empty() { &self.announcer.text } else { &state.refusal };
+        let announcements = html! {
+            <>
+                <p class="sr" role="status" id="narration">{ status }</p>
+                <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
+            </>
+        };
+        Root { is_nested: true, announcements, ..self.lab.root() }
     }
 
     fn snapshot(&self) -> Option<Snapshot> {
         Some(Snapshot::fixed(""))
     }
 
-    /// Resumes playback after a statement, so that the reader sees its effect immediately.
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
-        let is_statement = matches!(action, UiAction::Statement(_));
-        self.0.apply(action)?;
-        if is_statement && !self.0.state.playback.is_playing {
-            self.0.apply(UiAction::TogglePlay)?;
+        let step = self.lab.state.run.step();
+        self.lab.apply(action.clone())?;
+
+        let state = &self.lab.state;
+        let is_playing = state.playback.is_playing;
+        match action {
+            // The reader sees the effect of a statement at once, even in a paused cluster or a low window.
+            UiAction::Statement(_) => {
+                self.announcer.expect_results();
+                browser::scroll_to(".hero-lab > .stage");
+                if !is_playing {
+                    self.lab.apply(UiAction::TogglePlay)?;
+                }
+            }
+            // A sheet can pause the cluster too, which is not the reader's choice.
+            UiAction::TogglePlay if state.view_options.sheet.is_none() => {
+                files::store(PLAYBACK, if is_playing { "playing" } else { PAUSED });
+            }
+            _ if state.run.step() != step => self.announcer.text = state.spoken().to_string(),
+            _ => {}
         }
         Ok(())
     }
 
     fn refresh(&mut self) {
-        start_cluster::send_request(&mut self.0.state);
-        self.0.refresh();
+        start_cluster::send_request(&mut self.lab.state);
+        self.lab.refresh();
+        self.announcer.follow(&self.lab.state);
     }
+}
+
+/// Says what the cluster is doing, with the first sentence in bold.
+fn caption(state: &LabState) -> Html {
+    let text = start_cluster::narration(state.on_stage().0, start_cluster::is_disturbed(state));
+    let (first, rest) = text.split_at(text.find(". ").map_or(text.len(), |at| at + 1));
+    html! { <p class="narration"><b>{ first }</b>{ rest }</p> }
 }
 
 /// Says what the site is, with the protocols' names in bold.
@@ -124,7 +172,7 @@ fn button(state: &LabState) -> Html {
         (true, None) => tr!("Crash {name}", name),
     };
     html! {
-        <button type="button" class="btn pri lg" data-do={format!("do {verb} {}", node.name)}>
+        <button type="button" class="btn lg" data-do={format!("do {verb} {}", node.name)}>
             { icon(icon::POWER) }{ says }
         </button>
     }
@@ -139,57 +187,65 @@ fn page(page: &Page) -> Html {
         <main class="home">
             { cluster }
             { entrances() }
-            <section class="syllabus" aria-labelledby="lessons">
-                { syllabus() }
-                if location::has_folder() { <a class="aside" href={site::manual("index.html")}>{ tr!("Manual") }</a> }
-            </section>
+            { footer() }
         </main>
     }
 }
 
+fn link(href: String, label: &str) -> Html {
+    html! { <a class="aside" {href}>{ label }</a> }
+}
+
 /// Draws the three ways in: for students, for people who want to experiment, and for teachers.
 fn entrances() -> Html {
-    let entrance = |picture: &'static str, title: &str, text: &str, first: Html, second: Html| {
-        html! { <section><h2>{ icon(picture) }{ title }</h2><p>{ text }</p><div>{ first }{ second }</div></section> }
-    };
-    let link = |class: &'static str, address: &'static str, label: &str| {
-        html! { <a {class} href={address}>{ label }</a> }
-    };
-    // The menu belongs to the header, which is inside the lab and does not receive this page's actions.
-    let open_labs = |_| {
-        if let Some(Ok(menu)) =
-            browser::find("[data-do='sheet labs']").map(JsCast::dyn_into::<HtmlElement>)
-        {
-            menu.click();
+    let entrance = |href: &'static str, title: &str, text: &str, links: Html| {
+        html! {
+            <section>
+                <h2><a {href}>{ title }{ icon(icon::ONWARD) }</a></h2>
+                <p>{ text }</p>
+                <div>{ links }</div>
+            </section>
         }
     };
+
+    let overviews = Overview::ALL.iter().filter(|it| it.id != Overview::FIRST.id);
     let learn = entrance(
-        icon::BOOK,
+        "#/learn",
         tr!("Learn"),
-        &tr!(
-            "{count} short lessons, from quorums to etcd. Predict what the cluster will do, then see it run.",
-            count = lessons().count()
-        ),
-        continue_link(),
-        link("aside", "#/learn?path=raft-in-45-minutes", tr!("Skip to Raft")),
+        tr!("Predict what a cluster will do, then see it run."),
+        overviews.map(|it| link(it.address(), lookup(it.title()))).collect(),
     );
+
+    let labs = site::CONSENSUS_LABS.iter();
     let experiment = entrance(
-        icon::BOLT,
+        "#/lab/raft",
         tr!("Experiment in a lab"),
-        tr!(
-            "Crash nodes, partition the network and drop messages. You can rewind to any step and try something else."
-        ),
-        link("btn lg", "#/lab/raft", tr!("Open the Raft lab")),
-        html! { <button type="button" class="aside" aria-haspopup="dialog" onclick={open_labs}>{ tr!("See all labs") }</button> },
+        tr!("Crash nodes, cut links and rewind."),
+        labs.map(|(name, title, _)| link(format!("#/lab/{name}"), title)).collect(),
     );
+
+    let tools = [
+        ("#/teach", tr!("Lectures")),
+        ("#/teach/worksheets", tr!("Worksheets")),
+        ("#/studio", tr!("Embed a lab")),
+    ];
     let teach = entrance(
-        icon::SCREEN,
+        "#/teach",
         tr!("Teach or embed"),
-        tr!(
-            "Give a ready-made lecture, print a worksheet, or put a live cluster in your own page."
-        ),
-        link("btn lg", "#/teach", tr!("See the teaching tools")),
-        link("aside", "#/studio", tr!("Embed a lab")),
+        tr!("Put a live cluster in your lecture or your page."),
+        tools.iter().map(|(address, label)| link(address.to_string(), label)).collect(),
     );
+
     html! { <div class="entrances">{ learn }{ experiment }{ teach }</div> }
+}
+
+fn footer() -> Html {
+    html! {
+        <footer>
+            { link("#/practice".to_string(), tr!("Exam problems")) }
+            { link("#/write".to_string(), tr!("Write a node")) }
+            { ReferencePage::named(GLOSSARY).map(|it| link(it.address(), lookup(it.title))) }
+            if location::has_folder() { { link(site::manual("index.html"), tr!("Manual")) } }
+        </footer>
+    }
 }

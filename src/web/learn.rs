@@ -2,6 +2,7 @@
 //! each lesson is a separate file.
 
 mod article;
+mod chapters;
 mod column;
 mod course;
 mod deck;
@@ -12,6 +13,8 @@ mod fleet;
 mod goals;
 mod guide;
 mod lesson;
+mod list;
+mod onward;
 mod part;
 mod paths;
 mod prose;
@@ -19,10 +22,8 @@ mod question;
 mod score;
 mod slider;
 mod storage;
-mod syllabus;
 
-pub use course::continue_link;
-pub use syllabus::syllabus;
+pub use onward::continue_card;
 
 use super::browser::{StyleSheet, deployment, files, location};
 use super::embed::parent::post_stalled;
@@ -34,8 +35,8 @@ use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::web::browser::lazy::{Loaded, lazy};
 use crate::web::experiments::{self, Experiments};
-use course::List;
 use fleet::FleetLessons;
+use list::List;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::exercise::catalog::find_exercise_lesson;
 use quorarium_core::language::{ENGLISH, in_english, lookup, tr};
@@ -44,7 +45,7 @@ use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::player::Player;
 use quorarium_core::lesson::{Block, DecodeError, Lesson};
-use quorarium_core::link::lesson_source::{ENDING, FOLDER, LessonSource};
+use quorarium_core::link::lesson_source::{CHAPTER, ENDING, FOLDER, LessonSource, is_list};
 use quorarium_core::link::route::no_protocol;
 use quorarium_core::link::{Query, quotable};
 use quorarium_core::live::style_sheets;
@@ -63,6 +64,8 @@ pub const STYLE: &str = style_sheets!(
     "lesson-pictures.css",
     "diagram-pictures.css",
     "course.css",
+    "chapters.css",
+    "continue.css",
     "paths.css"
 );
 
@@ -77,8 +80,9 @@ thread_local! {
 }
 
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
-    if name.is_empty() && query.is_empty() {
-        return document(page, LIST, html! { <List /> });
+    if is_list(name, query) {
+        let chapter = Query::parse(query).parsed::<String>(CHAPTER);
+        return document(page, LIST, html! { <List {chapter} /> });
     }
     let failed = |problem: &str, retry| {
         failed(
@@ -151,7 +155,7 @@ fn show(
             Ok(loading(""))
         }
         Needed::Part(part, code, path) => {
-            let page = &page.following(path);
+            let page = &storage::remembering(page.following(path), &part, query);
             score::begin(&part.0);
             LAST.set(Some((part.1.clone(), part.0.clone())));
             match code {

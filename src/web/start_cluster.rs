@@ -1,10 +1,10 @@
-//! The start page's cluster: its requests and its caption. [`quorarium_core::start_cluster`] has its initial state and its static picture.
+//! The start page's cluster: its requests, its caption and what it announces. [`quorarium_core::start_cluster`] has its initial state and its static picture.
 
 use super::lab::state::LabState;
 use quorarium_core::sim::event::EventKind;
 use quorarium_core::start_cluster;
 
-pub use quorarium_core::start_cluster::{START_PROTOCOL, first_picture};
+pub use quorarium_core::start_cluster::{START_PROTOCOL, emphasis, first_picture};
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
@@ -34,7 +34,7 @@ pub fn is_disturbed(state: &LabState) -> bool {
     records.any(|record| record.is_intervention() && record.kind != EventKind::Request)
 }
 
-/// The caption below the button. It invites the reader to crash the leader, and then follows the election.
+/// The caption below the picture. It stays the same until the reader intervenes, and then follows the election.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) fn narration(
     scene: &quorarium_core::session::scene::Scene,
@@ -58,7 +58,7 @@ pub(super) fn narration(
         _ if running().count() * 2 <= scene.nodes.len() => scene.headline.clone(),
         (Some(leader), _, None) if !is_disturbed => {
             tr!(
-                "These five Raft nodes are running in your browser. Crash {leader} and watch the others elect a new leader.",
+                "{leader} replicates each write to the others. This is real Raft, running live.",
                 leader
             )
         }
@@ -94,10 +94,97 @@ pub(super) fn narration(
     }
 }
 
+/// The most captions that are announced after one action: enough for a crash, a split vote and a new leader.
+#[cfg(any(test, target_arch = "wasm32"))]
+const ANNOUNCEMENTS_MAX: usize = 4;
+
+/// What a screen reader is told. The cluster plays by itself, so only the results of the reader's actions are news.
+#[cfg(any(test, target_arch = "wasm32"))]
+#[derive(Default)]
+pub(super) struct Announcer {
+    pub text: String,
+    /// How many more captions may be announced before the reader acts again.
+    left: usize,
+}
+
+#[cfg(any(test, target_arch = "wasm32"))]
+impl Announcer {
+    /// Notes that the reader has changed the cluster.
+    pub fn expect_results(&mut self) {
+        self.left = ANNOUNCEMENTS_MAX;
+    }
+
+    /// Announces the caption if it is new, and follows from an action.
+    pub fn follow(&mut self, state: &LabState) {
+        if self.left == 0 {
+            return;
+        }
+
+        let caption = narration(state.on_stage().0, is_disturbed(state));
+        if caption != self.text {
+            self.text = caption;
+            self.left -= 1;
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{is_disturbed, narration, open};
+    use super::*;
     use crate::web::action::UiAction;
+
+    /// Plays for some seconds of real time, and calls `look` after each frame with its time in milliseconds.
+    fn play(state: &mut LabState, seconds: u32, mut look: impl FnMut(&LabState, u32)) {
+        if !state.playback.is_playing {
+            state.apply(UiAction::TogglePlay);
+        }
+        for at in (0..seconds * 1_000).step_by(40) {
+            state.tick(at.into());
+            send_request(state);
+            look(state, at);
+        }
+    }
+
+    #[test]
+    fn a_write_comes_about_every_six_seconds_and_never_in_a_burst() {
+        for statement in ["run 0ms", "crash leader"] {
+            let mut state = open().unwrap();
+            state.apply(UiAction::Statement(statement.to_string()));
+            let mut writes = Vec::new();
+            play(&mut state, 90, |state, at| writes.push((state.run.shown.scene.requests, at)));
+            writes.dedup_by_key(|(requests, _)| *requests);
+
+            let gaps: Vec<u32> = writes[1..].windows(2).map(|it| it[1].1 - it[0].1).collect();
+            assert!(gaps.len() >= 8, "{statement}: {gaps:?}");
+            assert!(gaps.iter().all(|gap| (4_500..=8_500).contains(gap)), "{statement}: {gaps:?}");
+        }
+    }
+
+    #[test]
+    fn only_the_results_of_an_action_are_announced() {
+        let announced = |statement: Option<&str>| {
+            let mut state = open().unwrap();
+            let mut announcer = Announcer::default();
+            if let Some(statement) = statement {
+                state.apply(UiAction::Statement(statement.to_string()));
+                announcer.expect_results();
+            }
+
+            let mut texts = Vec::new();
+            play(&mut state, 45, |state, _| {
+                announcer.follow(state);
+                texts.push(announcer.text.clone());
+            });
+            texts.dedup();
+            texts
+        };
+
+        assert_eq!(announced(None), [""]);
+        let failover = announced(Some("crash leader"));
+        assert!(failover.last().unwrap().contains("won a majority"), "{failover:#?}");
+        // No side has a majority, so the elections never end.
+        assert_eq!(announced(Some("partition A B | C D | E")).len(), ANNOUNCEMENTS_MAX);
+    }
 
     #[test]
     fn the_caption_follows_the_election_after_the_leader_crashes() {
@@ -114,7 +201,7 @@ mod tests {
         }
         told.dedup();
         let expected = [
-            "Crash B and watch",
+            "B replicates each write",
             "B has crashed",
             "started an election for term 2",
             "leader of term 2. Restart B",

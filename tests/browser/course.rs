@@ -489,8 +489,8 @@ fn learn(lessons: &[Rc<Lesson>], learners: &[Learner]) {
         if reached != Some(course.len()) {
             page.open("#/learn").await?;
         }
-        page.until("the list", "document.querySelector('.lessons')").await?;
-        let done = page.count(".lessons li.done").await?;
+        page.until("the list", "document.querySelector('.chapters')").await?;
+        let done = page.count(".chapters li.done").await?;
         assert_eq!(done, lessons.len(), "lessons that are done");
         page.assert_no_console_errors().await
     });

@@ -306,9 +306,9 @@ fn stored_progress_is_counted() {
             let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
             page.execute(store, vec![sample["localStorage"].clone()]).await?;
             page.open("#/learn").await?;
-            // A lesson's row has three numbers in every language: its minutes, the parts done, and all parts.
-            let done = "return Object.fromEntries([...document.querySelectorAll('.lessons li')]
-                .map(row => [row.querySelector('.name').hash.split('/')[2], +row.querySelector('.dim').textContent.match(/\\d+/g)[1]])
+            // In every language, the first number of a lesson's status is that of the parts done.
+            let done = "return Object.fromEntries([...document.querySelectorAll('.chapters li a')]
+                .map(row => [row.hash.split(/[/?]/)[2], +row.querySelector('.sr').textContent.match(/\\d+/)])
                 .filter(([, done]) => done))";
             assert_eq!(page.evaluate(done).await?.json(), &sample["partsDone"], "{file}");
             let settings = "return [document.documentElement.dataset.theme, document.documentElement.dataset.lang ?? 'en']";

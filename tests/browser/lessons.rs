@@ -74,11 +74,10 @@ fn a_whole_lesson_is_played_by_keyboard() {
             Learner::Typing.next(page).await?;
         }
         // The progress is stored, in this browser alone.
-        page.open("").await?;
-        let done =
-            format!("document.querySelector('.syllabus .done a[href=\"#/learn/{}\"]')", lesson.id);
-        page.until("the lesson is done after a reload", &done).await?;
         page.open("#/learn").await?;
+        let done =
+            format!("document.querySelector('.chapters .done a[href=\"#/learn/{}\"]')", lesson.id);
+        page.until("the lesson is done after a reload", &done).await?;
         let code: String = page
             .evaluate("return document.querySelector('.coderow input').value")
             .await?
@@ -87,6 +86,7 @@ fn a_whole_lesson_is_played_by_keyboard() {
         // In another browser the code restores the progress.
         page.evaluate("localStorage.clear()").await?;
         page.open("#/learn").await?;
+        page.press_labeled("summary", "Move your progress").await?;
         page.execute("document.querySelector('#code').value = arguments[0]", vec![json!("1~flp")])
             .await?;
         page.find(By::Css(".coderow button")).await?.click().await?;
@@ -104,7 +104,7 @@ fn a_whole_lesson_is_played_by_keyboard() {
         page.execute("document.querySelector('#code').value = arguments[0]", vec![json!(code)])
             .await?;
         page.find(By::Css(".coderow button")).await?.click().await?;
-        page.until("it is counted", "document.querySelector('.lessons .done')").await?;
+        page.until("it is counted", "document.querySelector('.chapters .done')").await?;
         page.assert_no_console_errors().await
     });
 }
@@ -185,7 +185,7 @@ fn every_lesson_opens_in_the_state_that_the_player_computes() {
         page.open("#/learn").await?;
         let course = course();
         assert!(course.len() >= 27, "{} lessons", course.len());
-        assert_eq!(page.count(".lessons li").await?, course.len());
+        assert_eq!(page.count(".chapters li").await?, course.len());
         for lesson in &course {
             for (at, part) in sample(1, lesson.parts.iter().enumerate().take(lesson.own_parts())) {
                 page.visit(&format!("#/learn/{}/{}", lesson.id, at + 1)).await?;

@@ -28,6 +28,7 @@ mod book;
 mod client_history;
 mod code_links;
 mod compare;
+mod continuing;
 mod course;
 mod deployment;
 mod dev_server;

@@ -40,8 +40,33 @@ fn one_press_crashes_the_leader_and_its_successor_is_seen_to_be_elected() {
         assert!(watched < 10_000.0, "{watched} ms");
         assert!(flights.len() >= 2 && flights.iter().all(|flight| *flight >= 450.0), "{flights:?}");
         page.sees(".narration", "won a majority of the votes").await?;
+        page.sees("#narration", "won a majority of the votes").await?;
         page.sees("h1", "An interactive guide").await?;
         page.screenshot("start-page-elected").await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn pause_is_remembered_and_reduced_motion_starts_paused() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        page.open("").await?;
+        page.press_labeled(".playback", "Pause").await?;
+        page.open("").await?;
+        page.press_labeled(".playback", "Play").await?;
+        page.open("").await?;
+        page.sees(".playback", "Pause").await?;
+
+        let first = page.step().await?;
+        let has_played = format!("document.querySelector('.hero-lab').dataset.step > {first} + 12");
+        page.until("a commit", &has_played).await?;
+        assert_eq!(page.text("#narration").await?, "", "nothing is announced by itself");
+
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("").await?;
+        page.sees(".playback", "Play").await?;
         page.assert_no_console_errors().await
     });
 }

@@ -52,7 +52,7 @@ fn a_reader_follows_a_path_to_its_ending_a_summary_a_run_and_a_term() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/learn").await?;
-        page.press_labeled(".paths a", "Raft in about an hour").await?;
+        page.press_labeled(".contents a", "Raft in about an hour").await?;
         page.sees("h1", "Raft in about an hour").await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         page.press_labeled(".lessons a", "Raft: repairing inconsistent logs").await?;

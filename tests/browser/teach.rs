@@ -19,7 +19,7 @@ impl Page {
     async fn enter_as_a_teacher(&self) -> WebDriverResult<()> {
         self.open("").await?;
         self.evaluate(RECORD).await?;
-        self.press_labeled(".entrances a", "teaching").await
+        self.press_labeled(".entrances a", "Teach or embed").await
     }
 }
 

@@ -11,6 +11,8 @@
       chosen = localStorage.getItem("quorarium-theme");
       if (lang) localStorage.setItem("quorarium-lang", lang);
       lang ??= localStorage.getItem("quorarium-lang");
+      // The start page keeps room for Continue.
+      root.classList.toggle("has-begun", "quorarium-last-part" in localStorage || "quorarium-progress" in localStorage);
     }
   } catch {}
   if (lang) root.dataset.lang = lang;

@@ -237,6 +237,7 @@ impl Playable for LabLesson {
         if has_run || player.has_begun() || player.has_strayed(session) {
             work = work.and(self.part.now.record(session, &session.to_whole_scenario()));
             self.stops.iter().for_each(|step| work.push("continued", &step.to_string()));
+            work.push("replaying", &self.lab.state.playback.is_replaying().to_string());
         }
         Some(work)
     }
@@ -246,6 +247,9 @@ impl Playable for LabLesson {
         let open = |text: &str| Some(open_scenario(text).ok()?.session);
         if let Some(run) = self.part.now.resume(work, state.run.session_mut(), open) {
             state.replace(run);
+            if work.parsed("replaying") == Some(true) {
+                state.apply(UiAction::End);
+            }
             state.playback.narration = state.run.sentence();
             self.figure.iter_mut().for_each(Figure::clear);
             self.stops = work.values("continued").iter().flat_map(|it| it.parse()).collect();

@@ -1,14 +1,19 @@
 //! Draws the paths through a course, and the reader's progress along one of them.
 
 use quorarium_core::language::{lookup, tr};
-use quorarium_core::lesson::course::Listed;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::link::lesson_source::{LessonSource, along};
 use yew::prelude::*;
 
-pub(super) fn is_done(lesson: &Listed, progress: &Progress) -> bool {
-    progress.count(&lesson.id) >= lesson.parts
+/// True if the reader has completed any part of a path.
+pub(super) fn is_begun(path: &LearningPath, progress: &Progress) -> bool {
+    path.lessons.iter().any(|it| progress.count(&it.id) > 0)
+}
+
+/// The address of a path's page. `course` is any lesson of its course.
+pub(super) fn address(course: &LessonSource, path: &LearningPath) -> String {
+    along(course.in_course(None), Some(&path.id))
 }
 
 /// The number of lessons and their minutes.
@@ -28,28 +33,20 @@ pub(super) fn bar(path: &LearningPath, progress: &Progress) -> Html {
 
 /// Draws a card for each path of a course, and below them a plain link for each path that accompanies another course or a
 /// book. `course` is any lesson of the course.
-pub(super) fn cards(
-    course: &LessonSource,
-    paths: &[LearningPath],
-    progress: &Progress,
-    has_about: bool,
-) -> Html {
-    let address = |path: &LearningPath| along(course.in_course(None), Some(&path.id));
+pub(super) fn cards(course: &LessonSource, paths: &[LearningPath], progress: &Progress) -> Html {
     let card = |path: &LearningPath| {
-        let is_begun = path.lessons.iter().any(|it| progress.count(&it.id) > 0);
         html! {
             <li>
-                <a href={address(path)}>
+                <a href={address(course, path)}>
                     <b>{ lookup(&path.title) }</b>
-                    if has_about { <span class="mid">{ lookup(&path.about) }</span> }
+                    <span class="mid">{ lookup(&path.about) }</span>
                     <span class="dim">{ length(path.lessons.len(), path.minutes()) }</span>
-                    if is_begun { { bar(path, progress) } }
+                    if is_begun(path, progress) { { bar(path, progress) } }
                 </a>
             </li>
         }
     };
-    let link =
-        |path: &LearningPath| html! { <a href={address(path)}>{ lookup(&path.guide.follows) }</a> };
+    let link = |path: &LearningPath| html! { <a href={address(course, path)}>{ lookup(&path.guide.follows) }</a> };
     let stands_alone = |path: &&LearningPath| path.guide.follows.is_empty();
     html! {
         <div class="path-list">

@@ -251,6 +251,8 @@ fn listeners(ctx: &Context<Player>) -> Vec<EventListener> {
 
     vec![
         browser::on(&gloo_utils::window(), "pagehide", leave),
+        // Opening the same address again leaves the page as it is, but replaces its entry of the history.
+        listen(ctx, "popstate", |_| Some(Message::SaveWork)),
         listen(ctx, "input", |_| Some(Message::Typed)),
         listen(ctx, "keydown", |event| Some(Message::Key(event.clone()))),
         listen(ctx, "resize", |_| Some(Message::Measure)),

@@ -83,6 +83,15 @@ impl PartialEq for Embedding {
 /// A run on its way to another page. It is stored as `Any` because this layer does not know the lab's types.
 type Handover = (Destination, Box<dyn Any>);
 
+/// A place for a page's unfinished work that outlasts the page's entry of the browser's history.
+pub trait Keeper {
+    /// The work that the address asks to get back.
+    fn earlier_work(&self) -> Option<String>;
+
+    /// Saves the work. `is_active` is false if the reader is leaving, and may already be at work elsewhere.
+    fn save(&self, work: &str, is_active: bool);
+}
+
 /// The context of one visit to a page.
 #[derive(Clone, Default)]
 pub struct Page {
@@ -92,6 +101,7 @@ pub struct Page {
     pub visit: u32,
     /// The path through a course that the reader is following.
     pub path: Option<Rc<LearningPath>>,
+    pub keeper: Option<Rc<dyn Keeper>>,
 }
 
 impl PartialEq for Page {
@@ -104,7 +114,7 @@ impl PartialEq for Page {
 impl Page {
     /// The context of the next visit.
     pub fn next(&self, mode: Mode) -> Page {
-        Page { handover: self.handover.clone(), mode, visit: self.visit + 1, path: None }
+        Page { handover: self.handover.clone(), mode, visit: self.visit + 1, ..Page::default() }
     }
 
     pub fn embedding(&self) -> Option<&Embedding> {

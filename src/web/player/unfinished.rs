@@ -30,9 +30,12 @@ impl Player {
         self.unfinished.is_resumed = true;
 
         let visit = self.visit_id();
-        if let Some(work) = saved_work().of_visit(&visit, WORK) {
-            // Work that crashes the page must not do so again after every reload.
-            saved_work().save_for_visit(&visit, WORK, "");
+        let kept = || self.remote.page.keeper.as_ref()?.earlier_work();
+        let earlier = saved_work().of_visit(&visit, WORK).or_else(kept);
+
+        // Work that crashes the page must not do so again after every reload.
+        self.store_work("", true);
+        if let Some(work) = earlier {
             self.page.resume(&Query::parse(&work));
             self.page.refresh();
             self.save_work();
@@ -49,18 +52,27 @@ impl Player {
     }
 
     pub fn save_work(&self) {
+        self.save_work_as(true);
+    }
+
+    fn save_work_as(&self, is_active: bool) {
         if self.unfinished.is_resumed
             && !crash::has_panicked()
             && let Some(work) = self.page.unfinished()
         {
-            saved_work().save_for_visit(&self.visit_id(), WORK, &work.to_string());
+            self.store_work(&work.to_string(), is_active);
         }
+    }
+
+    fn store_work(&self, work: &str, is_active: bool) {
+        saved_work().save_for_visit(&self.visit_id(), WORK, work);
+        self.remote.page.keeper.iter().for_each(|keeper| keeper.save(work, is_active));
     }
 
     /// Saves everything at once, because the reader is leaving the page.
     pub fn leave(&self) {
         if self.unfinished.is_resumed && !crash::has_panicked() {
-            self.save_work();
+            self.save_work_as(false);
             self.save_address();
         }
     }

@@ -66,7 +66,7 @@ pub fn play_button(class: &'static str, is_playing: bool, hold: Option<u64>) -> 
     let name = if is_playing { tr!("Pause (Space)") } else { tr!("Play (Space)") };
     html! {
         <button type="button" {class} aria-label={name} title={name} data-do="play">
-            { icon(if is_playing { icon::PAUSE } else { icon::PLAY }) }
+            { play_icon(is_playing) }
             if let Some(share) = hold {
                 <svg class="hold-ring" viewBox="0 0 100 100" aria-hidden="true">
                     <circle cx="50" cy="50" r="47" pathLength="1000" stroke-dasharray={format!("{share} 1000")} />
@@ -74,6 +74,19 @@ pub fn play_button(class: &'static str, is_playing: bool, hold: Option<u64>) -> 
             }
         </button>
     }
+}
+
+/// Play or Pause with a visible label, for a page that has no other playback controls.
+pub fn labeled_play_button(is_playing: bool) -> Html {
+    html! {
+        <button type="button" class="btn playback" data-do="play">
+            { play_icon(is_playing) }{ if is_playing { tr!("Pause") } else { tr!("Play") } }
+        </button>
+    }
+}
+
+fn play_icon(is_playing: bool) -> Html {
+    icon(if is_playing { icon::PAUSE } else { icon::PLAY })
 }
 
 pub fn step_button(class: &'static str, is_forward: bool) -> Html {

@@ -3,7 +3,7 @@
 use super::frame::{Address, Page, STYLE};
 use super::{File, preview, summaries};
 use crate::language::ENGLISH;
-use crate::lesson::course::{ABOUT, COURSE, lessons};
+use crate::lesson::course::{ABOUT, COURSE, Overview, is_core};
 use crate::lesson::path::LearningPath;
 use crate::link::lesson_source::along;
 use crate::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
@@ -12,28 +12,28 @@ use crate::text::escaped;
 /// The list of lessons, by chapter.
 pub fn index() -> File {
     let address = &Address { id: "", lang: ENGLISH };
-    let description = format!(
-        "Learn Paxos, Raft, ZAB and the systems built on them in {} short lessons that take {} minutes in all. You can read \
-         or print each lesson, or run it live and control the cluster yourself.",
-        lessons().count(),
-        lessons().map(|it| usize::from(it.minutes)).sum::<usize>()
-    );
+    let description = "Learn Paxos, Raft, ZAB and the systems built on them in short lessons. You can read or print each lesson, \
+        or run it live and control the cluster yourself. The lessons marked “core” cover the main ideas in one evening.";
     let mut main = format!(
         "<div class=\"course\"><h1>Lessons</h1>\n<p class=\"mid\">{description}</p>\n\
-         <p class=\"go\"><a class=\"btn pri lg\" href=\"{}\">Open the live course</a></p>\n",
+         <p class=\"go\"><a class=\"btn pri lg\" href=\"{}\">{}</a> <a class=\"btn lg\" href=\"{}\">Open the live course</a></p>\n",
+        address.in_app(&Overview::FIRST.address()),
+        Overview::FIRST.title(),
         address.in_app("#/learn")
     );
     main += &(paths(address) + &summaries(address));
     let mut abouts = (1..).zip(ABOUT);
     for chapter in COURSE {
         let (title, says) = (escaped(chapter.title), escaped(chapter.says));
-        main += &format!("<section><h2>{title} <small>{says}</small></h2><ol>\n");
+        let id = chapter.id();
+        main += &format!("<section id=\"{id}\"><h2>{title} <small>{says}</small></h2><ol>\n");
         for (entry, (number, about)) in chapter.lessons.iter().zip(&mut abouts) {
             main += &format!(
-                "<li value=\"{number}\"><a class=\"web\" href=\"{}\">{}</a> <small>{} minutes</small><p>{}</p></li>\n",
+                "<li value=\"{number}\"><a class=\"web\" href=\"{}\">{}</a> <small>{} minutes{}</small><p>{}</p></li>\n",
                 address.of_lesson(entry.id),
                 escaped(entry.title),
                 entry.minutes,
+                if is_core(entry.id) { ", core" } else { "" },
                 escaped(about)
             );
         }
@@ -42,7 +42,7 @@ pub fn index() -> File {
     let page = Page {
         address,
         title: "Lessons on distributed consensus",
-        description: &description,
+        description,
         preview: preview::OF_SITE,
         style: STYLE,
         languages: &[],
