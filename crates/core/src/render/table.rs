@@ -69,6 +69,9 @@ const STACKED_LEAST: i32 = 1_750;
 const LOGS_LEAST: i32 = 3_160;
 const LOGS_NARROW: i32 = 2_040;
 
+/// The width of the heading above the squares of [`Beside::Writes`].
+const WRITES_LEAST: i32 = 1_320;
+
 /// The least width of a table with a column for its tally, and with a wide one.
 const WITH_COLUMN: i32 = 5_800;
 const WITH_WIDE_COLUMN: i32 = 7_000;
@@ -85,7 +88,9 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     let is_service = matches!(scene.picture, Picture::Store | Picture::Recipes);
     match beside {
         Beside::Nothing => width,
-        Beside::Writes if frame.is_narrow() => width * 58 / 100,
+        Beside::Writes if frame.is_narrow() => {
+            (width * 58 / 100).min(width - WRITES_LEAST).max(width / 2)
+        }
         // This leaves room for a card at each node.
         Beside::Writes => width * 70 / 100,
         _ if frame.is_narrow() => (width - LOGS_NARROW).clamp(width * 45 / 100, width / 2),
