@@ -6,7 +6,9 @@ use crate::cli::output::{is_closed, progress, say, warn};
 use crate::cli::strict::{Strict, labeled};
 use crate::cli::{Failure, exit_code, folder, languages, run as scenarios};
 use quorarium_core::lesson::check::exercises::Tested;
-use quorarium_core::lesson::check::{Answer, CheckReport, Guesses, check_with, warnings};
+use quorarium_core::lesson::check::{
+    Answer, CheckReport, Guesses, LoneVerdicts, check_with, warnings,
+};
 use quorarium_core::lesson::collection::{Collection, is_course_file, lesson_stem};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
@@ -137,6 +139,7 @@ fn check_lessons(
                 }
                 total.parts += proof.parts;
                 total.answers.extend(proof.answers);
+                total.lone_verdicts.extend(proof.lone_verdicts);
                 total.goals += proof.goals;
             }
             Err(wrong) => {
@@ -176,7 +179,20 @@ fn check_lessons(
              and the longest in {longest}%; random guessing scores {any}%"
         ));
     }
+    if total.lone_verdicts.beats_chance() {
+        warn(lone_verdict_warning(&total.lone_verdicts));
+    }
     Ok(0)
+}
+
+/// This is advice about the questions as a whole, so it fails no file, even with `--strict`.
+fn lone_verdict_warning(verdicts: &LoneVerdicts) -> String {
+    let (won, all) = (verdicts.won().len(), verdicts.questions());
+    format!(
+        "warning: the lone Yes or No is the correct answer in {won} of the {all} questions that have one, so readers can \
+         guess it. Give the correct verdict a second, wrong reason in some of these:\n  {}",
+        verdicts.won().join("\n  ")
+    )
 }
 
 fn exercises(source: &Source) -> usize {

@@ -110,3 +110,25 @@ fn a_new_lesson_passes_under_any_reasonable_name() {
         "{complaint}"
     );
 }
+
+#[test]
+fn check_warns_about_lone_verdicts_and_still_passes() {
+    let folder = folder("verdicts");
+    let lesson = |choices: &str| {
+        let part = format!(
+            "## A crash\n\n```scenario\ncluster raft 3\n```\n\n```predict\nask = \"Is A down?\"\nchoices = {choices}\n\
+             until = \"crash A\"\nanswer = [\"not A.up\", \"A.up\", \"not B.up\"]\nwhy = [\"It is.\", \"It crashed.\", \"B runs.\"]\n```\n\n"
+        );
+        let front = "+++\nformat = 1\nid = \"lone\"\ntitle = \"Lone\"\nminutes = 1\n+++\nThree crashes.\n\n";
+        written(&folder, "01-lone.md", format!("{front}{}", part.repeat(3)))
+    };
+
+    let file = lesson(r#"["Yes", "No, it runs", "No, but B is"]"#);
+    let (code, _, complaints) = quorarium(&["check", "--strict", &file]);
+    assert_eq!(code, Some(0), "{complaints}");
+    assert!(complaints.contains("correct answer in 3 of the 3 questions"), "{complaints}");
+
+    let file = lesson(r#"["Yes", "No, it runs", "Yes, and so is B"]"#);
+    let (code, _, complaints) = quorarium(&["check", "--strict", &file]);
+    assert_eq!((code, complaints.as_str()), (Some(0), ""));
+}

@@ -1,7 +1,7 @@
 //! The lessons of the course: they hold, and each has what a lesson must have.
 
 use super::{COURSE, listed};
-use quorarium::lesson::check::{CheckReport, Guesses, check};
+use quorarium::lesson::check::{CheckReport, Guesses, LoneVerdicts, check};
 use quorarium::lesson::course::{ABOUT, COURSE as COMPILED_IN, TERMS, lessons};
 use quorarium::lesson::prose::{Inline, Text};
 use quorarium::lesson::{Block, Detail};
@@ -68,7 +68,7 @@ const NEEDED: &[&str] = &[
 
 #[test]
 fn every_lesson_holds() {
-    let mut all = Vec::new();
+    let (mut all, mut lone) = (Vec::new(), LoneVerdicts::default());
     let mut wrong: Vec<String> =
         COURSE.wrong.iter().map(|(path, it)| listed(path, std::slice::from_ref(it))).collect();
     for (path, source) in &COURSE.lessons {
@@ -82,7 +82,7 @@ fn every_lesson_holds() {
         let warnings = quorarium::lesson::check::warnings(source);
         wrong.extend((!warnings.is_empty()).then(|| listed(path, &warnings)));
         match check(source) {
-            Ok(CheckReport { parts, mut answers, goals, warnings }) => {
+            Ok(CheckReport { parts, mut answers, goals, warnings, lone_verdicts }) => {
                 wrong.extend((!warnings.is_empty()).then(|| listed(path, &warnings)));
                 let predictions = answers.len();
                 if !(4..=7).contains(&parts) || predictions == 0 || goals == 0 {
@@ -91,13 +91,19 @@ fn every_lesson_holds() {
                     ));
                 }
                 all.append(&mut answers);
+                lone.extend(lone_verdicts);
             }
             Err(complaints) => wrong.push(listed(path, &complaints)),
         }
     }
     if let Some((path, source)) = &COURSE.recall {
         match check(source) {
-            Ok(report) => all.extend(report.answers),
+            Ok(report) => {
+                let verdicts = report.lone_verdicts;
+                assert!(!verdicts.beats_chance(), "review questions: {verdicts:#?}");
+                all.extend(report.answers);
+                lone.extend(verdicts);
+            }
             Err(complaints) => wrong.push(listed(path, &complaints)),
         }
     }
@@ -105,6 +111,7 @@ fn every_lesson_holds() {
     let Guesses { first, shortest, longest, any } = Guesses::over(&all);
     let gives_away = |share: &usize| share.abs_diff(any) > 5;
     assert!(![first, shortest, longest].iter().any(gives_away), "{:?}", Guesses::over(&all));
+    assert!(lone.questions() > 0 && !lone.beats_chance(), "{lone:#?}");
 }
 
 /// What the page knows without fetching anything is what the files say, in the order of the files.

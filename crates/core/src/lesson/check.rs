@@ -3,8 +3,10 @@
 #[doc(hidden)]
 pub mod exercises;
 mod pictures;
+mod verdicts;
 mod warnings;
 
+pub use verdicts::LoneVerdicts;
 pub use warnings::warnings;
 
 use super::Block;
@@ -33,6 +35,23 @@ pub struct CheckReport {
     pub goals: usize,
     /// The warnings that depend on the run, such as one about a count that is never in the picture.
     pub warnings: Vec<Diagnostic>,
+    /// How often a lone Yes or No is the right answer.
+    pub lone_verdicts: LoneVerdicts,
+}
+
+impl CheckReport {
+    /// Records the answer, if the block is a question that has one.
+    fn add_answer(&mut self, seen: &ShownBlock) {
+        let ShownBlock::Question(Question { predict, outcome, .. }) = seen else { return };
+        let Some(Outcome::Right(place)) = *outcome else { return };
+        let says: Vec<String> = predict.choices.iter().map(|choice| plain(&choice.says)).collect();
+        let Some(right) = says.get(place).cloned() else { return };
+
+        let ask = plain(&predict.ask);
+        self.lone_verdicts.add(&ask, &says, place);
+        let lengths = says.iter().map(|it| it.chars().count()).collect();
+        self.answers.push(Answer { ask, right, place, lengths });
+    }
 }
 
 /// A question with the answer that the simulation produced. The check proves that one choice holds, but the author must
@@ -131,7 +150,7 @@ pub fn check_with(source: &Source, tested: &mut Tested) -> Result<CheckReport, V
                         .extend(pictures.warnings(at).map(|it| placed(source, it).into_warning()));
                 }
                 let error = stopped.clone().or_else(|| uncounted(&player, &*session));
-                proof.answers.extend(player.seen().iter().filter_map(answer));
+                player.seen().iter().for_each(|seen| proof.add_answer(seen));
                 wrong.extend(player.wrong().iter().cloned());
                 wrong.extend(error.or_else(|| slide(&player).err()));
                 previous = stopped.is_none().then_some((player, session));
@@ -185,18 +204,6 @@ fn measure(text: &str) -> Result<(), Diagnostic> {
         }
     }
     Ok(())
-}
-
-fn answer(seen: &ShownBlock) -> Option<Answer> {
-    let ShownBlock::Question(Question { predict, outcome, .. }) = seen else { return None };
-    let Some(Outcome::Right(place)) = *outcome else { return None };
-    let says: Vec<String> = predict.choices.iter().map(|choice| plain(&choice.says)).collect();
-    Some(Answer {
-        ask: plain(&predict.ask),
-        right: says.get(place)?.clone(),
-        place,
-        lengths: says.iter().map(|it| it.chars().count()).collect(),
-    })
 }
 
 /// Plays a part to its end, and records missing targets. Returns the error that stopped it, if any.
