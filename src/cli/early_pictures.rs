@@ -48,7 +48,7 @@ const SERVICE_LAB: [Grid; 4] = [
 ];
 
 const LESSON: [Grid; 4] = [
-    Grid { widths: &[340, 375, 390, 403, 404, 430, 639], heights: &[190, 291] },
+    Grid { widths: &[340, 375, 390, 403, 404, 430, 639], heights: &[276, 340] },
     Grid { widths: &[440, 639, 640, 820, 999], heights: &[250, 400, 600] },
     Grid { widths: &[700, 840, 920, 970, 1099], heights: &[380, 455, 540, 620, 705] },
     Grid { widths: &[1100, 1370, 1499, 1500, 1870, 2040], heights: &[530, 699, 700, 790, 900] },
@@ -156,6 +156,7 @@ fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
             "learn.css",
             "guide.css",
             "lesson-figure.css",
+            "lesson-flow.css",
             "lesson-pictures.css",
             "diagram-pictures.css",
             "early-picture.css"

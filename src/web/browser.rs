@@ -164,6 +164,11 @@ pub fn has_lost_focus() -> bool {
     document().active_element().is_none_or(|it| it.tag_name() == "BODY")
 }
 
+/// True if keys go to this document, and not to another window or to the page around its frame.
+pub fn is_document_focused() -> bool {
+    document().has_focus().unwrap_or_default()
+}
+
 /// The key of the shape that has the focus.
 pub fn held() -> Option<String> {
     document().active_element()?.get_attribute("data-key")

@@ -136,7 +136,7 @@ pub fn keep_focus(event: &Event) {
     USES_POINTER.set(true);
     IS_FOCUS_CHOSEN.set(false);
     let is_pressed = |it: Element| {
-        it.closest("button:not([data-do=play]), [data-key]").is_ok_and(|it| it.is_some())
+        it.closest("button:not([data-do=play]), .phrase, [data-key]").is_ok_and(|it| it.is_some())
     };
     if element(event.target()).is_some_and(is_pressed) {
         event.prevent_default();

@@ -14,12 +14,14 @@ mod goals;
 mod guide;
 mod lesson;
 mod list;
+mod news;
 mod onward;
 mod part;
 mod paths;
 mod prose;
 mod question;
 mod score;
+mod sight;
 mod slider;
 mod storage;
 
@@ -61,6 +63,7 @@ pub const STYLE: &str = style_sheets!(
     "learn.css",
     "guide.css",
     "lesson-figure.css",
+    "lesson-flow.css",
     "lesson-pictures.css",
     "diagram-pictures.css",
     "course.css",

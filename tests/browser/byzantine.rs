@@ -58,7 +58,7 @@ fn a_link_in_a_lesson_opens_the_message_to_change() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/learn/pbft-normal-case/4").await?;
-        page.press_labeled("button.look", "the PrePrepare to D").await?;
+        page.press_labeled(".look", "the PrePrepare to D").await?;
         page.press_labeled(".lies button", "Send x←2 instead").await?;
         page.until("the lie", "document.querySelector('.cap.lie')").await?;
         page.assert_no_console_errors().await

@@ -67,7 +67,6 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         let bars = "[...document.querySelectorAll('.call-bar')].filter(it => it.getBoundingClientRect().bottom < innerHeight)";
         assert!(page.is_true(&format!("{bars}.length === 3 && !document.querySelector('.call-dot')")).await?);
         page.viewport(1366, 900).await?;
-        page.read_on().await?;
         page.press_labeled(".opt", "Yes, because").await?;
         page.lead_on("Run and see").await?;
         page.sees(BAND, "Linearizable: the dots").await?;
@@ -76,7 +75,6 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.sees(BAND, "get x → 1").await?;
         let says = "[...document.querySelectorAll('.stage, #alarm')].map(it => it.textContent).join()";
         assert!(page.is_true(&format!("!/stale|violated/.test({says})")).await?);
-        page.read_on().await?;
         page.press_labeled(".opt", "No, because").await?;
         page.lead_on("Run and see").await?;
         page.sees("#alarm", "Linearizability was violated").await

@@ -237,10 +237,7 @@ impl Learner {
     async fn go_on(self, page: &Page) -> WebDriverResult<()> {
         match self {
             Learner::Typing => page.keys(".").await,
-            Learner::Tapping => {
-                page.read_on().await?;
-                page.tap("[data-do='guide on']", 1).await
-            }
+            Learner::Tapping => page.tap("[data-do='guide on']", 1).await,
         }
     }
 
@@ -451,10 +448,7 @@ impl Learner {
     pub async fn next(self, page: &Page) -> WebDriverResult<()> {
         match self {
             Learner::Typing => page.keys("n").await,
-            Learner::Tapping => {
-                page.read_on().await?;
-                page.tap("[data-do='guide next']", 1).await
-            }
+            Learner::Tapping => page.tap("[data-do='guide next']", 1).await,
         }
     }
 }

@@ -273,7 +273,7 @@ const ATTEMPTS: [Attempt; 9] = [
     Attempt { address: "#/find/adversary?k=0", clicks: &[PLAY], keys: "", trace: HAS_MOVED },
     Attempt {
         address: "#/learn/pbft-normal-case/4",
-        clicks: &["button.look[data-do*='->D']", ".lies button:enabled"],
+        clicks: &[".look[data-do*='->D']", ".lies button:enabled"],
         keys: "",
         trace: "document.querySelector('.cap.lie')",
     },

@@ -3,6 +3,7 @@
 use quorarium::lesson::Block;
 use quorarium::lesson::player::Player;
 use quorarium::lesson::prose::{Inline, LinkTarget, Prose};
+use quorarium::practice::families;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::page::Page;
 
 impl Page {
     /// Goes to another place of the page, without loading it anew.
-    async fn visit(&self, address: &str) -> WebDriverResult<()> {
+    pub async fn visit(&self, address: &str) -> WebDriverResult<()> {
         self.execute("location.hash = arguments[0]", vec![json!(address)]).await?;
         self.settle().await
     }
@@ -250,7 +251,7 @@ fn lesson_pages_are_accessible_at_every_size() {
         page.keys("1").await?;
         page.keys(".").await?;
         page.until("an answer", "document.querySelector('.ask .right')").await?;
-        page.find(By::Css(".story :is(.term,.cite)")).await?.click().await?;
+        page.find(By::Css(".story :is(.term, .of-rule)")).await?.click().await?;
         page.until("what was asked about", "document.querySelector('.opened')").await?;
         page.is_clean("lesson-answered").await?;
         page.press_in_menu("menu", "Toggle dark mode").await?;
@@ -387,6 +388,66 @@ fn a_lesson_returns_to_its_own_run_and_its_slider_runs_each_value() {
         page.sees(".vary .result", "commitIndex is 3").await?;
         page.sees(".headline", "Crashed followers: 1").await?;
         page.is_clean("slider").await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn in_a_goal_a_node_shows_its_state_and_play_says_why_nothing_runs() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn/mp-gaps/6").await?;
+        page.press(".dock .play").await?;
+        page.sees(".refusal", "trigger a timeout").await?;
+
+        for address in ["#/learn/mp-gaps/6", "#/learn/paxos-keep-the-value/7"] {
+            page.open(address).await?;
+            page.press_node(1).await?;
+            if page.has_opened_why().await? {
+                page.press(".panel [data-do='panel target']").await?;
+            }
+            page.reach_control(".target .vars dt button", "").await?;
+        }
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_linked_phrase_wraps_like_text_and_opens_by_key() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/learn/mp-gaps/6").await?;
+        page.give_focus(".words .term").await?;
+        page.keys(Key::Enter + "").await?;
+        assert_eq!(page.count(".opened").await?, 1);
+        page.keys(" ").await?;
+        assert_eq!(page.count(".opened").await?, 0);
+
+        // A box that moves to the next line as a whole has one rectangle, however long it is.
+        let lines = "const phrase = document.querySelector('.words .term');
+            phrase.textContent = 'a few words '.repeat(12);
+            return phrase.getClientRects().length";
+        assert!(page.evaluate(lines).await?.convert::<usize>()? > 1);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_lesson_ends_with_its_practice_topic() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        for family in sample(1, families()) {
+            let last = lesson(family.lesson).own_parts();
+            page.open(&format!("#/learn/{}/{last}", family.lesson)).await?;
+            while page.count(".keep").await? == 0 {
+                page.lead_on("").await?;
+            }
+            page.press_labeled(".keep a", family.title).await?;
+            let is_open = format!("location.hash.startsWith('#/practice/{}')", family.id);
+            page.until("the topic", &is_open).await?;
+        }
         page.assert_no_console_errors().await
     });
 }

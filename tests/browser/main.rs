@@ -6,6 +6,7 @@
 
 mod actions;
 mod budgets;
+mod by_ear;
 mod byzantine;
 mod controls;
 mod coverage;

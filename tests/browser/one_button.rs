@@ -1,4 +1,4 @@
-//! The one button leads through every part of the course, and keeps the question and the new text in view.
+//! The one button leads through every part of the course with equally many presses at every size, and keeps what is new in view.
 
 use serde::Deserialize;
 use thirtyfour::prelude::*;
@@ -10,93 +10,90 @@ use crate::page::Page;
 
 const BUTTON: &str = ".lead-on";
 
-/// No part takes this many presses, even with every hint and on a phone.
-const PRESSES_MAX: usize = 80;
+/// A small laptop, a phone, and that laptop zoomed to 200% and to 400%.
+const WINDOWS: [(u32, u32); 4] = [(1366, 650), (390, 844), (683, 325), (320, 256)];
+
+/// No part takes this many presses, even with every hint.
+const PRESSES_MAX: usize = 40;
 
 /// The result of `one_button.js`.
 #[derive(Deserialize)]
 struct Seen {
     problems: Vec<String>,
-    middle: (i64, i64),
+    /// The middle of the button, if the window has room to keep it in place.
+    middle: Option<(i64, i64)>,
+    is_replaying: bool,
     is_done: bool,
 }
 
 impl Page {
-    /// Presses a lesson's button for as long as it only scrolls the text.
-    pub async fn read_on(&self) -> WebDriverResult<()> {
-        self.reach_control(BUTTON, "").await?;
-        self.settle().await?;
-        while self.count(".lead-on[data-do]").await? == 0 {
-            self.press(BUTTON).await?;
-            self.settle().await?;
-        }
-        Ok(())
-    }
-
-    /// Reads a lesson's text to its end, and presses the button, which must have this label.
+    /// Presses a lesson's button, which must have this label.
     pub async fn lead_on(&self, label: &str) -> WebDriverResult<()> {
-        self.read_on().await?;
         self.press_labeled(BUTTON, label).await?;
         self.settle().await
     }
 
-    /// Clicks one spot until the part has ended, and returns what was wrong on the way.
-    async fn walk_part(&self) -> WebDriverResult<Vec<String>> {
-        let (mut problems, mut spot) = (Vec::new(), None);
-        for press in 0..PRESSES_MAX {
+    /// Presses the button until the part has ended. Returns the number of presses, and what was wrong on the way.
+    async fn walk_part(&self) -> WebDriverResult<(usize, Vec<String>)> {
+        let (mut problems, mut spot, mut presses) = (Vec::new(), None, 0);
+        while presses < PRESSES_MAX {
             let seen: Seen = self.when_drawn("judgeColumn()").await?.convert()?;
-            problems.extend(seen.problems.iter().map(|it| format!("after {press} presses, {it}")));
-            let (x, y) = *spot.get_or_insert(seen.middle);
-            problems.extend((seen.middle != (x, y)).then(|| "the button has moved".to_string()));
+            let when = format!("after {presses} presses");
+            problems.extend(seen.problems.iter().map(|it| format!("{when}, {it}")));
+            let has_moved = seen.middle != *spot.get_or_insert(seen.middle);
+            problems.extend(has_moved.then(|| format!("{when}, the button has moved")));
             if seen.is_done {
-                return Ok(problems);
+                return Ok((presses, problems));
             }
-            self.pointer().move_to(x, y).click().perform().await?;
+
+            // A real press could come just after the run has ended by itself, and would then count as a step.
+            if seen.is_replaying {
+                let skip = "const button = document.querySelector('.lead-on');
+                    if (button.textContent.includes('Skip to the result')) button.click()";
+                self.evaluate(skip).await?;
+            } else {
+                self.press(BUTTON).await?;
+                presses += 1;
+            }
         }
-        Ok(vec!["the button does not come to Next".to_string()])
+        Ok((presses, vec!["the button does not come to Next".to_string()]))
     }
 }
 
-fn walk(width: u32, height: u32) {
+#[test]
+fn one_button_leads_through_the_parts_at_every_size() {
     let Some(browser) = Browser::open() else { return };
     let course = course();
-    // Each review question is the first of one lesson.
-    let parts = course.iter().flat_map(|lesson| {
+    // The overviews have a layout and tests of their own. Each review question is the first of one lesson.
+    let parts = course.iter().filter(|it| !it.id.ends_with("-overview")).flat_map(|lesson| {
         (1..=lesson.parts.len().min(lesson.own_parts() + 1)).map(move |part| (&lesson.id, part))
     });
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
-        page.viewport(width, height).await?;
         page.open("#/learn").await?;
         page.evaluate(include_str!("one_button.js")).await.map(drop)
     });
+
     let mut wrong = Vec::new();
     for (id, part) in first_and(3, parts) {
+        let mut counts = Vec::new();
         browser.run(async |page| {
-            let visit = format!(
-                "window.lastWords = window.lastPart = document.querySelector('.story'); location.hash = '#/learn/{id}/{part}'"
-            );
-            page.evaluate(&visit).await?;
-            page.until("the part", "![null, lastPart].includes(document.querySelector('.story'))")
-                .await?;
-            wrong.extend(page.walk_part().await?.iter().map(|it| format!("{id}/{part}: {it}")));
+            for (width, height) in WINDOWS {
+                page.viewport(width, height).await?;
+                page.visit("#/learn").await?;
+                page.until("the list", "!document.querySelector('.story')").await?;
+                page.visit(&format!("#/learn/{id}/{part}")).await?;
+                page.until("the part", "document.querySelector('.story')").await?;
+                page.evaluate("window.lastWords = null").await?;
+
+                let (presses, problems) = page.walk_part().await?;
+                wrong.extend(problems.iter().map(|it| format!("{id}/{part} at {width}: {it}")));
+                counts.push(presses);
+            }
             Ok(())
         });
+        let is_equal = counts.iter().all(|it| *it == counts[0]);
+        wrong.extend((!is_equal).then(|| format!("{id}/{part} takes {counts:?} presses")));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn one_button_leads_through_the_parts_on_a_small_laptop() {
-    walk(1366, 650);
-}
-
-#[test]
-fn one_button_leads_through_the_parts_on_a_laptop() {
-    walk(1366, 768);
-}
-
-#[test]
-fn one_button_leads_through_the_parts_on_a_phone() {
-    walk(390, 844);
 }

@@ -5,6 +5,7 @@ use std::fs;
 use quorarium::language::LANGUAGES;
 use quorarium::lesson::course::{ABOUT, lessons};
 use quorarium::lesson::{Block, Lesson};
+use quorarium::practice::families;
 use quorarium::reference_pages::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
@@ -70,6 +71,9 @@ fn assert_complete(lesson: &Lesson, html: &str) {
         assert_eq!(count("<p class=\"right\">"), questions, "{id}/{number}");
     }
     assert!(html.contains("<section class=\"keep\">"), "{id} has no summary");
+    for family in families().filter(|it| it.lesson == *id) {
+        assert!(html.contains(&format!("#/practice/{}\"", family.id)), "{id} lacks {}", family.id);
+    }
     assert!(!html.contains("{{") && !html.contains("class=\"value\">{"), "{id} has a placeholder");
     for link in html.split("href=\"#").skip(1).filter_map(|it| it.split('"').next()) {
         assert!(html.contains(&format!("id=\"{link}\"")), "{id} links to #{link}");

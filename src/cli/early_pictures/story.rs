@@ -13,13 +13,13 @@ pub fn story(player: &Player, diagram: &str) -> String {
         let place = if matches!(shown, ShownBlock::Plain(_)) { &mut words } else { &mut card };
         *place += &block_html(shown);
     }
-    words.extend(player.shows_diagram().then_some(diagram));
+    let figure = if player.shows_diagram() { diagram } else { "" };
 
     // An element of the class `space` is invisible, and keeps the room of a control.
     let onward = "<span class=\"btn lg lead-on space\"></span>";
     format!(
-        "<article class=\"story\"><div class=\"text\"><div class=\"words\"><h1>{title}</h1>{words}</div></div>\
-         <div class=\"guide\"><div class=\"guide-card\"{}>{card}</div><div class=\"turn\"><span class=\"grow\"></span>{onward}</div></div></article>",
+        "<article class=\"story\"><div class=\"pane\"><div class=\"words\"><h1>{title}</h1>{words}</div>{figure}\
+         <div class=\"guide\"{}>{card}</div></div><div class=\"turn\">{onward}</div></article>",
         if card.is_empty() { " hidden" } else { "" }
     )
 }
@@ -91,10 +91,7 @@ fn inline_html(part: &Inline) -> String {
         Inline::Link(text, target) => {
             let words = text_html(text);
             match target {
-                LinkTarget::Look(_) | LinkTarget::Term(_) => {
-                    format!("<span class=\"phrase\">{words}</span>")
-                }
-                LinkTarget::Rule(_) => format!("<span class=\"phrase of-rule\">{words}</span>"),
+                LinkTarget::Rule(_) => format!("<span class=\"of-rule\">{words}</span>"),
                 LinkTarget::Lesson(id) => {
                     format!("<a class=\"web\" href=\"#/learn/{}\">{words}</a>", escaped(id))
                 }

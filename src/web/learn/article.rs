@@ -1,10 +1,11 @@
 //! Lays out a lesson's part: its share of the header, and the blocks of its text.
 
-use super::column::Column;
+use super::column::{Arrival, Attention, Column};
 use super::experiment::experiment;
 use super::part::LessonPart;
 use super::paths;
 use crate::web::action::{LessonCommand, UiAction};
+use crate::web::browser;
 use crate::web::player::header::{Toolbar, labeled};
 use crate::web::widgets::icon;
 use quorarium_core::language::{lookup, tr};
@@ -12,6 +13,7 @@ use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::{Block, Detail, Part as Page};
 use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_core::practice::topics::taught_in;
 use quorarium_core::protocol::options::{OptionSpec, OptionValue};
 use quorarium_core::reference_pages::ReferencePage;
 use quorarium_core::scenario::evaluate::Facts;
@@ -82,11 +84,18 @@ impl LessonPart {
         }
     }
 
-    /// Draws the lesson's column, with its text up to the point that the reader has reached.
-    pub(super) fn story(&self, state: &RunState, act: &Callback<UiAction>) -> Html {
+    /// Draws the lesson's column, with its text up to the point that the reader has reached. `headline` is the one
+    /// above the picture, if it belongs to the lesson's story.
+    pub(super) fn story(
+        &self,
+        state: &RunState,
+        headline: Option<&str>,
+        act: &Callback<UiAction>,
+    ) -> Html {
         let now = &self.now;
         let page = self.lesson.parts.get(self.at).map_or("", |page| &page.title);
         let recalled = self.lesson.recalled_in(self.at);
+        let title = if recalled.is_some() { tr!("Review question") } else { page };
         let block = |(at, seen): (usize, &ShownBlock)| {
             html! {
                 <key={at}>
@@ -98,17 +107,31 @@ impl LessonPart {
         let words = html! {
             <>
                 { self.on_path(&now.progress) }
-                <h1 id="part">if recalled.is_some() { { tr!("Review question") } } else { { self.own(page) } }</h1>
+                <h1 id="part" tabindex="-1">if recalled.is_some() { { title } } else { { self.own(page) } }</h1>
                 <>{ for now.drawn.seen().iter().enumerate().map(block) }</>
                 if let Some(lesson) = recalled.filter(|_| now.drawn.is_done()) {
                     <p class="dim">{ tr!("From ") }<a class="web" href={self.source.sibling(lesson).map(|it| it.address(0))}>{ page }</a></p>
                 }
-                { state.figure.clone() }
             </>
         };
-        let can_wait = self.docked().is_some() && now.verdict.is_none() && !state.is_replaying;
+        let attention = match now.verdict {
+            _ if state.is_replaying => Attention::Picture,
+            Some(_) => Attention::Verdict,
+            None => Attention::Text,
+        };
         html! {
-            <Column {words} revision={now.revision} card={self.card(state, act)} {can_wait} others={self.other_ways()} onward={self.onward(state)} />
+            <Column {words} revision={now.revision} {attention} arrival={self.arrival()} figure={state.figure.clone()} card={self.card(state, act)}
+                lines={self.lines(title, headline)} lang={self.lesson.lang.clone()} others={self.other_ways()} onward={self.onward(state)} />
+        }
+    }
+
+    fn arrival(&self) -> Arrival {
+        let is_first_page = self.page.is_first();
+        match self.page.embedding() {
+            // The parent can open another part while the reader is elsewhere.
+            Some(_) if is_first_page || !browser::is_document_focused() => Arrival::Framed,
+            None if is_first_page => Arrival::Loaded,
+            _ => Arrival::Led,
         }
     }
 
@@ -127,7 +150,7 @@ impl LessonPart {
                 <section class="keep" aria-label={tr!("Summary")}>
                     <h2>{ tr!("Summary") }</h2>
                     <ol>{ for lines.iter().map(|line| html! { <li>{ self.text(at, line, act) }</li> }) }</ol>
-                    { self.reference() }
+                    if matches!(self.source, LessonSource::Ours(_)) { { self.reference() }{ self.practice() } }
                 </section>
             },
             ShownBlock::Plain(Block::Shows(shown)) => html! {
@@ -159,13 +182,21 @@ impl LessonPart {
 
     /// Draws the link to the reference page for the lesson's protocol.
     fn reference(&self) -> Html {
-        let is_ours = matches!(self.source, LessonSource::Ours(_));
-        let Some(page) = ReferencePage::after_lesson(&self.lesson.id).filter(|_| is_ours) else {
+        let Some(page) = ReferencePage::after_lesson(&self.lesson.id) else {
             return Html::default();
         };
         html! {
             <p class="see-also"><a class="web" href={page.address()}>{ lookup(page.title) }</a>{ ": " }{ lookup(page.description) }</p>
         }
+    }
+
+    /// Draws the links to the practice topics that the lesson teaches. They leave an embed in place.
+    fn practice(&self) -> Html {
+        let target = self.page.embedding().map(|_| "_blank");
+        let link = |(address, title): (String, &'static str)| {
+            html! { <p class="see-also">{ tr!("Practice") }{ ": " }<a class="web" href={address} {target}>{ lookup(title) }</a></p> }
+        };
+        taught_in(&self.lesson.id).map(link).collect()
     }
 }
 

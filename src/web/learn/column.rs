@@ -1,22 +1,18 @@
-//! The column of a lesson. Its text scrolls, and the guide stays below it: the question or the goals, and the one button that
-//! leads through the lesson.
+//! The column of a lesson: its text, the card that asks something of the reader, and the one button that leads through the
+//! lesson. The column keeps what is new in view, and the focus on a control.
 
+use super::news::News;
+use super::sight::Sight;
 use crate::web::browser::{self, SizeWatch};
 use crate::web::widgets::icon::icon;
 use gloo_events::EventListener;
 use quorarium_core::language::tr;
-use web_sys::HtmlElement;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// The number of pixels that may be hidden at either end of the text, because they hold only its margin.
-const MARGIN: i32 = 22;
-/// The number of pixels that stay in view when the text scrolls by a page.
-const OVERLAP: i32 = 64;
-/// With fewer pixels than this for the text, the card waits until the text has been read.
-const READABLE: i32 = 220;
-
 const DOWN: &str = "M12 5v14M6 13l6 6 6-6";
-const UP: &str = "M12 19V5M6 11l6-6 6 6";
+
+const BUTTON: &str = ".story .lead-on";
 
 /// What the one button does next.
 #[derive(Clone, PartialEq)]
@@ -29,8 +25,27 @@ pub struct Onward {
     pub action: String,
     /// False if the reader should rather act on the cluster.
     pub is_primary: bool,
-    /// True if the action moves on from the text, so that the button first scrolls through what has not been in view.
-    pub leaves_text: bool,
+}
+
+/// What the reader should be looking at.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Attention {
+    Text,
+    /// The script is playing.
+    Picture,
+    /// A question has just been answered.
+    Verdict,
+}
+
+/// How the reader has come to the part.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Arrival {
+    /// The page has just been loaded, so a screen reader reads it by itself.
+    Loaded,
+    /// The page has just been loaded in a frame, and must leave the focus to its parent.
+    Framed,
+    /// The reader has followed a link or pressed Next, and that control is gone.
+    Led,
 }
 
 #[derive(PartialEq, Properties)]
@@ -38,69 +53,50 @@ pub struct Props {
     pub words: Html,
     /// A number that changes whenever text appears. The new text follows the element of the class `fresh`, if there is one.
     pub revision: usize,
+    pub attention: Attention,
+    pub arrival: Arrival,
+    /// The part's figure, for windows that have no space for it below the stage. It may be empty.
+    pub figure: Html,
     pub card: Option<Html>,
-    /// True if the card may wait until the text has been read.
-    pub can_wait: bool,
-    /// The controls to the left of the button.
+    /// Everything that the part says at this point, for screen readers.
+    pub lines: Vec<String>,
+    /// The language of those lines.
+    pub lang: String,
+    /// The controls next to the button.
     pub others: Html,
     pub onward: Onward,
 }
 
 pub enum Message {
-    /// The text has been scrolled or resized.
+    /// Something has been scrolled or resized.
     Measure,
-    /// The window has been resized or turned.
-    Resized,
-    /// New text has been drawn and scrolled to.
-    Shown,
-    /// Scrolls by this many pages.
-    Scroll(i32),
-    /// Goes to the next page of the text, or shows the card after the last one.
+    /// Scrolls to the next page of the text.
     ReadOn,
 }
 
-#[derive(Clone, Copy, Default, PartialEq)]
-struct Sight {
-    has_more_above: bool,
-    has_more_below: bool,
-    /// True if the end of the present text has been in view.
-    is_read: bool,
-    is_card_waiting: bool,
-}
-
 pub struct Column {
-    words: NodeRef,
     sight: Sight,
-    /// The revision that the text has been scrolled to.
-    revision: Option<usize>,
-    /// True if the card is about to take room from the text, whose end must stay in view.
-    returns_to_end: bool,
-    watch: Option<SizeWatch>,
-    _resize: EventListener,
+    has_more_below: bool,
+    /// The revision and the attention that the column has scrolled for.
+    shown: Option<(usize, Attention)>,
+    /// True if the focus was in the column before the latest change.
+    had_focus: bool,
+    watches: Vec<SizeWatch>,
+    _listeners: [EventListener; 2],
 }
 
 impl Column {
-    /// The number of pixels of the text that are hidden below its box when it is scrolled to `top`.
-    fn hidden_below(words: &HtmlElement, top: i32) -> i32 {
-        words.scroll_height() - words.client_height() - top
-    }
-
-    /// Scrolls to the first line that is new.
-    fn show_news(&mut self, words: &HtmlElement, can_wait: bool) {
-        let fresh = words.query_selector(".fresh").ok().flatten();
-        let offset = |it: web_sys::Element| {
-            it.get_bounding_client_rect().top() - words.get_bounding_client_rect().top()
-        };
-        let top = fresh.map_or(0, |it| words.scroll_top() + offset(it) as i32 - MARGIN);
-        words.set_scroll_top(top);
-        self.sight.is_read = Column::hidden_below(words, top) <= MARGIN;
-        self.let_card_wait(words, can_wait);
-    }
-
-    /// Hides the card if it leaves too little room for text that has not been read.
-    fn let_card_wait(&mut self, words: &HtmlElement, can_wait: bool) {
-        let is_cramped = !self.sight.is_read && words.client_height() < READABLE;
-        self.sight.is_card_waiting |= can_wait && is_cramped;
+    /// Scrolls to whatever has changed since the last call.
+    fn follow(&mut self, props: &Props) {
+        let now = (props.revision, props.attention);
+        match self.shown.replace(now) {
+            Some(before) if before == now => {}
+            None if props.arrival != Arrival::Led && props.revision == 0 => {}
+            _ if props.attention == Attention::Picture => self.sight.show_picture(),
+            Some((revision, _)) if revision == props.revision => self.sight.show_card(),
+            _ if props.attention == Attention::Verdict => self.sight.show_card(),
+            _ => self.sight.show_new_text(),
+        }
     }
 }
 
@@ -109,92 +105,92 @@ impl Component for Column {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
+        let measure = |kind| browser::listen(ctx, kind, |_| Some(Message::Measure));
         Column {
-            words: NodeRef::default(),
             sight: Sight::default(),
-            revision: None,
-            returns_to_end: false,
-            watch: None,
-            _resize: browser::listen(ctx, "resize", |_| Some(Message::Resized)),
+            has_more_below: false,
+            shown: None,
+            had_focus: false,
+            watches: Vec::new(),
+            _listeners: [measure("resize"), measure("scroll")],
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        // A key may answer the question while its card is waiting.
-        let props = ctx.props();
-        self.sight.is_card_waiting &= props.can_wait && props.revision == old.revision;
+    fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
+        self.had_focus |= has_focus(".story *");
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let Some(words) = self.words.cast::<HtmlElement>() else { return false };
-        let (before, top) = (self.sight, words.scroll_top());
-        let page = (words.client_height() - OVERLAP).max(OVERLAP);
-        let has_more_below = Column::hidden_below(&words, top) > MARGIN;
-        match message {
-            Message::Measure | Message::Shown => {}
-            Message::Resized => {
-                self.sight.is_read &= !has_more_below || top > 0;
-                self.let_card_wait(&words, ctx.props().can_wait);
-            }
-            Message::ReadOn if !has_more_below => {
-                (self.sight.is_card_waiting, self.returns_to_end) = (false, true);
-            }
-            Message::ReadOn => words.set_scroll_top(top + page),
-            Message::Scroll(pages) => words.set_scroll_top(top + pages * page),
+    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+        if let Message::ReadOn = message {
+            self.sight.turn_page();
         }
-        let is_read = self.sight.is_read || !has_more_below;
-        self.sight = Sight { has_more_above: top > MARGIN, has_more_below, is_read, ..self.sight };
-        self.sight != before || matches!(message, Message::Shown)
+        let has_more_below = self.sight.has_more_below();
+        std::mem::replace(&mut self.has_more_below, has_more_below) != has_more_below
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (props, link, sight) = (ctx.props(), ctx.link(), self.sight);
-        let more = |is_shown: bool, class, data, label, pages| {
-            // The keyboard scrolls the text itself.
-            html! {
-                <button type="button" {class} hidden={!is_shown} tabindex="-1" onclick={link.callback(move |_| Message::Scroll(pages))}>
-                    { icon(data) }<span>{ label }</span>
-                </button>
-            }
-        };
-        let Onward { label, icon: data, detail, action, is_primary, leaves_text } = &props.onward;
-        let scrolls = sight.is_card_waiting || (*leaves_text && !sight.is_read);
-        let (label, data) = if scrolls { (tr!("Continue"), DOWN) } else { (*label, *data) };
-        let is_card_hidden = props.card.is_none() || sight.is_card_waiting;
+        let (props, link, sight) = (ctx.props(), ctx.link(), &self.sight);
+        let Onward { label, icon: data, detail, action, is_primary } = &props.onward;
+        // While some of the text is out of view, the sign that says so stands out instead.
+        let is_primary = *is_primary && !self.has_more_below;
+        // The button directly follows the card, so that one Tab leads from a choice to the button. The keyboard scrolls the text
+        // itself, and so skips the sign.
         html! {
-            <article class="story" aria-labelledby="part" tabindex="-1">
-                <div class="text">
-                    <div class="words" ref={&self.words} tabindex="0" onscroll={link.callback(|_| Message::Measure)}>{ props.words.clone() }</div>
-                    { more(sight.has_more_above, "more-text above", UP, tr!("More text above"), -1) }
-                    { more(sight.has_more_below, "more-text below", DOWN, tr!("More text below"), 1) }
+            <article class="story" aria-labelledby="part">
+                <div class="pane" ref={&sight.pane} onscroll={link.callback(|_| Message::Measure)}>
+                    <div class="words" ref={&sight.words} tabindex="0">{ props.words.clone() }</div>
+                    { props.figure.clone() }
+                    <div class="guide" ref={&sight.card} hidden={props.card.is_none()}>{ props.card.clone().unwrap_or_default() }</div>
                 </div>
-                <div class="guide">
-                    <div class="guide-card" hidden={is_card_hidden} tabindex="0">{ props.card.clone().unwrap_or_default() }</div>
-                    <nav class="turn" aria-label={tr!("Lesson navigation")}>
-                        { props.others.clone() }
-                        <button type="button" class={classes!("btn", "lg", "lead-on", (*is_primary || scrolls).then_some("pri"))}
-                            data-do={(!scrolls).then(|| action.clone())} onclick={link.batch_callback(move |_| scrolls.then_some(Message::ReadOn))}>
-                            { icon(data) }<span><b>{ label }</b>if !scrolls { { detail.clone() } }</span>
-                        </button>
-                    </nav>
-                </div>
+                <nav class="turn" ref={&sight.bar} aria-label={tr!("Lesson navigation")}>
+                    <button type="button" class={classes!("btn", "lg", "lead-on", is_primary.then_some("pri"))} data-do={action.clone()}>
+                        { icon(data) }<span><b>{ *label }</b>{ detail.clone() }</span>
+                    </button>
+                    { props.others.clone() }
+                    <button type="button" class="more-text" hidden={!self.has_more_below} tabindex="-1" onclick={link.callback(|_| Message::ReadOn)}>
+                        { icon(DOWN) }<span>{ tr!("More text below") }</span>
+                    </button>
+                </nav>
+                <News lines={props.lines.clone()} lang={props.lang.clone()} reads_first={props.arrival == Arrival::Led} />
             </article>
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        let Some(words) = self.words.cast::<HtmlElement>() else { return };
-        let (props, link) = (ctx.props(), ctx.link().clone());
-        if self.revision.replace(props.revision) != Some(props.revision) {
-            self.show_news(&words, props.can_wait);
-            link.send_message(Message::Shown);
-        }
-        if std::mem::take(&mut self.returns_to_end) {
-            words.set_scroll_top(words.scroll_height());
-        }
+        let (props, link) = (ctx.props(), ctx.link());
         if is_first {
-            self.watch = SizeWatch::new(words.into(), move || link.send_message(Message::Measure));
+            take_focus(props.arrival);
+            let watch = |node: &NodeRef| {
+                let link = link.clone();
+                SizeWatch::new(node.cast::<Element>()?, move || link.send_message(Message::Measure))
+            };
+            self.watches.extend([&self.sight.words, &self.sight.card].into_iter().flat_map(watch));
+        }
+
+        // A choice is disabled once the run begins, and links such as Skip and Show me disappear when they have done their job.
+        let had_focus = std::mem::take(&mut self.had_focus);
+        if had_focus && (browser::has_lost_focus() || has_focus(":disabled")) {
+            browser::focus(BUTTON);
+        }
+        self.follow(props);
+    }
+}
+
+fn has_focus(selector: &str) -> bool {
+    let focused = gloo_utils::document().active_element();
+    focused.is_some_and(|it| it.matches(selector).unwrap_or_default())
+}
+
+/// Gives the focus to a part that has just opened, so that the reader need not cross the header again.
+fn take_focus(arrival: Arrival) {
+    match arrival {
+        _ if !browser::has_lost_focus() => {}
+        Arrival::Loaded => browser::focus("#part"),
+        Arrival::Framed => {}
+        Arrival::Led => {
+            gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+            browser::focus(BUTTON);
         }
     }
 }

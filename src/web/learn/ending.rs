@@ -1,5 +1,6 @@
 //! Draws the ending of a path: what the reader has learned, and what to do with it.
 
+use crate::web::browser;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::path::guide::{Guide, Suggestion, Target};
 use quorarium_core::link::lesson_source::{LessonSource, along};
@@ -20,7 +21,20 @@ pub(super) fn ending(course: &LessonSource, guide: &Guide, is_reached: bool) -> 
     let part = |(title, class, items): (&str, &'static str, Vec<Html>)| {
         html! { <section class="ending"><h2>{ title }</h2><ul {class}>{ for items }</ul></section> }
     };
-    parts.into_iter().filter(|(.., items)| !items.is_empty()).map(part).collect()
+    let parts = parts.into_iter().filter(|(.., items)| !items.is_empty());
+    html! { <>{ for parts.map(part) }if is_reached { <FocusTitle /> }</> }
+}
+
+/// Moves the focus to the page's title, because the Next button that led here is gone.
+#[function_component]
+fn FocusTitle() -> Html {
+    use_effect_with((), |()| {
+        if let Some(title) = browser::find("main h1").filter(|_| browser::has_lost_focus()) {
+            let _ = title.set_attribute("tabindex", "-1");
+            browser::focus("main h1");
+        }
+    });
+    Html::default()
 }
 
 fn suggestion(course: &LessonSource, Suggestion { target, title, about }: &Suggestion) -> Html {

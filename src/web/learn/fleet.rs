@@ -14,7 +14,7 @@ use crate::web::present::visit_presenting;
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::language::tr;
 use quorarium_core::lesson::Lesson;
-use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::player::{Pending, Player, perform};
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::link::Query;
 use quorarium_core::link::lesson_source::LessonSource;
@@ -177,8 +177,12 @@ impl Playable for FleetLesson {
             let (options, figure) = (Vec::new(), Html::default());
             let (facts, has_strayed) = (session.fleet(), part.now.player.has_strayed(session));
             let run = RunState { facts, options, is_past, has_strayed, is_replaying, figure };
-            (page.story, page.story_range) =
-                (Some(part.story(&run, &page.act)), part.now.drawn.range());
+            let is_told = !is_replaying
+                && !page.clock.is_running()
+                && !matches!(part.now.drawn.pending(), Pending::Question(_));
+            let headline = is_told.then(|| Moment::new(session, page.clock.at(session)).claim().0);
+            let story = part.story(&run, headline.as_deref(), &page.act);
+            (page.story, page.story_range) = (Some(story), part.now.drawn.range());
         }
         page.refresh();
     }

@@ -92,14 +92,12 @@ impl LessonPart {
         };
         let is_help = matches!(command, LessonCommand::Hint(_) | LessonCommand::ShowSolution(_));
         let is_next = command == LessonCommand::NextPart;
-        let is_moves = matches!(drawn.pending(), Pending::Moves(_));
         Onward {
             label,
             icon,
             detail: html! { if is_next { <small><span class="sr">{ ": " }</span>{ self.next_title() }</small> } },
             action: command.into(),
             is_primary: !is_help && !state.is_replaying,
-            leaves_text: (is_next || is_moves) && !state.is_replaying && self.now.verdict.is_none(),
         }
     }
 

@@ -91,6 +91,24 @@ impl LabLesson {
             && !self.part.now.player.has_strayed(run.session())
     }
 
+    /// True while the script plays or waits. The lesson's text then speaks to screen readers, instead of the lab.
+    fn is_on_script(&self) -> bool {
+        let (state, player) = (&self.lab.state, &self.part.now.player);
+        let session = state.run.session();
+        state.playback.is_replaying()
+            || (session.position() == player.stop() && !player.has_strayed(session))
+    }
+
+    /// The author's headline, or else the generated one where the script waits and no question hides it.
+    fn headline(&self) -> Option<&str> {
+        let state = &self.lab.state;
+        let is_asking = matches!(self.part.now.player.pending(), Pending::Question(_));
+        let is_told = self.is_on_script() && !is_asking;
+        let generated = is_told.then_some(&*state.run.shown.scene.headline);
+        let headline = self.lab.appearance.headline.as_deref().or(generated);
+        headline.filter(|_| !state.playback.is_running())
+    }
+
     /// Draws the part's figure for one of its places, if it has one.
     pub fn figure(&self, place: fn(&Figure, &Player) -> Html) -> Html {
         self.figure.as_ref().map(|it| place(it, &self.part.now.drawn)).unwrap_or_default()
@@ -209,7 +227,7 @@ impl Playable for LabLesson {
             <>
                 { header(Some(toolbar), state.view_options.sheet) }
                 { parts.notices() }
-                { self.part.story(&run, &parts.dispatch()) }
+                { self.part.story(&run, self.headline(), &parts.dispatch()) }
                 { parts.view() }
                 { self.figure(Figure::below_stage) }
                 if !self.part.hides(Detail::Clock) {
@@ -276,6 +294,10 @@ impl Playable for LabLesson {
             UiAction::StepBy(1) | UiAction::TogglePlay if self.waits() => {
                 self.run(LessonCommand::Continue)
             }
+            UiAction::TogglePlay => {
+                self.lab.apply(action)?;
+                self.lab.state.respond_to_play();
+            }
             // Reset returns to the start of the part, not to the start of the run.
             UiAction::Reset => self.run(LessonCommand::Restart),
             UiAction::StepBy(1) if is_finished => self.run(LessonCommand::NextPart),
@@ -328,6 +350,9 @@ impl Playable for LabLesson {
         appearance.emphasis.hides_violations |= part.now.player.emphasis().hides_violations;
         appearance.history = reveals(part);
         self.lab.help = help(part);
+        if self.is_on_script() {
+            self.lab.state.playback.narration.clear();
+        }
         self.lab.refresh();
     }
 

@@ -10,6 +10,7 @@ use quorarium_core::lesson::course::headword;
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
 use quorarium_core::protocols::ProtocolEntry;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 impl LessonPart {
@@ -40,25 +41,7 @@ impl LessonPart {
     }
 
     fn inlines(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
-        let mut parts = text.iter().peekable();
-        let mut drawn = Vec::new();
-        while let Some(part) = parts.next() {
-            let is_button = matches!(
-                part,
-                Inline::Link(_, LinkTarget::Look(_) | LinkTarget::Rule(_) | LinkTarget::Term(_))
-            );
-            let inline = self.inline(at, part, act);
-            // Browsers may break a line after any button, so a button and the punctuation after it are kept together.
-            drawn.push(match parts.next_if(|next| is_button && matches!(next, Inline::Words(_))) {
-                Some(Inline::Words(words)) => {
-                    let rest = words.trim_start_matches(['.', ',', ':', ';', '?', '!', ')']);
-                    let marks = &words[..words.len() - rest.len()];
-                    html! { <><span class="unbroken">{ inline }{ marks }</span>{ rest }</> }
-                }
-                _ => inline,
-            });
-        }
-        drawn.into_iter().collect()
+        text.iter().map(|part| self.inline(at, part, act)).collect()
     }
 
     fn inline(&self, at: usize, part: &Inline, act: &Callback<UiAction>) -> Html {
@@ -78,24 +61,25 @@ impl LessonPart {
                 let (on, off) = (look(name), look(""));
                 let (on_too, off_too) = (on.clone(), off.clone());
                 html! {
-                    <button type="button" class="look" data-do={LessonCommand::Look(name.to_string())}
+                    <span class="phrase look" role="button" tabindex="0" data-do={LessonCommand::Look(name.to_string())} onkeydown={press_by_key}
                         onmouseenter={move |_| on()} onmouseleave={move |_| off()}
                         onfocus={move |_| on_too()} onblur={move |_| off_too()}>
                         { inside(text) }
-                    </button>
+                    </span>
                 }
             }
             Inline::Link(text, target @ (LinkTarget::Rule(name) | LinkTarget::Term(name))) => {
                 let is_rule = matches!(target, LinkTarget::Rule(_));
-                let (class, kind) = if is_rule { ("cite", "rule") } else { ("term", "term") };
+                let (class, kind) =
+                    if is_rule { ("phrase of-rule", "rule") } else { ("phrase term", "term") };
                 let is_open = self
                     .now
                     .opened
                     .as_ref()
                     .is_some_and(|(block, known)| *block == at && known == target);
                 html! {
-                    <button type="button" {class} aria-expanded={is_open.to_string()}
-                        data-do={LessonCommand::Explain(at, format!("{kind}:{name}"))}>{ inside(text) }</button>
+                    <span {class} role="button" tabindex="0" aria-expanded={is_open.to_string()} onkeydown={press_by_key}
+                        data-do={LessonCommand::Explain(at, format!("{kind}:{name}"))}>{ inside(text) }</span>
                 }
             }
             Inline::Link(text, LinkTarget::Lesson(id)) => {
@@ -106,7 +90,7 @@ impl LessonPart {
                 html! { <a class="web" href={exercise_address(name, &self.lesson, &self.source)} target="_blank">{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Find(name)) => {
-                html! { <a class="btn finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
+                html! { <a class="web finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }
@@ -148,5 +132,13 @@ impl LessonPart {
                 if !lines.is_empty() { <pre class="mono">{ lines.join("\n") }</pre> }
             </aside>
         }
+    }
+}
+
+/// Lets Enter and Space press a linked phrase. A phrase is not a `button` element, because those cannot wrap like text.
+fn press_by_key(event: KeyboardEvent) {
+    if matches!(&*event.key(), "Enter" | " ") {
+        event.prevent_default();
+        event.target_dyn_into::<HtmlElement>().iter().for_each(HtmlElement::click);
     }
 }

@@ -37,12 +37,12 @@ impl LessonPart {
                             <span class="sign">{ icon(icon::CROSS) }</span>
                         } else {
                             <input type="radio" name={name.clone()} checked={is_chosen} disabled={!is_open || is_moving}
-                                data-do={LessonCommand::Choose(place)} />
+                                aria-keyshortcuts={(place + 1).to_string()} data-do={LessonCommand::Choose(place)} />
                         }
                         <span>{ self.text(at, &choice.says, act) }</span>
                         if is_right { <b class="judgment">{ if is_chosen { tr!("Correct") } else { tr!("Right answer") } }</b> }
                         if is_wrong { <b class="judgment">{ tr!("Incorrect") }</b> }
-                        if is_open { <kbd>{ place + 1 }</kbd> }
+                        if is_open { <kbd aria-hidden="true">{ place + 1 }</kbd> }
                     </label>
                     if !is_open && (is_right || is_chosen) {
                         <p class="answer">{ self.text(at, &choice.why, act) }</p>
@@ -53,9 +53,9 @@ impl LessonPart {
         html! {
             <section class={if is_open { "ask open" } else { "ask" }} aria-labelledby={format!("ask-{at}")}>
                 <h2 id={format!("ask-{at}")}>{ self.text(at, &question.predict.ask, act) }</h2>
-                <ol aria-live="polite">{ for question.predict.choices.iter().enumerate().map(choice) }</ol>
+                <ol>{ for question.predict.choices.iter().enumerate().map(choice) }</ol>
                 if question.outcome == Some(Outcome::Astray) {
-                    <p class="astray">
+                    <p class="astray" role="status">
                         { tr!("You changed the run, so none of these answers applies. Restart this part to see the answer.") }
                     </p>
                 }

@@ -132,6 +132,11 @@ impl Page {
         run.downcast().ok().map(|run| *run)
     }
 
+    /// True if the browser has loaded the document for this visit.
+    pub fn is_first(&self) -> bool {
+        self.visit <= 1
+    }
+
     /// This visit, for a reader who follows a path.
     pub fn following(&self, path: Option<LearningPath>) -> Page {
         Page { path: path.map(Rc::new), ..self.clone() }

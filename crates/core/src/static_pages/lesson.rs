@@ -11,6 +11,7 @@ use crate::lesson::compile::Source;
 use crate::lesson::course::{self, headword};
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
+use crate::practice::topics::taught_in;
 use crate::reference_pages::ReferencePage;
 use crate::session::sources::source_name;
 use crate::text::escaped;
@@ -151,6 +152,12 @@ impl Body<'_> {
                 (self.writer.address.of_lesson(&summaries::id(page)), lookup(page.title));
             html +=
                 &format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{title}</a></p>\n");
+        }
+        for (route, title) in taught_in(&self.writer.lesson.id) {
+            let address = self.writer.address.in_app(&route);
+            let label = escaped(&format!("{}: {}", tr!("Practice"), lookup(title)));
+            html +=
+                &format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{label}</a></p>\n");
         }
         html + &self.neighbors() + &self.glossary() + "</div>\n" + &self.exercises.answer_key()
     }

@@ -248,6 +248,12 @@ impl Playback {
         self.place_messages(run);
     }
 
+    /// Stops for lack of events, so that the next action starts playback again.
+    pub(super) fn stop_idle(&mut self, run: &mut LabRun) {
+        self.stop_at(run);
+        self.is_idle = true;
+    }
+
     /// Starts or pauses playback, or the replay in progress.
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;

@@ -66,6 +66,15 @@ impl LabState {
             self.playback.is_playing && self.run.session().next_due().is_none();
     }
 
+    /// Responds at once if Play has been pressed with nothing to run. With reduced motion, playback would first wait for a second.
+    pub(crate) fn respond_to_play(&mut self) {
+        let is_at_end = self.run.session().position() == self.run.session().last_step();
+        if self.run.stall_line.owes_response && is_at_end {
+            self.playback.stop_idle(&mut self.run);
+            self.respond_to_idleness();
+        }
+    }
+
     /// Follows a stop for lack of events. The notice needs no download, so Play responds even before a stall can be found.
     pub(super) fn respond_to_idleness(&mut self) {
         self.run.stall_line.kept_at = Some(self.run.step());
