@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 /// The extras that a lesson draws next to the stage rather than on it.
 const LATENCY: &str = "latency";
 const HISTORY: &str = "history";
+const DOTS: &str = "dots";
+const BESIDE: [&str; 3] = [LATENCY, HISTORY, DOTS];
 
 /// The count and the extras of a picture, in the author's words. [`Emphasis`] lists the words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,9 +26,10 @@ impl Picture {
         Emphasis::parse(&self.count, &subject)?;
 
         let extras: Vec<String> =
-            self.show.iter().filter(|it| *it != LATENCY && *it != HISTORY).cloned().collect();
-        Emphasis::parse(&self.count, &extras)
-            .map_err(|message| format!("{message}. A lesson can also show {LATENCY} and {HISTORY}"))
+            self.show.iter().filter(|it| !BESIDE.contains(&it.as_str())).cloned().collect();
+        Emphasis::parse(&self.count, &extras).map_err(|message| {
+            format!("{message}. A lesson can also show {LATENCY}, {HISTORY} and {DOTS}")
+        })
     }
 
     /// True if the latency of the last write is broken down next to the stage.
@@ -36,6 +39,12 @@ impl Picture {
 
     /// True if the clients' history is drawn below the stage.
     pub(crate) fn shows_history(&self) -> bool {
-        self.show.iter().any(|extra| extra == HISTORY)
+        self.show.iter().any(|extra| extra == HISTORY) || self.offers_dots()
+    }
+
+    /// True if the reader can place the dots of that history while a question is open.
+    #[doc(hidden)]
+    pub fn offers_dots(&self) -> bool {
+        self.show.iter().any(|extra| extra == DOTS)
     }
 }

@@ -1,5 +1,6 @@
 //! The clients' history: a bar for each call, and either one valid order or the first reply that no order explains.
 
+pub mod dots;
 mod plan;
 
 use super::count::wrapped;
@@ -66,8 +67,7 @@ pub fn draw(
     let verdict = lines(&account.verdict, across * 10 / VERDICT_LETTER);
     // A narrow picture keeps two lines free, so that the bars stay in place when the verdict changes.
     let top = verdict.len().max(if width < 560 { 2 } else { 1 }) as i32 * LINE + 8;
-    let names = history.calls.iter().map(|call| call.client).filter(|it| !(1..100).contains(&it.0));
-    let left = if names.count() > 0 { 56 } else { 28 };
+    let left = name_width(history);
     let letters = ((across - left - PADDING) * 10 / LETTER).clamp(8, 44) as usize;
     let wanted = by_importance(history, finding, &account);
     // The notes below the lanes depend on the calls that are shown, and may in turn take the room of a lane.
@@ -94,8 +94,7 @@ pub fn draw(
         pen.text("call-note", 0, bottom - 4 - row * LINE, line);
     }
     if !plan.bars.is_empty() {
-        pen.before("call-note", across - 30, bottom - 4, tr!("time"));
-        pen.path("call-time", across - 25, bottom - 8, "M0 0h24m-6-4 6 4-6 4");
+        time_arrow(&mut pen, across, bottom);
     }
     let dotted: Vec<&Bar> = account.order.iter().filter_map(|call| plan.bar(*call)).collect();
     let parts = lane_shapes(history, &account, (&plan, &dotted), (left, across, pitch));
@@ -126,6 +125,22 @@ pub(crate) fn draw_all(history: &ClientHistory, account: &Account, width: u32) -
         frame: Frame { width: across.unsigned_abs(), height },
         words: account.verdict.clone(),
     }
+}
+
+/// The width of the column with the clients' names.
+fn name_width(history: &ClientHistory) -> i32 {
+    if history.calls.iter().all(|call| (1..100).contains(&call.client.0)) { 28 } else { 56 }
+}
+
+fn time_arrow(pen: &mut Pen, right: i32, bottom: i32) {
+    pen.before("call-note", right - 30, bottom - 4, tr!("time"));
+    pen.path("call-time", right - 25, bottom - 8, "M0 0h24m-6-4 6 4-6 4");
+}
+
+/// Draws a numbered dot on the lower edge of a bar.
+fn dot(pen: &mut Pen, (x, edge): (i32, i32), number: usize) {
+    pen.circle("call-dot", x, edge + 2, 7);
+    pen.centred("call-number", x, edge + 5, &number.to_string());
 }
 
 /// Breaks a text into lines of at most this many letters, but not between a call and its result.
@@ -301,8 +316,7 @@ fn lane_shapes(
             parts.text("call-label", bar.from + PADDING / 2, y + 14, &bar.label);
         }
         if let Some(place) = dotted.iter().position(|it| it.call == bar.call) {
-            parts.circle("call-dot", dots[place], y + BAR + 2, 7);
-            parts.centred("call-number", dots[place], y + BAR + 5, &(place + 1).to_string());
+            dot(&mut parts, (dots[place], y + BAR), place + 1);
         }
         let (key, class) = (format!("call{}", bar.call), format!("client-call{mark}"));
         pen.0.push(Shape::new(key, class, Point::default(), Form::Group { parts: parts.0 }));

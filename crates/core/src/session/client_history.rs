@@ -1,6 +1,7 @@
 //! The clients' history up to the present step: their calls, which of them can be checked, and what the check finds.
 
 mod conflict;
+mod order;
 mod reason;
 
 use super::Session;

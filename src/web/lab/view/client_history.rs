@@ -1,8 +1,11 @@
 //! The band below the stage that shows the clients' history. The code that draws it is downloaded when it first appears.
 
+mod dots;
+
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::svg::image;
+use dots::DotPlacer;
 use quorarium_core::language::tr;
 use quorarium_core::render::Frame;
 use quorarium_core::render::client_history::{STYLE, draw};
@@ -21,6 +24,8 @@ pub enum Reveals {
     Nothing,
     /// The verdict and the dots are hidden, because they could give away the answer to a question.
     Bars,
+    /// The same, and the reader can place the dots.
+    Exercise,
     #[default]
     Verdict,
 }
@@ -63,6 +68,8 @@ fn update(band: &mut Band, state: &LabState, reveals: Reveals) {
     let history = ClientHistory::of(state.run.session());
     if reveals == Reveals::Nothing {
         band.picture = Html::default();
+    } else if reveals == Reveals::Exercise && !history.calls.is_empty() {
+        band.picture = html! { <DotPlacer history={history.clone()} room={frame} /> };
     } else if drawn.is_none_or(|drawn| drawn.history != history) {
         let finding = (reveals == Reveals::Verdict).then(|| history.judge());
         let drawn = draw(&history, finding.as_ref(), frame.width, Some(frame.height));
