@@ -344,8 +344,8 @@ fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
         page.sees(".goals", "Goal 1 of").await?;
         let start = page.fingerprint().await?;
         page.press_labeled(".acts-now button", "Crash leader A").await?;
-        page.until("the reason", "document.querySelector('.goals .astray')?.textContent.includes('goal: A no longer believes')").await?;
-        page.press_labeled(".goals .astray button", "Rewind").await?;
+        page.until("the reason", "document.querySelector('.goals .astray')?.textContent.includes('stalled: A no longer believes')").await?;
+        page.press_labeled(".goals .astray button", "Rewind to before the crash of A").await?;
         page.until("the goals are open again", "!document.querySelector('.goals .astray')").await?;
         page.press_labeled(".acts-now button", "Crash leader A").await?;
         page.lead_on("Try again").await?;

@@ -314,8 +314,8 @@ pub struct Do {
     pub allows: Vec<String>,
     /// A status line whose values update with the cluster. It may be empty.
     pub reading: Text,
-    /// The alternatives that [`Do::lost`] consists of, each with the reason that the reader is given. It is empty if the
-    /// author gave no reasons.
+    /// The alternatives that [`Do::lost`] consists of, followed by the conditions under which an attempt is only stalled, each
+    /// with the reason that the reader is given. It is empty if the author gave no reasons.
     pub reasons: Vec<(String, Text)>,
 }
 
@@ -325,8 +325,24 @@ impl Do {
         static NO_REASON: Text = Text::new();
         match self.reasons.is_empty() && !self.lost.is_empty() {
             true => vec![(&self.lost, &NO_REASON)],
-            false => self.reasons.iter().map(|(lost, reason)| (&**lost, reason)).collect(),
+            false => self.ways().take(self.losing_reasons()).collect(),
         }
+    }
+
+    /// The conditions under which an attempt is stalled, although the goal may still be reached, each with its reason.
+    pub(crate) fn ways_to_stall(&self) -> Vec<(&str, &Text)> {
+        self.ways().skip(self.losing_reasons()).collect()
+    }
+
+    fn ways(&self) -> impl Iterator<Item = (&str, &Text)> {
+        self.reasons.iter().map(|(condition, reason)| (&**condition, reason))
+    }
+
+    /// The number of reasons that belong to [`Do::lost`].
+    fn losing_reasons(&self) -> usize {
+        let conditions: Vec<&str> = self.ways().map(|(condition, _)| condition).collect();
+        let spells_lost = |count: &usize| conditions[..*count].join(" or ") == self.lost;
+        (0..conditions.len()).find(spells_lost).unwrap_or(conditions.len())
     }
 }
 

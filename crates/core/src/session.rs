@@ -42,6 +42,7 @@ mod perform;
 pub mod reader;
 pub mod recording;
 mod recovery;
+mod rehearsal;
 mod rejections;
 mod renaming;
 mod resolve;

@@ -15,6 +15,10 @@ commands! {
         ShowSolution(block: usize) = "show",
         /// Returns to where the attempt at a goal began.
         Retry = "retry",
+        /// Returns to the latest point from which the goal can be reached.
+        Rewind = "rewind",
+        /// Performs the actions that let a stalled attempt go on.
+        Repair = "repair",
         /// Moves the slider to a position.
         Slide(position: usize) = "slide",
         SaveSolution = "save",

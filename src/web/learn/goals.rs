@@ -1,11 +1,11 @@
-//! Draws the goals of a part, with their buttons, their hints, and the reason why an attempt has failed.
+//! Draws the goals of a part, with their buttons, their hints, and the ways out of an attempt that has gone wrong.
 
 use super::article::RunState;
 use super::part::LessonPart;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
-use quorarium_core::lesson::player::Goal;
+use quorarium_core::lesson::player::{Goal, Setback};
 use quorarium_core::lesson::prose::filled;
 use yew::prelude::*;
 
@@ -75,31 +75,42 @@ impl LessonPart {
         }
     }
 
-    /// Draws the reason why the attempt has failed, or else the latest hint.
+    /// Draws what has gone wrong, and the latest hint unless the attempt has to start again.
     fn help(&self, at: usize, goal: &Goal, act: &Callback<UiAction>) -> Html {
+        let drawn = &self.now.drawn;
         let hint = goal.task.hints[..goal.hints].last().filter(|_| !goal.is_reached);
-        // One mistake may put several goals out of reach, and one reason is enough.
-        let first_lost = self.now.drawn.goals().find(|(_, goal)| goal.is_lost).map(|it| it.0);
         html! {
-            if first_lost == Some(at) {
-                <p class="astray" role="status">
-                    if goal.reason.is_empty() {
-                        { tr!("You can no longer reach this goal. ") }
-                    } else {
-                        <b>{ tr!("You can no longer reach this goal:") }</b>{ " " }{ self.text(at, &goal.reason, act) }{ " " }
-                    }
-                    if let Some(place) = &goal.in_reach {
-                        <button type="button" class="show-me" data-do={format!("do {}", place.statement())}>
-                            { tr!("Rewind to step {step}", step = place.step) }
-                        </button>
-                    }
-                </p>
-            } else if let Some(hint) = hint.filter(|_| first_lost.is_none()) {
-                <p class="hint" role="status">
-                    <b>{ icon(BULB) }{ tr!("Hint {hint} of {all}", hint = goal.hints, all = goal.task.hints.len()) }</b>
-                    { " " }{ self.text(at, hint, act) }
-                </p>
-            }
+            <>
+                if let Some(setback) = drawn.setback().filter(|it| it.block == at) {
+                    { self.setback(setback, act) }
+                }
+                if let Some(hint) = hint.filter(|_| !drawn.is_stuck()) {
+                    <p class="hint" role="status">
+                        <b>{ icon(BULB) }{ tr!("Hint {hint} of {all}", hint = goal.hints, all = goal.task.hints.len()) }</b>
+                        { " " }{ self.text(at, hint, act) }
+                    </p>
+                }
+            </>
+        }
+    }
+
+    fn setback(&self, setback: &Setback, act: &Callback<UiAction>) -> Html {
+        let verdict = match (setback.is_lost, setback.reason.is_empty()) {
+            (true, true) => tr!("You can no longer reach this goal. "),
+            (true, false) => tr!("You can no longer reach this goal:"),
+            (false, true) => tr!("This attempt is stalled."),
+            (false, false) => tr!("This attempt is stalled:"),
+        };
+        let button = |command: LessonCommand, label: &str| {
+            html! { <>{ " " }<button type="button" class="show-me way-out" data-do={command}>{ label.to_string() }</button></> }
+        };
+
+        html! {
+            <p class="astray" role="status">
+                <b>{ verdict }</b>{ " " }{ self.text(setback.block, &setback.reason, act) }
+                { for setback.repair.iter().map(|it| button(LessonCommand::Repair, &it.label)) }
+                { for setback.rewind.iter().map(|it| button(LessonCommand::Rewind, &it.label)) }
+            </p>
         }
     }
 }

@@ -76,9 +76,7 @@ impl LessonPart {
             }
             Pending::Question(_) => (tr!("Run and see"), icon::PLAY, LessonCommand::Continue),
             _ if self.waits() => (tr!("Continue"), icon::PLAY, LessonCommand::Continue),
-            _ if drawn.goals().any(|(_, goal)| goal.is_lost) => {
-                (tr!("Try again"), icon::RESET, LessonCommand::Retry)
-            }
+            _ if drawn.is_stuck() => (tr!("Try again"), icon::RESET, LessonCommand::Retry),
             _ => match drawn.goals().find(|(_, goal)| !goal.is_reached) {
                 Some((at, goal)) if goal.hints >= goal.task.hints.len() => {
                     (tr!("Show me"), EYE, LessonCommand::ShowSolution(at))

@@ -125,6 +125,12 @@ impl LabLesson {
                     }
                 }
             }
+            LessonCommand::Repair => {
+                let repair = now.player.setback().and_then(|it| it.repair.as_ref());
+                for statement in repair.iter().flat_map(|it| &it.statements) {
+                    state.apply(UiAction::Statement(statement.to_string()));
+                }
+            }
             LessonCommand::Highlight(ref target) | LessonCommand::Look(ref target) => {
                 let found = resolve_target(target, &state.run.session().scene());
                 // The picture does not show variables, so their node is highlighted instead.
@@ -329,6 +335,8 @@ impl Playable for LabLesson {
         if !state.playback.is_replaying() {
             let before = Progress::of(&part.now.drawn);
             part.now.player.update_goals(state.run.session_mut());
+            let stall = state.run.stall_line.shown().map(|it| it.cause.as_str());
+            part.now.player.review(state.run.session(), stall, state.playback.is_playing);
             part.catch_up(state.run.session());
             let (drawn, after) = (&part.now.drawn, Progress::of(&part.now.drawn));
             if after.blocks != before.blocks {
@@ -378,7 +386,8 @@ fn reveals(part: &LessonPart) -> Reveals {
     if part.lesson.parts[part.at].shows_history() && !drawn.shows_history() {
         Reveals::Nothing
     } else if [drawn, player].iter().any(|it| matches!(it.pending(), Pending::Question(_))) {
-        Reveals::Bars
+        let offers_dots = drawn.picture().is_some_and(|it| it.offers_dots());
+        if offers_dots { Reveals::Exercise } else { Reveals::Bars }
     } else {
         Reveals::Verdict
     }
@@ -394,13 +403,15 @@ fn uncover(state: &mut LabState) {
 /// How far a part has come.
 struct Progress {
     blocks: usize,
-    /// The number of goals that are reached or lost.
-    ended: usize,
+    /// Grows when a goal is reached, and when one of the author's conditions calls an attempt stalled or lost.
+    ended: (usize, Option<bool>),
 }
 
 impl Progress {
     fn of(player: &Player) -> Progress {
-        let ended = player.goals().filter(|(_, goal)| goal.is_reached || goal.is_lost).count();
+        let reached = player.goals().filter(|(_, goal)| goal.is_reached).count();
+        let setback = player.setback().filter(|it| it.rewind.is_some());
+        let ended = (reached, setback.map(|it| it.is_lost));
         Progress { blocks: player.seen().len(), ended }
     }
 }

@@ -250,9 +250,14 @@ impl LessonPart {
                 return now.go_on(session).then_some(from);
             }
             LessonCommand::Retry => {
-                let done = now.player.return_to_stop(session);
+                let done = now.player.try_again(session);
                 now.report(done);
                 return Some(now.player.stop());
+            }
+            LessonCommand::Rewind => {
+                let done = now.player.rewind(session);
+                now.report(done);
+                return Some(session.point().at.step);
             }
             LessonCommand::ShowSolution(block) => {
                 let done = now.player.show_solution(block, session);
@@ -336,8 +341,7 @@ impl LessonPart {
             Some(block) => now.player.up_to_answer(block),
             None => now.player.clone(),
         };
-        let lost = |player: &Player| player.goals().filter(|(_, goal)| goal.is_lost).count();
-        if lost(&drawn) > lost(&now.drawn) {
+        if drawn.setback().is_some() && now.drawn.setback().is_none() {
             now.new = Some(".goals .astray");
         }
         let shown = now.drawn.seen().len();

@@ -78,7 +78,7 @@ fn every_built_in_lost_has_a_reason_and_never_holds_during_the_solution() {
             }
             let tasks: Vec<_> = player.goals().map(|(_, goal)| goal.task.clone()).collect();
             for task in tasks {
-                assert_eq!(task.lost.is_empty(), task.reasons.is_empty(), "{path}: {}", task.lost);
+                assert!(task.lost.is_empty() || !task.reasons.is_empty(), "{path}: {}", task.lost);
                 for (_, line) in statements(&task.solution) {
                     perform(&mut session, line).unwrap();
                     player.update_goals(&mut session);

@@ -447,6 +447,7 @@ fn script(part: &Part) -> Vec<&str> {
                 all.extend(holds.into_iter().chain([&*predict.until]));
             }
             Block::Do(goal) => {
+                all.extend(goal.ways_to_stall().into_iter().map(|(condition, _)| condition));
                 let buttons = goal.buttons.iter().map(|(_, moves)| moves);
                 all.extend(
                     buttons

@@ -6,11 +6,18 @@
 
 mod detours;
 mod resuming;
+mod rewind;
 mod script;
+mod setback;
 mod stage;
+mod trial;
 mod view;
 
+#[doc(hidden)]
+pub use rewind::{ReaderAction, Rewind, actions_since};
 pub use script::{perform, statements};
+#[doc(hidden)]
+pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
@@ -46,6 +53,8 @@ pub struct Player {
     slid: Option<(usize, Text)>,
     /// The branches that the slider's last move has made.
     slider_branches: Vec<String>,
+    /// The latest judgment of an attempt that has gone wrong.
+    review: Option<Rc<setback::Review>>,
     wrong: Vec<PlayError>,
 }
 
@@ -117,6 +126,7 @@ impl Player {
             headlines: Vec::new(),
             slid: None,
             slider_branches: Vec::new(),
+            review: None,
             wrong: Vec::new(),
         };
         // Clear the goals of the previous part.
@@ -384,7 +394,23 @@ impl Player {
                         .to_string(),
                 );
             }
+            self.check_stalls(session);
         }
+    }
+
+    /// Reports a first goal whose `stalled` conditions cannot be evaluated, or hold from the start.
+    fn check_stalls(&mut self, session: &dyn Simulation) {
+        let Some((block, goal)) = self.goals().next() else { return };
+        let mut ways = goal.task.ways_to_stall().into_iter();
+        let message = ways.find_map(|(stalled, _)| match holds(stalled, session) {
+            Ok(false) => None,
+            Ok(true) => Some(
+                "the goal's `stalled` condition is already true before the reader does anything"
+                    .to_string(),
+            ),
+            Err(message) => Some(format!("cannot evaluate `stalled`: {message}")),
+        });
+        message.into_iter().for_each(|message| self.complain(block, message));
     }
 
     /// Ties the headlines that the reader has just come to, which are those above the first open goal, to the present state.

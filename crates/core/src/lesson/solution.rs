@@ -102,7 +102,7 @@ impl Solution {
 /// True if a solution may use the statement. Letting time pass is always allowed. A goal may list the other statements
 /// that it allows, and otherwise allows every action. An option, a rule, a liar or a wiped disk can make any goal easy, so these
 /// are allowed only if the author uses them too.
-fn allows(goal: &Do, statement: &Statement) -> bool {
+pub(super) fn allows(goal: &Do, statement: &Statement) -> bool {
     match statement {
         Statement::Step(_) | Statement::Run(_) | Statement::RunUntil { .. } | Statement::Settle => {
             true
@@ -130,7 +130,7 @@ fn measures_speed(goal: &Do) -> bool {
     check.is_ok_and(|it| it.reads_global("latency") || it.reads_global("throughput"))
 }
 
-fn parsed(text: &str) -> impl Iterator<Item = Statement> {
+pub(super) fn parsed(text: &str) -> impl Iterator<Item = Statement> {
     statements(text).flat_map(|(_, line)| parse_line(line).unwrap_or_default())
 }
 

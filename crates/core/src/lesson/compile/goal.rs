@@ -18,6 +18,8 @@ pub(super) struct DoText {
     goal: Spanned<String>,
     check: Spanned<String>,
     lost: Option<Spanned<LostText>>,
+    #[serde(default)]
+    stalled: Pairs,
     hints: Spanned<Vec<Spanned<String>>>,
     solution: Spanned<String>,
     #[serde(default)]
@@ -31,11 +33,13 @@ pub(super) struct DoText {
     reading: Option<Spanned<String>>,
 }
 
+/// Conditions, each with its reason.
+type Pairs = Vec<(Spanned<String>, Spanned<String>)>;
+
 /// The value of `lost`.
 enum LostText {
     Condition(String),
-    /// Conditions, each with its reason.
-    Reasons(Vec<(Spanned<String>, Spanned<String>)>),
+    Reasons(Pairs),
 }
 
 // An untagged enum would lose the spans, and with them the line numbers of errors.
@@ -75,7 +79,12 @@ impl Reader<'_> {
         let before = before_statements(&read.solution, text, line);
         self.moves(read.solution.get_ref(), before);
         self.condition(read.check.get_ref(), at(read.check.span()));
-        let (lost, reasons) = read.lost.map(|it| self.lost(it, &at)).unwrap_or_default();
+        let (lost, mut reasons) = read.lost.map(|it| self.lost(it, &at)).unwrap_or_default();
+        // The reasons for a stall follow those of `lost`, so the format of compiled lessons stays the same.
+        if reasons.is_empty() && !lost.is_empty() && !read.stalled.is_empty() {
+            reasons.push((lost.clone(), Text::new()));
+        }
+        reasons.extend(self.reasons(read.stalled, "the attempt is stalled", &at));
         let goal = self.text(read.goal.get_ref(), at(read.goal.span()));
         let hints = read
             .hints
@@ -128,20 +137,31 @@ impl Reader<'_> {
                 return (condition, Vec::new());
             }
         };
+        let reasons = self.reasons(pairs, "the goal can no longer be reached", at);
+        // `or` binds loosest, so the alternatives need no parentheses.
+        let conditions: Vec<&str> = reasons.iter().map(|(condition, _)| &**condition).collect();
+        (conditions.join(" or "), reasons)
+    }
+
+    /// Compiles conditions with their reasons, which have to explain `outcome`.
+    fn reasons(
+        &mut self,
+        pairs: Pairs,
+        outcome: &str,
+        at: &dyn Fn(Range<usize>) -> u32,
+    ) -> Vec<(String, Text)> {
         let mut reasons = Vec::new();
         for (condition, reason) in pairs {
             self.condition(condition.get_ref(), at(condition.span()));
             if reason.get_ref().trim().is_empty() {
                 self.complain(
                     at(reason.span()),
-                    "this reason is empty: say why the goal can no longer be reached",
+                    format!("this reason is empty: say why {outcome}"),
                 );
                 continue;
             }
             reasons.push((condition.into_inner(), self.text(reason.get_ref(), at(reason.span()))));
         }
-        // `or` binds loosest, so the alternatives need no parentheses.
-        let conditions: Vec<&str> = reasons.iter().map(|(condition, _)| &**condition).collect();
-        (conditions.join(" or "), reasons)
+        reasons
     }
 }

@@ -60,7 +60,7 @@ pub struct Goal {
     pub hints: usize,
     /// True if the solution was played.
     pub was_shown: bool,
-    /// The last position at which it could still be reached.
+    /// The last position at which its `lost` condition was false.
     pub in_reach: Option<Bookmark>,
     /// True if it can no longer be reached from the current position.
     pub is_lost: bool,
