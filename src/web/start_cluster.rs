@@ -156,7 +156,7 @@ mod tests {
 
             let gaps: Vec<u32> = writes[1..].windows(2).map(|it| it[1].1 - it[0].1).collect();
             assert!(gaps.len() >= 8, "{statement}: {gaps:?}");
-            assert!(gaps.iter().all(|gap| (4_500..=8_500).contains(gap)), "{statement}: {gaps:?}");
+            assert!(gaps.iter().all(|gap| (4_000..=8_000).contains(gap)), "{statement}: {gaps:?}");
         }
     }
 

@@ -20,8 +20,8 @@ pub const START_PROTOCOL: &str = "raft";
 const WRITES: u64 = 3;
 const STEPS_MAX: u64 = 600;
 
-/// The least simulated time between two writes. With the heartbeats in between, it takes about six seconds to watch.
-const REQUEST_INTERVAL: Micros = Micros::from_millis(75);
+/// The least simulated time between two writes. It lets one round of heartbeats pass, and the whole takes about six seconds to watch.
+const REQUEST_INTERVAL: Micros = Micros::from_millis(40);
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<Session, String> {
