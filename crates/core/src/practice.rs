@@ -87,9 +87,17 @@ pub struct Family {
     /// The protocols that the generator runs. The page must fetch them before it asks for a problem.
     pub protocols: &'static [&'static str],
     generate: fn(&mut Random) -> Result<Problem, String>,
+    is_advanced: Option<fn(&mut Random) -> bool>,
 }
 
 impl Family {
+    /// True if the problem for a seed needs more than the family's lesson teaches. Its link works, but the page does not
+    /// pick it. This runs no protocol.
+    #[doc(hidden)]
+    pub fn is_advanced(&self, seed: u32) -> bool {
+        self.is_advanced.is_some_and(|it| it(&mut Random::named(self.id, seed)))
+    }
+
     /// The problem for a seed, which is the same on every machine. This fails only if a protocol has not been fetched.
     pub fn problem(&self, seed: u32) -> Result<Problem, String> {
         (self.generate)(&mut Random::named(self.id, seed))

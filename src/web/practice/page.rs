@@ -20,7 +20,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Link, Query};
 use quorarium_core::live::style_sheets;
-use quorarium_core::practice::problem::Problem;
+use quorarium_core::practice::problem::{Figure, Problem};
 use quorarium_core::practice::{Group, still};
 use quorarium_core::render::still::COLUMN;
 use quorarium_core::render::stylesheet::{Theme, stylesheet};
@@ -209,8 +209,8 @@ impl Practice {
     /// Opens the scenario of a part in its lab, which links back to this problem with the student's answers. If
     /// the student `asks`, it waits at its start with the list of questions.
     fn show(&self, part: usize, asks: bool) -> Option<()> {
-        let text =
-            self.problem().filter(|_| self.attempt.is_revealed)?.parts.get(part)?.show.clone();
+        let problem = self.problem().filter(|_| self.attempt.is_revealed)?;
+        let text = problem.parts.get(part)?.show.clone();
         let path = format!("#/lab/{}", parse(&text).ok()?.protocols().first()?);
         let from = self.visit.address_with(&self.attempt.code(), part);
         let (remote, place) = (self.handle.clone(), self.place.get());
@@ -218,6 +218,7 @@ impl Practice {
             step: Some(0),
             from: Some(from.clone()),
             is_played: place != Place::Slide && !asks,
+            shows_history: matches!(problem.figure, Figure::History { .. }).then_some(true),
             ..Link::default()
         };
         yew::platform::spawn_local(async move {

@@ -7,13 +7,17 @@ use super::attempt::Attempt;
 use super::record::{ENTRY, GOAL, Id, Keeper, Outcome, Record};
 use super::visit::{Planner, Return, missed};
 use crate::web::action::UiAction;
+use crate::web::lab::state::reader::moves;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use crate::web::storage::{Memory, Storage};
+use quorarium_core::assist::check;
 use quorarium_core::link::{Link, Query};
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::practice::{families, find_family, still};
 use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::session::open::open_scenario;
 use standalone::assert_standalone;
 use std::collections::BTreeSet;
 
@@ -210,6 +214,61 @@ fn show_me_stays_at_every_stop_and_pauses_at_the_end() {
         (0..100).for_each(|frame| lab.tick(60_000.0 + f64::from(frame) * 50.0));
         assert!(lab.run.session().position() > last, "Play continues beyond the scenario");
     }
+}
+
+#[test]
+fn show_me_can_be_paused_and_played_again_without_leaving_the_story() {
+    let text = "cluster raft 3\ntimeout A\nnote A asks.\nrun 30ms\nnote A leads.\n";
+    let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
+    let link = Link { step: Some(0), is_played: true, ..Link::default() };
+    lab.open_text(&ScenarioText::Packed(text.to_string()), &link, Vec::new());
+    assert!(lab.reader.is_played && lab.playback.is_playing);
+
+    let mut frames = (0..).map(|frame| f64::from(frame) * 50.0);
+    let mut step_after_click = |frames_played| {
+        moves::run(&mut lab, moves::Command::TogglePlay);
+        frames.by_ref().take(frames_played).for_each(|at| lab.tick(at));
+        moves::follow(&mut lab);
+        assert!(lab.reader.is_reading());
+        lab.run.session().position()
+    };
+    let paused = step_after_click(1_000);
+    let end = step_after_click(1_000);
+    let again = step_after_click(1);
+    assert!(paused <= again && again < end, "{paused} {end} {again}");
+    assert_eq!(end, lab.run.session().last_step());
+}
+
+#[test]
+fn every_stop_of_show_me_has_its_own_step_and_its_subject_in_the_picture() {
+    let is_missing = |it: &Diagnostic| it.message.contains("not in the picture");
+    assert!(check::scenario("cluster raft 3\nnote One.\nabout entry 1\n").iter().any(is_missing));
+
+    for (family, seed) in families().flat_map(|it| [1, 2, 3, 1_228].map(|seed| (it, seed))) {
+        for part in family.problem(seed).unwrap().parts {
+            let problems = check::scenario(&part.show);
+            assert!(!problems.iter().any(is_missing), "{problems:?}\n{}", part.show);
+
+            let session = open_scenario(&part.show).unwrap().session;
+            let steps: Vec<u64> = session.stops().iter().map(|it| it.step).collect();
+            assert!(steps.is_sorted_by(|one, next| one < next), "{}", part.show);
+            assert_eq!(steps.last(), Some(&session.last_step()), "{}", part.show);
+        }
+    }
+}
+
+#[test]
+fn the_page_picks_no_partition_with_learners_but_a_link_still_opens_one() {
+    let (record, family) = (Record::default(), find_family("partition").unwrap());
+    let mentions_learners =
+        |seed| format!("{:?}", family.problem(seed).unwrap()).contains("learner");
+    for random in 0..12 {
+        assert!(!mentions_learners(planner(&record, random).fresh(family).seed), "{random}");
+    }
+
+    let seed = (0..12).find(|seed| mentions_learners(*seed)).unwrap();
+    let (visit, ..) = planner(&record, 9).open(family.id, Query::parse(&format!("seed={seed}")));
+    assert_eq!(visit.seed, seed);
 }
 
 #[test]

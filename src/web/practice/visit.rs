@@ -114,10 +114,10 @@ impl Planner<'_> {
         (Visit { is_review, ..visit }, Return::default(), problems)
     }
 
-    /// A problem of this family that the record does not mention.
+    /// A problem of this family that the record does not mention, and that needs only what the family's lesson teaches.
     pub fn fresh(&self, family: &'static Family) -> Visit {
         let mut visit = Visit { family, seed: self.random % SEEDS, is_review: false };
-        while self.record.knows(&visit.id()) {
+        while self.record.knows(&visit.id()) || family.is_advanced(visit.seed) {
             visit.seed += 1;
         }
         visit

@@ -51,15 +51,17 @@ fn solve_election(problem: &Problem) -> Vec<String> {
     problem.parts.iter().map(solve).collect()
 }
 
+/// The run ends with the winner's election, while every history is still as the figure shows it.
 fn shows_leader(problem: &Problem, part: &Part, session: &Session) -> bool {
-    rows(problem).iter().all(|LogRow { label, .. }| {
-        let role = match answer(part) {
-            _ if !part.label.contains(label) => "none",
-            "No leader" => "looking",
-            winner if winner == label => "leading",
-            _ => "following",
+    rows(problem).iter().all(|row @ LogRow { label, .. }| {
+        let roles: &[&str] = match answer(part) {
+            _ if !part.label.contains(label) => &["none"],
+            "No leader" => &["looking"],
+            winner if winner == label => &["leading"],
+            _ => &["looking", "following"],
         };
-        variable(session, label, "role") == role
+        roles.contains(&&*variable(session, label, "role"))
+            && zxids(&variable(session, label, "history")) == history(row)
     })
 }
 
@@ -94,13 +96,15 @@ fn solve_sync(problem: &Problem) -> Vec<String> {
     problem.parts.iter().map(solve).map(String::from).collect()
 }
 
+/// The run ends with the answer as the only method in flight, and with the follower's history as the figure shows it.
 fn shows_sync(problem: &Problem, part: &Part, session: &Session) -> bool {
     let world = session.world();
-    let steps = session.tell(1, session.position());
-    let is_received = steps.iter().filter_map(|step| step.event.message.as_ref()).any(|message| {
-        message.kind == answer(part) && world.endpoint_name(message.to) == part.label
-    });
-    let [own, theirs] =
-        [&leader(problem).label, &part.label].map(|it| variable(session, it, "history"));
-    is_received && own == theirs && variable(session, &part.label, "phase") == "broadcast"
+    let methods =
+        world.in_flight().iter().filter(|it| part.choices.contains(&it.body.kind().into()));
+    let methods: Vec<_> =
+        methods.map(|it| (it.body.kind(), world.endpoint_name(it.to).to_string())).collect();
+
+    let row = &rows(problem)[part.row.unwrap()];
+    methods == [(answer(part), part.label.clone())]
+        && zxids(&variable(session, &part.label, "history")) == history(row)
 }

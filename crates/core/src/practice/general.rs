@@ -15,13 +15,15 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "quorums",
         protocols: &["raft"],
         generate: partition::generate,
+        is_advanced: Some(partition::is_advanced),
     },
     Family {
         id: "linearizability",
         group: Group::Foundations,
         title: msg!("Linearizability"),
-        lesson: "raft-reads",
+        lesson: "linearizability",
         protocols: &["register"],
         generate: linearizability::generate,
+        is_advanced: None,
     },
 ];

@@ -16,6 +16,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "paxos-two-phases",
         protocols: &["paxos"],
         generate: acceptor::generate,
+        is_advanced: None,
     },
     Family {
         id: "paxos-propose",
@@ -24,6 +25,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "paxos-keep-the-value",
         protocols: &["paxos"],
         generate: propose::generate,
+        is_advanced: None,
     },
     Family {
         id: "paxos-chosen",
@@ -32,5 +34,6 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "paxos-learning",
         protocols: &["paxos"],
         generate: chosen::generate,
+        is_advanced: None,
     },
 ];

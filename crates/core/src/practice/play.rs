@@ -13,27 +13,70 @@ use crate::session::runner::end_of_scenario;
 pub(super) struct Play {
     session: Session,
     text: String,
+    /// The stop at the current step, which is not in the text yet.
+    stop: Stop,
+}
+
+/// The words of a stop. A step has only one stop, because playback would skip a second one.
+#[derive(Clone, Default)]
+struct Stop {
+    sentences: Vec<String>,
+    subject: Option<String>,
+}
+
+impl Stop {
+    fn lines(&self) -> String {
+        if self.sentences.is_empty() {
+            return String::new();
+        }
+        let about = self.subject.as_ref().map(|subject| format!("about {subject}\n"));
+        format!("note {}\n{}", self.sentences.join(" "), about.unwrap_or_default())
+    }
 }
 
 impl Play {
     /// Runs the first lines of a scenario, which include its setup.
     pub(super) fn start(text: &str) -> Result<Play, String> {
         let session = end_of_scenario(text, "practice").map_err(|outcome| outcome.complaint)?;
-        Ok(Play { session, text: format!("{}\n", text.trim_end()) })
+        Ok(Play { session, text: format!("{}\n", text.trim_end()), stop: Stop::default() })
     }
 
     /// Performs one statement, and adds it to the text.
     pub(super) fn run(&mut self, line: &str) -> Result<(), String> {
+        let step = self.session.position();
         parse_statement(line)
             .and_then(|statement| self.session.perform(&statement))
             .map_err(|error| error.in_file(line))?;
+
+        if self.session.position() > step {
+            self.text += &std::mem::take(&mut self.stop).lines();
+        }
         self.text += &format!("{line}\n");
         Ok(())
     }
 
+    /// Drops the messages in flight for which this is true of the sender, the receiver and the type, so that they do not
+    /// distract from the message that a caption is about.
+    pub(super) fn drop_where(
+        &mut self,
+        is_stray: impl Fn(&str, &str, &str) -> bool,
+    ) -> Result<(), String> {
+        let world = self.session.world();
+        let stray = world.in_flight().iter().filter(|it| {
+            is_stray(&world.endpoint_name(it.from), &world.endpoint_name(it.to), it.body.kind())
+        });
+        let numbers: Vec<String> = stray.map(|it| format!("#{}", it.number)).collect();
+        if numbers.is_empty() { Ok(()) } else { self.run(&format!("drop {}", numbers.join(" "))) }
+    }
+
     /// Adds a caption for the current step. A scenario is not translated, so the caption must be in English.
     pub(super) fn note(&mut self, caption: &str) {
-        self.text += &format!("note {caption}\n");
+        self.stop.sentences.push(caption.to_string());
+    }
+
+    /// Names the subject of the caption at the current step, in the words of an `about` line.
+    pub(super) fn about(&mut self, subject: &str) {
+        self.stop.subject = Some(subject.to_string());
     }
 
     /// The run so far.
@@ -73,11 +116,13 @@ impl Play {
 
     /// The scenario so far with a last caption, for one of several parts that share a run.
     pub(super) fn ending_with(&self, caption: &str) -> String {
-        format!("{}note {caption}\n", self.text)
+        let mut stop = self.stop.clone();
+        stop.sentences.push(caption.to_string());
+        format!("{}{}", self.text, stop.lines())
     }
 
     /// The scenario.
     pub(super) fn into_text(self) -> String {
-        self.text
+        self.text + &self.stop.lines()
     }
 }

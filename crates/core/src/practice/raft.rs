@@ -19,6 +19,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "raft-log-repair",
         protocols: &["raft"],
         generate: append::generate,
+        is_advanced: None,
     },
     Family {
         id: "raft-possible-logs",
@@ -27,6 +28,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "raft-log-repair",
         protocols: &["raft"],
         generate: possible::generate,
+        is_advanced: None,
     },
     Family {
         id: "raft-election",
@@ -35,6 +37,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "raft-who-may-lead",
         protocols: &["raft"],
         generate: election::generate,
+        is_advanced: None,
     },
     Family {
         id: "raft-commit",
@@ -43,6 +46,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "raft-figure-8",
         protocols: &["raft"],
         generate: commit::generate,
+        is_advanced: None,
     },
     Family {
         id: "raft-overwrite",
@@ -51,5 +55,6 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "raft-figure-8",
         protocols: &["raft"],
         generate: overwrite::generate,
+        is_advanced: None,
     },
 ];

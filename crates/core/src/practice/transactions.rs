@@ -13,4 +13,5 @@ pub(super) static FAMILIES: &[Family] = &[Family {
     lesson: "two-phase-commit-blocking",
     protocols: &["two-phase-commit"],
     generate: recovery::generate,
+    is_advanced: None,
 }];

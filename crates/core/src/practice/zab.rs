@@ -15,6 +15,7 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "zab-discovery",
         protocols: &["zab"],
         generate: election::generate,
+        is_advanced: None,
     },
     Family {
         id: "zab-sync",
@@ -23,5 +24,6 @@ pub(super) static FAMILIES: &[Family] = &[
         lesson: "zab-sync",
         protocols: &["zab"],
         generate: sync::generate,
+        is_advanced: None,
     },
 ];

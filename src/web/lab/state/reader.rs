@@ -26,6 +26,8 @@ pub(crate) struct Reader {
     /// The index of the cue that is shown, or else of the next one on this branch. Several cues may share a step, so the step
     /// alone does not say.
     at: usize,
+    /// True if the story began to play by itself, so that its bar needs a Pause button.
+    pub is_played: bool,
 }
 
 impl Reader {

@@ -118,6 +118,7 @@ fn controls(state: &LabState) -> Html {
                 { icon(LEFT) }{ tr!("Back") }
             </button>
             <button type="button" class="btn pri go-on" data-do={next}>{ label }{ icon(data) }</button>
+            if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
@@ -125,6 +126,12 @@ fn controls(state: &LabState) -> Html {
             <button type="button" class="btn take-over" data-do={Command::TakeOver}>{ icon(POINTER) }{ tr!("Take over") }</button>
         </div>
     }
+}
+
+fn play_button(is_playing: bool) -> Html {
+    let (label, data) =
+        if is_playing { (tr!("Pause"), icon::PAUSE) } else { (tr!("Play"), icon::PLAY) };
+    html! { <button type="button" class="btn story-play" data-do={Command::TogglePlay}>{ icon(data) }{ label }</button> }
 }
 
 pub fn way_back(action: String) -> Html {

@@ -130,7 +130,8 @@ impl Schedule {
             }
             while let Some(call) = waiting.next_if(|it| it.start <= time) {
                 play.run(&format!("deliver c{}->S1", call.client))?;
-                play.note(&format!("{} takes effect at S1.", in_english(|| call.name())));
+                let name = in_english(|| call.name());
+                play.note(&format!("{name}, from c{}, takes effect at S1.", call.client));
             }
             if let Some(call) = calls.iter().find(|it| it.end == time) {
                 if self.stale == Some(*call) {

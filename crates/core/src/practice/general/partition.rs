@@ -38,6 +38,10 @@ impl Cluster {
         self.names(|it| it.is_voter).len()
     }
 
+    fn has_learners(&self) -> bool {
+        self.members.iter().any(|it| !it.is_voter)
+    }
+
     fn quorum(&self) -> usize {
         self.voters() / 2 + 1
     }
@@ -130,7 +134,8 @@ struct Case {
     cluster: Cluster,
 }
 
-pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
+/// The cases of a problem. The first is the cluster as the figure shows it.
+fn cases(random: &mut Random) -> Result<Vec<Case>, String> {
     let sides = random.pick(&[2, 2, 3]);
     // Most random partitions leave no side with a quorum, so the drafts aim for an even mix of answers.
     let side = random.below(sides);
@@ -141,7 +146,18 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
     };
     let mut aims = [Some(side), None, third];
     random.shuffle(&mut aims);
-    let cases = random.until(|random| draft(random, sides, aims))?;
+    random.until(|random| draft(random, sides, aims))
+}
+
+/// True if the problem has a learner or a membership change, which the course teaches long after quorums.
+pub(super) fn is_advanced(random: &mut Random) -> bool {
+    let is_advanced =
+        |case: &Case| case.cluster.has_learners() || case.change == Some(Change::Remove);
+    cases(random).is_ok_and(|cases| cases.iter().any(is_advanced))
+}
+
+pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
+    let cases = cases(random)?;
     let cluster = &cases[0].cluster;
     let node = |member: &Member| {
         let note = match member.is_voter {
@@ -158,16 +174,30 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
     let parts = cases.iter().map(|case| part(&case.label, &case.cluster));
     Ok(Problem {
         question: tr!("Which side of the partition can make progress?").into(),
-        assumptions: tr!(
-            "This Raft cluster is partitioned, so nodes can reach only their own side. {leader} was the leader before the partition, and all logs were identical. Every node that is not marked as a learner is a voter. Each case starts from the picture, and leaves enough time for an election.",
-            leader = cluster.leader
-        ),
-        figure: Figure::Network { sides: (0..sides).map(side).collect() },
+        assumptions: assumptions(cluster),
+        figure: Figure::Network { sides: (0..cluster.sides).map(side).collect() },
         message: None,
         prompt: tr!("Which side can commit a write?").into(),
         parts: parts.collect::<Result<_, _>>()?,
-        takeaway: tr!("A side makes progress only if its running voters are more than half of all voters in the configuration. Crashed voters still count toward that total, and learners never count. It does not matter where the old leader is.").into(),
+        takeaway: match cluster.has_learners() {
+            true => tr!("A side makes progress only if its running voters are more than half of all voters in the configuration. Crashed voters still count toward that total, and learners never count. It does not matter where the old leader is.").into(),
+            false => tr!("A side makes progress only if its running voters are more than half of all voters. Crashed voters still count toward that total. It does not matter where the old leader is.").into(),
+        },
     })
+}
+
+fn assumptions(cluster: &Cluster) -> String {
+    let voters = match cluster.has_learners() {
+        true => tr!(
+            "A node that is marked as a learner stores the data, but does not vote. Every other node is a voter."
+        ),
+        false => tr!("Every node is a voter."),
+    };
+    tr!(
+        "This cluster is partitioned, so nodes can reach only their own side. {leader} was the leader before the partition, and all nodes had the same data. {voters} Each case starts from the picture, and leaves enough time to elect a new leader.",
+        leader = cluster.leader,
+        voters
+    )
 }
 
 fn side_name(side: usize) -> String {
@@ -244,11 +274,14 @@ fn try_side(play: &mut Play, cluster: &Cluster, side: usize) -> Result<bool, Str
         play.run("settle")?;
         if play.value(me, "role").to_string() != "leader" {
             play.note(&format!(
-                "{me} runs for election, but gets only {count} of the {needed} votes that it needs."
+                "On side {number}, {me} runs for election, but gets only {count} of the {needed} votes that it needs."
             ));
+            play.about(&format!("votes for {me}"));
             return Ok(false);
         }
-        play.note(&format!("{me} runs for election, and wins with {count} votes."));
+        play.note(&format!(
+            "On side {number}, {me} runs for election, and wins with {count} votes."
+        ));
     }
     play.run(&format!("request x={number} as c{number} to {me}"))?;
     play.run("settle")?;
@@ -256,9 +289,10 @@ fn try_side(play: &mut Play, cluster: &Cluster, side: usize) -> Result<bool, Str
     let write = Value::Word(format!("x={number}"));
     let commits = matches!(committed, Some(Value::List(commands)) if commands.contains(&write));
     play.note(&match commits {
-        true => format!("{me} replicates x←{number} to {count} voters, including itself. That is a quorum, so the write is committed."),
-        false => format!("{me} still acts as the leader, but x←{number} reaches only {count} of the {needed} voters that it needs. The write is not committed."),
+        true => format!("On side {number}, {me} replicates x←{number} to {count} voters, including itself. That is a quorum, so the write is committed."),
+        false => format!("On side {number}, {me} still acts as the leader, but x←{number} reaches only {count} of the {needed} voters that it needs. The write is not committed."),
     });
+    play.about(&format!("entry x={number} for {me}"));
     Ok(commits)
 }
 
@@ -273,6 +307,10 @@ fn part(label: &str, cluster: &Cluster) -> Result<Part, String> {
             winner = Some(side);
         }
     }
+    if winner.is_none() {
+        play.note("No side can make progress.");
+    }
+
     let (count, voters) = (cluster.strongest(), cluster.voters());
     Ok(Part {
         label: label.into(),

@@ -20,9 +20,14 @@ struct Request {
 }
 
 impl Request {
+    fn kind(&self) -> &'static str {
+        if self.is_accept { "Accept" } else { "Prepare" }
+    }
+
+    /// Delivers the request, so that A1's reply to it is the only one in flight.
     fn deliver(&self, play: &mut Play) -> Result<(), String> {
-        let kind = if self.is_accept { "Accept" } else { "Prepare" };
-        play.run(&format!("deliver {}->A1 {kind}", self.proposal.n.owner()))
+        play.drop_where(|from, _, _| from == "A1")?;
+        play.run(&format!("deliver {}->A1 {}", self.proposal.n.owner(), self.kind()))
     }
 }
 
@@ -45,15 +50,18 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Runs the scenario up to the first request that is asked about.
-    fn start(&self) -> Result<Play, String> {
+    /// Runs the scenario up to the first request that is asked about. Of those requests, only the first `count` stay in flight.
+    fn start(&self, count: usize) -> Result<Play, String> {
         let mut play = Play::start(&setup("How does A1 reply?", 3))?;
         play.note("Four proposers get their promises from A2 and A3, while their messages to A1 are delayed.");
         for Proposal { n, value } in &self.proposals {
             prepare(&mut play, *n, value, &[1, 2])?;
         }
-        play.run("drop *->A2 all")?;
-        play.run("drop *->A3 all")?;
+
+        let needed = || self.earlier.iter().chain(&self.asked[..count]);
+        play.drop_where(|from, to, kind| {
+            to != "A1" || !needed().any(|it| it.proposal.n.owner() == from && it.kind() == kind)
+        })?;
         self.earlier.iter().try_for_each(|request| request.deliver(&mut play))?;
         play.note(&in_english(|| self.state(&play)));
         Ok(play)
@@ -89,7 +97,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
         question: tr!("How does the acceptor reply to each message?").into(),
         assumptions: tr!(
             "{state} It then receives these messages in order. Accepting a proposal also counts as promising its number, and A1 rejects a request with a Nack. Proposal numbers are compared by round, then by proposer: 2.P1 < 2.P3 < 3.P1.",
-            state = schedule.state(&schedule.start()?)
+            state = schedule.state(&schedule.start(0)?)
         ),
         figure: Figure::Table {
             columns: vec![tr!("Order").into(), tr!("Message").into()],
@@ -128,7 +136,7 @@ fn draft(random: &mut Random, late: usize) -> Option<Schedule> {
 }
 
 fn part(schedule: &Schedule, row: usize) -> Result<Part, String> {
-    let mut play = schedule.start()?;
+    let mut play = schedule.start(row + 1)?;
     // A Promise can be mistaken to report any proposal that the student has seen so far.
     let initial = schedule.proposal(&play.value("A1", "accepted"));
     let accepts = schedule.asked[..row].iter().filter(|it| it.is_accept).map(|it| &it.proposal);
@@ -155,6 +163,7 @@ fn part(schedule: &Schedule, row: usize) -> Result<Part, String> {
     let verdict = if kind == "Promise" { promise(reported) } else { kind.to_string() };
     let explain = || explain(request, kind, promised, before);
     play.note(&format!("A1 receives {request} and replies with {kind}. {}", in_english(explain)));
+    play.about(&format!("message A1->{} {kind}", request.proposal.n.owner()));
     let (reason, rule) = match (request.is_accept, kind) {
         (false, "Nack") => (msg!("Phase 1b"), "paxos.refuse-prepare"),
         (false, _) => (msg!("Phase 1b"), "paxos.promise"),

@@ -1,7 +1,9 @@
 //! Is a value chosen, or could it still be? The simulator's checker says what is chosen, and a real proposer tries every
 //! majority to see what else could be.
 
-use super::run::{NEWCOMER, Number, Past, VALUES, chosen, deliver, name, names, prepare};
+use super::run::{
+    NEWCOMER, Number, Past, VALUES, chosen, deliver, drop_outside, name, names, prepare,
+};
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
@@ -150,6 +152,7 @@ fn part(random: &mut Random, whole: &Past, (count, value): Case) -> Result<Part,
                 "Now {proposer} gets promises from {acceptors}. They report no proposal, so {proposer} is free to propose {proposed}."
             ),
         });
+        drop_outside(&mut play, set)?;
         deliver(&mut play, n, "Accept", set)?;
         let succeeds = chosen(&play).as_deref() == Some(value);
         status = if succeeds { Status::Possible } else { Status::Impossible };

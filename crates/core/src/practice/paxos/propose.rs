@@ -1,7 +1,8 @@
 //! What must a proposer propose? A real proposer runs Phase 1 with each set of acceptors, and its Accept is the answer.
 
 use super::run::{
-    NEWCOMER, Number, Past, Proposal, VALUES, collect_promises, deliver, name, names, prepare,
+    NEWCOMER, Number, Past, Proposal, VALUES, collect_promises, deliver, drop_outside, name, names,
+    prepare,
 };
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
@@ -127,6 +128,7 @@ fn part(state: &State, set: &[usize]) -> Result<Part, String> {
     let proposer = n.owner();
     let mut play = past.resume(&format!("What must {proposer} propose?"), before)?;
     play.run(&format!("propose {proposer} {own} n={}", n.round))?;
+    drop_outside(&mut play, set)?;
     play.note(&format!(
         "{proposer} wants to propose {own}. Its Prepare({n}) will reach only {}.",
         names(set)
@@ -146,6 +148,10 @@ fn part(state: &State, set: &[usize]) -> Result<Part, String> {
     let value = collect_promises(&mut play, *n)?;
     let explain = || explain(state, set, value.as_deref());
     play.note(&in_english(explain));
+    play.about(&match value {
+        Some(_) => "message Accept".to_string(),
+        None => format!("promises for {proposer}"),
+    });
     let (reason, rule, verdict) = match value.as_deref() {
         None => (
             msg!("Phase 2 needs a majority of promises"),

@@ -104,6 +104,11 @@ pub(super) fn deliver(
     lines.try_for_each(|line| play.run(&line))
 }
 
+/// Drops the proposers' requests to all acceptors except these.
+pub(super) fn drop_outside(play: &mut Play, acceptors: &[usize]) -> Result<(), String> {
+    play.drop_where(|_, to, _| acceptors.iter().all(|it| name(*it) != to))
+}
+
 /// The value that a majority has accepted in one proposal, according to the simulator's safety checker.
 pub(super) fn chosen(play: &Play) -> Option<String> {
     let value = play.session().world().global("chosen")?.to_string();

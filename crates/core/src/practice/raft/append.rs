@@ -92,7 +92,9 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
         written(&request.entries),
         request.leader_commit
     ));
+    play.about("message S1->S2");
     play.run("deliver S1->S2")?;
+    play.about("message S2->S1");
     let success = field(&play, "success") == Value::Bool(true);
     let step = Step { request, before, after: Follower::of(&play), success };
     let Step { request, before, after, .. } = &step;

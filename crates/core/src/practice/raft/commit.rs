@@ -40,7 +40,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
             true => tr!("commitIndex stays at {known}", known),
             false => tr!("commitIndex = {index}", index = now.after),
         },
-        ..now.part(&play)?
+        ..now.part(&mut play)?
     };
 
     replicate(&mut play, &[(follower, index)])?;
@@ -57,7 +57,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
             true => tr!("Yes: commitIndex = {index}", index = then.after),
             false => tr!("No: commitIndex stays at {index}", index = then.after),
         },
-        ..then.part(&play)?
+        ..then.part(&mut play)?
     };
 
     let counted = majority_index(&logs);
@@ -176,7 +176,9 @@ impl Outcome {
     }
 
     /// A part with the explanation and the scenario, but without its question.
-    fn part(&self, play: &Play) -> Result<Part, String> {
+    fn part(&self, play: &mut Play) -> Result<Part, String> {
+        play.about(&format!("entry {} for S1", majority_index(&self.logs)));
+
         let is_too_old = majority_index(&self.logs) > self.after;
         let rule = if is_too_old { "raft.commit-current-term" } else { "raft.commit-majority" };
         Ok(Part {

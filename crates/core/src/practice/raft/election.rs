@@ -90,18 +90,21 @@ fn part(cluster: &Cluster, server: usize) -> Result<Part, String> {
         let grants = play.cited("raft.grant-vote")?;
         (if grants { &mut granted } else { &mut rejected }).push(voter);
         play.note(&vote(&cluster.logs, server, voter, grants));
+        play.about(&format!("message {}->{me}", name(voter)));
     }
     play.run(&format!("deliver *->{me} RequestVoteReply all"))?;
     let wins = play.value(&me, "role").to_string() == "leader";
     let votes = granted.len() + 1;
     play.note(&match wins {
         true => {
-            format!("{me} has {votes} of 5 votes, including its own, so it becomes the leader.")
+            format!("{votes} of 5 servers vote for {me}, including {me} itself. It becomes the leader as soon as it has counted 3 votes.")
         }
         false => format!(
             "{me} has only {votes} of 5 votes, including its own. It needs 3, so it is not elected."
         ),
     });
+    play.about(&format!("votes for {me}"));
+
     let rule = play.rule(if wins { "raft.grant-vote" } else { "raft.refuse-log" })?;
     Ok(Part {
         row: Some(server),

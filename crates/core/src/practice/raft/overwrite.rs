@@ -128,6 +128,8 @@ fn attempt(logs: &[Log], current: u64, (index, term): Entry, rival: usize) -> Re
         "The term {term} entry at index {index} is on {} of 5 servers. {me} lacks it, and starts an election.",
         on.len()
     ));
+    play.about(&format!("entry {index} for {}", name(on[0])));
+
     let mut voters = Vec::new();
     for voter in (0..SERVERS).filter(|voter| *voter != rival) {
         play.run(&format!("deliver {me}->{} RequestVote", name(voter)))?;
@@ -145,6 +147,12 @@ fn attempt(logs: &[Log], current: u64, (index, term): Entry, rival: usize) -> Re
         true => format!("The followers have deleted the entries that conflict with {me}'s log. No server has the term {term} entry at index {index} anymore."),
         false => format!("{me} gets only {votes} of 5 votes, and no other server without the entry would do better. Every future leader will have the entry."),
     });
+    if !is_lost {
+        play.about(&format!("votes for {me}"));
+    } else if terms(&play.value(&me, "log")).len() >= index {
+        play.about(&format!("entry {index} for {me}"));
+    }
+
     let (verdict, explanation, reason) = match is_lost {
         true => (
             tr!("Yes: {me} can be elected without it", me),

@@ -73,8 +73,18 @@ fn part(disks: &[Disk], running: &[usize]) -> Result<Part, String> {
     play.note(&format!(
         "A server adopts any vote that ranks higher than its own, so the running servers now all vote for {vote}."
     ));
-    play.run("run 220ms")?;
-    let winner = play.session().world().leader().map(|node| node.index());
+    play.about("votes");
+
+    // The run ends before synchronization, which would change the epochs and the histories that decided the election.
+    let has_quorum = running.len() >= QUORUM;
+    play.run(&if has_quorum {
+        format!("run until {vote}.role = leading")
+    } else {
+        "run 220ms".into()
+    })?;
+    play.about(if has_quorum { "up" } else { "votes" });
+    let leads = |server: &usize| play.value(&name(*server), "role").to_string() == "leading";
+    let winner = running.iter().copied().find(leads);
     let explain = || match winner {
         Some(winner) => explain(disks, running, winner),
         None => tr!(

@@ -38,15 +38,17 @@ pub(super) struct Disk {
 impl Disk {
     fn read(play: &Play, server: usize) -> Option<Disk> {
         let me = name(server);
-        let [accepted, current, history] =
-            ["acceptedEpoch", "currentEpoch", "history"].map(|variable| play.value(&me, variable));
-        let given = format!("acceptedEpoch={accepted} currentEpoch={current} history={history}");
+        let [accepted, current] = ["acceptedEpoch", "currentEpoch"].map(|it| play.value(&me, it));
         let Value::Number(current) = current else { return None };
         let world = play.session().world();
         let node = world.cluster().node(&me)?;
         let log = world.node_view(node).or_else(|| world.disk_view(node))?.log;
         let zxid = |Origin { epoch, counter }| Zxid { epoch, counter };
-        let history = log.iter().map(|entry| entry.origin.map(zxid)).collect::<Option<_>>()?;
+        let history: Vec<Zxid> = log.iter().map(|it| it.origin.map(zxid)).collect::<Option<_>>()?;
+
+        // Without their commands, the transactions look as they do in the figure, and whole histories fit.
+        let zxids = Vec::from_iter(history.iter().map(Zxid::to_string)).join(" ");
+        let given = format!("acceptedEpoch={accepted} currentEpoch={current} history=[{zxids}]");
         Some(Disk { current_epoch: current.unsigned_abs(), history, given })
     }
 

@@ -112,6 +112,7 @@ fn part(ensemble: &Ensemble, follower: usize) -> Result<Part, String> {
     play.run(&format!("deliver *->{leader} FOLLOWERINFO all"))?;
     play.run(&format!("deliver {leader}->* LEADERINFO all"))?;
     play.note(&format!("{me} reports its last zxid, {}, in ACKEPOCH.", theirs.last()));
+    play.about(&format!("message {me}->{leader} ACKEPOCH"));
     play.run(&format!("deliver *->{leader} ACKEPOCH all"))?;
     let world = play.session().world();
     let mut sent = world.in_flight().iter().filter(|it| world.endpoint_name(it.to) == me);
@@ -119,9 +120,16 @@ fn part(ensemble: &Ensemble, follower: usize) -> Result<Part, String> {
     let answer = answer.ok_or("the leader did not synchronize the follower")?;
     let (method, rule) = METHODS[answer];
     let explain = || explain(method, &me, theirs, own, ensemble.window);
+
+    // The two voters are synchronized together, and the other's method may be a wrong answer here.
+    if ensemble.voters.contains(&follower) {
+        for other in ensemble.voters.iter().filter(|it| ![follower, LEADER].contains(it)) {
+            play.run(&format!("deliver {leader}->{} all", name(*other)))?;
+        }
+    }
     play.note(&format!("{leader} sends {method} to {me}. {}", in_english(explain).1));
-    play.run("settle")?;
-    play.note(&format!("{me} now has the same history as {leader}."));
+    play.about(&format!("message {leader}->{me} {method}"));
+
     let (verdict, explanation) = explain();
     Ok(Part {
         row: Some(follower + 1),

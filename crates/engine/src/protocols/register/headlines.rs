@@ -43,7 +43,10 @@ fn newest<'a>(now: &Moment<'a, Register>) -> Option<Newest<'a>> {
 fn is_alone(now: &Moment<Register>) -> Option<Claim> {
     let newest = newest(now)?;
     let holder = newest.holders.iter().next().filter(|_| newest.holders.len() == 1)?;
-    now.count(facts![holder, write = newest.write], holders(now, &newest))
+    let claim = now.count(facts![holder, write = newest.write], holders(now, &newest))?;
+
+    // With a single node, there are no replicas to count.
+    Some(Claim { count: claim.count.filter(|count| count.of > 1), ..claim })
 }
 
 fn is_gone(now: &Moment<Register>) -> Option<Claim> {

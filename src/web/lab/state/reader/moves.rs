@@ -17,6 +17,8 @@ commands! {
         Back = "back",
         /// Jumps to the stop with this number.
         Stop(number: usize) = "stop",
+        /// Pauses a story that plays by itself, or lets it play on.
+        TogglePlay = "play",
         TakeOver = "take-over",
         Return = "return",
     }
@@ -44,7 +46,7 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         if state.run.departure.is_some() {
             let_run(state);
         }
-        // Only the lab's own bar has a Pause button. In an embed, it is the parent page that plays and pauses.
+        // Playing on beyond the story needs the lab's own bar. In an embed, it is the parent page that plays and pauses.
         if state.reader.is_reading() && !state.sharing.is_embedded {
             run(state, Command::TakeOver);
         }
@@ -63,6 +65,14 @@ pub fn run(state: &mut LabState, command: Command) {
         Command::Next => return play_to(state, place.next()),
         Command::Back => place.previous(),
         Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
+        Command::TogglePlay if state.playback.is_playing => return state.pause(),
+        Command::TogglePlay => {
+            if place.next().is_none() {
+                run(state, Command::Stop(1));
+            }
+            state.playback.end_replay(&mut state.run);
+            return state.playback.start_tour(&mut state.run);
+        }
         Command::TakeOver => {
             state.playback.end_replay(&mut state.run);
             state.reader.left = Some(state.run.place());

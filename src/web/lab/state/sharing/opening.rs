@@ -230,6 +230,7 @@ impl LabState {
         self.view_options.shows_history = link.shows_history.or(self.view_options.shows_history);
         self.view_options.is_presenting |= link.is_presented && self.view_options.can_present;
         if link.is_played && !self.view_options.is_presenting {
+            self.reader.is_played = true;
             self.playback.start_tour(&mut self.run);
         }
     }

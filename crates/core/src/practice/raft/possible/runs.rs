@@ -106,6 +106,7 @@ fn repair(title: &str, leader: &Leader, prefix: &[u64], outcome: &str) -> Result
     play.run("request x=1 to L")?;
     play.run("deliver L->F")?;
     play.note("F rejects L's new entry, because it does not have the entry that comes before it in L's log.");
+    play.about("message F->L");
     play.run("settle")?;
     play.note(outcome);
     Ok(play)
@@ -120,6 +121,7 @@ fn stale_leader(title: &str, prefix: &[u64], term: u64) -> Result<(Reason, Strin
     play.run("deliver L->F")?;
     let current = play.value("F", "currentTerm");
     play.note(&format!("F is in term {current}, so it rejects the entry from term {term}."));
+    play.about("message F->L");
     Ok((Reason::rule(msg!("Stale terms"), play.rule("raft.refuse-old-term")?), play.into_text()))
 }
 
@@ -134,5 +136,6 @@ fn second_leader(title: &str, leader: &Leader, prefix: &[u64]) -> Result<(Reason
     ));
     play.run("settle")?;
     play.note(&format!("L and V have already voted for L in term {term}, so F cannot win it."));
+    play.about("votes for F");
     Ok((play.property("Election Safety")?, play.into_text()))
 }
