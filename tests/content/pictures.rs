@@ -4,6 +4,7 @@
 //! runs whose names contain the word. The first picture with each run's complaints is saved in `target/shots/pictures/`.
 
 mod colors;
+mod contrast;
 mod diagrams;
 mod fonts;
 mod legibility;

@@ -56,7 +56,7 @@ fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
         let class = match cut(scene, from, to) {
             _ if is_lossy(scene, from, to) => "lk lossy",
-            (false, false) if scene.picture == Picture::Ballots => "lk sheer",
+            (false, false) if scene.picture == Picture::Ballots => "lk fine",
             (false, false) => "lk",
             _ => "lk cut",
         };
