@@ -57,6 +57,7 @@ pub mod timers;
 pub(crate) mod tracking;
 #[doc(hidden)]
 pub mod transaction;
+pub(crate) mod unhashed;
 pub mod value;
 pub mod variables;
 #[doc(hidden)]

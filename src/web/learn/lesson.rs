@@ -26,7 +26,7 @@ use quorarium_core::lesson::Detail;
 use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::prose::resolve_target;
 use quorarium_core::lesson::solution::Solution;
-use quorarium_core::link::Query;
+use quorarium_core::link::{Query, View};
 use quorarium_core::render::layout::Beside;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::Session;
@@ -39,6 +39,8 @@ pub struct LabLesson {
     figure: Option<Figure>,
     /// The steps at which the reader clicked Continue, which Back returns to.
     stops: Vec<u64>,
+    /// The view that the author chose last. The reader's own choice lasts until that changes.
+    authors_view: View,
 }
 
 /// Starts a part, or resumes it if the reader is returning from a lab.
@@ -76,7 +78,7 @@ pub fn page(
         lab.appearance.beside = if part.hides(Detail::Count) { Beside::Logs } else { Beside::All };
         lab.stalls = Stalls::AfterPlay;
         let figure = Figure::of(&part.lesson.parts[at], experiments);
-        Box::new(LabLesson { part, lab, figure, stops: Vec::new() })
+        Box::new(LabLesson { part, lab, figure, stops: Vec::new(), authors_view: View::Stage })
     }))
 }
 
@@ -349,6 +351,10 @@ impl Playable for LabLesson {
             }
             appearance.highlights.focus = drawn.focus(state.run.session());
             state.asked_for = drawn.asked_for();
+        }
+        let view = part.now.drawn.view();
+        if std::mem::replace(&mut self.authors_view, view) != view {
+            state.view_options.view = view;
         }
         state.playback.hides_captions = matches!(part.now.player.pending(), Pending::Question(_));
         self.figure.iter_mut().for_each(|it| it.update(state));

@@ -5,6 +5,7 @@ use quorarium::experiment::strip::Strip;
 use quorarium::lesson::player::{Pending, Player, perform, statements};
 use quorarium::lesson::prose::plain;
 use quorarium::lesson::{Block, Lesson};
+use quorarium::link::View;
 use quorarium::session::Session;
 use std::rc::Rc;
 
@@ -106,4 +107,31 @@ fn the_latency_breakdown_follows_the_last_write_of_the_run() {
         assert!(player.picture().unwrap().show.contains(&"latency".to_string()));
         assert_eq!(Strip::of_last_write(&session).map(|it| it.total()), Some(total), "{part}");
     }
+}
+
+const TWO_VIEWS: &str = "+++\nformat = 1\nid = \"views\"\ntitle = \"Views\"\nminutes = 1\n+++\nViews.\n\n\
+    ## Votes\n```scenario\ncluster raft 3\nnetwork manual\ntimeout A\n```\n\
+    Look at [the second request](look:A->C RequestVote).\n```scenario\ndeliver A->B\n```\n\
+    ```picture\nshow = [\"space-time\"]\n```\nOne request has arrived.\n```remember\nVotes.\n```\n";
+
+#[test]
+fn a_message_that_the_text_names_is_the_subject_until_the_run_moves_on() {
+    let (mut player, mut session) = enter(TWO_VIEWS);
+    let subject = |player: &Player, session: &Session| {
+        let mut scene = session.scene();
+        player.emphasis().apply(&mut scene);
+        scene.extras.message
+    };
+    assert_eq!(subject(&player, &session), Some(session.scene().messages[1].number));
+
+    player.go_on(&mut session).unwrap();
+    assert_eq!(subject(&player, &session), None);
+}
+
+#[test]
+fn a_picture_block_chooses_the_space_time_view() {
+    let (mut player, mut session) = enter(TWO_VIEWS);
+    assert_eq!(player.view(), View::Stage);
+    player.go_on(&mut session).unwrap();
+    assert_eq!(player.view(), View::SpaceTime);
 }

@@ -1,5 +1,6 @@
 //! A part's choice of what its picture shows.
 
+use crate::link::View;
 use crate::render::emphasis::{ABOUT, Emphasis};
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +8,12 @@ use serde::{Deserialize, Serialize};
 const LATENCY: &str = "latency";
 const HISTORY: &str = "history";
 const DOTS: &str = "dots";
-const BESIDE: [&str; 3] = [LATENCY, HISTORY, DOTS];
+
+/// The word that puts the space-time view in the place of the stage.
+const SPACE_TIME: &str = "space-time";
+
+/// The words that do not concern the stage.
+const BESIDE: [&str; 4] = [LATENCY, HISTORY, DOTS, SPACE_TIME];
 
 /// The count and the extras of a picture, in the author's words. [`Emphasis`] lists the words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,8 +34,15 @@ impl Picture {
         let extras: Vec<String> =
             self.show.iter().filter(|it| !BESIDE.contains(&it.as_str())).cloned().collect();
         Emphasis::parse(&self.count, &extras).map_err(|message| {
-            format!("{message}. A lesson can also show {LATENCY}, {HISTORY} and {DOTS}")
+            format!(
+                "{message}. A lesson can also show {LATENCY}, {HISTORY}, {DOTS} and {SPACE_TIME}"
+            )
         })
+    }
+
+    /// The view in which the run is shown.
+    pub(crate) fn view(&self) -> View {
+        if self.show.iter().any(|it| it == SPACE_TIME) { View::SpaceTime } else { View::Stage }
     }
 
     /// True if the latency of the last write is broken down next to the stage.

@@ -5,6 +5,7 @@
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
 mod detours;
+mod named;
 mod resuming;
 mod rewind;
 mod script;

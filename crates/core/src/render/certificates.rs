@@ -1,6 +1,7 @@
 //! The stage of a protocol with signed messages: the ring, and in each node's row the certificates that the node is collecting.
 
 mod columns;
+mod replies;
 mod signatures;
 #[cfg(test)]
 mod tests;
@@ -45,8 +46,9 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 
     // The certificates say who is counted, so the logs are drawn without the usual ticks.
     let counted = tally_of(scene, seen);
-    let columns = columns::place(&columns::subjects(scene, counted), counted, layout.rows);
     let mut logs = Layout { beside: Beside::Logs, ..layout.clone() };
+    logs.rows.log.1 = replies::right_of_logs(scene, layout.rows);
+    let columns = columns::place(&columns::subjects(scene, counted), counted, logs.rows);
     if let Some(first) = columns.first() {
         logs.rows.log.1 = first.left - columns::GAP;
     }
@@ -55,11 +57,10 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all.extend(columns.iter().map(|column| heading(column, counted, layout)));
     all.extend((0..scene.nodes.len()).map(|place| row(scene, layout, place, &columns)));
 
-    if let Some(counted) = counted.filter(|_| layout.beside == Beside::All) {
-        all.extend(counted.client.map(|_| replies(scene, counted, layout, seen)));
-        if !layout.partition.replaces_count() {
-            all.extend(count::shapes(scene, counted, layout));
-        }
+    let tallied = counted.filter(|_| layout.beside == Beside::All);
+    all.extend(replies::shape(scene, tallied, layout.rows, seen));
+    if let Some(counted) = tallied.filter(|_| !layout.partition.replaces_count()) {
+        all.extend(count::shapes(scene, counted, layout));
     }
     all
 }
@@ -107,27 +108,6 @@ fn row(scene: &Scene, layout: &Layout, place: usize, columns: &[Column]) -> Shap
         words if words.is_empty() => shape,
         words => shape.labelled("img", words),
     }
-}
-
-/// Draws a column with a sign for each node whose reply the client has counted.
-fn replies(scene: &Scene, counted: &Count, layout: &Layout, seen: Seen) -> Shape {
-    let rows = layout.rows;
-    let reach = (rows.sign() + 50).min(rows.pitch / 2 - 10);
-    let highlight = |node: NodeId| {
-        let center = Point::new(rows.mark, rows.middle(node.index()));
-        tally::highlight(
-            format!("decisive{}", node.0),
-            Bounds::around(center, 2 * reach, 2 * reach),
-        )
-    };
-
-    let decisive = counted.known.iter().filter(|node| tally::is_decisive(scene, counted, *node));
-    let mut parts: Vec<Shape> = decisive.map(highlight).collect();
-    parts.extend(count::signs(scene, counted, seen.before, rows, rows.mark));
-
-    let at = Point::new(rows.mark + rows.table.sign + 30, rows.indexes());
-    parts.push(Shape::text("heading", "axis subject", at, Anchor::End, "Reply"));
-    Shape::new("replies", "", Point::default(), Form::Group { parts })
 }
 
 /// Describes a node's certificates as text.

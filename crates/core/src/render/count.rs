@@ -53,14 +53,14 @@ pub(super) fn sign_of(scene: &Scene, counted: &Count, node: NodeId) -> Option<Si
         scene.messages.iter().any(|it| it.from == from && Some(&it.to) == to.as_ref())
     };
     match () {
-        () if (counted.known | counted.late).contains(node) => Some(Sign::Yes),
+        () if counted.known.contains(node) => Some(Sign::Yes),
+        () if counted.late.contains(node) => Some(Sign::Late),
         () if counted.rejected.contains(node) => Some(Sign::No),
         () => (counted.unheard.contains(node) && is_replying()).then_some(Sign::Pending),
     }
 }
 
-/// Draws the signs of a count in a column at `x`. A tick that the last step added has a halo, unless
-/// it came too late to count.
+/// Draws the signs of a count in a column at `x`. A tick that the last step added has a halo.
 pub(super) fn signs(
     scene: &Scene,
     counted: &Count,

@@ -29,6 +29,8 @@ pub struct Flights<'a> {
     pub trips: &'a [Trip],
     /// The number of the selected message.
     pub selected: Option<u64>,
+    /// The number of the message that a lesson's text points at.
+    pub named: Option<u64>,
     /// The number of the message under the pointer.
     pub hovered: Option<u64>,
     /// False if the messages only tint their links, because they move too fast to be read.
@@ -38,7 +40,7 @@ pub struct Flights<'a> {
 impl<'a> Flights<'a> {
     /// Messages of which none is selected.
     pub fn new(trips: &'a [Trip]) -> Flights<'a> {
-        Flights { trips, selected: None, hovered: None, shows_tokens: true }
+        Flights { trips, selected: None, named: None, hovered: None, shows_tokens: true }
     }
 
     /// True if the token or the card of this message stands for other messages too.
@@ -61,6 +63,7 @@ impl<'a> Flights<'a> {
         let arrived = |message| Shown { message, trip: None, rank: Rank::Deciding, is_dot: false };
         let mut all: Vec<Shown> = deciding.map(arrived).into_iter().collect();
 
+        let selected = self.selected.or(scene.extras.message.filter(|_| self.named.is_none()));
         for trip in self.trips {
             let message = &trip.message;
             let number = Some(message.number);
@@ -70,13 +73,15 @@ impl<'a> Flights<'a> {
 
             let is_dot = is_dot(scene, message);
             let rank = match message.card.verdict {
-                _ if number == self.selected.or(scene.extras.message) => Rank::Selected,
+                _ if number == selected => Rank::Selected,
+                _ if number == self.named => Rank::Named,
                 _ if message.is_changed => Rank::Lie,
                 _ if trip.is_docked => Rank::Next,
                 _ if number == self.hovered => Rank::Hovered,
                 _ if is_dot => Rank::Heartbeat,
                 Some(false) => Rank::Rejection,
                 _ if message.card.reports_value() => Rank::Report,
+                _ if carries_subject(scene, message) => Rank::Report,
                 _ if message.is_reply => Rank::Reply,
                 _ => Rank::Request,
             };
@@ -92,6 +97,7 @@ impl<'a> Flights<'a> {
 enum Rank {
     Hovered,
     Selected,
+    Named,
     /// Its delivery decided the key moment.
     Deciding,
     Lie,
@@ -137,6 +143,12 @@ impl Shown<'_> {
     fn order(&self) -> u64 {
         ((self.rank as u64) << 56) | self.message.number
     }
+}
+
+/// True if the message's token shows the entry that an author's text is about.
+fn carries_subject(scene: &Scene, message: &MessageScene) -> bool {
+    let shown = message.card.cells.first().map(|cell| cell.index);
+    scene.extras.is_about_entry && shown == scene.extras.index
 }
 
 /// True for a heartbeat or its reply, unless it changes the term or the role of its receiver.

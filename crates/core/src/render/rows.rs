@@ -1,11 +1,13 @@
 //! Each node's log, in a row that starts with the node's name. A committed entry is solid on every node, and a line under
 //! the entries shows which of them the node knows to be committed.
 
+mod by_zxid;
 mod columns;
 mod conflict;
 mod counted;
 mod entry;
 pub(super) mod pointers;
+mod synchronization;
 
 pub(super) use entry::{glow, memory_tag, struck_word_key};
 
@@ -47,12 +49,19 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     }
     let taken = values::column_width(scene, layout) + ranking::columns_width(scene, layout);
     let right = layout.rows.log.1 - taken;
-    let (font, columns) = columns::of(scene, layout, right, seen.selected);
-    let logs = Logs { scene, layout, seen, font, columns, right };
+
+    // A fold counts indexes, so logs that are spread by zxid must fit without one.
+    let spread = by_zxid::spread(scene);
+    let fitting = spread.as_ref().and_then(|it| Some((it, columns::unfolded(it, layout, right)?)));
+    let real = fitting.is_some().then_some(scene);
+    let (drawn, (font, columns)) =
+        fitting.unwrap_or_else(|| (scene, columns::of(scene, layout, right, seen.selected)));
+    let logs = Logs { scene: drawn, real, layout, seen, font, columns, right };
+
     let mut all = lines(scene, layout);
     all.extend(logs.highlights());
     all.extend(tally::of_ring(scene, layout, seen.before));
-    all.extend(scene.has_log.then(|| logs.head()));
+    all.extend((scene.has_log && real.is_none()).then(|| logs.head()));
     all.extend(values::shapes(scene, seen.before, layout, right));
     all.extend(ranking::shapes(scene, layout));
     let stop = logs.stop();
@@ -217,6 +226,8 @@ pub(super) fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
 /// What the rows of one picture are drawn from.
 struct Logs<'a> {
     scene: &'a Scene,
+    /// The scene with the real indexes, if those of `scene` are columns of zxids.
+    real: Option<&'a Scene>,
     layout: &'a Layout,
     seen: Seen<'a>,
     font: Font,
@@ -289,12 +300,24 @@ impl Logs<'_> {
         self.columns.iter().filter(|column| !column.is_folded)
     }
 
+    /// The index of an entry in a node's real log.
+    fn index_of(&self, place: usize, cell: &LogCell) -> u64 {
+        self.real.map_or(cell.index, |real| by_zxid::real_index(&real.nodes[place], cell))
+    }
+
+    /// The entry that a row shows in a column, unless a fold or a snapshot stands for it.
+    fn entry_in(&self, place: usize, column: &Column) -> Option<&LogCell> {
+        let covered = self.snapshot_columns(place).last().map_or(0, |it| it.last);
+        let is_shown = !column.is_folded && column.first > covered;
+        cell_of(&self.scene.nodes[place], column.first).filter(|_| is_shown)
+    }
+
     /// The entry at which the Tab key stops: the selected one, otherwise the last that is drawn.
     fn stop(&self) -> Option<Target> {
-        let nodes = &self.scene.nodes;
         let all = self.shown().rev().flat_map(|column| {
-            let places = (0..nodes.len()).filter(|it| cell_of(&nodes[*it], column.first).is_some());
-            places.map(|place| Target::Cell(place, column.first))
+            (0..self.scene.nodes.len()).filter_map(move |place| {
+                Some(Target::Cell(place, self.index_of(place, self.entry_in(place, column)?)))
+            })
         });
         let all: Vec<Target> = all.collect();
         self.seen.selected.filter(|it| all.contains(it)).or(all.first().copied())
@@ -359,13 +382,12 @@ impl Logs<'_> {
     /// Draws the label above each entry at which a term begins. An overwritten entry pushes it to the
     /// next column.
     fn term_labels(&self, place: usize, struck: Option<&Struck>) -> Vec<Shape> {
-        let node = &self.scene.nodes[place];
         let mut labels = Vec::new();
         let mut labeled = "";
 
         let is_free = |it: &&Column| struck.is_none_or(|struck| struck.column.first != it.first);
         for column in self.shown().filter(is_free) {
-            let Some(cell) = cell_of(node, column.first) else { continue };
+            let Some(cell) = self.entry_in(place, column) else { continue };
             let has_command = !self.font.command_of(self.scene, cell).is_empty();
             if has_command && cell.number != labeled {
                 labels.push(entry::term_label(self.scene, cell, *column));
@@ -384,25 +406,30 @@ impl Logs<'_> {
             let above = struck.as_ref().filter(|it| it.column.first == column.first);
             let top = above.map_or(0, |it| it.overlap);
             let slot = Slot { column: *column, top, height: height - top, font };
-            let found = cell_of(node, column.first).filter(|_| !column.is_folded);
-            let Some(cell) = found else { return slot.placeholder(node) };
-            let is_new = |had| cell_of(had, cell.index).is_none_or(|it| it.number != cell.number);
-            let mut shape = slot.entry(scene, place, cell, had.is_some_and(is_new));
-            let target = Some(Target::Cell(place, cell.index));
+            let Some(cell) = self.entry_in(place, column) else {
+                // The column of another server's zxid is no gap in this history.
+                return self.real.is_none().then(|| slot.placeholder(node));
+            };
+
+            let index = self.index_of(place, cell);
+            let is_new = |had| cell_of(had, index).is_none_or(|it| it.number != cell.number);
+            let mut shape = slot.entry(scene, (place, index), cell, had.is_some_and(is_new));
+            let target = Some(Target::Cell(place, index));
             if let Some(label) = &mut shape.label {
                 label.is_tab_stop = stop == target;
             }
             if seen.selected == target {
                 selection::frame(&mut shape, Selected);
             }
-            shape
+            Some(shape)
         };
         let own = self.own_columns(place);
         let mut parts = match own.last() {
             Some(last) if !node.up => self.on_disk(last.x + last.width),
             _ => Vec::new(),
         };
-        parts.extend(own.iter().map(cell));
+        parts.extend(self.snapshot(place));
+        parts.extend(own.iter().skip(self.snapshot_columns(place).len()).filter_map(cell));
         if self.shows_knowledge() || seen.selected == Some(Target::Node(place)) {
             parts.extend(self.knowledge(node, own));
         }
@@ -410,6 +437,7 @@ impl Logs<'_> {
             parts.extend(self.term_labels(place, struck.as_ref()));
         }
         parts.extend(self.pointers(place));
+        parts.extend(self.recent_log(place));
         parts.extend(self.vote_shape(place));
         if let Some(Struck { mark, column, height, overlap, has_word }) = struck {
             let slot = Slot { column, top: overlap - height - 15, height, font: font.struck() };

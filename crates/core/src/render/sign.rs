@@ -1,6 +1,8 @@
-//! Small signs: a padlock, a signer's initial, and for a reply a tick, a cross, or three dots while it is in flight.
+//! Small signs: a padlock, a signer's initial, and for a reply a tick, a cross, three dots while it is in flight, or
+//! a word if it came too late to count.
 
-use super::{Form, Length, Point, Shape};
+use super::{Anchor, Form, Length, Point, Shape};
+use crate::language::tr;
 
 /// A padlock that is 11 pixels wide, with its origin at its lower left corner.
 pub(super) const PADLOCK: &str =
@@ -11,21 +13,31 @@ pub(crate) enum Sign {
     Yes,
     No,
     Pending,
+    /// A yes that arrived after the quorum was complete.
+    Late,
 }
 
 impl Sign {
     pub fn class(self) -> &'static str {
-        ["yes", "no", "awaited"][self as usize]
+        ["yes", "no", "awaited", "late"][self as usize]
     }
 }
 
 /// Draws a sign on a disc, in the color that the class `hue` gives it.
 pub(crate) fn shape(key: &str, sign: Sign, hue: &str, at: Point, radius: i32) -> Shape {
+    let group = |parts| {
+        Shape::new(key, format!("tallied {} {hue}", sign.class()), at, Form::Group { parts })
+    };
+
     // The coordinates are percentages of the radius.
     let strokes: &[&[(i32, i32)]] = match sign {
         Sign::Yes => &[&[(-45, 3), (-13, 35), (45, -30)]],
         Sign::No => &[&[(-35, -35), (35, 35)], &[(35, -35), (-35, 35)]],
         Sign::Pending => &[&[(-42, 0); 2], &[(0, 0); 2], &[(42, 0); 2]],
+        Sign::Late => {
+            let word = Shape::text("word", "lab2", Point::new(0, 42), Anchor::Middle, tr!("late"));
+            return group(vec![word]);
+        }
     };
     let mut data = String::new();
     for stroke in strokes {
@@ -38,7 +50,7 @@ pub(crate) fn shape(key: &str, sign: Sign, hue: &str, at: Point, radius: i32) ->
         Shape::new("disc", "disc", Point::default(), Form::Circle { radius: Length(radius) }),
         Shape::path(if radius >= 130 { "ink bold" } else { "ink" }, Point::default(), &data),
     ];
-    Shape::new(key, format!("tallied {} {hue}", sign.class()), at, Form::Group { parts })
+    group(parts)
 }
 
 /// The letter that stands for a node in its signature. Numbered names, such as S1 and S2, differ only

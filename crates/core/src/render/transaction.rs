@@ -1,7 +1,10 @@
 //! The stage of a transaction. The coordinator faces the participants, and an arrow leads from each blocked participant to the
 //! node that it waits for. The table has each participant's state and lock, and every node's records.
 
+mod level;
 mod table;
+#[cfg(test)]
+mod tests;
 mod waits;
 
 use super::area::Area;
@@ -49,13 +52,17 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         .links
         .retain(|&(one, other)| coordinates(one) || has_asked(one, other) || has_asked(other, one));
     if !layout.is_partitioned() {
-        face_each_other(scene, &mut layout);
+        match level::with_rows(scene, &layout) {
+            Some(it) => (layout.places, layout.radius, layout.docks) = it,
+            None => face_each_other(scene, &mut layout),
+        }
         layout.clients = client::around_ring(scene, &layout);
     }
     layout
 }
 
 /// Puts the coordinator on the left and the participants on the right, each on a curve so that no link passes behind a node.
+/// It is for pictures in which the nodes cannot be level with their rows.
 fn face_each_other(scene: &Scene, layout: &mut Layout) {
     let dock = Dock::under(layout.rows.table.network);
     let network = Bounds { bottom: dock.ceiling(), ..layout.rows.table.network };

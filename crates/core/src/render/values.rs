@@ -80,7 +80,9 @@ fn text(node: &NodeScene, layout: &Layout) -> String {
     let pairs = pairs(node);
     let all = Vec::from_iter(pairs.iter().take(most).map(pair)).join(comma);
     if all.is_empty() {
-        return "–".to_string();
+        let has_snapshot =
+            node.view.as_ref().is_some_and(|it| it.received_snapshot > it.committed());
+        return shortened(if has_snapshot { tr!("not loaded yet") } else { "–" }, most);
     }
     let mut written = node.view.iter().flat_map(|view| &view.log).rev().filter(|it| it.committed);
     let key = written.find_map(|cell| Some(cell.label.split_once('=')?.0));

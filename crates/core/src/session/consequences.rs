@@ -163,12 +163,13 @@ fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
             // A lost command matters more than the no-op before it.
             let is_command = |entry: &&LostEntry| entry.command.call().is_some();
             let first = it.entries.iter().find(is_command).or(it.entries.first())?;
-            let word = if it.is_truncation { tr!("truncated") } else { tr!("overwritten") };
+            let truncated = world.protocol().profile().words.truncated;
+            let word = if it.is_truncation { lookup(truncated) } else { tr!("overwritten") };
             return Some(Mark::Entry {
                 node: it.node.index(),
                 index: first.index,
                 epoch: first.epoch,
-                command: command(first),
+                command: struck_text(world, first),
                 label: match it.entries.len() - 1 {
                     0 => word.to_string(),
                     more => format!("+{more} {word}"),
@@ -197,6 +198,15 @@ fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
         ),
     };
     Some(Mark::Tag { name, label, is_violation })
+}
+
+/// The text of a lost entry, as its cell had it: the command, or else its zxid or its term.
+fn struck_text(world: &World, entry: &LostEntry) -> String {
+    match entry.command.is_unstated() {
+        false => command(entry),
+        true if world.protocol().profile().has_zxids() => entry.origin.to_string(),
+        true => entry.epoch.number.to_string(),
+    }
 }
 
 fn command(entry: &LostEntry) -> String {

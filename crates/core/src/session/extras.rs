@@ -2,8 +2,9 @@
 
 use super::decided::cell_at;
 use super::partition::QuorumSize;
-use super::scene::{NodeScene, Scene};
-use crate::protocol::cluster::NodeSet;
+use super::scene::{NodeScene, Scene, heard};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::CallId;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
 use crate::protocol::timers::TimerKind;
@@ -68,6 +69,15 @@ pub struct Extras {
     /// The purposes of the protocol's timers, whether they are set or not.
     #[doc(hidden)]
     pub timer_kinds: Vec<TimerKind>,
+    /// True if an entry is identified by its zxid, so that two entries never compete for an index.
+    #[doc(hidden)]
+    pub has_zxids: bool,
+    /// The name and the length of the end of its log that a leader keeps in memory.
+    #[doc(hidden)]
+    pub recent_log: Option<(&'static str, u64)>,
+    /// The results that a waiting client has received from each node, if they differ.
+    #[doc(hidden)]
+    pub differing_replies: Vec<(NodeId, String)>,
 }
 
 /// The details that a picture leaves out.
@@ -125,6 +135,18 @@ fn rivals(counts: &[Count], nodes: &[NodeScene]) -> Vec<Count> {
     counts.iter().filter(is_open).cloned().collect()
 }
 
+/// Each node's reply to the first client that is waiting because its replies differ.
+fn differing_replies(world: &World) -> Vec<(NodeId, String)> {
+    let calls = world.clients().iter().map(|(client, it)| CallId { client, sequence: it.sequence });
+    let groups = calls.map(|call| world.collected_replies(call)).find(|groups| groups.len() > 1);
+
+    let mut all = Vec::new();
+    for (reply, nodes) in groups.unwrap_or_default() {
+        all.extend(nodes.iter().map(|node| (node, heard(reply))));
+    }
+    all
+}
+
 impl Scene {
     /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
     #[doc(hidden)]
@@ -152,7 +174,13 @@ impl Extras {
         });
         let timers = 0..world.protocol().timer_count();
         let timer_kinds = timers.map(|timer| world.timer_kind(timer)).collect();
+
+        let profile = world.protocol().profile();
+        let recent_log = profile.leadership().recent_log;
         Extras {
+            has_zxids: profile.has_zxids(),
+            recent_log: recent_log.and_then(|it| Some((it.name, (it.length)(world.settings())?))),
+            differing_replies: differing_replies(world),
             counts,
             rivals,
             decided,

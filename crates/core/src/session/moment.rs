@@ -59,7 +59,7 @@ impl MomentScene {
 pub(super) fn held<'c>(count: Count, mut running: impl Iterator<Item = &'c Count>) -> Count {
     let Some(running) = running.find(|it| it.is_same_as(&count)) else { return count };
     Count {
-        late: running.known - count.known,
+        late: (running.known | running.late) - count.known,
         unheard: running.unheard - count.known,
         rejected: running.rejected - count.known,
         checklist: running.checklist.clone().or(count.checklist),

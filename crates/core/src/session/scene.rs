@@ -604,6 +604,7 @@ pub(super) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
     };
     let (number, sent, due) = (packet.number, packet.sent, packet.due);
     let card = card(world, packet, &summary);
+    let epoch = if card.lacks_epoch { Epoch::default() } else { epoch };
     let can_duplicate = !world.arrives_once(packet);
     let told = MessageScene {
         number,

@@ -35,6 +35,10 @@ pub struct Card {
     /// Set if the token is a node's signature.
     #[doc(hidden)]
     pub signature: Option<Signature>,
+    /// True if the message's epoch is only that of an entry which it names, and so would be mistaken
+    /// for its sender's. The token then shows the message's name instead.
+    #[doc(hidden)]
+    pub lacks_epoch: bool,
 }
 
 /// A signed vote, which looks like the signature that it adds to a certificate.

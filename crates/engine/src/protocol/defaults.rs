@@ -38,6 +38,7 @@ pub(super) fn leadership(profile: &Profile) -> Leadership {
         shares_epochs: domain("votedFor").is_some(),
         votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
         pointers: domain("votedFor").map(|_| Pointers::new("matchIndex", "nextIndex")),
+        recent_log: None,
         majority_rule: Some("raft.majority"),
     }
 }

@@ -289,6 +289,9 @@ pub struct NodeView {
     pub uses_lease: bool,
     /// The last index that a snapshot covers, or 0 if there is no snapshot.
     pub covered: u64,
+    /// The last index of the entries that it has received as a snapshot, if its log still lists them.
+    #[doc(hidden)]
+    pub received_snapshot: u64,
     /// Its view of the configuration, if the membership can change.
     pub members: Option<MembersView>,
     /// Its part in a transaction, if the protocol commits one.
@@ -388,6 +391,7 @@ impl NodeView {
             buffered: Vec::new(),
             uses_lease: false,
             covered: 0,
+            received_snapshot: 0,
             members: None,
             transaction: None,
             proposal: None,

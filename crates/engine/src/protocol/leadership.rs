@@ -1,5 +1,7 @@
 //! Who directs a protocol's work, and how a node gets to do so.
 
+use super::options::Settings;
+
 /// How a protocol's nodes divide their work. Start from the constant that is closest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leadership {
@@ -18,6 +20,9 @@ pub struct Leadership {
     pub votes: Option<Votes>,
     /// Where the picture finds the leader's positions in its followers' logs.
     pub pointers: Option<Pointers>,
+    /// The latest entries that the leader keeps in memory for its followers, if it keeps only some.
+    #[doc(hidden)]
+    pub recent_log: Option<RecentLog>,
     /// The ID of a rule without which half of the nodes count as a quorum.
     pub majority_rule: Option<&'static str>,
 }
@@ -32,6 +37,7 @@ impl Leadership {
         shares_epochs: false,
         votes: None,
         pointers: None,
+        recent_log: None,
         majority_rule: None,
     };
 
@@ -81,3 +87,22 @@ impl Pointers {
         Pointers { matched, next }
     }
 }
+
+/// The end of its log from which a leader repairs the logs of its followers.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct RecentLog {
+    /// Its name in the real system.
+    pub name: &'static str,
+    /// The number of its entries, or `None` if the leader has none under these settings.
+    pub length: fn(&Settings) -> Option<u64>,
+}
+
+impl PartialEq for RecentLog {
+    fn eq(&self, other: &RecentLog) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for RecentLog {}

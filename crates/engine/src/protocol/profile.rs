@@ -4,7 +4,7 @@ use super::NodeStatus;
 use super::cluster::MemberRole;
 use super::defaults;
 use super::design_choice::DesignChoice;
-use super::domain::Domain;
+use super::domain::{Domain, Numbering};
 use super::inspect::{Glyph, Vocabulary};
 use super::leadership::{Direction, Leadership};
 use super::options::{OptionKind, OptionSpec};
@@ -193,6 +193,12 @@ impl Profile {
     /// False if a node keeps only the latest version of each key.
     pub fn has_log(&self) -> bool {
         self.has_log.unwrap_or_else(|| defaults::has_log(self))
+    }
+
+    /// True if an entry is identified by its zxid, so that two entries never compete for an index.
+    #[doc(hidden)]
+    pub fn has_zxids(&self) -> bool {
+        self.domains.iter().any(|(_, it)| matches!(it, Domain::Entries(Numbering::Zxid)))
     }
 
     /// The purpose of the timer with this name.

@@ -39,6 +39,9 @@ pub struct Words {
     pub no_successor: &'static str,
     /// A comparison's result after a failover, which the time follows.
     pub failover: &'static str,
+    /// The label of entries that a node has cut off its log.
+    #[doc(hidden)]
+    pub truncated: &'static str,
     /// The leader after a verb, as on the Crash button. If it is `None`, the leader's role decides.
     pub leader_as_object: Option<&'static str>,
     /// Where a client sends a request if the user names no node.
@@ -68,6 +71,7 @@ impl Words {
         both_led: msg!("{old} and {new} both acted as the leader for {time}."),
         no_successor: msg!("No other node became the leader before then."),
         failover: msg!("{leader} becomes the new leader after "),
+        truncated: msg!("truncated"),
         leader_as_object: Some(msg!("leader {name}")),
         default_server: msg!("the leader"),
         stale_reads: None,

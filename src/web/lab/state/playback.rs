@@ -168,6 +168,7 @@ impl Playback {
         Flights {
             trips: self.traffic.trips(),
             selected,
+            named: None,
             hovered: self.hovered,
             shows_tokens: !self.is_playing || self.reduced_motion || self.tempo().shows_cards(),
         }

@@ -9,6 +9,7 @@ use crate::web::lab::state::LabState;
 use quorarium_core::link::View;
 use quorarium_core::render::emphasis::Emphasis;
 use quorarium_core::render::layout::{Beside, Layout};
+use quorarium_core::render::message::Flights;
 use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Seen, StageParams};
 use quorarium_core::render::target::Target;
@@ -191,7 +192,9 @@ impl Drawing {
         let selected = options.selected_node();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let message = options.selected.and_then(Target::message);
-        let flights = state.playback.flights(&state.run, message);
+        let focus = highlights.focus.iter().filter(|_| scene.extras.message.is_none());
+        let named = highlights.lit.iter().chain(focus).find_map(|it| it.message());
+        let flights = Flights { named, ..state.playback.flights(&state.run, message) };
         let mut shapes = stage::frame(scene, &layout, params, flights, &self.beside);
         self.roll_marks.iter().for_each(|it| it.add(&layout, &self.beside, &mut shapes));
         let other =

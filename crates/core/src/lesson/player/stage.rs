@@ -4,6 +4,7 @@ use super::super::prose::resolve_target;
 use super::super::{Block, Control, Detail, Picture};
 use super::{Pending, Player, ShownBlock};
 use crate::fleet::descriptor::RangeId;
+use crate::link::View;
 use crate::render::emphasis::Emphasis;
 use crate::render::target::Target;
 use crate::session::Session;
@@ -39,6 +40,7 @@ impl Player {
     #[doc(hidden)]
     pub fn emphasis(&self) -> Emphasis {
         let mut emphasis = self.picture().and_then(|it| it.emphasis().ok()).unwrap_or_default();
+        emphasis.subject = emphasis.subject.take().or_else(|| self.named_message());
         (emphasis.favors_logs, emphasis.has_outlines) = (true, self.outlines_quorums());
         let badges = [(Detail::Terms, "T"), (Detail::Stamps, "#")].into_iter();
         let hidden =
@@ -47,6 +49,12 @@ impl Player {
         emphasis.hides_violations =
             self.shows_history() && matches!(self.pending(), Pending::Question(_));
         emphasis
+    }
+
+    /// The view that the author has chosen for this place.
+    #[doc(hidden)]
+    pub fn view(&self) -> View {
+        self.picture().map_or(View::Stage, Picture::view)
     }
 
     /// The range whose replicas a Multi-Raft picture marks.

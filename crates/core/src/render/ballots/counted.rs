@@ -10,8 +10,9 @@ use crate::session::scene::{MessageEnd, Scene};
 /// What the counting node has from an acceptor.
 pub fn sign(scene: &Scene, acceptor: usize) -> Option<Sign> {
     let count = scene.count.as_ref()?;
-    if (count.known | count.late).contains(NodeId(acceptor as u8)) {
-        return Some(Sign::Yes);
+    let node = NodeId(acceptor as u8);
+    if (count.known | count.late).contains(node) {
+        return Some(if count.known.contains(node) { Sign::Yes } else { Sign::Late });
     }
 
     // An observer waits for no reply.

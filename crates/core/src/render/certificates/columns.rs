@@ -55,7 +55,7 @@ impl Subject {
     }
 }
 
-/// The certificates of the view change or the request that is being counted. Once a request is over,
+/// The certificates of the view change or the request that an author has chosen or that is being counted. Once a request is over,
 /// the checkpoint that covers it takes their place.
 pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
     let all =
@@ -71,14 +71,18 @@ pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
     // A client counts the replies to a committed request, although a later number may be open.
     let committed = all("Commit").filter(|it| it.is_complete).map(|it| it.number).max();
     let counted_sequence = running.and_then(|it| it.entry.or(it.client.and(committed)));
-    let sequence = counted_sequence.or(latest("Prepare")).unwrap_or_default();
+    let chosen = scene.extras.index;
+    let sequence = chosen.or(counted_sequence).or(latest("Prepare")).unwrap_or_default();
 
     let is_changing = |it: &&Count| it.kind == CountKind::ViewChanges;
     let others = scene.extras.counts.iter().filter(|_| counted.is_none());
     if let Some(view) = counted.into_iter().chain(others).find(is_changing) {
         let view = view.what.parse().unwrap_or_default();
         let proved = all("Prepare").filter(|it| it.is_complete).map(|it| it.number).max();
-        return vec![subject("Prepare", proved.unwrap_or(sequence)), subject("ViewChange", view)];
+        return vec![
+            subject("Prepare", chosen.or(proved).unwrap_or(sequence)),
+            subject("ViewChange", view),
+        ];
     }
 
     let is_deciding = scene.moment.is_some() && counted.is_some_and(|it| it.entry.is_some());

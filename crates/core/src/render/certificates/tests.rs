@@ -83,3 +83,29 @@ fn has_key(shapes: &[Shape], key: &str) -> bool {
     let is_inside = |it: &Shape| matches!(&it.form, Form::Group { parts } if has_key(parts, key));
     shapes.iter().any(|it| it.key == key || is_inside(it))
 }
+
+#[test]
+fn replies_that_differ_show_their_results_until_the_client_has_one() {
+    let replied = "cluster pbft 4; network manual; request x=1; settle; byzantine A; \
+        request get x as c1; deliver c1->A; deliver *->* PrePrepare all; deliver *->* Prepare all; \
+        deliver *->* Commit all; change A->c1 reply=9; deliver A->c1; deliver B->c1";
+    for frame in [LAPTOP, PHONE] {
+        assert_eq!(words(&picture(replied, frame, None), "replies"), "9 1 Reply");
+    }
+
+    let accepted = picture(&format!("{replied}; deliver C->c1"), LAPTOP, None);
+    assert!(!has_key(&accepted, "result0"));
+}
+
+#[test]
+fn the_certificates_are_those_of_the_index_that_an_author_has_chosen() {
+    let text =
+        "cluster pbft 4\nnetwork manual\nrequest x=1\nsettle\nrequest x=2 as c2\ndeliver c2->A";
+    let mut scene = open_scenario(text).unwrap().session.scene();
+    Emphasis::parse("none", &["index 1".to_string()]).unwrap().apply(&mut scene);
+
+    let look =
+        StageParams { frame: LAPTOP, clock: scene.now, selected: None, beside: Beside::Logs };
+    let shapes = stage::of(&scene).picture(&scene, Seen::default(), look);
+    assert!(!words(&shapes, "certificates1").contains('_'));
+}

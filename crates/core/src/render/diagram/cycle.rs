@@ -57,7 +57,7 @@ pub(super) static RAFT: Cycle = Cycle {
     },
 };
 
-/// The progress of a proposer.
+/// The progress of a proposer. Its last box is not called Chosen, because a value is chosen before its proposer knows that.
 pub(super) static PAXOS: Cycle = Cycle {
     title: msg!("The two phases of Paxos"),
     states: States {
@@ -68,7 +68,7 @@ pub(super) static PAXOS: Cycle = Cycle {
         (msg!("Idle"), 116, None),
         (msg!("Phase 1"), 116, None),
         (msg!("Phase 2"), 116, None),
-        (msg!("Chosen"), 116, None),
+        (msg!("Done"), 116, None),
     ],
     exchanges: &[(1, ["Prepare", "Promise"]), (2, ["Accept", "Accepted"])],
     arrows: &[

@@ -45,6 +45,14 @@ fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
         && later.any(|it| it.from == vote.from && it.card.is_report && it.card != vote.card)
 }
 
+/// The dock for a message's card. A message that the reader or the text has singled out needs a card
+/// even if its sender has no dock, and then takes its receiver's.
+fn dock_of(layout: &Layout, shown: &Shown) -> Option<Dock> {
+    let is_singled_out = matches!(shown.rank, Rank::Selected | Rank::Named | Rank::Lie);
+    let at_receiver = || docks::of(layout, &shown.message.to).filter(|_| is_singled_out);
+    docks::of(layout, shown.dock_owner()).or_else(at_receiver)
+}
+
 /// Draws the cards. Also returns the numbers of the messages that they cover.
 pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
     // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
@@ -63,7 +71,7 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     let mut covered = Vec::new();
     let mut cards = Vec::new();
     for shown in candidates {
-        let Some(dock) = docks::of(layout, shown.dock_owner()) else { continue };
+        let Some(dock) = dock_of(layout, shown) else { continue };
         let is_label_back = dock.has_label && shown.trip.is_some_and(|it| !it.is_in_flight());
         if is_label_back || taken.contains(&dock) || covered.contains(&shown.message.number) {
             continue;
@@ -71,7 +79,8 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
 
         let copies = copies(messages, shown);
         covered.extend(copies.iter().map(|it| it.message.number));
-        cards.push(card(scene, dock, &copies));
+        let is_at_sender = dock.tip.is_some() && docks::of(layout, shown.dock_owner()).is_some();
+        cards.push(card(scene, dock, &copies, is_at_sender));
         taken.push(dock);
         if cards.len() == most {
             break;
@@ -82,7 +91,12 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
 
 /// The two texts of a card, whose title fits into this width. A message keeps its name if it can, so
 /// the words before the name are the first to move to the line.
-fn title_and_line(scene: &Scene, dock: Dock, copies: &[&Shown], room: i32) -> (String, String) {
+fn title_and_line(
+    scene: &Scene,
+    copies: &[&Shown],
+    is_at_sender: bool,
+    room: i32,
+) -> (String, String) {
     let message = copies[0].message;
     let line = words::line(scene, message);
     let addressed = |name: &str| match message.is_changed {
@@ -94,11 +108,11 @@ fn title_and_line(scene: &Scene, dock: Dock, copies: &[&Shown], room: i32) -> (S
         .unwrap_or_else(|| fitted(&addressed(&message.card.short_name), TITLE, room));
 
     // Without a tail that points at its sender, the card has to name it.
-    let prefix = match (dock.tip, copies[0].is_docked()) {
-        (Some(_), false) => return (name, line),
-        (Some(_), true) => tr!("Next").to_string(),
-        (None, false) => senders(scene, copies),
-        (None, true) => tr!("{senders} next", senders = senders(scene, copies)),
+    let prefix = match (is_at_sender, copies[0].is_docked()) {
+        (true, false) => return (name, line),
+        (true, true) => tr!("Next").to_string(),
+        (false, false) => senders(scene, copies),
+        (false, true) => tr!("{senders} next", senders = senders(scene, copies)),
     };
     match format!("{prefix}: {name}") {
         title if width(&title, TITLE) <= room => (title, line),
@@ -123,19 +137,28 @@ fn senders(scene: &Scene, copies: &[&Shown]) -> String {
 }
 
 /// Draws the card of these messages.
-fn card(scene: &Scene, dock: Dock, copies: &[&Shown]) -> Shape {
+fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Shape {
     let shown = copies[0];
     let message = shown.message;
     let inside = dock.room.right - dock.room.left - PADDING;
 
     // In a narrow dock, the name matters more than the copy of a token that is in view anyway.
     let indent = |face: &Face| face.size.0 + 2 * PADDING;
-    let leaves_room = |face: &Face| indent(face) + width(&message.card.short_name, TITLE) <= inside;
+    let words_width = match message.is_changed {
+        // The line of a lie repeats its token, and adds the truth.
+        true => {
+            let (title, line) = title_and_line(scene, copies, is_at_sender, inside);
+            let (title, line) = (width(&title, TITLE), width(&line, LINE));
+            if dock.is_low() { title + PADDING + line } else { title.max(line) }
+        }
+        false => width(&message.card.short_name, TITLE),
+    };
+    let leaves_room = |face: &Face| indent(face) + words_width <= inside;
     let face = Some(Face::of(scene, shown)).filter(|face| shown.is_docked() || leaves_room(face));
     let indent = face.as_ref().map_or(PADDING, indent);
     let room = inside - indent;
 
-    let (title, line) = title_and_line(scene, dock, copies, room);
+    let (title, line) = title_and_line(scene, copies, is_at_sender, room);
     let title_width = width(&title, TITLE);
     let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
     let line = fitted(&line, LINE, room - line_start);

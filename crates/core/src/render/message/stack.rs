@@ -57,6 +57,7 @@ pub(super) fn of<'a>(scene: &Scene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>>
 
     // Hovering must not reorder the tokens, because a browser loses a click on an element that moves.
     let depth = |stack: &Stack| match stack.top() {
+        top if scene.extras.message == Some(top.message.number) => 4,
         top if top.rank == Rank::Deciding && has_value(top) => 3,
         top if top.rank == Rank::Deciding || has_value(top) => 2,
         top => u64::from(!top.is_dot),

@@ -226,3 +226,27 @@ fn a_heartbeat_does_not_count_as_a_copy_of_an_entry() {
         request x=1";
     assert_eq!(tokens(lines, LAPTOP), ["×2|", "x←1|"]);
 }
+
+#[test]
+fn the_card_of_a_promise_for_several_slots_names_their_values() {
+    let lines = "cluster multi-paxos 3; timeout A; settle; network manual; request x=1; \
+        deliver A->C; drop all; timeout B; deliver B->C";
+    assert!(cards(lines, LAPTOP).concat().contains("reports x←1"), "{:?}", cards(lines, LAPTOP));
+}
+
+#[test]
+fn a_named_message_gets_a_card_even_if_its_sender_has_no_dock() {
+    let scene = scene(
+        "cluster paxos proposers=4 acceptors=3 learners=0; network manual; \
+        propose P1 X; propose P2 Y; deliver P2->A1; deliver P1->A1",
+    );
+    let nack = scene.messages.iter().find(|it| it.kind == "Nack").unwrap().number;
+    let trips = Trip::at_rest(&scene, scene.now);
+
+    for frame in [LAPTOP, PHONE] {
+        let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
+        let flights = Flights { named: Some(nack), ..Flights::new(&trips) };
+        let cards = texts(&draw(&scene, &layout, flights).cards, "docked");
+        assert!(cards[0].contains("Nack") && cards[0].contains("A1"), "{cards:?}");
+    }
+}

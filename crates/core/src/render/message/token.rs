@@ -66,7 +66,7 @@ impl Face {
                 Face { size: (width, HEIGHT), parts, ..Face::request("") }
             }
             None => match words::badge(scene, message.epoch) {
-                _ if scene.extras.omits.epochs => Face::request(""),
+                _ if scene.extras.omits.epochs && !card.lacks_epoch => Face::request(""),
                 badge if badge.is_empty() => Face::request(&shortened(&card.short_name, LETTERS)),
                 badge => Face::request(&badge),
             },

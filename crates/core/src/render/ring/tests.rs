@@ -1,6 +1,7 @@
 //! Tests that each look of a ring has one meaning, and that its parts hold still.
 
 mod faults;
+mod synchronization;
 mod table;
 
 use super::*;

@@ -19,7 +19,7 @@ const PADDING: i32 = 140;
 pub(super) const SPARE: i32 = 260;
 
 /// The most entries that are shown side by side.
-const SHOWN: u64 = 40;
+pub(super) const SHOWN: u64 = 40;
 
 /// The least and the greatest number of letters that a column has room for. All short commands get the same width,
 /// unless they follow a number.
@@ -127,6 +127,12 @@ impl Font {
     }
 }
 
+/// A column for every index, in the largest font in which they all fit, if there is one.
+pub(super) fn unfolded(scene: &Scene, layout: &Layout, right: i32) -> Option<(Font, Vec<Column>)> {
+    let mut fonts = Font::all(scene, layout).into_iter();
+    fonts.find_map(|font| Some((font, Plan::new(scene, layout, right, font).unfolded()?)))
+}
+
 /// The font and the columns of all logs, between the left edge of the logs and `right`. The font is
 /// the largest in which no entry has to be folded.
 pub(super) fn of(
@@ -135,16 +141,11 @@ pub(super) fn of(
     right: i32,
     selected: Option<Target>,
 ) -> (Font, Vec<Column>) {
-    let left = layout.rows.log.0;
-    let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
-    let right = right - if has_spare { SPARE } else { 0 };
-    let last = scene.nodes.iter().map(end).max().unwrap_or_default();
-    let plan = |font| Plan { scene, font, left, right, last };
-
-    let fonts = Font::all(scene, layout);
-    if let Some(unfolded) = fonts.iter().find_map(|font| Some((*font, plan(*font).unfolded()?))) {
+    if let Some(unfolded) = unfolded(scene, layout, right) {
         return unfolded;
     }
+    let plan = |font| Plan::new(scene, layout, right, font);
+    let fonts = Font::all(scene, layout);
 
     // Logs that end in different terms are compared by their last entries, so those matter more
     // than the commands. In a small picture, the commands would come and go too often.
@@ -187,7 +188,15 @@ struct Plan<'a> {
 /// An index, with the width of its column after another entry and after a fold.
 type Shown = (u64, [i32; 2]);
 
-impl Plan<'_> {
+impl<'a> Plan<'a> {
+    fn new(scene: &'a Scene, layout: &Layout, right: i32, font: Font) -> Plan<'a> {
+        let left = layout.rows.log.0;
+        let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
+        let right = right - if has_spare { SPARE } else { 0 };
+        let last = scene.nodes.iter().map(end).max().unwrap_or_default();
+        Plan { scene, font, left, right, last }
+    }
+
     fn fold_width(&self) -> i32 {
         84 + self.font.small_letter() * (letters(&self.last.to_string()).max(2) + 1)
     }

@@ -44,7 +44,7 @@ impl Slot {
     pub fn placeholder(self, node: &NodeScene) -> Shape {
         let Column { first, last, is_folded, width, .. } = self.column;
         let fits = |letters: i32| width >= letters * self.font.small_letter();
-        let saved = if node.signs() { tr!("checkpoint") } else { tr!("snapshot") };
+        let saved = snapshot_name(node);
         let (class, text) = match first <= covered(node) {
             _ if is_folded => ("cell folded", format!("+{}", last.min(end(node)) + 1 - first)),
             true => ("cell saved ok t0", if fits(letters(saved)) { saved } else { "…" }.into()),
@@ -56,7 +56,13 @@ impl Slot {
 
     /// Draws an entry. Where a term begins and has no label above it, its number stands before the
     /// command. An entry without a command shows only its number.
-    pub fn entry(self, scene: &Scene, place: usize, cell: &LogCell, is_new: bool) -> Shape {
+    pub fn entry(
+        self,
+        scene: &Scene,
+        (place, index): (usize, u64),
+        cell: &LogCell,
+        is_new: bool,
+    ) -> Shape {
         let (Slot { height, font, .. }, width) = (self, self.column.width);
         let (node, command) = (&scene.nodes[place], font.command_of(scene, cell));
         let number = shortened(&cell.number, NUMBER as usize);
@@ -103,7 +109,7 @@ impl Slot {
                 number,
                 command,
                 place = lookup(vocabulary.place),
-                index = cell.index,
+                index,
                 node,
                 epoch = lookup(vocabulary.epoch)
             ),
@@ -111,8 +117,7 @@ impl Slot {
         } + &state
             + if in_memory { tr!(", not on disk yet") } else { "" }
             + if in_conflict { tr!(", conflicts with another entry") } else { "" };
-        self.group(Target::Cell(place, cell.index).to_string(), class, parts)
-            .labelled("button", words)
+        self.group(Target::Cell(place, index).to_string(), class, parts).labelled("button", words)
     }
 
     /// Draws an overwritten entry struck through. Its word stands above it, if it is given a height.
@@ -147,6 +152,11 @@ impl Slot {
     }
 }
 
+/// What a node's protocol calls a snapshot.
+pub(super) fn snapshot_name(node: &NodeScene) -> &'static str {
+    if node.signs() { tr!("checkpoint") } else { tr!("snapshot") }
+}
+
 /// The label above the entry at which a term begins, such as "T2". A ballot or a zxid has no letter.
 pub(super) fn term_label(scene: &Scene, cell: &LogCell, column: Column) -> Shape {
     let is_plain = cell.number == cell.epoch.number.to_string();
@@ -179,7 +189,7 @@ pub(crate) fn glow(width: i32, height: i32) -> Shape {
 }
 
 /// True if a crash would lose this entry, because the node has buffered it or has not fsynced it yet.
-fn is_in_memory(node: &NodeScene, cell: &LogCell) -> bool {
+pub(super) fn is_in_memory(node: &NodeScene, cell: &LogCell) -> bool {
     let disk = node.disk_view.as_ref().or(node.view.as_ref());
     disk.is_some_and(|disk| {
         cell_at(&disk.log, cell.index).is_none_or(|it| it.number != cell.number)

@@ -93,6 +93,7 @@ const VARIABLES: Variables = Variables {
 };
 
 const WORDS: Words = Words {
+    truncated: msg!("discarded"),
     default_server: msg!("the client's server"),
     corrections: Some(msg!(
         "Older links may replay differently because the Kafka controller and service discovery now watch their znodes, as they do in the real systems."

@@ -21,12 +21,16 @@ pub fn all(now: &Moment<MultiPaxos>) -> Vec<Count> {
     now.running().flat_map(|(_, node)| [promises(now, node), last_slot(node)]).flatten().collect()
 }
 
-/// The promises for a node's ballot. A leader does not keep its promises, so they are read from the acceptors' disks.
+/// The promises for a node's ballot. A leader counts only those that elected it, because it has ignored the others' reports.
 pub fn promises(now: &Moment<MultiPaxos>, node: &MultiPaxos) -> Option<Count> {
     match &node.role {
         Role::Follower => None,
         Role::Candidate { promises, .. } => promises_of(now, node, *promises),
-        Role::Leader(_) => promises_of(now, node, now.disks(|disk| disk.promised == node.ballot)),
+        Role::Leader(leading) => {
+            let count = promises_of(now, node, leading.electors.0)?;
+            let late = leading.late_promises.0 - count.known;
+            Some(Count { late, unheard: count.unheard - late, ..count })
+        }
     }
 }
 

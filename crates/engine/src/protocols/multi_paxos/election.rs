@@ -11,6 +11,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::fact::{Quoted, Whose, facts};
 use crate::protocol::outbox::Outbox;
+use crate::protocol::unhashed::Unhashed;
 use crate::protocols::ballot::Ballot;
 use crate::translation::lookup;
 use std::ops::RangeInclusive;
@@ -98,6 +99,9 @@ impl MultiPaxos {
         // Only a candidate needs promises. A leader has already picked its values for this ballot.
         let needed = promises_needed(out);
         let Role::Candidate { promises, reported } = &mut self.role else {
+            if let Role::Leader(leader) = &mut self.role {
+                leader.late_promises.0.insert(acceptor);
+            }
             self.ignore_late_promise(acceptor, ballot, out);
             return;
         };
@@ -129,6 +133,7 @@ impl MultiPaxos {
         }
 
         let size = out.cluster().size();
+        let electors = Unhashed(*promises);
         out.cite(&PHASE_1_QUORUM, &[]);
         out.cite(&BECOME_LEADER, facts![ballot = self.ballot, promises = *promises, count, size]);
 
@@ -145,6 +150,8 @@ impl MultiPaxos {
             next_slot_at_last_heartbeat: first_slot,
             resend_below: first_slot,
             proposals: Slots::default(),
+            electors,
+            late_promises: Unhashed::default(),
         });
         self.leader = Some(self.me);
         out.cancel_timer(PaxosTimer::Election);

@@ -182,7 +182,14 @@ impl Message for PaxosMessage {
             PaxosMessage::Prepare { .. } => Card::new(kind).with_note(self.summary()),
             PaxosMessage::Promise { accepted, .. } => {
                 let mut cells = accepted.iter().map(|(slot, it)| cell(slot, it.ballot, &it.decree));
-                Card::reply(true, kind).with_cells(accepted.iter().count(), &mut cells)
+                let card = Card::reply(true, kind).with_cells(accepted.iter().count(), &mut cells);
+                let values = card.cells.iter().map(|it| written(it.name()));
+                let more = (card.more_cells > 0).then(|| "…".to_string());
+                let note = match Vec::from_iter(values.chain(more)).join(", ") {
+                    value if value.is_empty() => self.summary(),
+                    value => tr!("reports {value}", value),
+                };
+                card.with_note(note)
             }
             PaxosMessage::Accept { ballot, slot, decree } => Card::new(kind)
                 .with_cell(cell(*slot, *ballot, decree))

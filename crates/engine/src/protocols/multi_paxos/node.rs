@@ -20,6 +20,7 @@ use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::rule::Rule;
 use crate::protocol::theorems::Theorems;
+use crate::protocol::unhashed::Unhashed;
 use crate::protocol::waiting::{Focus, Round};
 use crate::protocol::window::Window;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
@@ -90,6 +91,9 @@ pub(super) struct LeaderState {
     pub resend_below: u64,
     /// Its proposals under its ballot, by slot.
     pub proposals: Slots<Proposal>,
+    /// The acceptors whose promises elected it, and those whose promises arrived after that.
+    pub electors: Unhashed<NodeSet>,
+    pub late_promises: Unhashed<NodeSet>,
 }
 
 /// A value proposed in a slot, and the acceptors that have accepted it under this ballot.

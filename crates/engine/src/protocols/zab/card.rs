@@ -12,6 +12,7 @@ impl ZabMessage {
     pub(super) fn to_card(&self, cluster: &Cluster) -> Card {
         let named = Card::new(self.kind());
         let acknowledged = Card::reply(true, self.kind());
+        let without_epoch = Card { lacks_epoch: true, ..named.clone() };
 
         match self {
             ZabMessage::Notification(notification) => {
@@ -43,11 +44,14 @@ impl ZabMessage {
             ZabMessage::AckEpoch { last, .. } => acknowledged
                 .with_label(&last.to_string())
                 .with_note(tr!("last zxid {zxid}", zxid = last)),
-            ZabMessage::NewLeader { history: Some(history), .. } | ZabMessage::Snap { history } => {
-                with_history(named, history)
+            ZabMessage::NewLeader { history: Some(history), .. } => with_history(named, history),
+            ZabMessage::Snap { history } => {
+                without_epoch.with_note(tr!("state up to {zxid}", zxid = history.last()))
             }
-            ZabMessage::Diff { zxid } => named.with_note(tr!("catch up to {zxid}", zxid)),
-            ZabMessage::Trunc { zxid } => named.with_note(tr!("truncate after {zxid}", zxid)),
+            ZabMessage::Diff { zxid } => without_epoch.with_note(tr!("catch up to {zxid}", zxid)),
+            ZabMessage::Trunc { zxid } => {
+                without_epoch.with_note(tr!("truncate after {zxid}", zxid))
+            }
             ZabMessage::Propose { transaction, .. } => {
                 let cell = transaction.cell(0, false);
                 named.with_note(format!("zxid {}", cell.number)).with_cell(cell)

@@ -23,6 +23,7 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     }),
     ("{entry} is not committed yet.", is_outstanding),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
+    ("{follower} is synchronizing with {leader}.", is_rejoining),
     (COMMITTED_HEADLINE, is_committed),
     (LEADER_HEADLINE, leads),
     ("The servers are voting for a leader.", are_voting),
@@ -147,6 +148,18 @@ fn is_outstanding(now: &Moment<Zab>) -> Option<Claim> {
     let Role::Leading(leading) = &leader.role else { return None };
     let (index, _) = leading.outstanding.iter().find(|(index, _)| is_new(leader, *index))?;
     asserting(about_transaction(now, leader, *index), claims![not committed(zxid)])
+}
+
+/// A follower is catching up with a leader that has committed transactions in its epoch. That is
+/// more recent news than the last of those commits.
+fn is_rejoining(now: &Moment<Zab>) -> Option<Claim> {
+    let (leader, _) = now.leader()?;
+    let is_behind = |server: &Zab| match &server.role {
+        Role::Following(it) => it.leader == leader && it.phase != Phase::Broadcast,
+        Role::Looking(_) | Role::Leading(_) => false,
+    };
+    let (follower, _) = now.running().find(|(_, server)| is_behind(server))?;
+    is_committed(now).and_then(|_| now.claim(facts![follower, leader]))
 }
 
 /// The last transaction that the leader has delivered, unless the leader's election is more recent.

@@ -133,6 +133,7 @@ pub(super) fn view_in(server: &Zab, cluster: &Cluster, window: &Window) -> NodeV
         }
         Role::Following(following) => {
             shown.doing = tr!("follows {leader}", leader = cluster.name(following.leader));
+            shown.received_snapshot = following.snapshot_length.0;
             shown.phase = Some(match (following.phase, following.has_promised) {
                 (Phase::Discovery, false) => tr!("Discovery").to_string(),
                 (Phase::Discovery, true) => tr!("Discovery done").to_string(),
@@ -149,6 +150,12 @@ pub(super) fn view_in(server: &Zab, cluster: &Cluster, window: &Window) -> NodeV
                 leading.epoch.map_or(String::new(), |epoch| tr!("in epoch {epoch}", epoch));
             shown.phases = phases(leading, size, need);
         }
+    }
+
+    // Histories are ranked by currentEpoch, so a promise alone must not look like a newer history.
+    if (1..disk.accepted_epoch).contains(&disk.current_epoch) {
+        let letter = Zab::PROFILE.vocabulary.letter;
+        shown.badge = format!("{letter}{}→{}", disk.current_epoch, disk.accepted_epoch);
     }
 
     // With an oracle, a server never starts a round of votes.

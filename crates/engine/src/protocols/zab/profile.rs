@@ -6,7 +6,7 @@ use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::leadership::Leadership;
+use crate::protocol::leadership::{Leadership, RecentLog};
 use crate::protocol::phases::MessagePhase;
 use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
@@ -53,6 +53,10 @@ pub(super) const PROFILE: Profile = Profile {
         // An elected server leads only once it has synchronized a quorum.
         elected_role: Some("leading"),
         other_roles: &["following", "looking"],
+        recent_log: Some(RecentLog {
+            name: "committedLog",
+            length: |settings| is_zookeeper(settings).then(|| settings.count(&COMMITTED_LOG)),
+        }),
         ..Leadership::LEADER
     }),
     timers: &[
@@ -74,7 +78,8 @@ pub(super) const PROFILE: Profile = Profile {
         ..Messages::NONE
     }),
     phases: PHASES,
-    words: Words::USUAL,
+    // SNAP and NEWLEADER remove transactions too, and "truncated" would suggest TRUNC.
+    words: Words { truncated: msg!("discarded"), ..Words::USUAL },
     ..Profile::PLAIN
 };
 

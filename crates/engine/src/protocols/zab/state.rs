@@ -5,6 +5,7 @@ use super::vote::Notification;
 use super::zookeeper_follower::Incoming;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::outbox::Request;
+use crate::protocol::unhashed::Unhashed;
 use crate::translation::msg;
 
 /// A server's role, with the state that only this role has.
@@ -62,6 +63,8 @@ pub(super) struct Following {
     pub has_promised: bool,
     /// ZooKeeper: the state that the leader has sent to bring it up to date.
     pub incoming: Option<Incoming>,
+    /// ZooKeeper: the number of transactions that it has received as a snapshot.
+    pub snapshot_length: Unhashed<u64>,
     /// Reads that wait for a sync.
     pub reads: Vec<Request>,
 }
@@ -75,6 +78,7 @@ impl Following {
             is_connected: false,
             has_promised: false,
             incoming: None,
+            snapshot_length: Unhashed(0),
             reads: Vec::new(),
         }
     }

@@ -65,6 +65,7 @@ impl Zab {
         // The transactions that follow are collected in memory, because only NEWLEADER says that
         // the history is complete. If the connection breaks before then, they are just discarded.
         out.cite(&PREPARE_HISTORY, facts![owner, history]);
+        following.snapshot_length.0 = if owner == leader { history.len() } else { 0 };
         following.incoming = Some(Incoming::new(history));
     }
 

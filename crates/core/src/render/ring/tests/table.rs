@@ -28,7 +28,7 @@ fn the_tally_stays_at_the_deciding_number_and_highlights_the_deciding_rows() {
 
     let late = after("; deliver C->A; deliver D->A");
     assert!(late.text().contains("|3 of 5|"), "{}", late.text());
-    assert_eq!(late.signs(), ["yes"; 4]);
+    assert_eq!(late.signs(), ["yes", "yes", "yes", "late"]);
     assert_eq!([late.count("taken"), late.count("decisive")], [3, 3]);
 }
 
@@ -150,4 +150,23 @@ fn an_abridged_scene_has_few_entries_and_the_same_picture() {
             }
         }
     }
+}
+
+#[test]
+fn a_promise_that_arrives_after_phase_1_is_never_ticked() {
+    let mut scene =
+        session("cluster multi-paxos 5; network manual; timeout A; settle; request x=1; settle")
+            .scene();
+    Emphasis::parse("promises", &[]).unwrap().apply(&mut scene);
+
+    let drawn = beside(&scene);
+    assert!(drawn.text().contains("|3 of 5|"), "{}", drawn.text());
+    assert_eq!(drawn.signs(), ["yes", "yes", "yes", "late", "late"]);
+}
+
+#[test]
+fn the_entries_that_a_snapshot_has_replaced_are_one_labeled_cell() {
+    let scene = session("cluster raft 3; WRITTEN; request y=2; run 60ms; snapshot A").scene();
+    let row = row_text(&scene, LAPTOP, 0);
+    assert!(row.matches("snapshot|").count() == 1 && !row.contains('…'), "{row}");
 }
