@@ -122,8 +122,9 @@ pub fn key(event: &Event) -> Option<Pressed> {
         return None;
     }
     let on = key_of(event.target()).filter(|_| !plays).and_then(|key| key.parse().ok());
-    let on_button =
-        matches!(tag.as_str(), "BUTTON" | "A" | "INPUT" | "SUMMARY") && !on_slider && !plays;
+    let is_button = matches!(tag.as_str(), "BUTTON" | "A" | "INPUT" | "SUMMARY") && !on_slider;
+    let chooses = name == " " && kind.as_deref() == Some("radio");
+    let on_button = (is_button || chooses) && !plays;
     let code = event.code();
     let digit = code.strip_prefix("Digit").and_then(|digit| digit.parse().ok());
     let key = Key { name: "", shift: event.shift_key(), digit, on, on_button, on_slider };

@@ -52,15 +52,15 @@ impl Node {
 /// Appends a node and its descendants in reading order.
 fn flatten(all: &BTreeMap<&str, &Value>, raw: &Value, around: (bool, &str), out: &mut Vec<Node>) {
     let text = |key: &str| raw[key]["value"].as_str().unwrap_or_default().to_string();
-    let has = |name: &str| {
+    let has = |name: &str, value: Value| {
         let mut properties = raw["properties"].as_array().into_iter().flatten();
-        properties.any(|it| it["name"] == name && it["value"]["value"] == true)
+        properties.any(|it| it["name"] == name && it["value"]["value"] == value)
     };
     let (role, name) = (text("role"), text("name"));
-    let is_live = around.0 || role == "status";
+    let is_live = around.0 || has("live", json!("polite"));
     let group = if matches!(&*role, "region" | "group") { &name } else { around.1 }.to_string();
 
-    let (is_focused, is_enabled) = (has("focused"), !has("disabled"));
+    let (is_focused, is_enabled) = (has("focused", json!(true)), !has("disabled", json!(true)));
     out.push(Node { role, name, is_focused, is_enabled, is_live, group: group.clone() });
     for id in raw["childIds"].as_array().into_iter().flatten().filter_map(Value::as_str) {
         all.get(id).into_iter().for_each(|child| flatten(all, child, (is_live, &group), out));
@@ -121,7 +121,8 @@ async fn press(page: &Page) -> WebDriverResult<()> {
     page.keys(Key::Enter + "").await?;
     let tree = tree(page).await?;
     if tree[focus(&tree)].name.starts_with("Skip to the") {
-        page.keys(Key::Enter + "").await?;
+        // Unlike a second press, End does nothing if the run has just ended by itself.
+        page.keys(Key::End + "").await?;
     }
     Ok(())
 }

@@ -64,6 +64,7 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.viewport(390, 844).await?;
         page.open("#/learn/linearizability/2").await?;
         page.sees(BAND, "Each bar is a call").await?;
+        page.reach_control(".client-history", "").await?;
         let bars = "[...document.querySelectorAll('.call-bar')].filter(it => it.getBoundingClientRect().bottom < innerHeight)";
         assert!(page.is_true(&format!("{bars}.length === 3 && !document.querySelector('.call-dot')")).await?);
         page.viewport(1366, 900).await?;
