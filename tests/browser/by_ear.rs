@@ -58,12 +58,12 @@ fn flatten(all: &BTreeMap<&str, &Value>, raw: &Value, around: (bool, &str), out:
     };
     let (role, name) = (text("role"), text("name"));
     let is_live = around.0 || has("live", json!("polite"));
-    let group = if matches!(&*role, "region" | "group") { &name } else { around.1 }.to_string();
+    let group = if matches!(&*role, "region" | "group") { &*name } else { around.1 }.to_string();
 
     let (is_focused, is_enabled) = (has("focused", json!(true)), !has("disabled", json!(true)));
     out.push(Node { role, name, is_focused, is_enabled, is_live, group: group.clone() });
     for id in raw["childIds"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-        all.get(id).into_iter().for_each(|child| flatten(all, child, (is_live, &group), out));
+        all.get(id).into_iter().for_each(|child| flatten(all, child, (is_live, &*group), out));
     }
 }
 
@@ -71,7 +71,8 @@ fn flatten(all: &BTreeMap<&str, &Value>, raw: &Value, around: (bool, &str), out:
 async fn tree(page: &Page) -> WebDriverResult<Vec<Node>> {
     let reply = page.cdp().send_raw("Accessibility.getFullAXTree", json!({})).await?;
     let raw = reply["nodes"].as_array().expect("a list of nodes");
-    let by_id = raw.iter().filter_map(|it| Some((it["nodeId"].as_str()?, it))).collect();
+    let by_id: BTreeMap<_, _> =
+        raw.iter().filter_map(|it| Some((it["nodeId"].as_str()?, it))).collect();
 
     let mut nodes = Vec::new();
     flatten(&by_id, &raw[0], (false, ""), &mut nodes);
@@ -132,10 +133,11 @@ async fn answer(page: &Page, choices: &[&Node]) -> WebDriverResult<()> {
     let has_shortcut = |(number, it): (usize, &&Node)| it.name.ends_with(&format!(" {number}"));
     assert!(!(1..).zip(choices).all(has_shortcut), "{choices:#?}");
     assert!(!choices[0].group.is_empty(), "the choices are not grouped under their question");
-    hears(page, &[&choices[0].group]).await?;
+    hears(page, &[&*choices[0].group]).await?;
 
     tab_to(page, TABS_MAX, Node::is_choice).await?;
     page.keys(" ").await?;
+    assert!(tree(page).await?.iter().any(Node::is_choice), "Space does more than choose");
     tab_to(page, TABS_MAX, Node::leads_on).await?;
     press(page).await?;
     hears(page, &["Correct", "Incorrect"]).await

@@ -443,6 +443,7 @@ fn a_lesson_ends_with_its_practice_topic() {
             page.open(&format!("#/learn/{}/{last}", family.lesson)).await?;
             while page.count(".keep").await? == 0 {
                 page.lead_on("").await?;
+                page.keys(Key::End + "").await?;
             }
             page.press_labeled(".keep a", family.title).await?;
             let is_open = format!("location.hash.startsWith('#/practice/{}')", family.id);

@@ -79,18 +79,19 @@ impl LessonPart {
     fn help(&self, at: usize, goal: &Goal, act: &Callback<UiAction>) -> Html {
         let drawn = &self.now.drawn;
         let hint = goal.task.hints[..goal.hints].last().filter(|_| !goal.is_reached);
+        // The live region is there before its words, because screen readers ignore what a new region holds.
         html! {
-            <>
+            <div role="status">
                 if let Some(setback) = drawn.setback().filter(|it| it.block == at) {
                     { self.setback(setback, act) }
                 }
                 if let Some(hint) = hint.filter(|_| !drawn.is_stuck()) {
-                    <p class="hint" role="status">
+                    <p class="hint">
                         <b>{ icon(BULB) }{ tr!("Hint {hint} of {all}", hint = goal.hints, all = goal.task.hints.len()) }</b>
                         { " " }{ self.text(at, hint, act) }
                     </p>
                 }
-            </>
+            </div>
         }
     }
 
@@ -106,7 +107,7 @@ impl LessonPart {
         };
 
         html! {
-            <p class="astray" role="status">
+            <p class="astray">
                 <b>{ verdict }</b>{ " " }{ self.text(setback.block, &setback.reason, act) }
                 { for setback.repair.iter().map(|it| button(LessonCommand::Repair, &it.label)) }
                 { for setback.rewind.iter().map(|it| button(LessonCommand::Rewind, &it.label)) }
