@@ -30,7 +30,7 @@ fn to_clients(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     drawn.map(|(index, it)| {
         let at = client::client_position(index, layout);
         let to = along(layout.places[it.node], at, layout.outer());
-        Shape::new(format!("line-to-client{index}"), "lk", at, Form::Line { to })
+        Shape::new(format!("line-to-client{index}"), "lk to-client", at, Form::Line { to })
     })
 }
 

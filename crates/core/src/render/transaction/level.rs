@@ -16,8 +16,9 @@ const DOCK_LEAST: i32 = 1_500;
 
 /// The places, the radius and the dock, unless the rows are below the network or too close together.
 ///
-/// The coordinator's nodes curve around the upper left corner and the participants around the lower
-/// right one, so that no link passes behind a node. The dock takes the lower left corner.
+/// The coordinator takes the upper left corner and the dock the lower left one. The participants curve
+/// around the lower right corner, so that no link passes behind a node. A coordinator of several nodes
+/// cannot stand like this, because rows are too close together for the messages between them.
 pub fn with_rows(scene: &Scene, layout: &Layout) -> Option<(Vec<Point>, i32, Docks)> {
     let rows = layout.rows;
     let network = rows.table.network;
@@ -27,6 +28,8 @@ pub fn with_rows(scene: &Scene, layout: &Layout) -> Option<(Vec<Point>, i32, Doc
 
     let (coordinators, participants): (Vec<usize>, Vec<usize>) =
         (0..scene.nodes.len()).partition(|node| scene.coordinates(&scene.nodes[*node]));
+    let [coordinator] = coordinators[..] else { return None };
+
     let largest = (network.right / 14).min(LARGEST);
     let left = outer_radius(largest) + if network.right >= 4_400 { 300 } else { 60 };
     let right = network.right - outer_radius(largest) - network.right / 20;
@@ -35,9 +38,7 @@ pub fn with_rows(scene: &Scene, layout: &Layout) -> Option<(Vec<Point>, i32, Doc
     };
 
     let mut places = vec![Point::default(); scene.nodes.len()];
-    for (rank, node) in coordinators.iter().rev().enumerate() {
-        places[*node] = Point::new(left + bend(rank, coordinators.len()), rows.middle(*node));
-    }
+    places[coordinator] = Point::new(left, rows.middle(coordinator));
     for (rank, node) in participants.iter().enumerate() {
         places[*node] = Point::new(right - bend(rank, participants.len()), rows.middle(*node));
     }
@@ -50,7 +51,7 @@ pub fn with_rows(scene: &Scene, layout: &Layout) -> Option<(Vec<Point>, i32, Doc
 
     let outer = outer_radius(radius);
     let dock = Dock::under(Bounds { right: last.x.0 - outer - 60, ..network });
-    let is_clear = coordinators.iter().all(|node| places[*node].y.0 + outer <= dock.ceiling());
+    let is_clear = places[coordinator].y.0 + outer <= dock.ceiling();
     let fits = radius >= SMALLEST && dock.room.right - dock.room.left >= DOCK_LEAST && is_clear;
     fits.then_some((places, radius, Docks::Shared(dock)))
 }
