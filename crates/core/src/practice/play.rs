@@ -65,8 +65,8 @@ impl Play {
         let stray = world.in_flight().iter().filter(|it| {
             is_stray(&world.endpoint_name(it.from), &world.endpoint_name(it.to), it.body.kind())
         });
-        let numbers: Vec<String> = stray.map(|it| format!("#{}", it.number)).collect();
-        if numbers.is_empty() { Ok(()) } else { self.run(&format!("drop {}", numbers.join(" "))) }
+        let lines: Vec<String> = stray.map(|it| format!("drop #{}", it.number)).collect();
+        lines.iter().try_for_each(|line| self.run(line))
     }
 
     /// Adds a caption for the current step. A scenario is not translated, so the caption must be in English.

@@ -149,8 +149,6 @@ fn attempt(logs: &[Log], current: u64, (index, term): Entry, rival: usize) -> Re
     });
     if !is_lost {
         play.about(&format!("votes for {me}"));
-    } else if terms(&play.value(&me, "log")).len() >= index {
-        play.about(&format!("entry {index} for {me}"));
     }
 
     let (verdict, explanation, reason) = match is_lost {
