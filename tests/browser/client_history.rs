@@ -63,7 +63,7 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.viewport(390, 844).await?;
         page.open("#/learn/linearizability/2").await?;
-        page.sees(BAND, "Each bar is a call").await?;
+        page.sees(BAND, "Click each bar").await?;
         page.reach_control(".client-history", "").await?;
         let bars = "[...document.querySelectorAll('.call-bar')].filter(it => it.getBoundingClientRect().bottom < innerHeight)";
         assert!(page.is_true(&format!("{bars}.length === 3 && !document.querySelector('.call-dot')")).await?);
@@ -79,5 +79,28 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.press_labeled(".opt", "No, because").await?;
         page.lead_on("Run and see").await?;
         page.sees("#alarm", "Linearizability was violated").await
+    });
+}
+
+#[test]
+fn the_reader_places_the_dots_with_the_mouse_and_the_keyboard() {
+    const FEEDBACK: &str = ".client-history [role=status]";
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn/linearizability/1").await?;
+        page.sees(FEEDBACK, "Click each bar").await?;
+        let start = page.fingerprint().await?;
+
+        page.press(".call-track").await?;
+        page.sees(FEEDBACK, "2 more bars").await?;
+        for _ in 0..2 {
+            page.keys(Key::Tab + "").await?;
+            page.keys(Key::Left + "").await?;
+        }
+
+        page.sees(FEEDBACK, "c2's get x → 1 contradicts this order").await?;
+        assert_eq!((page.count(".call-dot").await?, page.fingerprint().await?), (3, start));
+        page.assert_no_console_errors().await
     });
 }

@@ -7,6 +7,9 @@ mod files;
 mod full_run;
 #[path = "../support/generated.rs"]
 mod generated;
+#[allow(dead_code)]
+#[path = "../support/noise.rs"]
+mod noise;
 #[path = "../support/program.rs"]
 mod program;
 
