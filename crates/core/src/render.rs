@@ -33,6 +33,8 @@ pub mod mermaid;
 pub mod message;
 pub mod node;
 #[doc(hidden)]
+pub mod overview;
+#[doc(hidden)]
 pub mod partition;
 pub(crate) mod pen;
 pub mod quorum;

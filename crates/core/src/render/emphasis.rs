@@ -4,6 +4,7 @@ use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::consequences::Mark;
+use crate::session::extras::Revealed;
 use crate::session::scene::Scene;
 use crate::session::subject::last_index;
 
@@ -66,6 +67,8 @@ pub struct Emphasis {
     pub hides_violations: bool,
     /// The letters of the badges that a lesson has not explained yet, which cards then leave out.
     pub(crate) hidden_badges: Vec<&'static str>,
+    /// What an overview has explained so far.
+    pub(crate) revealed: Revealed,
 }
 
 /// The start of the extra that names the subject.
@@ -194,6 +197,7 @@ impl Emphasis {
         (extras.omits.epochs, extras.is_on_slide) = (hides_epochs, self.is_on_slide);
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         extras.omits.commands = self.hides_commands;
+        extras.revealed.clone_from(&self.revealed);
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
     }
 }

@@ -14,6 +14,7 @@ pub(super) mod token;
 mod words;
 
 pub use crate::deprecated::message::*;
+pub(super) use card::tail;
 
 use super::Shape;
 use super::layout::Layout;

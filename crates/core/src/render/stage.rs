@@ -56,6 +56,29 @@ pub struct Stage {
     pub has_members_on_the_right: bool,
 }
 
+/// A stage, together with the function that draws the frames of its moving picture.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Painter {
+    pub stage: &'static Stage,
+    pub frame: DrawFrame,
+}
+
+type DrawFrame = fn(&Scene, &Layout, StageParams, Flights, &[Shape]) -> Vec<Shape>;
+
+impl Painter {
+    /// Draws the nodes and the messages of this stage as every lab does.
+    pub fn usual(stage: &'static Stage) -> Painter {
+        Painter { stage, frame }
+    }
+
+    /// The whole picture, in back-to-front order.
+    pub fn picture(self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
+        self.stage.picture_with(self.frame, scene, seen, look)
+    }
+}
+
 /// The description of a service's stage, which the service provides.
 pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
@@ -83,6 +106,16 @@ impl Stage {
 
     /// The whole picture, in back-to-front order.
     pub fn picture(&self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
+        self.picture_with(frame, scene, seen, look)
+    }
+
+    fn picture_with(
+        &self,
+        frame: DrawFrame,
+        scene: &Scene,
+        seen: Seen,
+        look: StageParams,
+    ) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
         let mut all = (self.beside)(scene, &layout, seen);
         let selected = seen.selected.and_then(Target::message);

@@ -37,6 +37,7 @@ pub(crate) fn of_document(own: &str) -> String {
         style_sheets!(
             "base.css",
             "lesson-pictures.css",
+            "overview-pictures.css",
             "diagram-pictures.css",
             "history-pictures.css",
             "experiment-pictures.css"

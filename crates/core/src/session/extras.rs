@@ -60,6 +60,9 @@ pub struct Extras {
     /// The details that the picture leaves out.
     #[doc(hidden)]
     pub omits: Omitted,
+    /// What the picture of an overview draws.
+    #[doc(hidden)]
+    pub revealed: Revealed,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
     #[doc(hidden)]
     pub older_ballots: Vec<BallotRow>,
@@ -88,6 +91,20 @@ pub struct Omitted {
     pub epochs: bool,
     /// The commands of log entries, so that whole logs fit.
     pub commands: bool,
+}
+
+/// The elements that an overview has explained so far, and its names for things.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Revealed {
+    pub(crate) count: bool,
+    pub(crate) timers: bool,
+    pub(crate) epochs: bool,
+    pub(crate) logs: bool,
+    pub(crate) roles: bool,
+    pub(crate) heartbeats: bool,
+    /// Words of the scenario, each with the name that is displayed in its place.
+    pub(crate) names: Vec<(String, String)>,
 }
 
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a

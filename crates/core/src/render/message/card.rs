@@ -210,7 +210,7 @@ fn rectangle(class: &str, Bounds { left, top, right, bottom }: Bounds, margin: i
 }
 
 /// The tail that leads from the edge of a card to a point next to its sender.
-fn tail(card: Bounds, tip: Point) -> Shape {
+pub(in crate::render) fn tail(card: Bounds, tip: Point) -> Shape {
     const HALF: i32 = 70;
     // The tail starts just inside the card, so that it covers the card's outline.
     let x = tip.x.0.min(card.right - 10).max(card.left + 10);
