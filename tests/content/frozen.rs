@@ -19,6 +19,7 @@ const FORMAT_1: &[u8] = include_bytes!("../data/frozen/old-own-97bc6ca.lesson");
 const FORMAT_4: &[u8] = include_bytes!("../data/frozen/old-own-8f70330.lesson");
 const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
 const FORMAT_6: &[u8] = include_bytes!("../data/frozen/own-format6.lesson");
+const FORMAT_7: &[u8] = include_bytes!("../data/frozen/own-format7.lesson");
 const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
 const EXERCISES: &[u8] = include_bytes!("../data/frozen/exercises-format5.lesson");
 
@@ -55,14 +56,16 @@ fn a_course_lesson_of_format_4_keeps_its_place_and_its_lost_condition() {
 }
 
 #[test]
-fn compiled_lessons_of_formats_5_and_6_equal_their_source() {
+fn compiled_lessons_of_formats_5_to_7_equal_their_source() {
     for (bytes, text) in [
         (FORMAT_5, include_str!("../data/frozen/own-format5.md")),
         (FORMAT_6, include_str!("../data/frozen/own-format6.md")),
+        (FORMAT_7, include_str!("../data/frozen/own-format7.md")),
         (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
     ] {
         let source = compile::read(text).unwrap();
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
+        assert_eq!(source.lesson.overview().is_some(), bytes == FORMAT_7, "the layout");
         check(&source).unwrap();
     }
 }
@@ -96,7 +99,7 @@ fn compiled_exercises_of_format_5_equal_their_source() {
 
 #[test]
 fn a_damaged_lesson_of_any_format_is_an_error() {
-    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5, FORMAT_6, EXERCISES] {
+    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5, FORMAT_6, FORMAT_7, EXERCISES] {
         for length in 0..bytes.len() {
             assert_eq!(Lesson::from_bytes(&bytes[..length]), Err(DecodeError::Foreign), "{length}");
         }

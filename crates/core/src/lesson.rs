@@ -22,6 +22,8 @@ mod format_1;
 mod format_4;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
+#[doc(hidden)]
+pub mod overview;
 pub mod path;
 mod picture;
 pub mod player;
@@ -33,6 +35,7 @@ pub mod solution;
 pub use control::Control;
 #[doc(hidden)]
 pub use exercise::Exercise;
+pub use overview::Overview;
 pub use picture::Picture;
 pub use slider::{Slider, SliderValue};
 
@@ -46,7 +49,7 @@ use serde::{Deserialize, Serialize};
 pub const FORMAT: u8 = 1;
 
 /// The version of the compiled format.
-const COMPILED: u8 = 6;
+const COMPILED: u8 = 7;
 
 /// The first bytes of compiled lessons; the version follows.
 const MARK: &[u8] = b"quorarium";
@@ -177,6 +180,7 @@ pub enum Detail {
     /// The invariants.
     Invariants,
     /// The nodes' timers, as arcs and as text.
+    #[serde(alias = "timers")]
     Waits,
     /// The timestamps of a register.
     Stamps,
@@ -184,10 +188,16 @@ pub enum Detail {
     Terms,
     /// The phases of a new epoch.
     Phases,
+    /// The logs, in an overview.
+    Logs,
+    /// The nodes' roles in words, in an overview.
+    Roles,
+    /// The heartbeats, in an overview.
+    Heartbeats,
 }
 
 impl Detail {
-    /// All of them.
+    /// Those that every lesson can hide.
     pub const ALL: [Detail; 9] = [
         Detail::Count,
         Detail::Clock,
@@ -198,6 +208,16 @@ impl Detail {
         Detail::Stamps,
         Detail::Terms,
         Detail::Phases,
+    ];
+
+    /// Those that an overview hides at first.
+    pub const IN_OVERVIEW: &[Detail] = &[
+        Detail::Count,
+        Detail::Waits,
+        Detail::Terms,
+        Detail::Logs,
+        Detail::Roles,
+        Detail::Heartbeats,
     ];
 
     /// Its name in lessons and style sheets.
@@ -212,6 +232,9 @@ impl Detail {
             Detail::Stamps => "stamps",
             Detail::Terms => "terms",
             Detail::Phases => "phases",
+            Detail::Logs => "logs",
+            Detail::Roles => "roles",
+            Detail::Heartbeats => "heartbeats",
         }
     }
 }
@@ -251,6 +274,8 @@ pub enum Block {
     Slider(Slider),
     /// From here on, the diagram with this name follows the run.
     Diagram(String),
+    /// In the first part, it makes the lesson an overview, which is shown one caption at a time.
+    Overview(Overview),
 }
 
 impl Block {
@@ -261,8 +286,14 @@ impl Block {
     /// True if it only affects the picture or the lecturer's notes, and adds nothing to the text.
     #[doc(hidden)]
     pub fn is_setting(&self) -> bool {
-        use Block::{Controls, Headline, Note, Picture, Quorums};
-        matches!(self, Picture(_) | Quorums | Headline(_) | Controls(_) | Note(_))
+        use Block::{Controls, Headline, Note, Overview, Picture, Quorums};
+        matches!(self, Picture(_) | Quorums | Headline(_) | Controls(_) | Note(_) | Overview(_))
+    }
+
+    /// The details that it introduces.
+    fn introduces(&self) -> impl Iterator<Item = Detail> {
+        let shown = if let Block::Shows(shown) = self { &shown[..] } else { &[] };
+        shown.iter().map(|(detail, _)| *detail)
     }
 }
 
@@ -363,7 +394,7 @@ impl std::fmt::Display for DecodeError {
             ),
             DecodeError::OtherVersion(version) => write!(
                 f,
-                "This lesson was compiled for format {version}, but this page reads only formats 1, 4, 5 and {COMPILED}. Recompile it with the same release of Quorarium as this page."
+                "This lesson was compiled for format {version}, but this page reads only formats 1 and 4 to {COMPILED}. Recompile it with the same release of Quorarium as this page."
             ),
         }
     }
@@ -394,8 +425,8 @@ impl Lesson {
     #[doc(hidden)]
     pub fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         match bytes.strip_prefix(MARK) {
-            // Format 6 only added kinds of blocks.
-            Some([5 | COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
+            // Formats 6 and 7 only added kinds of blocks and of details.
+            Some([5..=COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
             Some([other, ..]) => Err(DecodeError::OtherVersion(*other)),
             _ => Err(DecodeError::Foreign),
         }

@@ -250,21 +250,23 @@ impl Collection {
         own.flat_map(names).chain(built_in.flat_map(names)).collect()
     }
 
-    /// Hides each detail in all parts before the one that introduces it.
+    /// Hides each detail in all parts before the one that introduces it. An overview introduces details only for itself.
     fn hide_what_comes_later(&mut self) {
-        let shown = |part: &Part| -> Vec<Detail> {
-            let blocks = part.blocks.iter().filter_map(|block| match block {
-                Block::Shows(shown) => Some(shown.iter().map(|(detail, _)| *detail)),
-                _ => None,
-            });
-            blocks.flatten().collect()
+        let shown = |lesson: &Lesson, part: usize| -> Vec<Detail> {
+            let blocks = lesson.parts[part].blocks.iter().filter(|_| lesson.overview().is_none());
+            blocks.flat_map(Block::introduces).collect()
         };
-        let mut hidden: Vec<Detail> =
-            self.lessons.iter().flat_map(|(_, it)| &it.lesson.parts).flat_map(shown).collect();
-        for part in self.lessons.iter_mut().flat_map(|(_, it)| &mut it.lesson.parts) {
-            let shown = shown(part);
-            hidden.retain(|detail| !shown.contains(detail));
-            part.hides.clone_from(&hidden);
+        let mut hidden = Vec::new();
+        for (_, Source { lesson, .. }) in &self.lessons {
+            hidden.extend((0..lesson.parts.len()).flat_map(|part| shown(lesson, part)));
+        }
+
+        for (_, Source { lesson, .. }) in &mut self.lessons {
+            for part in 0..lesson.parts.len() {
+                let shown = shown(lesson, part);
+                hidden.retain(|detail| !shown.contains(detail));
+                lesson.parts[part].hides.clone_from(&hidden);
+            }
         }
     }
 

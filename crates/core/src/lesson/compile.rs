@@ -6,6 +6,7 @@ pub mod exercise;
 mod goal;
 mod lint;
 mod order;
+mod overview;
 mod picture;
 mod slider;
 

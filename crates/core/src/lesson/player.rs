@@ -6,6 +6,7 @@
 
 mod detours;
 mod named;
+mod overview;
 mod resuming;
 mod rewind;
 mod script;
@@ -239,6 +240,12 @@ impl Player {
     pub fn up_to_answer(&self, block: usize) -> Player {
         let is_setting = |it: &&ShownBlock| matches!(it, ShownBlock::Plain(it) if it.is_setting());
         let end = block + 1 + self.seen.iter().skip(block + 1).take_while(is_setting).count();
+        self.up_to(end)
+    }
+
+    /// The player as it would be if it showed only this many blocks.
+    #[doc(hidden)]
+    pub fn up_to(&self, end: usize) -> Player {
         let mut player = self.clone();
         player.seen.truncate(end);
         player.goals.retain(|goal| *goal < end);
@@ -435,6 +442,13 @@ impl Player {
             Block::Note(notes) => ShownBlock::Plain(Block::Note(
                 notes.iter().map(|prose| prose.filled(facts, &mut wrong)).collect(),
             )),
+            // Earlier releases accepted any value in these sentences, so one that fails is not an error.
+            Block::Shows(shown) => ShownBlock::Plain(Block::Shows(
+                shown
+                    .iter()
+                    .map(|(it, says)| (*it, filled(says, facts, &mut Vec::new())))
+                    .collect(),
+            )),
             Block::Headline(_)
             | Block::Compare(_)
             | Block::Controls(_)
@@ -442,8 +456,8 @@ impl Player {
             | Block::Slider(_)
             | Block::Exercise(_)
             | Block::Experiment(_)
+            | Block::Overview(_)
             | Block::Remember(_)
-            | Block::Shows(_)
             | Block::Picture(_)
             | Block::Quorums => ShownBlock::Plain(block),
             Block::Scenario(_) => ShownBlock::Moves(false),

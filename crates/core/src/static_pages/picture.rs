@@ -13,7 +13,8 @@ use crate::protocol::invariant;
 use crate::render::diagram::Diagram;
 use crate::render::fleet::{self, Moment};
 use crate::render::layout::Beside;
-use crate::render::stage::{self, Seen, StageParams};
+use crate::render::overview::PAINTER;
+use crate::render::stage::{self, Painter, Seen, StageParams};
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::render::{Frame, Shape, client_history, quorum, svg};
 use crate::scenario::diagnostic::Diagnostic;
@@ -26,6 +27,10 @@ use crate::text::escaped;
 /// The two sizes, each with its class in static-pages.css. The wide one is about as wide as the live lesson's stage.
 const SIZES: [(&str, Frame); 2] =
     [("wide", Frame { width: 920, height: 450 }), ("narrow", Frame { width: 400, height: 330 })];
+
+/// The sizes of an overview's picture, whose logs stand below the nodes in the narrow one.
+const OVERVIEW_SIZES: [(&str, Frame); 2] =
+    [("wide", Frame { width: 920, height: 380 }), ("narrow", Frame { width: 400, height: 460 })];
 
 /// The screens that get the narrow size. static-pages.css has the same query.
 const NARROW: &str = "screen and (max-width:699px)";
@@ -45,22 +50,26 @@ pub trait Drawn: Simulation {
 impl Drawn for Session {
     fn picture(&self, player: &Player) -> Picture {
         let (mut scene, hides) = (self.scene(), &player.lesson().parts[player.part()].hides);
-        let (stage, mut before) = (stage::of(&scene), self.previous_scene());
+        let is_overview = player.lesson().overview().is_some();
+        let painter = if is_overview { PAINTER } else { Painter::usual(stage::of(&scene)) };
+        let stage = painter.stage;
+        let mut before = self.previous_scene();
         let emphasis = player.emphasis();
         before.iter_mut().chain([&mut scene]).for_each(|scene| emphasis.apply(scene));
         let quorums = if player.outlines_quorums() { self.quorums() } else { Vec::new() };
-        let sizes = SIZES.map(|(size, frame)| {
+        let sizes = if is_overview { OVERVIEW_SIZES } else { SIZES }.map(|(size, frame)| {
             let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
             let beside = if hides_count { Beside::Logs } else { Beside::All };
             let mut shapes =
                 quorum::shapes(&scene, &quorums, &(stage.layout)(&scene, frame, beside));
             let params = StageParams { frame, clock: scene.now, selected: None, beside };
             let seen = Seen { selected: None, before: before.as_ref() };
-            shapes.extend(stage.picture(&scene, seen, params));
+            shapes.extend(painter.picture(&scene, seen, params));
             let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
             format!("<div class=\"{size}\">{}</div>", svg::document(&shapes, frame, ""))
         });
-        let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
+        let hidden = hides.iter().filter(|_| !is_overview);
+        let hidden: String = hidden.map(|it| format!(" no-{}", it.name())).collect();
         let classes = format!("{}{hidden}", self.protocol());
         let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
         let label = format!(

@@ -2,6 +2,7 @@
 //! together with a picture of the state that this text describes.
 
 use super::picture::{Drawn, Picture};
+use crate::lesson::overview::Kind;
 use crate::lesson::player::{PlayError, Player, ShownBlock};
 use crate::lesson::prose::Prose;
 use crate::lesson::{Block, Detail, Lesson};
@@ -34,7 +35,8 @@ fn play_cluster<S: Drawn>(
 ) -> Result<(), PlayError> {
     let (mut player, mut session) = Player::enter_on::<S>(lesson.clone(), parts.len())?;
     loop {
-        parts.push(play_part(&mut player, &mut session)?);
+        let play = if lesson.overview().is_some() { play_stops::<S> } else { play_part::<S> };
+        parts.push(play(&mut player, &mut session)?);
         match player.next_on_same_cluster(&mut session) {
             Some(next) => player = next?,
             None => return Ok(()),
@@ -42,7 +44,20 @@ fn play_cluster<S: Drawn>(
     }
 }
 
-fn play_part(player: &mut Player, session: &mut impl Drawn) -> Result<Vec<Step>, PlayError> {
+/// Plays a part of an overview. A question shares its step with its answer, and the summary is part of the page's ending.
+fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
+    let mut starts = Vec::new();
+    let stops = player.lesson().parts[player.part()].stops();
+    for stop in stops.iter().filter(|it| !matches!(it.kind, Kind::Answer | Kind::Summary)) {
+        while !player.has_reached(stop) && player.follow_script(session)? {}
+        starts.push((stop.block, session.picture(&player.up_to(stop.end))));
+    }
+
+    while player.follow_script(session)? {}
+    divide(player, starts)
+}
+
+fn play_part<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
     let (mut starts, mut shown) = (Vec::new(), 0);
     loop {
         let (seen, earlier) = (player.seen(), starts.len());
@@ -69,9 +84,16 @@ fn play_part(player: &mut Player, session: &mut impl Drawn) -> Result<Vec<Step>,
             break;
         }
     }
+    divide(player, starts)
+}
+
+/// Divides a part that has been played at the first block of each step.
+fn divide(player: &Player, starts: Vec<(usize, Picture)>) -> Result<Vec<Step>, PlayError> {
     if let Some(error) = player.wrong().first() {
         return Err(error.clone());
     }
+
+    let shown = player.seen().len();
     let ends: Vec<usize> = starts.iter().skip(1).map(|(start, _)| *start).chain([shown]).collect();
     let step = |((start, picture), end): ((usize, Picture), usize)| Step {
         blocks: player.seen()[start..end].to_vec(),

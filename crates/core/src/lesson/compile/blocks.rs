@@ -6,6 +6,7 @@ use super::super::prose::{LinkTarget, Prose, Text};
 use super::super::{Block, Choice, Detail, Exercise, Part, Predict, has_cluster};
 use super::goal::DoText;
 use super::order::misplaced;
+use super::overview::OverviewText;
 use super::{Beside, BlockLines, PartLines, exercise, from_toml, lines};
 use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
@@ -40,7 +41,7 @@ struct PredictText {
 }
 
 /// The info strings of the fenced blocks.
-const WORDS: [&str; 16] = [
+const WORDS: [&str; 17] = [
     "scenario",
     "predict",
     "do",
@@ -56,6 +57,7 @@ const WORDS: [&str; 16] = [
     "headline",
     "controls",
     "diagram",
+    "overview",
     "text",
 ];
 
@@ -81,6 +83,8 @@ pub(super) struct Reader<'t> {
     pub(super) in_exercise: bool,
     /// The exercise of the previous part if it has one, which is an error if it could not be read.
     pub(super) previous_exercise: Option<Result<Exercise, ()>>,
+    /// Whether the lesson is an overview, once its first part has been read.
+    pub(super) is_overview: Option<bool>,
     /// The links to terms and lessons, with their lines.
     pub(super) refers: Vec<(u32, LinkTarget)>,
     /// The errors so far.
@@ -106,6 +110,7 @@ impl<'t> Reader<'t> {
             beside,
             in_exercise: false,
             previous_exercise: None,
+            is_overview: None,
             refers: Vec::new(),
             wrong,
         }
@@ -122,6 +127,9 @@ impl Reader<'_> {
     pub fn part(&mut self, raw: RawPart) -> (Part, PartLines) {
         self.in_exercise = raw.has_exercise;
         if raw.has_exercise {
+            if *self.is_overview.get_or_insert(false) {
+                self.complain(raw.line, "an overview cannot have an exercise");
+            }
             (self.names, self.cluster, self.protocol) = (Vec::new(), None, None);
             return self.exercise_part(raw);
         }
@@ -149,6 +157,7 @@ impl Reader<'_> {
         if blocks.is_empty() {
             self.complain(raw.line, format!("the part \"{}\" is empty", raw.title));
         }
+        self.check_overview(&blocks, &lines_of_blocks, raw.line);
         let part = Part { title: raw.title, blocks, hides: Vec::new() };
         (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: None })
     }
@@ -173,6 +182,7 @@ impl Reader<'_> {
             "headline" => Some((self.headline(text, line), line)),
             "controls" => Some((self.controls(text, line), line)),
             "diagram" => Some((self.diagram(text.trim(), line), line)),
+            "overview" => self.toml::<OverviewText>(text, line).map(|read| (read.into(), line)),
             "note" => {
                 let notes = markdown::prose(
                     text,
