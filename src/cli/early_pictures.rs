@@ -82,8 +82,8 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     for entry in lessons() {
         let lesson = compiled_lesson(entry.id, page).map_err(Failure::invalid)?;
-        // Multi-Raft has a page of its own, which keeps the plain loading screen.
-        if !lesson.has_fleet(0) {
+        // Multi-Raft and the overviews have pages of their own, which keep the plain loading screen.
+        if !lesson.has_fleet(0) && lesson.overview().is_none() {
             let picture = first_part(Rc::new(lesson)).map_err(Failure::invalid)?;
             all.insert(format!("learn/{}", entry.id), picture.json());
         }

@@ -145,6 +145,19 @@ pub fn scroll_to(selector: &str) {
     }
 }
 
+/// Scrolls this window, and never one around it, until the first element of a selector is at its top.
+pub fn scroll_page_to(selector: &str) {
+    if let Some(element) = find(selector) {
+        let by = element.get_bounding_client_rect().top();
+        gloo_utils::window().scroll_by_with_x_and_y(0.0, by);
+    }
+}
+
+/// True if the keyboard's focus is in this document.
+pub fn has_focus() -> bool {
+    document().has_focus().unwrap_or_default()
+}
+
 /// Scrolls a list, never the page, until the element in it can be seen. An element that is too tall shows its top.
 pub fn keep_in_sight(list: &NodeRef, selector: &str) {
     let Some(list) = list.cast::<HtmlElement>() else { return };

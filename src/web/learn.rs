@@ -16,6 +16,7 @@ mod lesson;
 mod list;
 mod news;
 mod onward;
+mod overview;
 mod part;
 mod paths;
 mod prose;
@@ -66,6 +67,8 @@ pub const STYLE: &str = style_sheets!(
     "lesson-flow.css",
     "lesson-pictures.css",
     "diagram-pictures.css",
+    "overview.css",
+    "overview-pictures.css",
     "course.css",
     "chapters.css",
     "continue.css",

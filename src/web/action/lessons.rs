@@ -10,6 +10,10 @@ commands! {
         Back = "back",
         NextPart = "next",
         Restart = "restart",
+        /// Repeats the movement that leads to an overview's stop.
+        Replay = "replay",
+        /// Leaves an overview's story, to act on its cluster.
+        TakeOver = "take-over",
         Choose(answer: usize) = "choose",
         Hint(block: usize) = "hint",
         ShowSolution(block: usize) = "show",

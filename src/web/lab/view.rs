@@ -4,7 +4,7 @@ pub(crate) mod drag;
 pub mod headline;
 
 #[cfg(target_arch = "wasm32")]
-pub(super) mod acts;
+pub(crate) mod acts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod client_history;
 #[cfg(target_arch = "wasm32")]

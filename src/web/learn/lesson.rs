@@ -4,6 +4,7 @@ use super::article::RunState;
 use super::deck;
 use super::figure::Figure;
 use super::fleet::PartOf;
+use super::overview::{AtLastStop, Overview};
 use super::part::{LessonPart, ReaderState, button};
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::Lazy;
@@ -52,6 +53,7 @@ pub fn page(
     experiments: Option<Experiments>,
 ) -> Result<Html, String> {
     let here = Destination::Lesson(page.lesson_address(&source, at));
+    let is_going_back = page.take_over::<AtLastStop>(&here).is_some();
     let back =
         page.take_over::<LabState>(&here).filter(|it| it.run.session().protocol() == protocol);
     let back = back.and_then(|mut state| {
@@ -78,7 +80,8 @@ pub fn page(
         lab.appearance.beside = if part.hides(Detail::Count) { Beside::Logs } else { Beside::All };
         lab.stalls = Stalls::AfterPlay;
         let figure = Figure::of(&part.lesson.parts[at], experiments);
-        Box::new(LabLesson { part, lab, figure, stops: Vec::new(), authors_view: View::Stage })
+        let lesson = LabLesson { part, lab, figure, stops: Vec::new(), authors_view: View::Stage };
+        Overview::around(lesson, is_going_back)
     }))
 }
 
@@ -114,6 +117,19 @@ impl LabLesson {
     /// Draws the part's figure for one of its places, if it has one.
     pub fn figure(&self, place: fn(&Figure, &Player) -> Html) -> Html {
         self.figure.as_ref().map(|it| place(it, &self.part.now.drawn)).unwrap_or_default()
+    }
+
+    pub fn run_state(&self) -> RunState<'_> {
+        let state = &self.lab.state;
+        let session = state.run.session();
+        RunState {
+            facts: session.facts(),
+            options: session.options(),
+            is_past: session.position() < session.last_step(),
+            has_strayed: self.part.now.player.has_strayed(session),
+            is_replaying: state.playback.is_replaying(),
+            figure: self.figure(Figure::in_text),
+        }
     }
 
     pub fn run(&mut self, command: LessonCommand) {
@@ -221,15 +237,7 @@ impl Playable for LabLesson {
     fn view(&self) -> Html {
         let (state, parts) = (&self.lab.state, self.lab.parts());
         let has_acts = self.part.lesson.parts[self.part.at].controls().is_some();
-        let (session, is_replaying) = (state.run.session(), state.playback.is_replaying());
-        let run = RunState {
-            facts: session.facts(),
-            options: session.options(),
-            is_past: session.position() < session.last_step(),
-            has_strayed: self.part.now.player.has_strayed(session),
-            is_replaying,
-            figure: self.figure(Figure::in_text),
-        };
+        let run = self.run_state();
         let toolbar = self.part.toolbar(view_button(state), tr!("Open in lab"));
         html! {
             <>

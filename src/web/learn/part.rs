@@ -42,6 +42,8 @@ pub(super) struct ReaderState {
     pub problem: String,
     /// The block of the question that has just been answered. The text after it waits for the next click.
     pub verdict: Option<usize>,
+    /// The number of blocks that are displayed at most, in an overview.
+    pub limit: Option<usize>,
     /// The first block of the text that appeared last.
     pub fresh: usize,
     /// The number of times that text has appeared.
@@ -62,6 +64,7 @@ impl ReaderState {
             opened: None,
             problem: String::new(),
             verdict: None,
+            limit: None,
             fresh: 0,
             revision: 0,
             new: None,
@@ -339,7 +342,7 @@ impl LessonPart {
         now.verdict.take_if(|_| reached > 0);
         let drawn = match now.verdict {
             Some(block) => now.player.up_to_answer(block),
-            None => now.player.clone(),
+            None => now.player.up_to(now.limit.unwrap_or(usize::MAX)),
         };
         if drawn.setback().is_some() && now.drawn.setback().is_none() {
             now.new = Some(".goals .astray");

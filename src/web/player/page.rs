@@ -128,7 +128,9 @@ impl Page {
 
     /// The run that was left for this page, if any. A run that was left for a different page is dropped.
     pub fn take_over<T: Any>(&self, to: &Destination) -> Option<T> {
-        let (_, run) = self.handover.take().filter(|(meant, _)| meant == to)?;
+        let mut slot = self.handover.borrow_mut();
+        slot.take_if(|(meant, _)| meant != to);
+        let (_, run) = slot.take_if(|(_, run)| run.is::<T>())?;
         run.downcast().ok().map(|run| *run)
     }
 

@@ -11,7 +11,7 @@ use quorarium_core::render::emphasis::Emphasis;
 use quorarium_core::render::layout::{Beside, Layout};
 use quorarium_core::render::message::Flights;
 use quorarium_core::render::selection::{self, Mark};
-use quorarium_core::render::stage::{self, Seen, StageParams};
+use quorarium_core::render::stage::{self, Painter, Seen, Stage, StageParams};
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Frame, Point, Shape, partition};
 use quorarium_core::scenario::subject::Subject;
@@ -32,6 +32,8 @@ pub struct Appearance {
     pub headline: Option<String>,
     /// How much of the clients' history is drawn, if it is shown.
     pub history: Reveals,
+    /// Draws the picture in place of the protocol's own stage.
+    pub painter: Option<Painter>,
 }
 
 /// The targets that a lesson's text refers to.
@@ -155,7 +157,7 @@ impl Drawing {
     pub fn draw(
         &mut self,
         state: &mut LabState,
-        Appearance { beside, emphasis, highlights, .. }: &Appearance,
+        Appearance { beside, emphasis, highlights, painter, .. }: &Appearance,
         pointer: &Pointer,
         look: Option<Look>,
     ) {
@@ -168,12 +170,14 @@ impl Drawing {
         emphasis.is_on_slide = state.view_options.is_presenting;
         emphasis.subject = emphasis.subject.take().or_else(|| self.subject.clone());
         emphasis.has_outlines = state.view_options.shows_quorums;
-        let (stage, (scene, clock)) = (state.stage(), state.on_stage());
+        let Painter { stage, frame, .. } = painter.unwrap_or(Painter::usual(state.stage()));
+        let (scene, clock) = state.on_stage();
         let plain = self.emphasize(scene, emphasis);
 
         let cached = self.roll_marks.take();
-        self.roll_marks =
-            look.and_then(|look| RollMarks::of(state, &plain, look.roll_marks, cached));
+        self.roll_marks = look
+            .filter(|_| painter.is_none())
+            .and_then(|look| RollMarks::of(state, &plain, look.roll_marks, cached));
         let scene = &self.roll_marks.as_ref().map_or(plain, |it| it.scene.clone());
         let mut layout = (stage.layout)(scene, self.frame, kind);
         self.roll_marks.iter().for_each(|it| it.make_room(&mut layout));
@@ -186,7 +190,7 @@ impl Drawing {
         }
         // The tally and the logs change together with the headline that is about them.
         if self.turns.is_due(Part::Words) {
-            self.draw_beside(state, scene, (kind, &layout), (emphasis, highlights));
+            self.draw_beside(state, scene, (stage, kind, &layout), (emphasis, highlights));
         }
         let options = &state.view_options;
         let selected = options.selected_node();
@@ -195,7 +199,7 @@ impl Drawing {
         let focus = highlights.focus.iter().filter(|_| scene.extras.message.is_none());
         let named = highlights.lit.iter().chain(focus).find_map(|it| it.message());
         let flights = Flights { named, ..state.playback.flights(&state.run, message) };
-        let mut shapes = stage::frame(scene, &layout, params, flights, &self.beside);
+        let mut shapes = frame(scene, &layout, params, flights, &self.beside);
         self.roll_marks.iter().for_each(|it| it.add(&layout, &self.beside, &mut shapes));
         let other =
             options.selected.filter(|it| matches!(it, Target::Link(..) | Target::Client(_)));
@@ -215,7 +219,7 @@ impl Drawing {
         &mut self,
         state: &LabState,
         scene: &Rc<Scene>,
-        (kind, layout): (Beside, &Layout),
+        (stage, kind, layout): (&Stage, Beside, &Layout),
         (emphasis, highlights): (&Emphasis, &Highlights),
     ) {
         let edge = self.roll_marks.as_ref().map(|_| layout.rows.log.1);
@@ -240,7 +244,7 @@ impl Drawing {
         let before = state.run.shown.before.as_ref().or(drawn);
         let before = before.filter(|before| before.step + 1 == scene.step);
         let before = before.map(|before| emphasized(before, emphasis));
-        let (stage, seen) = (state.stage(), Seen { selected: key.2, before: before.as_deref() });
+        let seen = Seen { selected: key.2, before: before.as_deref() };
         let mut beside = (stage.beside)(scene, layout, seen);
         self.roll_marks.iter().for_each(|it| it.clear_rows(&mut beside));
         highlights.apply(&mut beside);

@@ -36,10 +36,6 @@ pub const CODE: Code = Code {
 
 pub const STYLE: &str = style_sheets!("reader.css");
 
-const LEFT: &str = "M14.500 6l-6 6 6 6";
-const RIGHT: &str = "M9.500 6l6 6-6 6";
-const POINTER: &str = "M6 4l13 7-6 2-2 6z";
-
 /// The lengths of a caption, in characters, for which `static/reader.css` computes a type size.
 const LENGTHS: [usize; 13] = [24, 32, 40, 48, 56, 64, 72, 80, 104, 136, 176, 232, 320];
 
@@ -109,13 +105,13 @@ fn controls(state: &LabState) -> Html {
     let place = Place::of(state);
     let (label, data, next) = match place.next() {
         None => (tr!("Start again"), icon::RESET, Command::Stop(1)),
-        Some(_) => (tr!("Next"), RIGHT, Command::Next),
+        Some(_) => (tr!("Next"), icon::RIGHT, Command::Next),
     };
     // The buttons stay clickable at either end, so that they keep the focus.
     html! {
         <div class="story-controls" role="group" aria-label={tr!("Story")}>
             <button type="button" class="btn go-back" aria-disabled={place.previous().is_none().then_some("true")} data-do={Command::Back}>
-                { icon(LEFT) }{ tr!("Back") }
+                { icon(icon::LEFT) }{ tr!("Back") }
             </button>
             <button type="button" class="btn pri go-on" data-do={next}>{ label }{ icon(data) }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
@@ -123,7 +119,7 @@ fn controls(state: &LabState) -> Html {
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
             }
-            <button type="button" class="btn take-over" data-do={Command::TakeOver}>{ icon(POINTER) }{ tr!("Take over") }</button>
+            <button type="button" class="btn take-over" data-do={Command::TakeOver}>{ icon(icon::POINTER) }{ tr!("Take over") }</button>
         </div>
     }
 }

@@ -1,0 +1,378 @@
+//! A part of an overview. It is played like any other part, but shown one stop at a time.
+
+mod bar;
+mod caption;
+mod glide;
+
+use super::lesson::LabLesson;
+use crate::web::action::{Commands, LessonCommand, UiAction};
+use crate::web::browser::{self, location};
+use crate::web::keys::Key;
+use crate::web::player::header::{Toolbar, header};
+use crate::web::player::page::Destination;
+use crate::web::player::{Playable, built_around};
+use crate::web::widgets::root::Root;
+use glide::Glide;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::overview::{Kind, Stop};
+use quorarium_core::lesson::player::Pending;
+use quorarium_core::link::Query;
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::overview::PAINTER;
+use yew::prelude::*;
+
+/// What a part is handed when the reader goes back into it from the next one.
+pub struct AtLastStop;
+
+const CONTINUE: &str = ".lead-on";
+const BACK: &str = ".go-back";
+
+pub struct Overview {
+    lesson: LabLesson,
+    /// There is at least one.
+    stops: Vec<Stop>,
+    /// The index of the stop that is shown.
+    at: usize,
+    /// The block of each question that the reader has answered, with their choice.
+    answers: Vec<(usize, usize)>,
+    /// True if anything moves on the way to this stop.
+    has_movement: bool,
+    /// The end of that movement, which follows its last step.
+    glide: Option<Glide>,
+    has_taken_over: bool,
+    was_presenting: bool,
+    /// The button that gets the focus after the next render.
+    to_focus: Option<&'static str>,
+    /// True if the caption has changed since the last render.
+    is_new: bool,
+}
+
+impl Overview {
+    /// The page of a part, in an overview's layout if its lesson asks for that.
+    pub fn around(lesson: LabLesson, is_going_back: bool) -> Box<dyn Playable> {
+        let part = &lesson.part;
+        let stops = part.lesson.parts[part.at].stops();
+        let is_own = part.lesson.recalled_in(part.at).is_none();
+        if part.lesson.overview().is_none() || !is_own || stops.is_empty() {
+            return Box::new(lesson);
+        }
+
+        // An embed must not take the focus from the page around it.
+        let may_focus = part.page.embedding().is_none() || browser::has_focus();
+        let mut overview = Overview {
+            lesson,
+            stops,
+            at: 0,
+            answers: Vec::new(),
+            has_movement: false,
+            glide: None,
+            has_taken_over: false,
+            was_presenting: false,
+            to_focus: may_focus.then_some(if is_going_back { BACK } else { CONTINUE }),
+            is_new: false,
+        };
+        overview.go_to(if is_going_back { overview.stops.len() - 1 } else { 0 }, !is_going_back);
+        overview.is_new = false;
+        Box::new(overview)
+    }
+
+    fn stop(&self) -> Stop {
+        self.stops[self.at]
+    }
+
+    fn is_replaying(&self) -> bool {
+        self.lesson.lab.state.playback.is_replaying()
+    }
+
+    fn is_presenting(&self) -> bool {
+        self.lesson.lab.state.view_options.is_presenting
+    }
+
+    fn has_open_goal(&self) -> bool {
+        self.stop().kind == Kind::Goal && self.lesson.part.now.drawn.pending() == Pending::Goals
+    }
+
+    /// True if the reader controls the cluster.
+    fn is_acting(&self) -> bool {
+        self.has_taken_over || self.has_open_goal()
+    }
+
+    /// True from the goal on, where the run is the reader's own.
+    fn is_own_run(&self, index: usize) -> bool {
+        self.stops[..=index].iter().any(|it| it.kind == Kind::Goal)
+    }
+
+    /// Shows a stop, or the open goal before it. The script is played again from the part's start unless the stop lies ahead,
+    /// so a stop has the same picture however the reader comes to it.
+    fn go_to(&mut self, index: usize, is_animated: bool) {
+        let keeps_run = self.is_own_run(self.at) && self.is_own_run(index);
+        let is_ahead = index >= self.at && !self.has_taken_over;
+        let state = &mut self.lesson.lab.state;
+        state.playback.end_replay(&mut state.run);
+        if !(keeps_run || is_ahead) {
+            self.restart();
+        }
+
+        let (part, state) = (&mut self.lesson.part, &mut self.lesson.lab.state);
+        let session = state.run.session_mut();
+        let mut before = (session.position(), Micros::ZERO);
+        for (number, stop) in self.stops.iter().enumerate().take(index + 1) {
+            let done = part.now.player.advance_to(stop, &self.answers, session);
+            part.now.report(done);
+            if number < index {
+                before = (session.position(), session.now());
+            }
+        }
+        let (from, since) = before;
+        let to = session.position();
+        let glide = Glide::after(since, &session.scene()).filter(|_| !keeps_run);
+
+        let has_reached = |stop: &Stop| part.now.player.has_reached(stop);
+        self.at = self.stops[..=index].iter().rposition(has_reached).unwrap_or_default();
+        self.has_movement = from < to || glide.is_some();
+        self.glide = glide.filter(|_| is_animated && !browser::prefers_reduced_motion());
+        self.has_taken_over = false;
+        self.is_new = true;
+
+        part.now.opened = None;
+        part.now.limit = Some(self.stops[self.at].end);
+        part.catch_up(state.run.session());
+        state.view_options.panel = None;
+        state.view_options.selected = None;
+        state.replay_from(if is_animated { from } else { to });
+    }
+
+    /// Returns to the start of the part, and keeps the reader's answers.
+    fn restart(&mut self) {
+        self.lesson.run(LessonCommand::Restart);
+        self.at = 0;
+        self.has_taken_over = false;
+    }
+
+    fn go_on(&mut self) {
+        if self.has_taken_over {
+            return self.go_to(self.at, false);
+        }
+        match self.at + 1 < self.stops.len() && !self.has_open_goal() {
+            true => self.go_to(self.at + 1, true),
+            false => self.lesson.run(LessonCommand::NextPart),
+        }
+    }
+
+    fn go_back(&mut self) {
+        let part = &self.lesson.part;
+        if let Some(index) = self.at.checked_sub(1) {
+            self.go_to(index, false);
+        } else if let Some(address) = part.neighbor(false) {
+            part.page.hand_over(Destination::Lesson(address.clone()), AtLastStop);
+            location::visit(&address);
+        }
+    }
+
+    fn replay(&mut self) {
+        let index = self.at;
+        if self.has_movement {
+            self.restart();
+            self.go_to(index, true);
+        }
+    }
+
+    fn take_over(&mut self) {
+        let state = &mut self.lesson.lab.state;
+        state.playback.end_replay(&mut state.run);
+        state.playback.clock = state.run.session().now();
+        self.glide = None;
+        self.has_taken_over = true;
+        self.is_new = true;
+    }
+
+    fn choose(&mut self, choice: usize) {
+        let Stop { kind, block, .. } = self.stop();
+        if kind == Kind::Question && !self.has_taken_over {
+            self.answers.retain(|(asked, _)| *asked != block);
+            self.answers.push((block, choice));
+            self.lesson.part.now.player.choose(choice);
+            self.lesson.part.catch_up(self.lesson.lab.state.run.session());
+        }
+    }
+
+    fn run(&mut self, command: LessonCommand) {
+        match command {
+            LessonCommand::Continue => self.go_on(),
+            LessonCommand::Back => self.go_back(),
+            LessonCommand::Replay => self.replay(),
+            LessonCommand::Choose(choice) => self.choose(choice),
+            LessonCommand::TakeOver => {
+                self.take_over();
+                self.to_focus = Some(".overview-bar .play");
+            }
+            LessonCommand::Restart => {
+                self.answers.clear();
+                self.restart();
+                self.go_to(0, false);
+            }
+            command => self.lesson.run(command),
+        }
+    }
+}
+
+impl Playable for Overview {
+    built_around!(lesson);
+
+    fn class(&self) -> String {
+        let mode = match self.stop().kind {
+            _ if self.is_acting() => " acting",
+            Kind::Question => " asking",
+            Kind::Summary => " summing-up",
+            _ => "",
+        };
+        format!("app lab overview{mode}")
+    }
+
+    fn view(&self) -> Html {
+        let (part, lab) = (&self.lesson.part, &self.lesson.lab);
+        let parts = lab.parts();
+        let toolbar = Toolbar {
+            title: html! { <p class="crumb"><b>{ part.own(&part.lesson.title) }</b></p> },
+            center: html! {
+                if let Some(address) = part.address_outside() { <a class="btn" href={address}>{ tr!("Open") }</a> }
+            },
+            ..Toolbar::default()
+        };
+        html! {
+            <>
+                { header(Some(toolbar), lab.state.view_options.sheet) }
+                { parts.notices() }
+                { self.caption(&parts.dispatch()) }
+                { self.bar() }
+                <section class="stagebox" aria-label={tr!("Cluster")}>
+                    { parts.picture() }
+                    <p class="refusal" aria-hidden="true">{ &lab.state.refusal }</p>
+                </section>
+                { parts.panel() }
+            </>
+        }
+    }
+
+    fn root(&self) -> Root {
+        // The caption announces itself, so the lab speaks only of what the reader does to the cluster.
+        let root = self.lesson.lab.root();
+        let is_narrated = self.is_acting() || self.is_presenting();
+        Root {
+            announcements: if is_narrated { root.announcements.clone() } else { Html::default() },
+            ..root
+        }
+    }
+
+    fn unfinished(&self) -> Option<Query> {
+        let mut work = self.lesson.unfinished()?;
+        work.push("caption", &self.at.to_string());
+        for (block, choice) in &self.answers {
+            work.push("answer", &format!("{block} {choice}"));
+        }
+        work.push("taken-over", &self.has_taken_over.to_string());
+        Some(work)
+    }
+
+    fn resume(&mut self, work: &Query) {
+        let Some(index) = work.parsed("caption").filter(|it| *it < self.stops.len()) else {
+            return;
+        };
+        let answer = |text: &String| {
+            let (block, choice) = text.split_once(' ')?;
+            Some((block.parse().ok()?, choice.parse().ok()?))
+        };
+        self.answers = work.values("answer").iter().filter_map(answer).collect();
+
+        // Only a run that the reader has changed has to be opened from its text.
+        let has_taken_over = work.parsed("taken-over") == Some(true);
+        self.restart();
+        if has_taken_over || self.is_own_run(index) {
+            self.lesson.resume(work);
+        }
+        self.go_to(index, false);
+        self.has_taken_over = has_taken_over;
+    }
+
+    fn key_action(&self, key: &Key) -> Option<UiAction> {
+        let is_free = !self.is_presenting() && self.lesson.lab.state.view_options.sheet.is_none();
+        match key.name {
+            "PageDown" if is_free => Some(LessonCommand::Continue.into()),
+            _ => self.lesson.key_action(key),
+        }
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        if self.is_presenting() {
+            return self.lesson.apply(action);
+        }
+        match action {
+            _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
+            UiAction::Reset => self.run(LessonCommand::Restart),
+            UiAction::StepBy(_) | UiAction::TogglePlay if self.is_acting() => {
+                return self.lesson.lab.apply(action);
+            }
+            UiAction::TogglePlay if self.is_replaying() => return self.lesson.lab.apply(action),
+            UiAction::StepBy(1..) | UiAction::TogglePlay => self.go_on(),
+            UiAction::StepBy(_) => self.go_back(),
+            // An overview has only one view.
+            UiAction::View(_) => {}
+            action => {
+                let before = self.lesson.lab.state.run.shown.fingerprint;
+                self.lesson.apply(action)?;
+                let is_changed = self.lesson.lab.state.run.shown.fingerprint != before;
+                if is_changed && !self.is_acting() {
+                    self.take_over();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn is_moving(&self) -> bool {
+        self.glide.is_some() || self.lesson.is_moving()
+    }
+
+    fn tick(&mut self, at: f64) {
+        self.lesson.tick(at);
+        if !self.is_replaying() {
+            self.glide.iter_mut().for_each(|it| it.tick(at));
+        }
+    }
+
+    fn refresh(&mut self) {
+        let is_presenting = self.is_presenting();
+        if std::mem::replace(&mut self.was_presenting, is_presenting) && !is_presenting {
+            let index = self.at;
+            self.restart();
+            self.go_to(index, false);
+        }
+
+        if let Some(glide) = self.glide.as_ref().filter(|_| !self.is_replaying()) {
+            self.lesson.lab.state.playback.clock = glide.clock();
+        }
+        self.glide.take_if(|it| it.is_over());
+
+        self.lesson.part.now.limit = (!is_presenting).then_some(self.stop().end);
+        self.lesson.lab.appearance.painter = (!is_presenting).then_some(PAINTER);
+        let had_open_goal = self.has_open_goal();
+        self.lesson.refresh();
+        if had_open_goal && !self.has_open_goal() && !is_presenting {
+            self.go_to((self.at + 1).min(self.stops.len() - 1), false);
+            self.to_focus = Some(CONTINUE);
+            self.lesson.refresh();
+        }
+    }
+
+    fn after_render(&mut self) {
+        self.lesson.after_render();
+        self.to_focus.take().into_iter().for_each(browser::focus);
+        if std::mem::take(&mut self.is_new) {
+            // The choice or the button that had the focus may be gone.
+            if browser::has_focus() && browser::has_lost_focus() {
+                browser::focus(CONTINUE);
+            }
+            browser::scroll_page_to(".overview-caption");
+        }
+    }
+}

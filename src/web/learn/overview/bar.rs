@@ -1,0 +1,81 @@
+//! Draws an overview's bar: Back, Continue and Replay, or the controls of the cluster while the reader acts on it.
+
+use super::Overview;
+use crate::web::action::LessonCommand;
+use crate::web::lab::view::acts::acts;
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::transport::play_button;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::overview::Kind;
+use yew::prelude::*;
+
+impl Overview {
+    pub(super) fn bar(&self) -> Html {
+        let state = &self.lesson.lab.state;
+        let is_first = self.at == 0 && self.lesson.part.before().is_none();
+        let is_acting = self.is_acting();
+        let can_take_over = !is_acting && self.stop().kind != Kind::Summary;
+
+        // The buttons stay in place and clickable at every stop, so that they keep the focus.
+        html! {
+            <nav class="overview-bar" aria-label={tr!("Lesson navigation")}>
+                <button type="button" class="btn go-back" hidden={self.has_taken_over} aria-disabled={is_first.then_some("true")} data-do={LessonCommand::Back}>
+                    { icon(icon::LEFT) }<span>{ tr!("Back") }</span>
+                </button>
+                { self.onward() }
+                <button type="button" class="btn quiet replay" hidden={is_acting} aria-disabled={(!self.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
+                    { icon(icon::RESET) }<span>{ tr!("Replay") }</span>
+                </button>
+                { self.progress() }
+                <button type="button" class="btn take-over" hidden={!can_take_over} data-do={LessonCommand::TakeOver}>
+                    { icon(icon::POINTER) }<span>{ tr!("Take over") }</span>
+                </button>
+                if is_acting {
+                    <div class="transport">
+                        { play_button("play", state.playback.is_running(), state.playback.hold()) }
+                        { acts(state, false) }
+                    </div>
+                }
+            </nav>
+        }
+    }
+
+    /// The one button. A new part is a new page, whose caption a screen reader reads as this button's description.
+    fn onward(&self) -> Html {
+        let part = &self.lesson.part;
+        let is_end = self.at + 1 == self.stops.len() && part.at + 1 == part.lesson.own_parts();
+        let (label, action) = match () {
+            () if self.has_taken_over => (tr!("Back to the story"), LessonCommand::Continue.into()),
+            () if self.has_open_goal() && !self.is_replaying() => {
+                let help = part.onward(&self.lesson.run_state());
+                (help.label, help.action)
+            }
+            () if self.has_open_goal() => (tr!("Skip to the result"), "step".to_string()),
+            () if is_end => (tr!("Next"), LessonCommand::NextPart.into()),
+            () => (tr!("Continue"), LessonCommand::Continue.into()),
+        };
+        html! {
+            <button type="button" class={classes!("btn", "lead-on", (!self.is_acting()).then_some("pri"))} data-do={action}
+                aria-describedby="caption" title={is_end.then(|| tr!("Next: {title}", title = part.next().1))}>
+                <b>{ label }</b>if !self.is_acting() { { icon(icon::RIGHT) } }
+            </button>
+        }
+    }
+
+    /// The part's title, above a segment for each part. The present one fills from stop to stop.
+    fn progress(&self) -> Html {
+        let part = &self.lesson.part;
+        let segment = |index: usize| {
+            let stops = if index == part.at { self.stops.len() } else { 1 };
+            let is_seen = |stop: usize| (index, stop) <= (part.at, self.at);
+            html! { <li>{ for (0..stops).map(|stop| html! { <i class={is_seen(stop).then_some("seen")} /> }) }</li> }
+        };
+        html! {
+            <div class="way">
+                <b id="part">{ part.own(&part.lesson.parts[part.at].title) }</b>
+                <span class="sr">{ part.place() }</span>
+                <ol aria-hidden="true">{ for (0..part.lesson.own_parts()).map(segment) }</ol>
+            </div>
+        }
+    }
+}

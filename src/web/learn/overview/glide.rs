@@ -1,0 +1,37 @@
+//! The end of an overview's movement. No step happens in it, but the messages in flight travel on to where the stop shows them.
+
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::session::scene::Scene;
+
+/// How long it takes, in real milliseconds.
+const DURATION_MS: f64 = 900.0;
+
+pub(super) struct Glide {
+    from: Micros,
+    to: Micros,
+    /// The timestamp of its first frame.
+    began: Option<f64>,
+    /// The part that is over, from 0 to 1.
+    share: f64,
+}
+
+impl Glide {
+    /// The way to a scene from the time `since`, or from its latest message if that is later. Returns `None` if nothing moves.
+    pub fn after(since: Micros, scene: &Scene) -> Option<Glide> {
+        let from = scene.messages.iter().map(|it| it.sent).max()?.max(since);
+        (from < scene.now).then_some(Glide { from, to: scene.now, began: None, share: 0.0 })
+    }
+
+    pub fn tick(&mut self, at: f64) {
+        self.share = ((at - *self.began.get_or_insert(at)) / DURATION_MS).min(1.0);
+    }
+
+    /// The simulated time to display.
+    pub fn clock(&self) -> Micros {
+        Micros(self.from.0 + ((self.to.0 - self.from.0) as f64 * self.share) as u64)
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.share >= 1.0
+    }
+}
