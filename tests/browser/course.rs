@@ -34,6 +34,8 @@ const STEPS_MAX: usize = 400;
 /// The most letters that a sheet offers to send, which are erased first.
 const OFFERED_MAX: usize = 10;
 
+const HAS_HINT: &str = "document.querySelector('.goals .hint')";
+
 /// The lessons in which "Show me" is never needed.
 const BY_HAND: [&str; 13] = [
     "multi-raft-cockroach",
@@ -168,10 +170,36 @@ pub enum Learner {
 impl Learner {
     /// Plays a part beside a player that does the same natively: the answers are those that the player computes.
     pub async fn play(self, page: &Page, lesson: &Rc<Lesson>, part: usize) -> WebDriverResult<()> {
+        if lesson.overview().is_some() && lesson.recalled_in(part).is_none() {
+            return self.play_stops(page, lesson, part).await;
+        }
         match lesson.has_fleet(part) {
             true => self.play_on::<FleetSession>(page, lesson, part).await,
             false => self.play_on::<Session>(page, lesson, part).await,
         }
+    }
+
+    /// Goes to the last stop of an overview's part. A goal takes further presses, for its hints and its solution.
+    async fn play_stops(self, page: &Page, lesson: &Lesson, part: usize) -> WebDriverResult<()> {
+        page.sees("#part", &lesson.parts[part].title).await?;
+        for _ in 1..lesson.parts[part].stops().len() {
+            loop {
+                self.press_on(page).await?;
+                if page.count(".goals .now").await? == 0 || !page.is_true(HAS_HINT).await? {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Presses an overview's button, which has the focus.
+    async fn press_on(self, page: &Page) -> WebDriverResult<()> {
+        match self {
+            Learner::Typing => page.keys(Key::Enter + "").await?,
+            Learner::Tapping => page.tap(".lead-on", 1).await?,
+        }
+        page.settle().await
     }
 
     async fn play_on<S: Simulation + Any>(
@@ -448,6 +476,7 @@ impl Learner {
     pub async fn next(self, page: &Page) -> WebDriverResult<()> {
         match self {
             Learner::Typing => page.keys("n").await,
+            Learner::Tapping if page.count(".overview").await? > 0 => self.press_on(page).await,
             Learner::Tapping => page.tap("[data-do='guide next']", 1).await,
         }
     }

@@ -1,11 +1,11 @@
 //! The first frame of a lab or a lesson, which the page shows before the program has arrived.
 
 use quorarium::catalog::entries;
-use quorarium::lesson::course::lessons;
 use quorarium::link::ready::READY_LABS;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::course::course;
 use crate::coverage::{first_and, sample};
 use crate::first_screen::Gate;
 use crate::harness::Browser;
@@ -74,7 +74,7 @@ fn the_early_picture_is_the_first_frame_of_the_program() {
         page.viewport(WINDOWS[0].0, WINDOWS[0].1).await?;
         let labs = entries().map(|lab| format!("#/lab/{}", lab.name));
         let labs = labs.chain(READY_LABS.iter().map(|lab| format!("#/lab/{}", lab.name)));
-        let lessons = lessons().filter(|lesson| !lesson.id.starts_with("multi-raft"));
+        let lessons = course().into_iter().filter(|it| !it.has_fleet(0) && it.overview().is_none());
         let all: Vec<_> = labs.chain(lessons.map(|it| format!("#/learn/{}/1", it.id))).collect();
         for address in sample(2, all) {
             let [stage, _] = movement(&gate, page, &address).await?;

@@ -207,7 +207,7 @@ fn every_lesson_opens_in_the_state_that_the_player_computes() {
                     "{what}"
                 );
                 assert!(
-                    !page.text(".story").await?.contains(['{', '}']),
+                    !page.text(".story, .overview-caption").await?.contains(['{', '}']),
                     "{what}: a value is not filled"
                 );
             }

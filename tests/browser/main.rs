@@ -14,6 +14,7 @@ mod driver;
 #[path = "../support/full_run.rs"]
 mod full_run;
 mod harness;
+mod overviews;
 mod page;
 mod parent_site;
 mod pool;

@@ -8,6 +8,7 @@ mod diagrams;
 mod dots;
 mod exercises;
 mod order;
+mod overviews;
 mod paths;
 mod pictures;
 mod playing;

@@ -9,6 +9,7 @@ mod diagrams;
 mod fonts;
 mod legibility;
 mod messages;
+mod overviews;
 mod playing;
 mod runs;
 mod services;

@@ -1,0 +1,71 @@
+// Looks at one stop of an overview, as its reader sees it.
+window.judgeStop = () => {
+  const page = document.querySelector(".overview");
+  const isShown = (element) =>
+    element.checkVisibility({ visibilityProperty: true }) &&
+    !element.closest(".top, .sr") &&
+    getComputedStyle(element).clipPath === "none";
+
+  // A word has a letter or a digit, and markup does not split it.
+  const blocks = new Map();
+  const walker = document.createTreeWalker(page, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const parent = walker.currentNode.parentElement;
+    if (!isShown(parent)) continue;
+    const block = parent.closest("text, h1, h2, p, li, .task, .btn, .show-me, .judged, .way");
+    const gap = parent.matches(".acts-now span") ? " " : "";
+    blocks.set(block, (blocks.get(block) ?? "") + gap + walker.currentNode.data);
+  }
+  const words = [...blocks.values()].flatMap((it) => it.split(/\s+/)).filter((it) => /[\p{L}\d]/u.test(it));
+
+  const problems = [];
+  const box = (element) => element.getBoundingClientRect();
+  const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+  const name = (element) => `"${element.textContent.trim().slice(0, 30)}"`;
+  const width = document.documentElement.clientWidth;
+  for (const group of [".overview-caption :is(h1, h2, .line, .opt, .task, .hint, .points)", ".overview-bar :is(.btn, .play, .way)"]) {
+    const all = [...page.querySelectorAll(group)].filter(isShown);
+    all.forEach((one, index) => {
+      const isCut = box(one).left < 0 || box(one).right > width + 1 || one.scrollWidth > one.clientWidth + 1;
+      if (isCut) problems.push(`${name(one)} is cut off`);
+      const covered = all.slice(0, index).filter((it) => meet(box(it), box(one)));
+      problems.push(...covered.map((it) => `${name(one)} overlaps ${name(it)}`));
+    });
+  }
+
+  const stage = page.querySelector(".stage");
+  const hasPicture = isShown(stage);
+  if (hasPicture && box(stage).height < 220) problems.push("the picture is too low");
+  const texts = hasPicture ? [...stage.querySelectorAll("text")] : [];
+  texts.forEach((one, index) => {
+    if (box(one).left < box(stage).left - 1 || box(one).right > box(stage).right + 1) problems.push(`${name(one)} leaves the picture`);
+    const middle = (it) => ({ ...box(it).toJSON(), top: box(it).top + 3, bottom: box(it).bottom - 3 });
+    const covered = texts.slice(0, index).filter((it) => meet(middle(it), middle(one)));
+    problems.push(...covered.map((it) => `${name(one)} overlaps ${name(it)}`));
+  });
+
+  if (document.documentElement.scrollWidth > width) problems.push("the page scrolls sideways");
+  const heading = page.querySelector("#caption :is(h1, h2)");
+  const bar = page.querySelector(".overview-bar");
+  const isHint = page.querySelector(".hint");
+  if (!isHint && (box(heading).top < 0 || box(heading).bottom > Math.min(innerHeight, box(bar).top))) {
+    problems.push("the caption is out of view");
+  }
+
+  const extras = ".story, .timeline, .inv, .looks, .lesson-figure";
+  problems.push(...[...page.querySelectorAll(extras)].map((it) => `${it.classList} was never introduced`));
+
+  return {
+    caption: page.querySelector("#caption").textContent,
+    words,
+    problems,
+    // Attributes keep the order in which they were first set, so they are sorted.
+    picture: [...stage.querySelectorAll("svg *")]
+      .map((it) => [...it.attributes].map((a) => `${a.name}=${a.value}`).sort().join(" ") + (it.childElementCount ? "" : it.textContent))
+      .join("\n"),
+    is_question: page.querySelector(".ask, .feedback") !== null,
+    is_helped: isHint !== null,
+    has_movement: page.querySelector(".replay:not([aria-disabled], [hidden])") !== null,
+    is_last: page.matches(".summing-up"),
+  };
+};

@@ -1,0 +1,231 @@
+//! The three overviews show one thing at a time, in every window, and a stop looks the same however the reader comes to it.
+
+use serde::Deserialize;
+use thirtyfour::prelude::*;
+
+use crate::coverage::{first_and, sample};
+use crate::harness::Browser;
+use crate::page::Page;
+
+const OVERVIEWS: [&str; 3] = ["raft-overview", "paxos-overview", "zab-overview"];
+
+/// A laptop, a phone, and the laptop at 200% and 400%.
+const WINDOWS: [(u32, u32); 4] = [(1366, 650), (390, 844), (683, 325), (320, 256)];
+
+/// The most words at a stop, and at a question or its feedback.
+const WORDS_MAX: usize = 50;
+const QUESTION_WORDS_MAX: usize = 65;
+
+const PRESSES_MAX: usize = 30;
+
+const CONTINUE: &str = ".overview .lead-on";
+
+/// The result of `overviews.js`.
+#[derive(Deserialize)]
+struct Stop {
+    caption: String,
+    words: Vec<String>,
+    problems: Vec<String>,
+    picture: String,
+    is_question: bool,
+    is_helped: bool,
+    has_movement: bool,
+    is_last: bool,
+}
+
+impl Page {
+    async fn open_overview(&self, id: &str, (width, height): (u32, u32)) -> WebDriverResult<Stop> {
+        self.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        self.viewport(width, height).await?;
+        self.open("#/learn").await?;
+        self.evaluate("localStorage.clear()").await?;
+        self.visit(&format!("#/learn/{id}/1")).await?;
+        self.stop().await
+    }
+
+    async fn stop(&self) -> WebDriverResult<Stop> {
+        self.until("an overview", "document.querySelector('.overview .stage')").await?;
+        self.settle().await?;
+        self.evaluate(include_str!("overviews.js")).await?;
+        self.when_drawn("judgeStop()").await?.convert()
+    }
+
+    /// Presses a button of the bar, and waits for another caption.
+    async fn turn_to(&self, button: &str, from: &Stop) -> WebDriverResult<Stop> {
+        self.press(button).await?;
+        let old = serde_json::json!(from.caption);
+        let is_new = format!(
+            "![undefined, {old}].includes(document.querySelector('#caption')?.textContent)"
+        );
+        self.until("another caption", &is_new).await?;
+        self.stop().await
+    }
+
+    /// Chooses the first answer if there is a question, and continues.
+    async fn next_stop(&self, from: &Stop) -> WebDriverResult<Stop> {
+        if self.count(".ask.open").await? > 0 {
+            self.press(".ask.open .opt").await?;
+        }
+        self.turn_to(CONTINUE, from).await
+    }
+}
+
+fn cases() -> impl Iterator<Item = (&'static str, (u32, u32))> {
+    OVERVIEWS.into_iter().flat_map(|id| WINDOWS.map(|window| (id, window)))
+}
+
+/// The number of presses that finish an overview. Everything that is wrong on the way is added to `wrong`.
+async fn read(page: &Page, mut stop: Stop, wrong: &mut Vec<String>) -> WebDriverResult<usize> {
+    for presses in 0..PRESSES_MAX {
+        let most = if stop.is_question { QUESTION_WORDS_MAX } else { WORDS_MAX };
+        if stop.words.len() > most && !stop.is_helped {
+            stop.problems.push(format!("{} words: {}", stop.words.len(), stop.words.join(" ")));
+        }
+        if !page.is_true("document.activeElement.matches('.lead-on')").await? {
+            stop.problems.push("the button has lost the focus".to_string());
+        }
+        wrong.extend(stop.problems.iter().map(|it| format!("after {presses} presses, {it}")));
+
+        if stop.is_last {
+            return Ok(presses);
+        }
+        stop = page.next_stop(&stop).await?;
+    }
+    panic!("the overview does not end");
+}
+
+#[test]
+fn every_stop_is_short_and_whole_and_every_window_takes_equally_many_presses() {
+    let Some(browser) = Browser::open() else { return };
+    let mut wrong = Vec::new();
+    for id in OVERVIEWS {
+        let mut presses = Vec::new();
+        for window in first_and(1, WINDOWS) {
+            let mut found = Vec::new();
+            browser.run(async |page| {
+                let first = page.open_overview(id, window).await?;
+                presses.push(read(page, first, &mut found).await?);
+                page.assert_no_console_errors().await
+            });
+            wrong.extend(found.iter().map(|it| format!("{id} in {window:?}: {it}")));
+        }
+        assert!(presses.iter().all(|it| *it == presses[0]), "{id}: {presses:?}");
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn assert_same(stop: &Stop, again: &Stop, way: &str) {
+    assert_eq!(again.caption, stop.caption, "after {way}");
+    assert_eq!(again.picture, stop.picture, "after {way} at \"{}\"", stop.caption);
+}
+
+#[test]
+fn back_and_replay_reproduce_the_picture() {
+    let Some(browser) = Browser::open() else { return };
+    for (id, window) in sample(1, cases()) {
+        browser.run(async |page| {
+            let mut stop = page.open_overview(id, window).await?;
+            let mut replays = 0;
+            while !stop.is_last {
+                stop = page.next_stop(&stop).await?;
+                if stop.is_helped {
+                    continue;
+                }
+                let before = page.turn_to(".go-back", &stop).await?;
+                assert_same(&stop, &page.turn_to(CONTINUE, &before).await?, "Back and Continue");
+                if stop.has_movement {
+                    page.press(".replay").await?;
+                    assert_same(&stop, &page.stop().await?, "Replay");
+                    replays += 1;
+                }
+            }
+            assert!(replays >= 8, "{id} has only {replays} movements");
+            Ok(())
+        });
+    }
+}
+
+#[test]
+fn a_movement_plays_and_comes_to_rest_in_the_picture_of_its_stop() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let first = page.open_overview(OVERVIEWS[0], WINDOWS[0]).await?;
+        let stop = page.next_stop(&first).await?;
+        let step = page.step().await?;
+
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        let watch = "const main = document.querySelector('main'); window.steps = [];
+            new MutationObserver(() => steps.push(+main.dataset.step)).observe(main, { attributeFilter: ['data-step'] })";
+        page.evaluate(watch).await?;
+        page.press(".replay").await?;
+        page.until("the movement", &format!("steps[0] < {step} && steps.at(-1) === {step}")).await?;
+        assert_same(&stop, &page.stop().await?, "the movement");
+        Ok(())
+    });
+}
+
+#[test]
+fn continue_on_the_start_page_restores_the_stop() {
+    let Some(browser) = Browser::open() else { return };
+    for (id, window) in sample(1, cases()) {
+        let left_at = sample(5, 0..PRESSES_MAX);
+        browser.run(async |page| {
+            let mut stop = page.open_overview(id, window).await?;
+            for presses in 0.. {
+                stop = page.next_stop(&stop).await?;
+                if stop.is_last {
+                    break;
+                }
+                if left_at.contains(&presses) {
+                    page.press(".brand").await?;
+                    page.until("the start page", "!document.querySelector('.overview')").await?;
+                    page.refresh().await?;
+                    page.press_labeled("a", "Continue").await?;
+                    assert_same(&stop, &page.stop().await?, "leaving");
+                }
+            }
+            Ok(())
+        });
+    }
+}
+
+#[test]
+fn a_reader_takes_over_and_returns_to_the_story() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open_overview(OVERVIEWS[0], WINDOWS[0]).await?;
+        page.visit("#/learn/raft-overview/3").await?;
+        page.sees("#part", "Booking the seat").await?;
+        let stop = page.stop().await?;
+
+        page.press(".take-over").await?;
+        for verb in ["Write", "Partition", "Heal", "Crash"] {
+            page.reach_control(".acts-now .btn", verb).await?;
+        }
+        page.press_labeled(".acts-now .btn", "Crash").await?;
+        page.until("a crashed node", "document.querySelector('.node.down')").await?;
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+
+        page.press_labeled(CONTINUE, "Back to the story").await?;
+        assert_same(&stop, &page.stop().await?, "taking over");
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        Ok(())
+    });
+}
+
+#[test]
+fn the_last_goal_is_reached_with_the_buttons_of_the_bar() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open_overview(OVERVIEWS[0], WINDOWS[0]).await?;
+        page.visit("#/learn/raft-overview/5").await?;
+        page.sees("#part", "Break it yourself").await?;
+        page.press(CONTINUE).await?;
+
+        page.press_labeled(".acts-now .btn", "Crash").await?;
+        page.press(".overview-bar .play").await?;
+        page.sees("#caption[aria-live=polite]", "Goal reached").await?;
+        assert!(page.is_true("document.activeElement.matches('.lead-on')").await?);
+        Ok(())
+    });
+}

@@ -1,0 +1,143 @@
+//! The picture of an overview is legible at every step, and draws only what its lesson has introduced.
+
+use super::fonts::{Fonts, Text};
+use crate::lessons::COURSE;
+use quorarium::lesson::Detail;
+use quorarium::lesson::overview::Kind;
+use quorarium::lesson::player::{Player, perform};
+use quorarium::render::layout::Beside;
+use quorarium::render::overview::PAINTER;
+use quorarium::render::stage::{Seen, StageParams};
+use quorarium::render::{Frame, Shape};
+use quorarium::session::Session;
+use std::rc::Rc;
+
+/// The stage in windows of 1366×650, 390×844, 683×325 and 320×256.
+const FRAMES: [(u32, u32); 4] = [(1_366, 394), (390, 490), (668, 220), (305, 470)];
+
+/// The class of each element that a lesson has to introduce.
+const ELEMENTS: [(Detail, &str); 6] = [
+    (Detail::Waits, "timer"),
+    (Detail::Count, "tallied"),
+    (Detail::Count, "total"),
+    (Detail::Terms, "bdg"),
+    (Detail::Heartbeats, "beat"),
+    (Detail::Logs, "log-row"),
+];
+
+fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
+    let mut scene = session.scene();
+    player.emphasis().apply(&mut scene);
+    let frame = Frame { width, height };
+    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+    PAINTER.picture(&scene, Seen::default(), params)
+}
+
+/// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.
+fn visit(mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
+    for (_, source) in COURSE.lessons.iter().filter(|(_, it)| it.lesson.overview().is_some()) {
+        let lesson = Rc::new(source.lesson.clone());
+        for part in 0..lesson.own_parts() {
+            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            for (index, stop) in lesson.parts[part].stops().iter().enumerate() {
+                let from = session.position();
+                player.advance_to(stop, &[], &mut session).unwrap();
+                let name = format!("{}/{}, stop {}", lesson.id, part + 1, index + 1);
+                look(&name, stop.kind, &player.up_to(stop.end), &session, from);
+            }
+        }
+    }
+}
+
+fn illegible(texts: &[Text], (width, height): (u32, u32)) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for (index, one) in texts.iter().enumerate() {
+        let is_whole = one.bounds.is_in(Frame { width, height }) && !one.text.contains('…');
+        wrong.extend((!is_whole).then(|| format!("\"{}\" is cut off", one.text)));
+        let covered = texts[..index].iter().filter(|it| it.bounds.meets(&one.bounds));
+        wrong.extend(covered.map(|it| format!("\"{}\" overlaps \"{}\"", one.text, it.text)));
+    }
+    wrong
+}
+
+#[test]
+fn no_text_is_cut_off_or_covered_at_any_step() {
+    let fonts = Fonts::new();
+    let mut wrong = Vec::new();
+    visit(|name, _, player, session, from| {
+        let mut session = session.clone();
+        for step in from..=session.position() {
+            session.seek(step);
+            for frame in FRAMES {
+                let texts = fonts.texts(&draw(player, &session, frame), "stage");
+                let problems = illegible(&texts, frame).into_iter();
+                wrong.extend(problems.map(|it| format!("{name} in {frame:?}: {it}")));
+            }
+        }
+    });
+    wrong.sort();
+    wrong.dedup();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn an_element_is_drawn_only_once_it_has_been_introduced() {
+    let mut seen = Vec::new();
+    visit(|name, _, player, session, _| {
+        let shapes = draw(player, session, FRAMES[0]);
+        let has = |class| shapes.iter().any(|it| it.class.split(' ').any(|own| own == class));
+        let is_register = session.protocol() == "register";
+        for (detail, class) in ELEMENTS.into_iter().filter(|(_, class)| has(*class)) {
+            let is_store = is_register && detail == Detail::Logs;
+            assert!(player.has_introduced(detail) || is_store, "{name} draws {class}");
+            seen.push(class);
+        }
+    });
+    assert!(ELEMENTS.iter().all(|(_, class)| seen.contains(class)), "{seen:?}");
+}
+
+#[test]
+fn the_clients_have_their_display_names() {
+    let fonts = Fonts::new();
+    let mut words = Vec::new();
+    visit(|_, _, player, session, _| {
+        let texts = fonts.texts(&draw(player, session, FRAMES[0]), "stage");
+        words.extend(texts.into_iter().map(|it| it.text));
+    });
+    assert!(["Ann", "Ben", "seat←Ann"].iter().all(|name| words.iter().any(|it| it == name)));
+    assert!(!words.iter().any(|it| ["c1", "c2", "ann", "ben"].iter().any(|own| it.ends_with(own))));
+}
+
+#[test]
+fn the_write_is_committed_while_one_log_is_still_empty() {
+    let fonts = Fonts::new();
+    let mut checked = 0;
+    visit(|name, kind, player, session, _| {
+        let asks_when = name.starts_with("raft-overview/3") || name.starts_with("zab-overview/2");
+        if asks_when && kind == Kind::Answer {
+            let texts = fonts.texts(&draw(player, session, FRAMES[0]), "stage");
+            let copies = texts
+                .iter()
+                .filter(|it| it.owner.starts_with("log-") && it.text.ends_with("seat←Ann"));
+            assert_eq!(copies.count(), 2, "{name}");
+            checked += 1;
+        }
+    });
+    assert_eq!(checked, 2);
+}
+
+#[test]
+fn a_long_log_shows_its_latest_entry_and_counts_the_others() {
+    let (_, source) =
+        COURSE.lessons.iter().find(|(_, it)| it.lesson.id == "raft-overview").unwrap();
+    let (player, mut session) = Player::enter(Rc::new(source.lesson.clone()), 4).unwrap();
+    for value in 1..=8 {
+        perform(&mut session, &format!("request x={value}\nrun 60ms")).unwrap();
+    }
+
+    let texts = Fonts::new().texts(&draw(&player, &session, FRAMES[3]), "stage");
+    let row: Vec<&str> =
+        texts.iter().filter(|it| it.owner == "log-0").map(|it| &*it.text).collect();
+    let folded: usize = row[1].strip_prefix('+').unwrap().parse().unwrap();
+    assert_eq!((folded + row.len() - 2, row.last()), (9, Some(&"x←8")));
+}
