@@ -153,11 +153,6 @@ pub fn scroll_page_to(selector: &str) {
     }
 }
 
-/// True if the keyboard's focus is in this document.
-pub fn has_focus() -> bool {
-    document().has_focus().unwrap_or_default()
-}
-
 /// Scrolls a list, never the page, until the element in it can be seen. An element that is too tall shows its top.
 pub fn keep_in_sight(list: &NodeRef, selector: &str) {
     let Some(list) = list.cast::<HtmlElement>() else { return };

@@ -191,7 +191,7 @@ impl LessonPart {
     }
 
     /// Draws the links to the practice topics that the lesson teaches. They leave an embed in place.
-    fn practice(&self) -> Html {
+    pub(super) fn practice(&self) -> Html {
         let target = self.page.embedding().map(|_| "_blank");
         let link = |(address, title): (String, &'static str)| {
             html! { <p class="see-also">{ tr!("Practice") }{ ": " }<a class="web" href={address} {target}>{ lookup(title) }</a></p> }

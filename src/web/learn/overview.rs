@@ -58,7 +58,7 @@ impl Overview {
         }
 
         // An embed must not take the focus from the page around it.
-        let may_focus = part.page.embedding().is_none() || browser::has_focus();
+        let may_focus = part.page.embedding().is_none() || browser::is_document_focused();
         let mut overview = Overview {
             lesson,
             stops,
@@ -309,7 +309,11 @@ impl Playable for Overview {
         match action {
             _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
             UiAction::Reset => self.run(LessonCommand::Restart),
-            UiAction::StepBy(_) | UiAction::TogglePlay if self.is_acting() => {
+            UiAction::TogglePlay if self.is_acting() => {
+                self.lesson.lab.apply(action)?;
+                self.lesson.lab.state.respond_to_play();
+            }
+            UiAction::StepBy(_) if self.is_acting() => {
                 return self.lesson.lab.apply(action);
             }
             UiAction::TogglePlay if self.is_replaying() => return self.lesson.lab.apply(action),
@@ -369,7 +373,7 @@ impl Playable for Overview {
         self.to_focus.take().into_iter().for_each(browser::focus);
         if std::mem::take(&mut self.is_new) {
             // The choice or the button that had the focus may be gone.
-            if browser::has_focus() && browser::has_lost_focus() {
+            if browser::is_document_focused() && browser::has_lost_focus() {
                 browser::focus(CONTINUE);
             }
             browser::scroll_page_to(".overview-caption");

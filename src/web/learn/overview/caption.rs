@@ -7,6 +7,7 @@ use quorarium_core::language::tr;
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::overview::{Kind, Stop};
 use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::render::overview::renamed;
 use yew::prelude::*;
 
@@ -27,6 +28,7 @@ impl Overview {
                 <>
                     <h1 class="headline">{ tr!("Summary") }</h1>
                     <ol class="points">{ for lines.iter().map(|line| html! { <li>{ part.text(block, line, act) }</li> }) }</ol>
+                    if matches!(part.source, LessonSource::Ours(_)) { { part.practice() } }
                 </>
             },
             _ => self.headline_and_line(act),
