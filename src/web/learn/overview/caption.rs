@@ -39,7 +39,7 @@ impl Overview {
         let opened = part.now.opened.as_ref().map(|(block, _)| part.opened(*block));
         html! {
             <section class="overview-caption" aria-labelledby="part">
-                <div id="caption" aria-live={live}><div key={self.at}>{ words }</div></div>
+                <div id="caption" role="status" aria-live={live}><div key={self.at}>{ words }</div></div>
                 { opened.unwrap_or_default() }
                 if !part.now.problem.is_empty() { <p class="astray" role="status">{ &part.now.problem }</p> }
             </section>
