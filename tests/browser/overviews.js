@@ -33,6 +33,9 @@ window.judgeStop = () => {
     });
   }
 
+  const verbs = [...page.querySelectorAll(".acts-now b")].filter((it) => it.scrollWidth > it.clientWidth);
+  problems.push(...verbs.map((it) => `${name(it)} is cut off`));
+
   const stage = page.querySelector(".stage");
   const hasPicture = isShown(stage);
   if (hasPicture && box(stage).height < 220) problems.push("the picture is too low");

@@ -104,13 +104,18 @@ fn token(plan: &Plan, message: &MessageScene, [from, at, to]: [Point; 3]) -> Sha
     shape.labelled("button", named(scene, &words))
 }
 
-/// Draws the card next to its message's sender.
+/// Draws the card next to its message's sender, or else in the shared dock, where it names the sender.
 fn card(plan: &mut Plan, message: &MessageScene) -> Option<Shape> {
     let scene = plan.scene;
     let font = plan.font;
-    let name = named(scene, &message.card.name);
-    let value = match message.card.label.as_str() {
-        "" => message.card.cells.first().map(|cell| Boxed::entry(scene, cell)),
+    let card = &message.card;
+    let name = match plan.shared_dock {
+        Some(_) => named(scene, &format!("{}: {}", scene.name_of(&message.from), card.name)),
+        None => named(scene, &card.name),
+    };
+    let value = match card.label.as_str() {
+        "" => card.cells.first().map(|cell| Boxed::entry(scene, cell)),
+        label if label.eq_ignore_ascii_case(&card.name) => None,
         label => Some(Boxed::plain(scene, label)),
     };
 
@@ -118,7 +123,12 @@ fn card(plan: &mut Plan, message: &MessageScene) -> Option<Shape> {
     let value_width = value.as_ref().map_or(0, |it| font.box_width(&it.text) + padding);
     let width = font.width(&name) + value_width + 2 * padding;
     let height = font.box_height() + padding;
-    let place = plan.reserve_beside(plan.figure(&message.from)?, width, height)?;
+    let place = match plan.shared_dock {
+        Some(Bounds { left, top, right, bottom }) => {
+            Bounds::around(Point::new(left.midpoint(right), top.midpoint(bottom)), width, height)
+        }
+        None => plan.reserve_beside(plan.figure(&message.from)?, width, height)?,
+    };
     let (sender, _) = plan.center(&message.from)?;
 
     let middle = place.top + height / 2;
@@ -126,9 +136,9 @@ fn card(plan: &mut Plan, message: &MessageScene) -> Option<Shape> {
     let name_at = Point::new(place.left + (width - value_width) / 2, middle);
     let mut parts = vec![
         Shape::new("bx", "bx", corner, Form::rect(width, height, 80)),
-        tail(place, sender),
         font.text("word strong", name_at, Anchor::Middle, &name),
     ];
+    parts.extend(plan.shared_dock.is_none().then(|| tail(place, sender)));
     let value_at = Point::new(place.right - value_width, middle);
     parts.extend(value.map(|it| font.boxed("value".to_string(), value_at, &it)));
 

@@ -40,6 +40,8 @@ pub(super) struct Plan<'a> {
     pub logs: Vec<(usize, Bounds)>,
     /// True if each log stands directly beside its node, and so needs no name.
     pub has_logs_at_nodes: bool,
+    /// The place of every card, if the links leave no room for cards next to their senders.
+    pub shared_dock: Option<Bounds>,
     /// The part of the picture that labels and cards may use.
     network: Bounds,
     /// The places that have a figure, a label or a card.
@@ -53,7 +55,13 @@ impl<'a> Plan<'a> {
         let (storing, others): (Vec<usize>, Vec<usize>) = (0..scene.nodes.len())
             .partition(|node| scene.nodes[*node].part.is_none_or(|part| part.sized));
 
-        let Regions { network, levels, logs } = Regions::new(frame, font, storing.len());
+        let Regions { mut network, mut levels, logs } = Regions::new(frame, font, storing.len());
+        let shared_dock = (frame.width < STACKED && !others.is_empty()).then(|| {
+            network.bottom -= CARD_ROOM;
+            levels.bottom = levels.bottom.min(network.bottom - CARD_ROOM / 4);
+            Bounds { top: network.bottom, bottom: network.bottom + CARD_ROOM, ..network }
+        });
+
         let pitch = (levels.bottom - levels.top) / count(storing.len().max(others.len()).max(1));
         let share = if others.is_empty() { 35 } else { 30 };
         let radius = (pitch * share / 100).clamp(150, if is_roomy { 430 } else { 240 });
@@ -86,6 +94,7 @@ impl<'a> Plan<'a> {
             has_logs_at_nodes: !others.is_empty() && frame.width >= STACKED,
             logs: storing.into_iter().zip(logs).collect(),
             places,
+            shared_dock,
             network,
             taken: Vec::new(),
         };
