@@ -81,7 +81,7 @@ pub struct LabState {
     /// The state of the Story panel.
     pub story: Story,
     /// The position in the run's story.
-    pub(super) reader: Reader,
+    pub(crate) reader: Reader,
     /// The reason why the last action was rejected.
     pub refusal: String,
     /// The command or the value that a lesson asks for.

@@ -65,7 +65,7 @@ fn no_text_is_cut_off_or_covered_at_any_step() {
     let fonts = Fonts::new();
     let mut wrong = Vec::new();
     visit(|name, _, player, session, from| {
-        let mut session = session.clone();
+        let mut session = session.copy();
         for step in from..=session.position() {
             session.seek(step);
             for frame in FRAMES {
