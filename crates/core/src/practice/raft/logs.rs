@@ -79,9 +79,12 @@ pub(super) fn row(
     LogRow { label, cells: log.iter().zip(1..).map(cell).collect(), note: note.into() }
 }
 
-/// The first lines of a scenario. Like the paper's figures, it has no no-op entries, and nothing happens by itself.
+/// The first lines of a scenario. Like the paper's figures, it has no no-op entries, and nothing happens by itself. A
+/// candidate that loses stays a candidate, so that the picture keeps its votes.
 pub(super) fn opening(title: &str, servers: &str) -> String {
-    format!("title {title}\ncluster raft {servers}\nset no-op off\ntimers manual\nnetwork manual\n")
+    format!(
+        "title {title}\ncluster raft {servers}\nset no-op off\nset early-step-down off\ntimers manual\nnetwork manual\n"
+    )
 }
 
 /// The setup of a scenario in which every server has its log and is in the given term.
