@@ -59,7 +59,10 @@ fn a_lost_condition_needs_no_reason() {
 fn resuming_c1_before_c2_has_written_is_explained() {
     let (mut player, mut session) = built_in("zookeeper-fencing", 4);
     let moves = "set fencing on\nresume c1\nrun until resource.writes = [c1]";
-    assert!(lost_after(&mut player, &mut session, moves).unwrap().contains("c2 must write first"));
+    assert_eq!(lost_after(&mut player, &mut session, moves), None);
+
+    player.review(&session, None, false);
+    assert!(plain(&player.setback().unwrap().reason).contains("c2 must write first"));
 }
 
 /// The parts that have a goal with a `lost` condition.

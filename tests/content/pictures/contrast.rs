@@ -10,6 +10,7 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> &'t str {
 }
 
 /// The relative luminance of a token's color.
+#[expect(clippy::disallowed_methods, reason = "WCAG defines it so, and no run depends on it")]
 fn luminance(tokens: &str, name: &str) -> f64 {
     let digits = between(tokens, &format!("{name}: #"), ";");
     let channel = |at: usize| {

@@ -31,7 +31,7 @@ impl Overview {
                     { icon(icon::POINTER) }<span>{ tr!("Take over") }</span>
                 </button>
                 if is_acting {
-                    <div class="transport">
+                    <div class="cluster-controls">
                         { play_button("play", state.playback.is_running(), state.playback.hold()) }
                         { acts(state, false) }
                     </div>

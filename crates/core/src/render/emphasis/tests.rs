@@ -243,7 +243,8 @@ fn zab_names_its_sync_messages_and_shows_what_is_buffered() {
         crash A\nrequest y=2\nsettle\nrestart A\ndeliver A->* Notification all\n\
         deliver *->A Notification all\ndeliver A->C FOLLOWERINFO\ndeliver C->A LEADERINFO\n";
     let after = |more| scene(&format!("{reporting}{more}"), "", &[]);
-    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "Deliver|"]);
+    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|"]);
+    assert_eq!(after("").headline, "A is synchronizing with C.");
     assert_draws(&after("deliver A->C ACKEPOCH"), LESSON, &["awaits DIFF, PROPOSAL, "]);
     let received = after("deliver A->C ACKEPOCH\ndeliver C->A DIFF\ndeliver C->A PROPOSAL");
     assert_draws(&received, LESSON, &["memory y←2|", "buffered in memory|"]);

@@ -155,7 +155,7 @@ fn the_start_page_has_a_card_only_for_a_broadcast_and_no_client_or_badge() {
     };
 
     assert!(texts(&calm("heartbeat A"), "docked").is_empty());
-    assert!(texts(&calm("request x=1"), "msg").is_empty());
+    assert!(texts(&calm("set client-network on; request x=1"), "msg").is_empty());
     let write = calm("request x=1; run until A.log.length = 2");
     let cards = texts(&write, "docked");
     assert!(cards.len() == 1 && cards[0].contains("Append|"), "{cards:?}");
