@@ -65,7 +65,8 @@ impl<'a> Plan<'a> {
         let pitch = (levels.bottom - levels.top) / count(storing.len().max(others.len()).max(1));
         let share = if others.is_empty() { 35 } else { 30 };
         let radius = (pitch * share / 100).clamp(150, if is_roomy { 430 } else { 240 });
-        let client_half = font.size * 2 - if is_roomy { 0 } else { 40 };
+        let client_half =
+            ((levels.bottom - levels.top) / 11).clamp(font.size * 5 / 4, font.size * 2);
 
         // The nodes on the right leave room for their roles, and those on the left for their values.
         let margin = if is_roomy { 950 } else { 50 };
