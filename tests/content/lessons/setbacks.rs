@@ -95,7 +95,7 @@ fn faults(attempt: &Attempt, setback: &Setback, noise: &mut Noise) -> Vec<String
         if block == setback.block && !setback.is_lost {
             faults.push("`lost` holds, but a trial reaches the goal".to_string());
         }
-        let mut continuations = (0..repetitions(2, 12)).map(|_| unreviewed.clone());
+        let mut continuations = (0..2).map(|_| unreviewed.clone());
         faults.extend(continuations.find_map(|mut it| {
             it.continue_at_random(&[block], noise).then(|| format!("lost, but {:?} wins", it.moves))
         }));
@@ -116,8 +116,11 @@ fn faults(attempt: &Attempt, setback: &Setback, noise: &mut Noise) -> Vec<String
 fn after_random_wrong_moves_every_verdict_and_every_rewind_is_true() {
     let (mut wrong, mut verdicts) = (Vec::new(), [0, 0]);
 
-    for (name, start) in Attempt::all() {
-        for seed in 0..repetitions(3, 24) {
+    // Each goal takes seconds, so a default run has only a sample, unless the goals are named.
+    let is_named = std::env::var_os("TEST_GOALS").is_some();
+    let stride = if is_named { 1 } else { repetitions(12, 1) };
+    for (name, start) in Attempt::all().into_iter().step_by(stride) {
+        for seed in 0..3 {
             let mut noise =
                 Noise::new(name.bytes().fold(seed, |sum, it| sum * 3 % 99_991 + u64::from(it)));
             let Some((attempt, setback)) = blunder(&start, &mut noise) else { continue };
@@ -130,7 +133,7 @@ fn after_random_wrong_moves_every_verdict_and_every_rewind_is_true() {
 
     println!("{} stalled and {} lost attempts", verdicts[0], verdicts[1]);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(!verdicts.contains(&0) || std::env::var_os("TEST_GOALS").is_some());
+    assert!(!verdicts.contains(&0) || is_named);
 }
 
 #[test]

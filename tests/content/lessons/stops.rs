@@ -148,8 +148,12 @@ fn a_mistake_in_these_blocks_is_reported_on_its_line() {
 fn faults(lesson: &Rc<Lesson>, part: usize) -> Vec<&'static str> {
     let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
     let mut faults = Vec::new();
+    // In an overview, the feedback on a question takes the place of the headline.
+    let mut has_feedback = false;
     loop {
-        let has_headline = player.headline(session.fingerprint()).is_some();
+        let has_headline = has_feedback || player.headline(session.fingerprint()).is_some();
+        has_feedback =
+            lesson.overview().is_some() && matches!(player.pending(), Pending::Question(_));
         faults.extend((!has_headline).then_some("a stop has no headline"));
         match player.pending() {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(&mut session).unwrap(),
