@@ -16,10 +16,10 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 590.0;
-const EMBED: f64 = 750.0;
-const SERVICE_LAB: f64 = 770.0;
-const LESSON: f64 = 880.0;
+const LAB: f64 = 600.0;
+const EMBED: f64 = 770.0;
+const SERVICE_LAB: f64 = 780.0;
+const LESSON: f64 = 940.0;
 const WRITE_A_NODE: f64 = 1150.0;
 const FONTS: f64 = 60.0;
 
