@@ -130,7 +130,8 @@ impl Overview {
         let has_reached = |stop: &Stop| part.now.player.has_reached(stop);
         self.at = self.stops[..=index].iter().rposition(has_reached).unwrap_or_default();
         self.has_movement = from < to || glide.is_some();
-        self.glide = glide.filter(|_| is_animated && !browser::prefers_reduced_motion());
+        state.playback.reduced_motion = browser::prefers_reduced_motion();
+        self.glide = glide.filter(|_| is_animated && !state.playback.reduced_motion);
         self.has_taken_over = false;
         self.is_new = true;
 
@@ -140,6 +141,10 @@ impl Overview {
         state.view_options.panel = None;
         state.view_options.selected = None;
         state.replay_from(if is_animated { from } else { to });
+        if state.playback.is_replaying() {
+            // The previous stop may lie some time after its last step, and the messages must not jump back.
+            state.playback.clock = state.playback.clock.max(since);
+        }
     }
 
     /// Returns to the start of the part, and keeps the reader's answers.

@@ -232,7 +232,7 @@ impl Regions {
         let network = Bounds { left: margin, top: 20, right: left - name, bottom: height - 20 };
         let levels = centered(heading - GAP, height - GAP, rows);
         let pitch = (levels.bottom - levels.top) / count(rows.max(1));
-        let tall = (font.box_height() + font.size).min(pitch - 60);
+        let tall = (font.box_height() + font.size).min(pitch - 60).max(font.size);
         let logs = (0..rows).map(|row| log(left, level(levels, row, rows), tall));
         Regions { network, levels, logs: logs.collect() }
     }
