@@ -31,7 +31,7 @@ const TYPED_SCRIPTS: &[&str] = &[
 ];
 
 /// The browser tests' scripts that are linted.
-const TEST_SCRIPTS: &[&str] = &["tests/browser/one_button.js"];
+const TEST_SCRIPTS: &[&str] = &["tests/browser/one_button.js", "tests/browser/overviews.js"];
 
 /// The folders whose scripts are nodes for `cluster custom` and `cluster custom-raft`, and the types of their API.
 const NODE_FOLDERS: [&str; 2] = ["content/exercises", "tests/data/custom"];
