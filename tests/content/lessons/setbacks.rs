@@ -16,6 +16,10 @@ use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format5.md");
 
+/// Few goals can be lost at all, so every sample has these parts.
+const EASILY_LOST: [&str; 3] =
+    ["mp-gaps/6", "paxos-keep-the-value/7", "two-phase-commit-blocking/7"];
+
 /// An attempt after these moves, and what the page says about it.
 fn after(address: &str, moves: &str) -> (Attempt, Setback) {
     let mut attempt = Attempt::at(address);
@@ -119,7 +123,11 @@ fn after_random_wrong_moves_every_verdict_and_every_rewind_is_true() {
     // Each goal takes seconds, so a default run has only a sample, unless the goals are named.
     let is_named = std::env::var_os("TEST_GOALS").is_some();
     let stride = if is_named { 1 } else { repetitions(12, 1) };
-    for (name, start) in Attempt::all().into_iter().step_by(stride) {
+    for (index, (name, start)) in Attempt::all().into_iter().enumerate() {
+        if index % stride != 0 && !EASILY_LOST.iter().any(|it| name.starts_with(it)) {
+            continue;
+        }
+
         for seed in 0..3 {
             let mut noise =
                 Noise::new(name.bytes().fold(seed, |sum, it| sum * 3 % 99_991 + u64::from(it)));
