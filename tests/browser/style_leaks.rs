@@ -37,7 +37,7 @@ const OPENED: [&str; 10] = [
     "present",
 ];
 
-/// The looks and the place of every element, a line each.
+/// The looks and the place of every element, a line each. A lesson's invisible announcement depends on how the reader arrived.
 const LOOKS: &str = "
     const done = arguments[0];
     const names = ['display', 'position', 'opacity', 'color', 'backgroundColor', 'font', 'letterSpacing', 'textAlign',
@@ -50,7 +50,7 @@ const LOOKS: &str = "
             ...names.map(name => style[name])].join(' | ');
     };
     document.activeElement.blur();
-    document.fonts.ready.then(() => done([...document.querySelectorAll('body, body *')].map(look)));";
+    document.fonts.ready.then(() => done([...document.querySelectorAll('body, body :not(#news *)')].map(look)));";
 
 /// Goes to another place without loading the page anew. Progress is forgotten, since the page shows it.
 const GO: &str = "
