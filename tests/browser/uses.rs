@@ -106,8 +106,8 @@ fn a_lecturer_presents_a_story_and_answers_a_question_on_a_detour() {
 fn a_student_predicts_solves_a_goal_and_hands_it_in() {
     on_a_laptop(async |page| {
         let downloads = page.downloads("lesson").await?;
-        page.open("#/learn").await?;
-        page.press("a.name[href='#/learn/quorums']").await?;
+        page.open("#/learn?chapter=foundations").await?;
+        page.press("details a[href='#/learn/quorums']").await?;
         page.press(".ask .opt").await?;
         page.press_button("Run and see").await?;
         page.query(By::Css(".ask .opt.right")).first().await?;
