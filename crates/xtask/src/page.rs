@@ -181,6 +181,9 @@ mod tests {
         let page = include_str!("../../../index.html");
         let references = page.lines().filter(|line| !unlinked(page, STATIC_PAGES).contains(line));
         assert_eq!(names(&references.collect::<String>()), ["meta", "link", "a", "/a"]);
-        assert!(!unlinked(page, STATIC_PAGES).contains(STATIC_PAGES));
+
+        // A link to a live lesson is a route of the web app, which needs no static page.
+        let without_routes = unlinked(page, STATIC_PAGES).replace("\"#/learn/", "");
+        assert!(!without_routes.contains(STATIC_PAGES));
     }
 }
