@@ -28,7 +28,7 @@ fn after(address: &str, moves: &str) -> (Attempt, Setback) {
     (attempt, setback)
 }
 
-/// True if the moves that a rewind vouches for reach every open goal, from wherever the attempt is.
+/// True if the moves in a rewind's proof reach every open goal from the attempt's current state.
 fn is_proved(attempt: &Attempt, rewind: &Rewind) -> bool {
     let mut attempt = attempt.clone();
     let lines = match &rewind.proof {
