@@ -30,8 +30,8 @@ pub(super) struct Trials<'a> {
     /// The world in which the goals were set.
     start: World,
     wanted: Vec<Condition>,
-    /// The conditions under which a trial gives up.
-    hopeless: Vec<Condition>,
+    /// The conditions under which a trial gives up, each with the place in `wanted` of the goal that it loses.
+    hopeless: Vec<(usize, Condition)>,
     /// The variations of the solution, the most promising first.
     plans: Vec<Vec<Statement>>,
     budget: Cell<u64>,
@@ -68,9 +68,10 @@ impl<'a> Trials<'a> {
         }
     }
 
-    /// Makes each trial end as soon as one of these goals is lost.
+    /// Makes each trial end as soon as a goal is lost before it is reached. `goals` are the places that [`Trials::new`] was given.
     pub fn trusting_lost(mut self, goals: &[usize]) -> Trials<'a> {
-        self.hopeless = goals.iter().filter_map(|it| self.tasks[*it].lost.parse().ok()).collect();
+        let lost = goals.iter().map(|it| self.tasks[*it].lost.parse().ok());
+        self.hopeless = lost.enumerate().filter_map(|(goal, it)| Some((goal, it?))).collect();
         self
     }
 
@@ -141,10 +142,10 @@ impl<'a> Trials<'a> {
         }
 
         let mut copy = run.copy();
-        copy.set_goals(self.wanted.iter().chain(&self.hopeless).cloned());
+        let hopeless = self.hopeless.iter().map(|(_, condition)| condition);
+        copy.set_goals(self.wanted.iter().chain(hopeless).cloned());
         let is_won = |it: &Session| !it.goals_reached()[..self.wanted.len()].contains(&false);
-        let is_over =
-            |it: &Session| is_won(it) || it.goals_reached()[self.wanted.len()..].contains(&true);
+        let is_over = |it: &Session| is_won(it) || self.is_lost(it);
 
         let ending = match run.world().network_manual() {
             true => Statement::Settle,
@@ -160,6 +161,13 @@ impl<'a> Trials<'a> {
         let cost = copy.position().saturating_sub(run.position()) + COPY_COST;
         self.budget.set(self.budget.get().saturating_sub(cost));
         is_won(&copy).then_some(moves)
+    }
+
+    /// A goal that was reached cannot be lost, and the next goal may even need a state in which its `lost` holds.
+    fn is_lost(&self, trial: &Session) -> bool {
+        let reached = trial.goals_reached();
+        let (won, lost) = reached.split_at(self.wanted.len());
+        self.hopeless.iter().zip(lost).any(|((goal, _), is_lost)| *is_lost && !won[*goal])
     }
 }
 
