@@ -181,6 +181,28 @@ fn a_rewind_keeps_harmless_actions_and_names_the_first_that_it_undoes() {
 }
 
 #[test]
+fn a_rewind_keeps_an_action_even_if_the_next_goal_needs_the_first_to_look_lost() {
+    let mut attempt = Attempt::at("mp-slots/5");
+    attempt.try_all("pause A\nstep 73");
+
+    let rewind = attempt.review().unwrap().rewind.unwrap();
+
+    assert_eq!(rewind.label, "Rewind to just after “pause A”");
+}
+
+#[test]
+fn a_rewind_after_many_actions_keeps_the_goal_that_was_reached() {
+    let mut attempt = Attempt::at("members-one-by-one/3");
+    attempt.play(&attempt.task().solution);
+    attempt.try_all("pause E\ncrash B\ndeliver #53\nrequest y=2\ncrash A\ncrash C\nisolate B");
+
+    let rewind = attempt.review().unwrap().rewind.unwrap();
+
+    assert!(rewind.undone <= 7, "{}", rewind.label);
+    assert!(is_proved(&rewound(&attempt), &rewind));
+}
+
+#[test]
 fn a_cluster_without_a_majority_is_stalled_until_one_node_restarts() {
     let (mut attempt, setback) = after("raft-overview/5", "crash A\ncrash B\ncrash C\nrun 1s");
     let repair = setback.repair.unwrap();

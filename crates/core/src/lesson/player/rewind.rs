@@ -72,20 +72,30 @@ pub(super) fn find(
         let label = label(run, &actions, kept, point.at);
         Rewind { point, undone: actions.len() - kept, label, proof }
     };
+    let latest = |trials: &Trials, after: Option<HistoryPoint>| {
+        let later = candidates(&actions).take_while(|(_, at)| Some(*at) > after);
+        later.take_while(|_| trials.can_go_on()).find_map(|(kept, at)| {
+            let point = BranchPoint { branch: branch.clone(), at };
+            let proof = trials.find(&copy_at(run, &point).filter(is_fit)?)?;
+            Some(rewind(point, kept, Some(proof)))
+        })
+    };
 
-    for kept in (0..=actions.len()).rev().take_while(|_| trials.can_go_on()) {
+    // The variations can use up their budget on a single point, so the plain solution looks at every point first.
+    let plain = latest(&trials.without_variations(), None);
+    let varied = latest(trials, plain.as_ref().map(|it| it.point.at));
+    varied.or(plain).unwrap_or_else(|| rewind(start.clone(), 0, None))
+}
+
+/// The points that a rewind may return to, the latest first, each with the number of actions that it keeps.
+fn candidates(actions: &[ReaderAction]) -> impl Iterator<Item = (usize, HistoryPoint)> {
+    (0..=actions.len()).rev().flat_map(|kept| {
         // The time between two actions may have done the damage, so both of its ends are tried.
         let before_next = actions.get(kept).map(|it| it.before);
         let after_last = actions[..kept].last().map(|it| it.after);
-        for at in before_next.into_iter().chain(after_last.filter(|it| Some(*it) != before_next)) {
-            let point = BranchPoint { branch: branch.clone(), at };
-            let copy = copy_at(run, &point).filter(|copy| is_fit(copy));
-            if let Some(proof) = copy.and_then(|copy| trials.find(&copy)) {
-                return rewind(point, kept, Some(proof));
-            }
-        }
-    }
-    rewind(start.clone(), 0, None)
+        let ends = before_next.into_iter().chain(after_last.filter(|it| Some(*it) != before_next));
+        ends.map(move |at| (kept, at))
+    })
 }
 
 fn label(run: &Session, actions: &[ReaderAction], kept: usize, at: HistoryPoint) -> String {

@@ -20,10 +20,14 @@ const RECOVERY_EVENTS: u32 = 120;
 /// The work that one search may do, in events, so that the page stays responsive.
 const BUDGET: u64 = 40_000;
 
+/// The work that a search without variations may do. It is higher, because that search decides how much of a run is kept.
+const PLAIN_BUDGET: u64 = 160_000;
+
 /// The cost of copying a run, in events.
 const COPY_COST: u64 = 10;
 
 /// A search for moves that reach some of a part's goals.
+#[derive(Clone)]
 pub(super) struct Trials<'a> {
     /// All goals of the part.
     tasks: Vec<&'a Do>,
@@ -34,6 +38,8 @@ pub(super) struct Trials<'a> {
     hopeless: Vec<(usize, Condition)>,
     /// The variations of the solution, the most promising first.
     plans: Vec<Vec<Statement>>,
+    /// The solution of the wanted goals, and the one that starts at the part's first goal.
+    solutions: [Vec<Statement>; 2],
     budget: Cell<u64>,
 }
 
@@ -51,7 +57,7 @@ impl<'a> Trials<'a> {
         let endings = (0..whole.len()).map(|skipped| whole[skipped..].to_vec());
         let gapped = (1..whole.len()).map(|gap| [&whole[..gap], &whole[gap + 1..]].concat());
         let mut plans = Vec::new();
-        for plan in [own, Vec::new()].into_iter().chain(endings).chain(gapped) {
+        for plan in [own.clone(), Vec::new()].into_iter().chain(endings).chain(gapped) {
             if !plans.contains(&plan) {
                 plans.push(plan);
             }
@@ -64,6 +70,7 @@ impl<'a> Trials<'a> {
             tasks,
             start,
             plans,
+            solutions: [own, whole],
             budget: Cell::new(BUDGET),
         }
     }
@@ -73,6 +80,13 @@ impl<'a> Trials<'a> {
         let lost = goals.iter().map(|it| self.tasks[*it].lost.parse().ok());
         self.hopeless = lost.enumerate().filter_map(|(goal, it)| Some((goal, it?))).collect();
         self
+    }
+
+    /// The same search with only the author's solution, and with a budget of its own.
+    pub fn without_variations(&self) -> Trials<'a> {
+        let mut plans = self.solutions.to_vec();
+        plans.dedup();
+        Trials { plans, budget: Cell::new(PLAIN_BUDGET), ..self.clone() }
     }
 
     /// False once the search has used up its budget.
