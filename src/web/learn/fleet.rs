@@ -171,6 +171,7 @@ impl Playable for FleetLesson {
         if let Some(session) = &mut page.session {
             if !is_replaying {
                 part.now.player.update_goals(session);
+                part.now.player.review_without_trials(session);
                 part.catch_up(session);
             }
             // The buttons of these goals perform actions rather than set options, so none of them stays selected.

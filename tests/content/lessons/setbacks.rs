@@ -8,7 +8,7 @@ use crate::full_run::repetitions;
 use crate::noise::Noise;
 use attempt::Attempt;
 use quorarium::lesson::compile::read;
-use quorarium::lesson::player::{Rewind, Setback, actions_since, statements};
+use quorarium::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};
 use quorarium::lesson::prose::plain;
 use quorarium::session::Simulation;
 use quorarium::session::bookmark::BranchPoint;
@@ -239,6 +239,31 @@ fn a_trial_overrules_a_lost_condition_that_a_restart_ends() {
 
     assert_eq!((setback.is_lost, setback.repair.unwrap().label), (false, "Restart B".to_string()));
     assert!(attempt.player.goals().all(|(_, goal)| !goal.is_lost));
+}
+
+#[test]
+fn multi_raft_reports_the_authors_conditions_and_starts_the_attempt_again() {
+    let text = std::fs::read_to_string("tests/data/lessons/multi-raft-goal.md").unwrap();
+    let lesson = Rc::new(source(&text).lesson);
+
+    for (moves, verdict) in [
+        ("crash s1", None),
+        ("crash s1\ncrash s2\nrun 1s", Some((false, "a range has no quorum."))),
+        ("split r1 at g\nrun 1s", Some((true, "a range was split."))),
+    ] {
+        let (mut player, mut run) = Player::enter_any(lesson.clone(), 0).unwrap();
+        perform(&mut *run, moves).unwrap();
+        player.update_goals(&mut *run);
+        player.review_without_trials(&*run);
+
+        let setback = player.setback().map(|it| (it.is_lost, plain(&it.reason)));
+        assert_eq!(setback, verdict.map(|(is_lost, reason)| (is_lost, reason.to_string())));
+        assert_eq!(player.is_stuck(), verdict.is_some());
+
+        player.try_again(&mut *run).unwrap();
+        player.review_without_trials(&*run);
+        assert_eq!(player.setback(), None);
+    }
 }
 
 #[test]

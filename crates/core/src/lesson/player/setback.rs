@@ -26,7 +26,7 @@ pub struct Setback {
     /// The reason, which is empty if the author gave none.
     pub reason: Text,
     pub repair: Option<Repair>,
-    /// It is `None` if the reader has done nothing that the author warns of, and a repair is enough.
+    /// It is `None` if no trials were played, or if the reader has done nothing that the author warns of and a repair is enough.
     pub rewind: Option<Rewind>,
 }
 
@@ -117,6 +117,24 @@ impl Player {
         }
     }
 
+    /// Judges the attempt by the author's conditions alone. Multi-Raft needs this, because its runs are too large for trials.
+    #[doc(hidden)]
+    pub fn review_without_trials(&mut self, run: &dyn Simulation) {
+        self.review = self.trouble(run).and_then(|trouble| {
+            let (Trouble::Lost(place, reason) | Trouble::Stalled(place, reason)) = &trouble else {
+                return None;
+            };
+            let (block, _) = self.goals().nth(*place)?;
+            let is_lost = matches!(trouble, Trouble::Lost(..));
+            let setback =
+                Setback { block, is_lost, reason: reason.clone(), repair: None, rewind: None };
+
+            let BranchPoint { branch, at } = run.point();
+            let course = Course { branch, last_action: None, open: self.open_goals(), trouble };
+            Some(Rc::new(Review { course, step: at.step, setback: Some(setback) }))
+        });
+    }
+
     /// Returns to the point that the setback offers. It uses a new branch, so that the reader's work is kept.
     #[doc(hidden)]
     pub fn rewind(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
@@ -149,7 +167,7 @@ impl Player {
     }
 
     /// The first of the author's conditions that holds. Any open goal can be lost, but only the first one can be stalled.
-    fn trouble(&self, run: &Session) -> Option<Trouble> {
+    fn trouble(&self, run: &dyn Simulation) -> Option<Trouble> {
         let reason = |ways: Vec<(&str, &Text)>| {
             let (_, reason) = ways.into_iter().find(|(it, _)| holds(it, run) == Ok(true))?;
             Some(filled(reason, run.facts(), &mut Vec::new()))
