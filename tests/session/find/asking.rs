@@ -167,6 +167,16 @@ fn not_found_has_widened_bounds_the_nearest_attempt_and_the_missing_moves() {
 }
 
 #[test]
+fn a_shortest_run_names_the_moves_that_could_make_a_shorter_one() {
+    let search = ask("cluster two-phase-commit 2", "P1.status = prepared");
+
+    assert_eq!(
+        search.explanation(),
+        "No shorter run within the bounds reaches this state. The bounds exclude a participant's own abort."
+    );
+}
+
+#[test]
 fn random_runs_alone_never_finish_a_search() {
     let search = ask("cluster quorum-register 3; isolate A; isolate B", "c1.heard = done");
     assert_eq!(search.verdict(0), Verdict::Unfinished);

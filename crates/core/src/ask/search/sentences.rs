@@ -193,7 +193,12 @@ impl Search {
                 tr!("The condition holds at step {step}.", step = self.from.at.step)
             }
             Some(Some(run)) if run.is_shortest => {
-                tr!("No shorter run within the bounds reaches this state.").into()
+                let claim = tr!("No shorter run within the bounds reaches this state.");
+                let moves = LeftOut::only_sampled(&self.start.prepared, self.task.stated);
+                if moves.is_empty() {
+                    return claim.into();
+                }
+                format!("{claim} {}", tr!("The bounds exclude {moves}.", moves = and_list(moves)))
             }
             Some(Some(_)) => tr!(
                 "There may be a shorter run, because the search could not rule all of them out."

@@ -59,6 +59,12 @@ impl LeftOut {
         and_list(sampled.iter().chain(&untried))
     }
 
+    /// The moves that only the random runs of an answer make, whatever its bounds.
+    pub(crate) fn only_sampled(world: &World, stated: Stated) -> Vec<&'static str> {
+        let [_, _, _, requests, ..] = stated;
+        LeftOut::of(world, requests != Some(0)).sampled
+    }
+
     /// The moves that an answer leaves out, in sentences. `searched` has the bounds of its search, if there was one.
     pub(crate) fn by_answer(world: &World, searched: Option<Bounds>, stated: Stated) -> String {
         let [_, _, _, requests, ..] = stated;
