@@ -6,6 +6,7 @@ use quorarium::lesson::player::{Pending, Player, perform, statements};
 use quorarium::lesson::prose::plain;
 use quorarium::lesson::{Block, Lesson};
 use quorarium::link::View;
+use quorarium::render::{Frame, svg};
 use quorarium::session::Session;
 use std::rc::Rc;
 
@@ -110,6 +111,17 @@ fn the_latency_breakdown_follows_the_last_write_of_the_run() {
         assert!(player.picture().unwrap().show.contains(&"latency".to_string()));
         assert_eq!(Strip::of_last_write(&session).map(|it| it.total()), Some(total), "{part}");
     }
+}
+
+#[test]
+fn an_fsync_that_outlasts_the_write_does_not_look_finished() {
+    let (mut player, mut session) = built_in("where-3-ms-go", 6);
+    player.go_on(&mut session).unwrap();
+
+    let frame = Frame { width: 860, height: 150 };
+    let shapes = Strip::of_last_write(&session).unwrap().draw_low(frame);
+
+    assert!(svg::document(&shapes, frame, "").contains("fsync (4 of 10 ms)"));
 }
 
 const TWO_VIEWS: &str = "+++\nformat = 1\nid = \"views\"\ntitle = \"Views\"\nminutes = 1\n+++\nViews.\n\n\

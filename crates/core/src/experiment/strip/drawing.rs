@@ -155,10 +155,13 @@ impl Strip {
         pen
     }
 
-    /// The label of an fsync. One that outlasts the write is cut off, so its label gives its real length.
+    /// The label of an fsync. One that outlasts the write is cut off, so its label says how far it has come.
     fn label(&self, fsync: &Piece) -> String {
         match fsync.ends > self.total() {
-            true => format!("fsync ({} ms)", figure(fsync.ends - fsync.begins)),
+            true => {
+                let done = figure(self.total() - fsync.begins);
+                format!("fsync ({done} of {} ms)", figure(fsync.ends - fsync.begins))
+            }
             false => "fsync".to_string(),
         }
     }
