@@ -158,7 +158,8 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             Shape::text(key, class, Point::new(200, y), Anchor::Start, text)
         };
         all.push(title("question", "role now", base - 10, &members.what));
-        if !is_disputed(scene, members) {
+        let repeats_title = members.says.eq_ignore_ascii_case(&members.what);
+        if !repeats_title && !is_disputed(scene, members) {
             all.push(title("says", "lab2", base + 170, &members.says));
         }
     }
