@@ -191,14 +191,14 @@ fn a_rewind_keeps_an_action_even_if_the_next_goal_needs_the_first_to_look_lost()
 }
 
 #[test]
-fn a_rewind_after_many_actions_keeps_the_goal_that_was_reached() {
+fn a_rewind_keeps_a_fault_of_a_node_that_the_reader_has_added() {
     let mut attempt = Attempt::at("members-one-by-one/3");
     attempt.play(&attempt.task().solution);
     attempt.try_all("pause E\ncrash B\ndeliver #53\nrequest y=2\ncrash A\ncrash C\nisolate B");
 
     let rewind = attempt.review().unwrap().rewind.unwrap();
 
-    assert!(rewind.undone <= 7, "{}", rewind.label);
+    assert!(rewind.undone < 7, "{}", rewind.label);
     assert!(is_proved(&rewound(&attempt), &rewind));
 }
 

@@ -131,7 +131,10 @@ impl<'a> Trials<'a> {
     /// The actions that undo the reader's own faults, as far as a solution may use them.
     fn repairs(&self, run: &Session) -> Vec<Action> {
         let world = run.world();
-        let nodes = self.start.cluster().nodes().filter(|node| self.start.host(*node).is_awake());
+        let was_down = |node| {
+            self.start.cluster().nodes().any(|it| it == node) && !self.start.host(node).is_awake()
+        };
+        let nodes = world.cluster().nodes().filter(|node| !was_down(*node));
         let wakings = nodes.flat_map(|node| [Action::Restart(node), Action::Resume(node)]);
         let is_new = |cut: &_| self.start.links().cuts().all(|it| it != *cut);
         let cuts: Vec<_> = world.links().cuts().filter(is_new).collect();
