@@ -172,7 +172,7 @@ fn a_shortest_run_names_the_moves_that_could_make_a_shorter_one() {
 
     assert_eq!(
         search.explanation(),
-        "No shorter run within the bounds reaches this state. The bounds exclude a participant's own abort."
+        "No shorter run within the bounds reaches this state. The bounds exclude reads and a participant's own abort."
     );
 }
 
