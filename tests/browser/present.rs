@@ -174,11 +174,13 @@ fn long_sentences_shrink_to_fit() {
     }
 }
 
-/// The questions of the course with the most to read, each with its lesson and part.
+/// The questions of the course with the most to read, each with its lesson and part. Multi-Raft is left out, because it has no
+/// slides.
 fn longest_questions() -> Vec<(String, usize)> {
     let mut all = Vec::new();
     for lesson in course() {
-        for (part, page) in lesson.parts.iter().enumerate() {
+        let parts = lesson.parts.iter().enumerate();
+        for (part, page) in parts.filter(|(part, _)| !lesson.has_fleet(*part)) {
             for block in &page.blocks {
                 if let Block::Predict(predict) = block {
                     let asked = plain(&predict.ask).len();
