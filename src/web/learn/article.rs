@@ -109,9 +109,7 @@ impl LessonPart {
                 { self.on_path(&now.progress) }
                 <h1 id="part" tabindex="-1">if recalled.is_some() { { title } } else { { self.own(page) } }</h1>
                 <>{ for now.drawn.seen().iter().enumerate().map(block) }</>
-                if let Some(lesson) = recalled.filter(|_| now.drawn.is_done()) {
-                    <p class="dim">{ tr!("From ") }<a class="web" href={self.source.sibling(lesson).map(|it| it.address(0))}>{ page }</a></p>
-                }
+                if now.verdict.is_none() { { self.reviewed_lesson() } }
             </>
         };
         let attention = match now.verdict {
@@ -123,6 +121,17 @@ impl LessonPart {
             <Column {words} revision={now.revision} {attention} arrival={self.arrival()} figure={state.figure.clone()} card={self.card(state, act)}
                 lines={self.lines(title, headline)} lang={self.lesson.lang.clone()} others={self.other_ways()} onward={self.onward(state)} />
         }
+    }
+
+    /// Draws the link that ends a review question, and leads to the lesson that it was about.
+    pub(super) fn reviewed_lesson(&self) -> Html {
+        let lesson = self.lesson.recalled_in(self.at).filter(|_| self.now.drawn.is_done());
+        let Some((lesson, part)) = lesson.zip(self.lesson.parts.get(self.at)) else {
+            return Html::default();
+        };
+
+        let address = self.source.sibling(lesson).map(|it| it.address(0));
+        html! { <p class="dim">{ tr!("From ") }<a class="web" href={address}>{ &part.title }</a></p> }
     }
 
     fn arrival(&self) -> Arrival {

@@ -56,6 +56,7 @@ impl LessonPart {
             <>
                 { block.unwrap_or_default() }
                 if let Some(at) = opened { { self.opened(at) } }
+                if now.verdict.is_some() { { self.reviewed_lesson() } }
                 if let Some(notice) = notice { <p class="astray" role="status">{ notice }</p> }
             </>
         })
