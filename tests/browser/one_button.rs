@@ -13,6 +13,11 @@ const BUTTON: &str = ".lead-on";
 /// A small laptop, a phone, and that laptop zoomed to 200% and to 400%.
 const WINDOWS: [(u32, u32); 4] = [(1366, 650), (390, 844), (683, 325), (320, 256)];
 
+/// Every run includes these parts: a review question that ends with its verdict, a choice with a long word, and a goal with a
+/// long button.
+const HARD_PARTS: [(&str, usize); 3] =
+    [("quorum-loss", 8), ("zookeeper-recipes", 1), ("multi-raft-cockroach", 6)];
+
 /// No part takes this many presses, even with every hint.
 const PRESSES_MAX: usize = 40;
 
@@ -66,8 +71,11 @@ fn one_button_leads_through_the_parts_at_every_size() {
     let course = course();
     // The overviews have a layout and tests of their own. Each review question is the first of one lesson.
     let parts = course.iter().filter(|it| !it.id.ends_with("-overview")).flat_map(|lesson| {
-        (1..=lesson.parts.len().min(lesson.own_parts() + 1)).map(move |part| (&lesson.id, part))
+        (1..=lesson.parts.len().min(lesson.own_parts() + 1)).map(move |part| (&*lesson.id, part))
     });
+    let (hard, others): (Vec<_>, Vec<_>) = parts.partition(|it| HARD_PARTS.contains(it));
+    assert_eq!(hard.len(), HARD_PARTS.len());
+
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn").await?;
@@ -75,7 +83,7 @@ fn one_button_leads_through_the_parts_at_every_size() {
     });
 
     let mut wrong = Vec::new();
-    for (id, part) in first_and(3, parts) {
+    for (id, part) in hard.into_iter().chain(first_and(2, others)) {
         let mut counts = Vec::new();
         browser.run(async |page| {
             for (width, height) in WINDOWS {
