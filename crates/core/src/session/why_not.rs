@@ -11,6 +11,7 @@ mod fix;
 mod journeys;
 mod remedy;
 mod roll_call;
+mod staging;
 mod stall;
 mod trial;
 mod wait;

@@ -13,12 +13,12 @@ use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
+use crate::web::lab::state::reader::detour;
 use crate::web::lab::state::reader::moves::{self, let_run};
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
 use crate::web::player::{Playable, Remote, find};
 use crate::web::present::command::Command;
 use crate::web::present::presentation::unit;
-use crate::web::present::story::go_to_outcome;
 use crate::web::present::visit_presenting;
 use quorarium_core::link::route::Route;
 use quorarium_core::presets;
@@ -177,18 +177,14 @@ pub fn run_on_lab(state: &mut LabState, command: &Command) -> Option<(bool, Stri
 
 /// Moves on a detour. The page keys go forward to the outcome or back to the bookmarked stop, and other keys move by one step.
 fn explore(state: &mut LabState, is_forward: bool, stride: Stride) {
-    if is_forward && (stride == Stride::Page || state.run.session().next_due().is_none()) {
-        let_run(state);
-    }
-    if stride == Stride::Page {
-        if let Some(stop) = state.run.bookmark.as_ref().filter(|_| !is_forward) {
-            return state.apply(UiAction::go_to(stop));
-        }
-        state.playback.end_replay(&mut state.run);
-        let from = state.run.step();
-        if go_to_outcome(state.run.session_mut()) {
-            return state.replay_from(from);
+    match (stride, &state.run.bookmark) {
+        (Stride::Page, _) if is_forward => detour::play_on(state),
+        (Stride::Page, Some(stop)) => state.apply(UiAction::go_to(stop)),
+        _ => {
+            if is_forward && state.run.session().next_due().is_none() {
+                let_run(state);
+            }
+            state.apply(stride.action(is_forward));
         }
     }
-    state.apply(stride.action(is_forward));
 }

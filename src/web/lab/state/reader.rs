@@ -5,6 +5,8 @@
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod cues;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod detour;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod moves;
 #[cfg(test)]
 mod tests;

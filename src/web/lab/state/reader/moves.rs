@@ -176,12 +176,9 @@ pub fn hand_over_to_presenter(state: &mut LabState) {
     state.reader.left = None;
 }
 
-/// Makes messages and timers automatic, because a scenario that moves them by hand does not do so on a detour.
+/// Lets the cluster run by itself, because a scenario that moves it by hand does not do so on a detour.
 pub fn let_run(state: &mut LabState) {
-    let scene = state.run.shown.scene.clone();
-    for (is_manual, what) in [(scene.network_manual, "network"), (scene.timers_manual, "timers")] {
-        if is_manual {
-            state.apply(UiAction::Statement(format!("{what} auto")));
-        }
+    for statement in state.run.session().unstaging() {
+        state.apply(UiAction::Statement(statement));
     }
 }

@@ -1,0 +1,49 @@
+//! Undoes an author's staging: the messages, timers and elections that a story moves by hand.
+
+use super::fix::best_connected;
+use super::wait::reachable;
+use crate::protocol::options::OptionSpec;
+use crate::session::Session;
+use crate::sim::world::World;
+
+impl Session {
+    /// The statements after which the cluster runs by itself, as it does in a new lab.
+    #[doc(hidden)]
+    pub fn unstaging(&self) -> Vec<String> {
+        let world = self.world();
+        let mut statements = Vec::new();
+        statements.extend(world.network_manual().then(|| "network auto".to_string()));
+        statements.extend(world.timers_manual().then(|| "timers auto".to_string()));
+
+        if let Some(option) = oracle_option(world) {
+            statements.extend(last_choice(world));
+            statements.push(format!("set {} {}", option.name, option.default));
+        }
+        statements
+    }
+}
+
+/// The option that has put an oracle in place of the protocol's own election.
+fn oracle_option(world: &World) -> Option<&'static OptionSpec> {
+    let protocol = world.protocol();
+    if !protocol.has_oracle(world.settings()) {
+        return None;
+    }
+
+    world.settings().iter().map(|(option, _)| option).find(|option| {
+        let mut settings = world.settings().clone();
+        settings.set(option.name, option.default).is_ok() && !protocol.has_oracle(&settings)
+    })
+}
+
+/// Nodes that are waiting for the oracle have no timer, so they would never start an election. The oracle therefore names one
+/// more leader for them.
+fn last_choice(world: &World) -> Option<String> {
+    let leader = best_connected(world)?;
+    let group = reachable(world, leader);
+    let are_waiting = group.iter().all(|it| world.host(it).timers.iter().all(Option::is_none));
+
+    let cluster = world.cluster();
+    let names: Vec<&str> = group.iter().map(|it| cluster.name(it)).collect();
+    are_waiting.then(|| format!("elect {} with {}", cluster.name(leader), names.join(" ")))
+}
