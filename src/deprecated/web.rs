@@ -128,7 +128,7 @@ pub mod snippets {
 pub mod present {
     use crate::web::lab::live::deck;
     use crate::web::player::presenter;
-    use crate::web::present::notes_window;
+    use crate::web::present::notes;
 
     #[deprecated(note = "the lab loads its own presenter")]
     pub type Leads = presenter::NewPresenter;
@@ -141,5 +141,5 @@ pub mod present {
     }
 
     #[deprecated(note = "the lab loads its own presenter")]
-    pub const PRESENTS: Presents = Presents { lab: deck::start, notes: notes_window::notes };
+    pub const PRESENTS: Presents = Presents { lab: deck::start, notes: notes::idle };
 }

@@ -22,7 +22,7 @@ use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_core::render::stage;
 use yew::prelude::*;
 
-lazy!(NOTES: Draw, notes_window in slides, "", |_, _, _| present::notes_window::notes());
+lazy!(NOTES: Draw, notes_window in slides, present::STYLE, |_, _, _| present::notes::idle());
 
 /// What every embed needs.
 #[derive(Clone, Copy)]

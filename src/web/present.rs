@@ -11,9 +11,9 @@ pub(crate) mod command;
 #[cfg(target_arch = "wasm32")]
 mod controls;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod notes_channel;
+pub(crate) mod notes;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod notes_window;
+mod notes_window;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod presentation;
 #[cfg(target_arch = "wasm32")]

@@ -334,9 +334,6 @@ fn speaker_notes_open_in_their_own_window_without_moving_the_picture() {
         );
         page.keys("z").await?;
         assert_ne!(page.big().await?, frozen);
-        // Messages of other windows are ignored.
-        page.evaluate("postMessage({ ns: 'quorarium-notes', do: 'next' }, '*')").await?;
-        page.settle().await?;
         page.switch_to_window(notes).await?;
         page.query(By::XPath("//button[contains(., 'Next')]")).first().await?.click().await?;
         page.until(

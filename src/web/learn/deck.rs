@@ -11,7 +11,7 @@ use crate::web::player::presenter::{self, Deck, NewPresenter, present};
 use crate::web::player::{Playable, find};
 use crate::web::present::command::Command;
 use crate::web::present::font_size::{fit, fit_choices};
-use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::present::notes::NotesUpdate;
 use crate::web::present::slide::words;
 use crate::web::present::slides::{Click, Round, Slide, Slides};
 use crate::web::present::visit_presenting;

@@ -6,7 +6,7 @@ use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
 use crate::web::keys::Key;
 use crate::web::present::command::Command;
-use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::present::notes::NotesUpdate;
 use crate::web::present::presentation::{Presentation, unit};
 use crate::web::present::slide::{Layout, band, words};
 use quorarium_core::language::tr;

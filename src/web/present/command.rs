@@ -19,8 +19,6 @@ commands! {
         /// Returns from a detour.
         Return = "return",
         Notes = "notes",
-        /// The notes window has opened and asks for its content.
-        Hello = "hello",
         FullScreen = "full",
         /// Opens a lab's scenario by its number, counted from 1.
         Preset(number: usize) = "preset",

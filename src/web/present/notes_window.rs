@@ -1,37 +1,85 @@
-//! The window of notes: the lecturer's text, and the clicker's buttons once more.
+//! The window of the speaker notes. The presentation draws into it, so it loads no page of its own.
+//!
+//! Its events and elements belong to the classes of another window, so a checked cast would fail. For the same reason, it
+//! cannot use Yew's listeners.
 
 use super::command::Command;
-use super::notes_channel::{self, NotesUpdate};
-use crate::web::browser::location;
-use crate::web::browser::{StyleSheet, on};
+use super::notes::{NotesUpdate, RESET, idle};
+use crate::web::action::UiAction;
+use crate::web::browser::on;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
-use gloo_utils::{document, window};
 use quorarium_core::language::tr;
-use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Window};
 use yew::prelude::*;
+use yew::{AppHandle, Renderer};
 
-pub fn notes() -> Html {
-    html! { <Notes /> }
+#[wasm_bindgen(module = "/src/web/present/popup.js")]
+extern "C" {
+    #[wasm_bindgen(js_name = openPopup)]
+    fn open_popup(title: &str) -> Option<Element>;
 }
 
-/// News from outside.
+thread_local! {
+    /// The window stays open while a presentation goes from one part of a lesson to the next.
+    static OPENED: RefCell<Option<Opened>> = const { RefCell::new(None) };
+}
+
+struct Opened {
+    window: Window,
+    app: AppHandle<Notes>,
+    _listeners: [EventListener; 2],
+}
+
+/// The notes of a running presentation, and the receiver of the lecturer's commands.
+pub type Content = (NotesUpdate, Callback<UiAction>);
+
+/// Opens the window, or brings it to the front. Returns `None` if the browser blocks it.
+pub fn open() -> Option<()> {
+    if with_window(|it| drop(it.window.focus())).is_some() {
+        return Some(());
+    }
+
+    let body = open_popup(&format!("{} | Quorarium", tr!("Notes")))?;
+    let window = body.owner_document()?.default_view()?;
+    let app = Renderer::<Notes>::with_root(body).render();
+    let listen = |kind, read: fn(&Event) -> Option<Message>| {
+        let scope = app.clone();
+        on(&window, kind, move |event| {
+            read(event).into_iter().for_each(|it| scope.send_message(it))
+        })
+    };
+
+    let listeners = [listen("click", clicked), listen("keydown", pressed)];
+    OPENED.set(Some(Opened { window, app, _listeners: listeners }));
+    Some(())
+}
+
+/// Shows new content, or that the presentation has ended.
+pub fn show(content: Option<Content>) {
+    with_window(|it| it.app.send_message(Message::Show(content.map(Box::new))));
+}
+
+/// Calls a function if the window is open, and releases a window that has been closed.
+fn with_window(call: impl FnOnce(&Opened)) -> Option<()> {
+    let closed = OPENED.with_borrow_mut(|it| it.take_if(|it| it.window.closed().unwrap_or(true)));
+    closed.into_iter().for_each(|it| it.app.destroy());
+    OPENED.with_borrow(|it| it.as_ref().map(call))
+}
+
 enum Message {
-    /// The presentation sent an update.
-    Told(NotesUpdate),
+    Show(Option<Box<Content>>),
+    Do(UiAction),
     /// A second has passed.
     Tick,
-    /// The clock begins anew.
-    Reset,
+    ResetTimer,
 }
 
-/// The component.
 struct Notes {
-    told: NotesUpdate,
+    content: Option<Box<Content>>,
     since: f64,
-    _style: StyleSheet,
-    _listeners: [EventListener; 2],
     _clock: Interval,
 }
 
@@ -41,162 +89,52 @@ impl Component for Notes {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link().clone();
-        let heard = on(&window(), "message", move |event| {
-            let told = notes_channel::opener().and_then(|it| notes_channel::read(event, &it));
-            link.send_message_batch(told.map(Message::Told).into_iter().collect());
-        });
-        let link = ctx.link().clone();
-        notes_channel::ask(&Command::Hello);
-        Notes {
-            told: NotesUpdate::default(),
-            since: js_sys::Date::now(),
-            _style: StyleSheet::new(super::STYLE),
-            _listeners: [heard, on(&window(), "keydown", pressed)],
-            _clock: Interval::new(1_000, move || link.send_message(Message::Tick)),
-        }
+        let clock = Interval::new(1_000, move || link.send_message(Message::Tick));
+        Notes { content: None, since: js_sys::Date::now(), _clock: clock }
     }
 
     fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Told(told) => self.told = told,
+            Message::Show(content) => self.content = content,
+            Message::Do(action) => self.content.iter().for_each(|it| it.1.emit(action.clone())),
             Message::Tick => {}
-            Message::Reset => self.since = js_sys::Date::now(),
+            Message::ResetTimer => self.since = js_sys::Date::now(),
         }
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let told = &self.told;
-        if notes_channel::opener().is_none() || told.is_over {
-            return html! {
-                <main class="lecturer">
-                    <h1>{ tr!("No presentation is running") }</h1>
-                    <p>{ tr!("This window shows speaker notes. In a lab or a lesson, press P to start presenting, and then W to open the notes.") }</p>
-                </main>
-            };
-        }
-        html! {
-            <main class="lecturer">
-                <header>
-                    <div>
-                        <h1>{ &told.title }</h1>
-                        <p class="mid">{ &told.part }</p>
-                    </div>
-                    <p class="clock">
-                        <b class="mono" aria-label={tr!("Elapsed time")}>{ elapsed(self.since) }</b>
-                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Reset)}>{ tr!("Reset") }</button>
-                    </p>
-                </header>
-                { self.buttons() }
-                { self.now() }
-                { list(tr!("Notes"), &told.notes, tr!("This slide has no notes.")) }
-                if !told.presets.is_empty() { { self.presets() } }
-                if !told.events.is_empty() { { list(tr!("Recent steps"), &told.events, "") } }
-                if location::has_folder() {
-                    <p><a href="./learn/manual/teaching.html#presenter-mode" target="_blank" rel="noopener">{ tr!("Presenter mode in the manual") }</a></p>
-                }
-            </main>
-        }
+    fn view(&self, _: &Context<Self>) -> Html {
+        let seconds = ((js_sys::Date::now() - self.since) / 1_000.0) as u64;
+        self.content.as_deref().map_or_else(idle, |(notes, _)| notes.view(seconds))
     }
 }
 
-impl Notes {
-    fn buttons(&self) -> Html {
-        let told = &self.told;
-        let button = |name: &'static str,
-                      key: &'static str,
-                      command: Command,
-                      is_on: Option<bool>| {
-            html! {
-                <button type="button" class={classes!("btn", "lg", is_on.unwrap_or_default().then_some("pri"))}
-                    aria-pressed={is_on.map(|is_on| is_on.to_string())} onclick={move |_| notes_channel::ask(&command)}>
-                    { name }<kbd>{ key }</kbd>
-                </button>
-            }
-        };
-        html! {
-            <div class="clicker" role="group" aria-label={tr!("Clicker")}>
-                { button(tr!("Previous"), "←", Command::Previous, None) }
-                { button(tr!("Next"), "→", Command::Next, None) }
-                { button(tr!("Freeze"), "Z", Command::Freeze, Some(told.is_frozen)) }
-                { button(tr!("Black out"), "B", Command::Black, Some(told.is_black)) }
-                if told.is_exploring { { button(tr!("Return"), "Backspace", Command::Return, None) } }
-            </div>
-        }
-    }
-
-    fn now(&self) -> Html {
-        let told = &self.told;
-        html! {
-            <section class="present" aria-labelledby="now">
-                <h2 id="now">{ &told.place }</h2>
-                <p class="says">{ &told.says }</p>
-                <p class="mid">{ &told.why }</p>
-                if let Some((ask, choices)) = &told.question {
-                    <h3>{ tr!("Question for the audience") }</h3>
-                    <p class="says">{ ask }</p>
-                    <ol>{ for choices.iter().map(|choice| html! { <li>{ choice }</li> }) }</ol>
-                }
-                <h3>{ tr!("Up next") }</h3>
-                <p>{ &told.ahead }</p>
-            </section>
-        }
-    }
-
-    fn presets(&self) -> Html {
-        let preset = |(number, title): (usize, &String)| {
-            html! {
-                <li>
-                    <button type="button" class="btn" onclick={move |_| notes_channel::ask(&Command::Preset(number))}>
-                        <kbd>{ format!("Shift+{number}") }</kbd>{ title }
-                    </button>
-                </li>
-            }
-        };
-        html! {
-            <section aria-labelledby="presets">
-                <h2 id="presets">{ tr!("Scenarios") }</h2>
-                <ul class="ways">{ for (1..=9).zip(&self.told.presets).map(preset) }</ul>
-            </section>
-        }
-    }
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.unchecked_into::<Element>().closest(selector).ok()?
 }
 
-fn list(title: &'static str, lines: &[String], otherwise: &'static str) -> Html {
-    let id = title.replace(' ', "-");
-    html! {
-        <section aria-labelledby={id.clone()}>
-            <h2 {id}>{ title }</h2>
-            { for lines.iter().map(|line| html! { <p>{ line }</p> }) }
-            if lines.is_empty() { <p class="dim">{ otherwise }</p> }
-        </section>
+fn clicked(event: &Event) -> Option<Message> {
+    if closest(event, &format!(".{RESET}")).is_some() {
+        return Some(Message::ResetTimer);
     }
+    UiAction::parse(&closest(event, "[data-do]")?.get_attribute("data-do")?).map(Message::Do)
 }
 
-/// The keys of the clicker, which are those of the presentation.
-fn pressed(event: &web_sys::Event) {
-    let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
-    let on_button = document().active_element().is_some_and(|it| it.tag_name() == "BUTTON");
+/// The keys are those of the presentation.
+fn pressed(event: &Event) -> Option<Message> {
+    let key = event.unchecked_ref::<KeyboardEvent>();
     if key.ctrl_key() || key.meta_key() || key.alt_key() {
-        return;
+        return None;
     }
-    let digit =
-        key.code().strip_prefix("Digit").and_then(|it| it.parse().ok()).filter(|_| key.shift_key());
-    let command = match &*key.key() {
-        "Enter" | " " if on_button => None,
-        " " => Some(Command::Next),
-        name => Command::of_key(name, digit).or_else(|| {
-            ["1", "2", "3", "4"].iter().position(|it| *it == name).map(Command::Choose)
-        }),
-    };
-    if let Some(command) = command {
-        event.prevent_default();
-        notes_channel::ask(&command);
-    }
-}
 
-/// Minutes and seconds since an instant.
-fn elapsed(since: f64) -> String {
-    let seconds = ((js_sys::Date::now() - since) / 1_000.0).max(0.0) as u64;
-    format!("{:02}:{:02}", seconds / 60, seconds % 60)
+    let digit = key.code().strip_prefix("Digit").and_then(|it| it.parse().ok());
+    let command = match &*key.key() {
+        "Enter" | " " if closest(event, "button, a").is_some() => return None,
+        " " => Command::Next,
+        name => Command::of_key(name, digit.filter(|_| key.shift_key())).or_else(|| {
+            ["1", "2", "3", "4"].iter().position(|it| *it == name).map(Command::Choose)
+        })?,
+    };
+    event.prevent_default();
+    Some(Message::Do(command.into()))
 }

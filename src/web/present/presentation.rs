@@ -2,8 +2,8 @@
 
 use super::command::{Command, key_action};
 use super::controls::controls;
-use super::notes_channel::{self, NotesUpdate};
-use super::qr;
+use super::notes::NotesUpdate;
+use super::{notes_window, qr};
 use crate::web::action::UiAction;
 use crate::web::browser::{self, StyleSheet, on};
 use crate::web::keys::Key;
@@ -24,10 +24,10 @@ pub struct Presentation {
     pub is_frozen: bool,
     /// The slide that was drawn last, which stays while the picture is frozen.
     slide: Html,
-    /// What the notes window was told last.
-    notes: Option<NotesUpdate>,
+    /// Receives the commands of the notes window.
+    act: Callback<UiAction>,
     _style: StyleSheet,
-    _listeners: [EventListener; 2],
+    _listener: EventListener,
 }
 
 impl Presentation {
@@ -38,9 +38,9 @@ impl Presentation {
             is_black: false,
             is_frozen: false,
             slide: Html::default(),
-            notes: None,
+            act,
             _style: StyleSheet::new(super::STYLE),
-            _listeners: [notes_channel::hear(act), wake_on_pointer()],
+            _listener: wake_on_pointer(),
         }
     }
 
@@ -59,9 +59,8 @@ impl Presentation {
             Command::Address => self.shows_address ^= true,
             Command::Black => self.is_black ^= true,
             Command::Freeze => self.is_frozen ^= true,
-            Command::Hello => self.notes = None,
             Command::FullScreen => browser::toggle_fullscreen(),
-            Command::Notes if notes_channel::open() => {}
+            Command::Notes if notes_window::open().is_some() => {}
             Command::Notes => {
                 return Err(tr!(
                     "The browser blocked the notes window. Allow pop-ups for this page."
@@ -72,12 +71,10 @@ impl Presentation {
         Ok(None)
     }
 
-    /// Sends the notes window its content, if that has changed.
-    pub fn update_notes(&mut self, notes: NotesUpdate) {
+    /// Sends the notes window its content.
+    pub fn update_notes(&self, notes: NotesUpdate) {
         let notes = NotesUpdate { is_frozen: self.is_frozen, is_black: self.is_black, ..notes };
-        if self.notes.as_ref() != Some(&notes) && notes_channel::tell(&notes) {
-            self.notes = Some(notes);
-        }
+        notes_window::show(Some((notes, self.act.clone())));
     }
 
     /// Shows a new slide, unless the picture is frozen.
@@ -104,7 +101,7 @@ impl Presentation {
 
 impl Drop for Presentation {
     fn drop(&mut self) {
-        notes_channel::tell(&NotesUpdate { is_over: true, ..NotesUpdate::default() });
+        notes_window::show(None);
         set_awake(false);
     }
 }

@@ -1,8 +1,8 @@
 //! What the speaker notes say about a lab.
 
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::Place;
-use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::present::notes::NotesUpdate;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::presets;
 
@@ -51,11 +51,8 @@ pub(super) fn of_story(state: &LabState, place: &Place) -> NotesUpdate {
     NotesUpdate {
         title: lookup(session.heading().unwrap_or(session.protocol_title())).to_string(),
         part: cue.map(|_| tr!("Stop {number} of {count}", number, count)).unwrap_or_default(),
-        notes: cue
-            .into_iter()
-            .flat_map(|it| [&it.caption].into_iter().chain(&it.asides))
-            .map(|it| it.to_string())
-            .collect(),
+        caption: Words::at(place, state).headline,
+        notes: cue.into_iter().flat_map(|it| &it.asides).map(|it| it.to_string()).collect(),
         events: lines[lines.len().saturating_sub(EVENTS)..].to_vec(),
         presets: presets.collect(),
         ..notes(state, ahead)

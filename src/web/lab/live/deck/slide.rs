@@ -10,10 +10,11 @@ use crate::web::lab::view::toolbar::{back_link, origin};
 use crate::web::lab::view::words::rules_off_badge;
 use crate::web::player::presenter::Slide;
 use crate::web::present::command::Command;
-use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::present::notes::NotesUpdate;
 use crate::web::present::presenting;
 use crate::web::present::slide::{Layout, band, words};
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Link, Query};
@@ -88,7 +89,19 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
     };
     let buttons =
         button("ib", lookup(state.run.shown.scene.request_label()), icon::CLIENT, "sheet request");
+    let notes = NotesUpdate { picture: small_picture(lab, is_asking), ..notes };
     Slide { layout, notes, buttons }
+}
+
+/// The picture for the notes window, as the room sees it.
+fn small_picture(LiveLab { drawing, .. }: &LiveLab, is_asking: bool) -> Html {
+    let layers = [&drawing.shapes, &drawing.beside]
+        .map(|it| image(it.clone(), drawing.frame, String::new()));
+    html! {
+        <div class={is_asking.then_some("no-tally")} role="img" aria-label={drawing.description.clone()}>
+            <div class="stage" inert=true>{ for layers }</div>
+        </div>
+    }
 }
 
 /// A step's caption: the headline, followed by the step's description. At step 0, the caption is the scenario's title if it
