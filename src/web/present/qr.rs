@@ -9,6 +9,9 @@ use yew::prelude::*;
 /// The longest address that people would type, and whose code can be scanned at the size of a corner.
 const SHORT: usize = 160;
 
+/// The most bytes that a QR code holds.
+const CAPACITY: usize = 2_953;
+
 /// The code in a corner of the slide.
 pub fn small(address: &str) -> Html {
     html! {
@@ -24,9 +27,11 @@ pub fn large(address: &str) -> Html {
                 <p>{ tr!("This page was opened from a local file, so you cannot share a link to it.") }</p>
             } else if address.len() <= SHORT {
                 { letters(address) }{ memo(Code(address.to_string())) }
-            } else {
-                <p>{ tr!("For a shorter link, put the scenario file next to this page and open it with ?file=NAME, where NAME is the file's name.") }</p>
+            } else if address.len() <= CAPACITY {
                 { memo(Code(address.to_string())) }
+            } else {
+                <p>{ tr!("This run is too long for a QR code.") }</p>
+                <p>{ tr!("For a shorter link, put the scenario file next to this page and open it with ?file=NAME, where NAME is the file's name.") }</p>
             }
         </div>
     }

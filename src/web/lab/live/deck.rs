@@ -1,5 +1,6 @@
 //! The slides of a lab: its story's stops, and the detours that the lecturer takes from them. A lesson's deck builds on these.
 
+mod audience;
 mod notes;
 mod slide;
 
@@ -31,10 +32,13 @@ const ZOOM: f64 = 2.0;
 lazy!(CODE: NewPresenter, present_after_scenarios, "", start);
 
 pub fn start(remote: &Remote) -> Box<dyn Presenter> {
-    presenter::present(remote, Box::new(LabDeck))
+    presenter::present(remote, Box::new(LabDeck::default()))
 }
 
-struct LabDeck;
+#[derive(Default)]
+struct LabDeck {
+    link: audience::StoryLink,
+}
 
 impl Deck for LabDeck {
     fn slide(&mut self, page: &mut dyn Playable, _: Option<&str>, _: bool) -> Option<Slide> {
@@ -53,7 +57,12 @@ impl Deck for LabDeck {
                 ..Extras::default()
             },
         };
-        Some(slide(lab, extras, notes::of_story(state, &place)))
+
+        let mut slide = slide(lab, extras, notes::of_story(state, &place));
+        if let Some(address) = self.link.follow(lab, &place) {
+            slide.layout.address = address;
+        }
+        Some(slide)
     }
 
     fn run(&mut self, page: &mut dyn Playable, command: Command, _: bool) -> Result<(), String> {

@@ -1,6 +1,6 @@
 //! The slide of a lab.
 
-use crate::web::browser::location;
+use super::audience;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
@@ -17,7 +17,6 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
 use quorarium_core::language::{lookup, tr};
-use quorarium_core::link::{Link, Query};
 use quorarium_core::session::consequences::LostWrite;
 use yew::prelude::*;
 
@@ -59,7 +58,7 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
                 if let Some((name, address)) = origin(state) { { back_link(name, presenting(&address), None) } }
             </>
         },
-        address: address(lab),
+        address: audience::address(lab),
         picture: html! {
             <>
                 { lab.on_slide.clone() }
@@ -134,24 +133,6 @@ pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
         words = Words { headline: title.to_string(), detail, is_authored: true, ..words };
     }
     html! { <div class="said story-claim">{ caption(words, place, true) }</div> }
-}
-
-/// The link to the start of the run rather than to its current step, so that it stays the same while people copy it.
-fn address(LiveLab { state, has_story, .. }: &LiveLab) -> String {
-    let fragment = location::fragment();
-    let (path, mut query) = Query::split(&fragment);
-    query.take(&|parameter| parameter.name() == "present");
-    let query = match state.sharing.origin.as_ref().and_then(|origin| origin.source.clone()) {
-        None if !has_story => query,
-        None => {
-            let source = Link::parse(&query.to_string()).0.source;
-            // A story starts at its first stop by itself.
-            let needs_step = source.is_some() && state.run.session().stops().is_empty();
-            Link { step: needs_step.then_some(0), source, ..Link::default() }.query()
-        }
-        source => Link { source, ..Link::default() }.query(),
-    };
-    location::page() + &query.address(path)
 }
 
 /// Says how many invariants hold, or names the violated ones. A story names only those that were violated since the cue before,
