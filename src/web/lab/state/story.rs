@@ -44,6 +44,7 @@ impl Story {
     /// view with a newer one before the fields and the editor have seen it.
     pub(crate) fn after_render(&self) {
         self.edits.focus.set(None);
+        self.edits.answer_focus.set(None);
         self.is_file_new.set(false);
     }
 }

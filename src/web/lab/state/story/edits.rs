@@ -66,6 +66,8 @@ pub(crate) struct Edits {
     cut_short: Option<(Bookmark, Bookmark)>,
     /// The stop whose note should get the focus.
     pub focus: Cell<Option<usize>>,
+    /// The stop that has just become a question, whose answer should get the focus.
+    pub answer_focus: Cell<Option<usize>>,
     /// True if the file that has errors can still be run without the lines that fail.
     pub can_open_anyway: bool,
 }
@@ -128,7 +130,10 @@ impl LabState {
                 self.edit_text(&|script| script.with_note(stop, &text));
             }
             Command::Asides(stop, text) => self.edit_text(&|it| it.with_asides(stop, &text)),
-            Command::Question(stop, is_on) => self.edit_text(&|it| it.with_question(stop, is_on)),
+            Command::Question(stop, is_on) => {
+                self.edit_text(&|it| it.with_question(stop, is_on));
+                self.story.edits.answer_focus.set(is_on.then_some(stop));
+            }
             Command::Answer(stop, text) => self.edit_text(&|it| it.with_answer(stop, &text)),
             Command::AnswerAsides(stop, text) => {
                 self.edit_text(&|it| it.with_asides_of_answer(stop, &text))

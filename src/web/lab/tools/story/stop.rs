@@ -39,7 +39,7 @@ pub(super) fn item(
             if stop.is_question {
                 <Field class="stop-answer" label={tr!("Answer at stop {number}", number)} placeholder={tr!("Answer (otherwise the next stop)")}
                     value={stop.answer.as_ref().map_or("", |it| lookup(it.note)).to_string()}
-                    on_save={send(lab, move |text| Command::Answer(index, text))} />
+                    takes_focus={state.story.edits.answer_focus.get() == Some(index)} on_save={send(lab, move |text| Command::Answer(index, text))} />
             }
             if let Some(answer) = &stop.answer {
                 <Field class="aside" label={tr!("Speaker notes for the answer at stop {number}", number)} placeholder={tr!("Speaker notes")}
