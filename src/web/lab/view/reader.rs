@@ -4,7 +4,7 @@ use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words, subject};
+use crate::web::lab::state::reader::cues::{Place, Words, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
@@ -91,10 +91,17 @@ pub fn caption(
     html! {
         <div class={if is_authored { "story-words authored" } else { "story-words" }}>
             <p class="lead-in">if place.is_asking() { <b>{ tr!("Question") }</b> }{ lead_in }</p>
-            <div class="story-headline" {tabindex}><@{tag} {class} data-length={length}>{ headline }</@></div>
+            <div class="story-headline" {tabindex}><@{tag} {class} data-length={length}>{ with_whole_terms(&headline) }</@></div>
             if !is_authored || !detail.is_empty() { <p class="story-detail">{ detail }</p> }
         </div>
     }
+}
+
+fn with_whole_terms(caption: &str) -> Html {
+    let term = |(index, term): (usize, String)| {
+        html! { <>if index > 0 { { " " } }if term.contains(' ') { <span>{ term }</span> } else { { term } }</> }
+    };
+    unbreakable(caption).into_iter().enumerate().map(term).collect()
 }
 
 /// The buttons of the bar, or the way back once the reader has taken over.

@@ -167,3 +167,21 @@ impl Words {
         Words { lead_in, headline, detail, is_authored: true }
     }
 }
+
+/// Splits a caption at the spaces where a line may break, which keeps terms such as "view 2" and "3f + 1" together.
+pub fn unbreakable(caption: &str) -> Vec<String> {
+    let is_operator = |word: &str| matches!(word, "+" | "=" | "−" | "<" | ">");
+    let mut terms: Vec<String> = Vec::new();
+    let mut previous = "";
+
+    for word in caption.split(' ') {
+        let is_number = word.starts_with(|it: char| it.is_ascii_digit())
+            && previous.ends_with(char::is_alphabetic);
+        match terms.last_mut().filter(|_| is_number || is_operator(word) || is_operator(previous)) {
+            Some(term) => term.extend([" ", word]),
+            None => terms.push(word.to_string()),
+        }
+        previous = word;
+    }
+    terms
+}

@@ -1,6 +1,6 @@
 //! Reading a story: from its link to its last stop, with questions, other endings and detours.
 
-use super::cues::{Place, Words, subject};
+use super::cues::{Place, Words, subject, unbreakable};
 use super::moves::{self, Command};
 use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
@@ -263,4 +263,12 @@ fn each_cue_has_its_own_subject() {
         assert_eq!(subject(&lab), Subject::parse(expected).ok(), "{}", shown(&lab));
         play_on(&mut lab);
     }
+}
+
+#[test]
+fn a_caption_does_not_break_inside_a_term() {
+    assert_eq!(
+        unbreakable("In view 2, 3f + 1 nodes agree."),
+        ["In", "view 2,", "3f + 1", "nodes", "agree."]
+    );
 }
