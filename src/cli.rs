@@ -9,7 +9,9 @@ mod explore;
 mod first_screens;
 mod fleet;
 mod folder;
+mod fonts;
 mod grade;
+mod handout;
 mod history;
 mod input;
 mod languages;
@@ -118,6 +120,8 @@ enum Command {
     NewLesson(lessons::New),
     /// Render one step of a scenario as an image or as text. Exit code 0: success; 1: the scenario failed; 2: invalid input.
     Render(render::Arguments),
+    /// Print a story as an HTML handout or as slides, which a browser prints or saves as a PDF. Exit code 0: success; 1: the scenario failed; 2: invalid input.
+    Handout(handout::Arguments),
     /// Print the picture of the cluster that index.html shows while the web app loads.
     #[command(hide = true)]
     FirstPicture,
@@ -199,6 +203,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::StaticPages(arguments) => lessons::pages::write(&arguments, limits),
         Command::NewLesson(arguments) => lessons::create(&arguments),
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
+        Command::Handout(arguments) => print(handout::document(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),
         Command::FirstPicture => {
             print(start_cluster::first_picture().map_err(Failure::invalid)? + "\n")

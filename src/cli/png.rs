@@ -1,5 +1,6 @@
 //! Rasterizes a still with resvg.
 
+use super::fonts::FONTS;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Stretch, Style, Weight};
 use resvg::usvg::{
@@ -8,15 +9,6 @@ use resvg::usvg::{
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Mutex;
-
-/// The page's own fonts, so that Latin text needs no font from the system. A character that a font lacks comes from the
-/// first one that has it.
-const FONTS: [&[u8]; 4] = [
-    include_bytes!("../../static/fonts/inter.woff2"),
-    include_bytes!("../../static/fonts/jetbrains-mono.woff2"),
-    include_bytes!("../../static/fonts/inter-extended.woff2"),
-    include_bytes!("inter-symbols.woff2"),
-];
 
 /// Encodes an SVG as a PNG with `scale` pixels for each pixel of the SVG. Warns about characters that no font has.
 pub fn encode(svg: &str, scale: u8) -> Result<Vec<u8>, String> {
@@ -49,7 +41,7 @@ struct Fonts {
 impl Fonts {
     fn new() -> Result<Fonts, String> {
         let (mut fonts, mut system) = (Database::new(), Database::new());
-        for font in FONTS {
+        for (_, font) in FONTS {
             fonts.load_font_data(wuff::decompress_woff2(font).map_err(failed)?);
         }
         system.load_system_fonts();

@@ -26,6 +26,8 @@ mod deprecated;
 pub mod exercise;
 pub mod experiment;
 pub mod find;
+#[doc(hidden)]
+pub mod handout;
 pub mod language;
 pub mod lesson;
 pub mod link;

@@ -1,0 +1,162 @@
+//! A story on paper: each stop with its caption and its picture, as slides or as a handout.
+//!
+//! The web app, the command line and the static pages all show the same HTML.
+
+mod picture;
+
+use crate::language::{lookup, tr};
+use crate::live::style_sheets;
+use crate::scenario::subject::Subject;
+use crate::session::Session;
+use crate::session::bookmark::Bookmark;
+use crate::session::stops::Stop;
+use crate::text::escaped;
+
+/// The styles of [`Handout::html`], beyond those of the pictures.
+pub const STYLE: &str =
+    style_sheets!("question-pictures.css", "history-pictures.css", "handout.css");
+
+/// What is printed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// True if each stop gets a landscape page of its own.
+    pub is_slides: bool,
+    pub has_notes: bool,
+    pub has_answers: bool,
+}
+
+/// A story whose stops have been drawn.
+pub struct Handout {
+    title: String,
+    entries: Vec<Entry>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Stop,
+    Question,
+    Answer,
+}
+
+/// A stop, or the answer to a question.
+struct Entry {
+    /// The number of the stop. An answer has the number of its question.
+    number: usize,
+    kind: Kind,
+    place: Bookmark,
+    /// True if the story goes back in time to get here.
+    is_fork: bool,
+    caption: String,
+    /// The line below the caption. An empty one stands for the description of the step.
+    detail: Option<String>,
+    notes: Vec<String>,
+    subject: Option<Subject>,
+    figure: String,
+}
+
+impl Handout {
+    /// Draws every stop, including those of other endings. Returns `None` if the run has no stops.
+    pub fn of(mut session: Session) -> Option<Handout> {
+        let mut entries = entries(&session);
+        let mut title = None;
+
+        for entry in &mut entries {
+            session.perform(&entry.place.statement()).ok()?;
+            title = title.or_else(|| Some(crate::render::still::heading(&session).to_string()));
+            entry.figure =
+                picture::figure(&session, entry.subject.clone(), entry.kind == Kind::Question);
+            if entry.detail.as_deref() == Some("") {
+                let told = session.tell(entry.place.step, entry.place.step).pop();
+                entry.detail = told.map(|it| format!("{} {}", it.says, it.why));
+            }
+        }
+        Some(Handout { title: title?, entries })
+    }
+
+    pub fn title(&self) -> &str {
+        &self.title
+    }
+
+    /// The title and the stops. All of the author's words are escaped.
+    pub fn html(&self, options: Options) -> String {
+        let shown = self.entries.iter().filter(|it| options.has_answers || it.kind != Kind::Answer);
+        let stops: String = shown.map(|it| it.html(options)).collect();
+
+        let layout = if options.is_slides { "as-slides" } else { "as-sheets" };
+        format!(
+            "<article class=\"printed {layout}\"><h1>{}</h1>\n{stops}</article>\n",
+            escaped(&self.title)
+        )
+    }
+
+    /// A whole document. `fonts` has its `@font-face` rules.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn document(&self, options: Options, fonts: &str) -> String {
+        use crate::render::stylesheet::{Theme, stylesheet};
+
+        let style = [fonts, &stylesheet(Theme::Light), style_sheets!("base.css"), STYLE].concat();
+        format!(
+            "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n\
+             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+             <title>{}</title>\n<style>{style}</style></head>\n<body><main>{}</main></body></html>\n",
+            escaped(&self.title),
+            self.html(options)
+        )
+    }
+}
+
+/// The stops and the answers in the order of the story, without their pictures.
+fn entries(session: &Session) -> Vec<Entry> {
+    let first_branch = session.branches().swap_remove(0).name;
+    let chapters = session.story(&first_branch);
+    let stops = chapters.iter().flat_map(|it| it.stops.iter().map(|stop| (it.branch, stop)));
+
+    let mut all: Vec<Entry> = Vec::new();
+    for (number, (branch, stop)) in (1..).zip(stops) {
+        let kind = if stop.is_question { Kind::Question } else { Kind::Stop };
+        let is_fork = all.last().is_some_and(|last| last.place.branch != branch);
+        all.push(Entry { is_fork, ..Entry::new(number, kind, branch, stop) });
+        all.extend(stop.answer.iter().map(|it| Entry::new(number, Kind::Answer, branch, it)));
+    }
+    all
+}
+
+impl Entry {
+    fn new(number: usize, kind: Kind, branch: &str, stop: &Stop<&str>) -> Entry {
+        Entry {
+            number,
+            kind,
+            place: Bookmark { branch: branch.to_string(), step: stop.step },
+            is_fork: false,
+            caption: lookup(stop.note).to_string(),
+            detail: stop.explanation.map(|it| lookup(it).to_string()),
+            notes: stop.asides.iter().map(|it| lookup(it).to_string()).collect(),
+            subject: stop.subject.and_then(|it| Subject::parse(it).ok()),
+            figure: String::new(),
+        }
+    }
+
+    fn html(&self, options: Options) -> String {
+        let mut label = vec![self.number.to_string()];
+        label.extend(self.is_fork.then(|| tr!("Rewinding to another ending").to_string()));
+        label.extend(match self.kind {
+            Kind::Stop => None,
+            Kind::Question => Some(tr!("Question").to_string()),
+            Kind::Answer => Some(tr!("Answer").to_string()),
+        });
+
+        // The notes on a question usually tell the lecturer its answer.
+        let shows_notes = options.has_notes && (options.has_answers || self.kind != Kind::Question);
+        let paragraph = |text: &String| format!("<p>{}</p>", escaped(text));
+        let detail: String = self.detail.iter().map(paragraph).collect();
+        let notes: String = self.notes.iter().filter(|_| shows_notes).map(paragraph).collect();
+
+        format!(
+            "<section><h2><small>{}</small> {}</h2>{detail}\n{}<div class=\"spoken\">{notes}</div></section>\n",
+            label.join(" · "),
+            escaped(&self.caption),
+            self.figure
+        )
+    }
+}
