@@ -184,7 +184,8 @@ pub fn teaching() -> Vec<Entry> {
             tr!("Ready-made lectures"),
             tr!("Present Paxos, Raft or ZAB, with speaker notes and questions for the room."),
             "teach, teach a class, teaching material, for teachers, instructor, lecturer, professor, slides for my lecture, \
-             lecture slides, give a lecture, give a talk, Raft lecture, Paxos lecture, lesson plan, classroom",
+             lecture slides, give a lecture, give a talk, Raft lecture, Paxos lecture, lesson plan, classroom, \
+             print a lecture, print a story, print slides, lecture handout, slides as PDF",
         ),
         entry(
             "#/teach/worksheets",

@@ -47,7 +47,7 @@ pub struct Came {
 pub type Fetch = Pin<Box<dyn Future<Output = Result<Came, Missing>>>>;
 
 fn presents(lab: NewPresenter) -> Brings {
-    Brings::Present(Presents { lab, notes: present::notes_window::notes })
+    Brings::Present(Presents { lab, notes: present::notes::idle })
 }
 
 fn fetch<T: 'static>(lazy: Lazy<T>, wrap: fn(T) -> Brings) -> Fetch {
@@ -67,8 +67,12 @@ fn sheet(state: &LabState) -> Html {
     let Some(sheet) = options.sheet.filter(|it| *it != Sheet::Editor) else {
         return Html::default();
     };
-    let teaching =
-        menus::Teaching { has_story: true, can_present: options.can_present, studio: None };
+    let teaching = menus::Teaching {
+        handout: None,
+        has_story: true,
+        can_present: options.can_present,
+        studio: None,
+    };
     let query = &sharing.search.query;
     let (title, body) = match (sheet, lab::view::dialogs::sheet(state, sheet, true)) {
         (Sheet::Search, Some((title, events))) => {

@@ -14,6 +14,7 @@ use crate::web::keys::KEYS;
 use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::language::{msg, tr};
+use quorarium_core::link::Query;
 use yew::prelude::*;
 
 /// Draws the open sheet.
@@ -85,8 +86,17 @@ fn teaching(player: &Player) -> Teaching {
     Teaching {
         has_story: player.page.has_story(),
         can_present: player.page.presenter().is_some() && player.page.caption().is_some(),
+        handout: handout_address(&*player.page),
         studio: player.address.link().and_then(studio_address),
     }
+}
+
+/// The address bar is used instead of the link, because it also refers to a story that is too long for a link.
+fn handout_address(page: &dyn Playable) -> Option<String> {
+    let session = page.steps()?.session;
+    let is_story = page.has_story() && !session.stops().is_empty() && !session.world().has_code();
+    let (_, query) = Query::split(&location::fragment());
+    is_story.then(|| format!("#/teach/handout?lab={}&{query}", session.protocol()))
 }
 
 /// The keys that work on a page, each with its effect.

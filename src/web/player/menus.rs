@@ -15,6 +15,8 @@ use yew::prelude::*;
 pub struct Teaching {
     pub has_story: bool,
     pub can_present: bool,
+    /// The address of the print preview, if the page shows a story.
+    pub handout: Option<String>,
     /// The address that opens the page's content in the embed studio, if it can be embedded.
     pub studio: Option<String>,
 }
@@ -43,14 +45,15 @@ pub fn menu(sheet: Sheet, teaching: Teaching, own: Html) -> (&'static str, Html)
     }
 }
 
-/// Story, Present and Embed, which act on the current page, and then the parts of the Teach page.
-fn teach(Teaching { has_story, can_present, studio }: Teaching) -> Html {
+/// Story, Present, Print and Embed, which act on the current page, and then the parts of the Teach page.
+fn teach(Teaching { has_story, can_present, handout, studio }: Teaching) -> Html {
     let page = |(entry, data): (Entry, _)| linked_item(data, entry.title, entry.address, "close");
     html! {
         <>
             <div class="items">
                 if has_story { { item(icon::FLAG, tr!("Story"), "", "story stops") } }
                 if can_present { { item(icon::SCREEN, tr!("Present"), "", "present") } }
+                if let Some(address) = handout { { linked_item(icon::TABLES, tr!("Print"), address, "close") } }
                 { linked_item(icon::COPY, tr!("Embed"), studio.unwrap_or_else(|| "#/studio".to_string()), "close") }
             </div>
             <div class="items">{ for site::teaching().into_iter().zip([icon::BOOK, icon::PEN, icon::TICK]).map(page) }</div>

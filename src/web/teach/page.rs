@@ -1,8 +1,8 @@
 //! The Teach page itself.
 
-use super::WORKSHEETS;
 use super::outline::{minutes, questions};
 use super::thumbnail::thumbnail;
+use super::{HANDOUT, WORKSHEETS};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, location};
 use crate::web::pages::Draw;
@@ -152,8 +152,8 @@ fn card_link(card: &Card, class: &'static str, href: String, label: Html) -> Htm
 
 fn lecture((it, LectureCard { stops, .. }): (&Card, &LectureCard)) -> Html {
     let (minutes, questions) = (minutes(it.preset), questions(it.preset));
+    let Preset { protocol, name, .. } = it.preset;
     let link = |class, options: &str, label| {
-        let Preset { protocol, name, .. } = it.preset;
         card_link(it, class, format!("#/lab/{protocol}?scenario={name}{options}"), label)
     };
     let rest = html! {
@@ -168,6 +168,7 @@ fn lecture((it, LectureCard { stops, .. }): (&Card, &LectureCard)) -> Html {
             <div class="card-links">
                 { link("btn pri", "&present=1", html! { <>{ icon(icon::SCREEN) }{ tr!("Present") }</> }) }
                 { link("btn", "", tr!("Read").into()) }
+                { card_link(it, "btn", format!("#/teach/{HANDOUT}?lab={protocol}&scenario={name}"), tr!("Print").into()) }
                 { link("btn quiet", "&story=1", tr!("Copy and edit").into()) }
             </div>
         </>

@@ -152,7 +152,8 @@ impl Route {
             ["studio", ..] => {
                 Route::Studio { name: parts[1..].join("/"), query: query.to_string() }
             }
-            ["teach"] | ["teach", "embedding" | "worksheets" | "grading"] => {
+            ["teach"]
+            | ["teach", "embedding" | "worksheets" | "grading" | "handout" | "offline"] => {
                 Route::Teach { name: parts[1..].join("/"), query: query.to_string() }
             }
             _ => Route::Unknown(path.to_string()),

@@ -16,8 +16,9 @@ pub enum Theme {
 
 /// The sheet, without its comments.
 pub fn stylesheet(theme: Theme) -> String {
-    let dark = current_styles(style_sheets!("tokens-dark.css"));
-    let dark = dark.replace("[data-theme=\"dark\"]", ":root");
+    let sheet = current_styles(style_sheets!("tokens-dark.css"));
+    let values = sheet.rsplit('{').next().and_then(|it| it.split('}').next()).unwrap_or_default();
+    let dark = format!(":root{{{values}}}");
     let dark = match theme {
         Theme::Light => String::new(),
         Theme::Dark => dark,

@@ -1,0 +1,148 @@
+//! The print preview of a story.
+
+use super::HANDOUT;
+use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
+use crate::web::browser::StyleSheet;
+use crate::web::browser::lazy::{lazy, load_protocols};
+use crate::web::lab::live::links::text_of;
+use crate::web::pages::Draw;
+use crate::web::player::{Keep, Playable, Remote, Snapshot, player, unhandled};
+use crate::web::widgets::buttons::{button, segment};
+use gloo_timers::callback::Timeout;
+use quorarium_core::handout::{self, Handout, Options};
+use quorarium_core::language::tr;
+use quorarium_core::link::{Link, Query};
+use quorarium_core::live::style_sheets;
+use quorarium_core::scenario::section;
+use quorarium_core::session::capacity::LAB_STEPS_MAX;
+use quorarium_core::session::open::open_with_capacity;
+use yew::prelude::*;
+
+lazy!(CODE: Draw, handout_preview in teach_after_scenarios, style_sheets!("teach.css", "handout-preview.css"), |page, _, query| {
+    player(page, query, |remote, query| Box::new(Preview::open(remote, query)))
+});
+
+commands! {
+    enum Command: "handout" {
+        Slides(is_on: bool) = "slides",
+        Notes(switch: String) = "notes",
+        Answers(switch: String) = "answers",
+        Print = "print",
+    }
+}
+
+struct Preview {
+    /// The lab that the story belongs to, and the parameters that open it there.
+    protocol: String,
+    story: Query,
+    options: Options,
+    /// It is `None` while the story is loading.
+    handout: Option<Result<Handout, String>>,
+    _style: StyleSheet,
+}
+
+impl Preview {
+    fn open(remote: &Remote, mut story: Query) -> Preview {
+        let mut is_on = |name| story.take_value(name, |it| Some(it == "1")).unwrap_or_default();
+        let mut options = Options::default();
+        options.is_slides = is_on("slides");
+        options.has_notes = is_on("notes");
+        options.has_answers = is_on("answers");
+
+        let protocol = story.take_value("lab", |it| Some(it.to_string())).unwrap_or_default();
+        let loading = load(protocol.clone(), story.to_string());
+        remote.handle::<Preview>().spawn(loading, |page, handout| page.handout = Some(handout));
+        Preview { protocol, story, options, handout: None, _style: StyleSheet::new(handout::STYLE) }
+    }
+
+    fn bar(&self) -> Html {
+        let Options { is_slides, has_notes, has_answers, .. } = self.options;
+        let layout =
+            |label, value| segment(label, value == is_slides, Some(Command::Slides(value).into()));
+        let checkbox = |label: &'static str, checked: bool, command: fn(String) -> Command| {
+            html! { <label><input type="checkbox" {checked} data-do={command("{}".to_string())} />{ label }</label> }
+        };
+
+        html! {
+            <div class="print-options">
+                <a class="btn" href={self.story.address(&format!("#/lab/{}", self.protocol))}>{ tr!("Back to the story") }</a>
+                <div class="seg" role="group" aria-label={tr!("What to print")}>
+                    { layout(tr!("Handout"), false) }{ layout(tr!("Slides"), true) }
+                </div>
+                { checkbox(tr!("Speaker notes"), has_notes, Command::Notes) }
+                { checkbox(tr!("Answers"), has_answers, Command::Answers) }
+                { button("btn pri lg", tr!("Print"), Command::Print) }
+            </div>
+        }
+    }
+}
+
+/// Downloads and plays the story that a link names.
+async fn load(protocol: String, query: String) -> Result<Handout, String> {
+    let no_story =
+        || tr!("There is nothing to print, because this address names no story.").to_string();
+    let (link, problems) = Link::parse(&query);
+    let source = link.source.ok_or_else(|| problems.into_iter().next().unwrap_or_else(no_story))?;
+    let text = text_of(&protocol, source).await?;
+
+    // Code runs only with the reader's consent, and its runs are not stories.
+    if section::kind(text.words()).is_some() {
+        return Err(no_story());
+    }
+
+    load_protocols(text.words()).await?;
+    let opened = open_with_capacity(text.words(), LAB_STEPS_MAX).map_err(|it| it.sentence())?;
+    match opened.problems.first() {
+        Some(problem) => Err(problem.sentence()),
+        None => Handout::of(opened.session).ok_or_else(no_story),
+    }
+}
+
+impl Playable for Preview {
+    fn class(&self) -> String {
+        "teach-page print-preview".to_string()
+    }
+
+    fn view(&self) -> Html {
+        match &self.handout {
+            None => html! { <p class="printed">{ tr!("Loading the scenario…") }</p> },
+            Some(Ok(handout)) => {
+                html! { <>{ self.bar() }{ Html::from_html_unchecked(handout.html(self.options).into()) }</> }
+            }
+            Some(Err(problem)) => html! {
+                <article class="printed">
+                    <h1>{ tr!("Couldn't print this story") }</h1>
+                    <p role="alert">{ problem }</p>
+                    <p><a class="btn" href="#/teach">{ tr!("Ready-made lectures") }</a></p>
+                </article>
+            },
+        }
+    }
+
+    fn snapshot(&self) -> Option<Snapshot> {
+        let Options { is_slides, has_notes, has_answers, .. } = self.options;
+        let switches = [("slides", is_slides), ("notes", has_notes), ("answers", has_answers)];
+
+        let mut query = Query::default();
+        query.push("lab", &self.protocol);
+        switches.iter().filter(|(_, is_on)| *is_on).for_each(|(name, _)| query.push(name, "1"));
+        let address = query.and(self.story.clone()).address(&format!("#/teach/{HANDOUT}"));
+        Some(Snapshot { keep: Keep::Address, ..Snapshot::fixed(&address) })
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        let Some(command) = Command::of(&action) else { return unhandled(&action) };
+        match command {
+            Command::Slides(is_on) => self.options.is_slides = is_on,
+            Command::Notes(switch) => self.options.has_notes = switch == "on",
+            Command::Answers(switch) => self.options.has_answers = switch == "on",
+            Command::Print => drop(Timeout::new(0, || drop(gloo_utils::window().print())).forget()),
+        }
+        Ok(())
+    }
+
+    fn is_busy(&self) -> bool {
+        self.handout.is_none()
+    }
+}
