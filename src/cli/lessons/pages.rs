@@ -34,8 +34,10 @@ pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let has_summaries = is_wanted("reference") || is_wanted("glossary");
     let summaries = if has_summaries { summaries::all(&arguments.summaries)? } else { Vec::new() };
     let summaries = summaries.iter().map(|(page, html)| static_pages::reference(page, html));
+    let lectures = is_wanted(static_pages::LECTURE_FOLDER).then(static_pages::lectures);
+    let lectures = lectures.transpose().map_err(Failure::invalid)?.unwrap_or_default();
     let shared = [static_pages::style(), static_pages::reference_style(), static_pages::index()];
-    for (name, text) in shared.into_iter().chain(summaries) {
+    for (name, text) in shared.into_iter().chain(summaries).chain(lectures) {
         save(&arguments.out.join(name), text.as_bytes())?;
     }
     // A thread keeps the language that was installed in it, so every lesson gets a thread of its own.

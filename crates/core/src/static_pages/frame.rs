@@ -19,7 +19,7 @@ pub fn reference_style() -> File {
     sheet(REFERENCE_STYLE, style_sheets!("static-header.css", "summaries.css"))
 }
 
-fn sheet(name: &str, own: &str) -> File {
+pub(super) fn sheet(name: &str, own: &str) -> File {
     (name.to_string(), stylesheet::of_document(own).replace("\"./fonts/", "\"../fonts/"))
 }
 

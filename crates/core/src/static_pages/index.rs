@@ -1,11 +1,12 @@
 //! The page that lists all lessons.
 
 use super::frame::{Address, Page, STYLE};
-use super::{File, preview, summaries};
+use super::{File, lecture, preview, summaries};
 use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, Overview, is_core};
 use crate::lesson::path::LearningPath;
 use crate::link::lesson_source::along;
+use crate::presets::{LECTURES, Preset};
 use crate::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::text::escaped;
 
@@ -46,7 +47,7 @@ pub fn index() -> File {
         preview: preview::OF_SITE,
         style: STYLE,
         languages: &[],
-        main: &(main + "</div>\n"),
+        main: &(main + &lectures(address) + "</div>\n"),
     };
     page.file()
 }
@@ -84,4 +85,13 @@ fn summaries(address: &Address) -> String {
     };
     let links: String = REFERENCE_PAGES.iter().map(link).collect();
     format!("<section><h2>{REFERENCE}</h2><p class=\"reference-links\">{links}</p></section>\n")
+}
+
+fn lectures(address: &Address) -> String {
+    let link = |it: &Preset| {
+        let href = address.of_lesson(&lecture::id(it));
+        format!("<p><a class=\"web\" href=\"{href}\">{}</a></p>\n", escaped(&it.title()))
+    };
+    let links: String = LECTURES.iter().map(link).collect();
+    format!("<section class=\"path\" id=\"lectures\"><h2>Lectures</h2>\n{links}</section>\n")
 }
