@@ -201,6 +201,12 @@ pub fn teaching() -> Vec<Entry> {
             "grade homework, grade submissions, mark assignments, scores, autograder, gradebook, LMS, \
              learning management system, Moodle, Canvas, SCORM",
         ),
+        entry(
+            "#/teach/offline",
+            tr!("Teaching offline"),
+            tr!("Download one file that needs no network."),
+            "offline, offline copy, download for offline use, work offline, without internet, no wifi, single file, USB stick",
+        ),
     ]
 }
 

@@ -19,6 +19,11 @@ pub fn has_folder() -> bool {
     super::find("meta[name=worker]").is_some()
 }
 
+/// True if the single-file version lies beside the page.
+pub(crate) fn has_offline_copy() -> bool {
+    has_folder() && super::find("meta[name=offline-copy]").is_some()
+}
+
 /// True if the page is an embed.
 pub fn is_embed() -> bool {
     fragment().starts_with("#/embed/")

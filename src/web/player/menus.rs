@@ -56,7 +56,7 @@ fn teach(Teaching { has_story, can_present, handout, studio }: Teaching) -> Html
                 if let Some(address) = handout { { linked_item(icon::TABLES, tr!("Print"), address, "close") } }
                 { linked_item(icon::COPY, tr!("Embed"), studio.unwrap_or_else(|| "#/studio".to_string()), "close") }
             </div>
-            <div class="items">{ for site::teaching().into_iter().zip([icon::BOOK, icon::PEN, icon::TICK]).map(page) }</div>
+            <div class="items">{ for site::teaching().into_iter().zip([icon::BOOK, icon::PEN, icon::TICK, icon::GLOBE]).map(page) }</div>
         </>
     }
 }

@@ -308,7 +308,7 @@ fn text(shared: &Shared) -> Html {
                     { offer.more_text.clone() }
                     if has_downloads {
                         <div class="ways">
-                            if browser::find("meta[name=offline-copy]").is_some() {
+                            if location::has_offline_copy() {
                                 <a class="btn" href="./quorarium.html" download="quorarium.html">{ tr!("Download for offline use") }</a>
                             }
                             <a class="btn" href="./reference.html" target="_blank">{ tr!("Scenario language reference") }</a>

@@ -80,6 +80,7 @@ impl Playable for Teach {
                     <p>{ tr!("Go from stop to stop with the arrow keys or a presentation remote, and press W for the speaker notes. If a student asks “what if?”, crash a node or partition the network, and then return to the lecture.") }</p>
                     <ul class="shelf">{ for lectures.iter().zip(LECTURE_CARDS).map(lecture) }{ own_story() }</ul>
                 </section>
+                { offline() }
                 <section id="embedding">
                     { heading(tr!("Figures for your own pages"), manual_link("embedding.html", tr!("Embedding in the manual"))) }
                     <p>
@@ -174,6 +175,22 @@ fn lecture((it, LectureCard { stops, .. }): (&Card, &LectureCard)) -> Html {
         </>
     };
     card(it, rest)
+}
+
+fn offline() -> Html {
+    html! {
+        <section id="offline">
+            { heading(tr!("Teaching offline"), manual_link("hosting.html#the-single-file-version", tr!("The offline copy in the manual"))) }
+            <p>{ tr!("The offline copy is one file with every lecture, lab and lesson. It opens from your disk, and needs no network, not even for the speaker notes.") }</p>
+            if location::has_offline_copy() {
+                <p><a class="btn" href="./quorarium.html" download="quorarium.html">{ tr!("Download for offline use") }</a></p>
+            } else if location::has_folder() {
+                <p>{ tr!("This site does not include it. Each release has it as quorarium.html.") }</p>
+            } else {
+                <p>{ tr!("You are using it now.") }</p>
+            }
+        </section>
+    }
 }
 
 fn own_story() -> Html {

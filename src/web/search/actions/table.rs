@@ -581,7 +581,7 @@ pub static ACTIONS: &[Action] = &[
             "Click Share in the header, or press S, and choose Text. You can also drop a file on the page."
         ),
         phrases: "save my run, save my work, save, download the run, export the scenario, open a file, load a file, import a \
-            run, upload a scenario, download for offline use, work offline",
+            run, upload a scenario",
         needs: Needs::Lab,
         does: "sheet share",
         control: ".sheet.share .seg > :last-child",
