@@ -132,7 +132,9 @@ export interface QuorariumEvents {
 /**
  * The `<quorarium-stage>` element. It loads Quorarium in an iframe when it gets close to the viewport.
  *
- * The element's children are shown as a fallback until the embed is ready, and remain if it fails to load.
+ * Without `scenario` and `lesson`, it runs the scenario in its `<script type="text/plain">` child.
+ *
+ * The element's other children are shown as a fallback until the embed is ready, and remain if it fails to load.
  *
  * Each property reflects the attribute of the same name, and setting it to `null` removes the attribute. Changing `step`,
  * `theme` or `label` updates the running embed. Changing any other property reloads it.

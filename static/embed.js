@@ -7,8 +7,8 @@
   if (!globalThis.customElements || customElements.get(NAME)) return;
 
   // A module does not know its own script, but it is in the document.
-  const own = document.currentScript?.src || document.querySelector('script[src*="embed.js"]')?.src;
-  const HOME = own ? new URL('./', own) : 'none:';
+  const script = document.currentScript?.src ? document.currentScript : document.querySelector('script[src*="embed.js"]');
+  const HOME = script ? new URL("./", script.src) : 'none:';
   const PLAIN = ['scenario', 'lesson', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels'];
   // Seconds until an embed that does not answer is said to be missing.
   const PATIENCE = 30;
@@ -27,6 +27,16 @@
   `);
 
   let count = 0;
+
+  /**
+   * Removes the blank lines around a text, and the indentation that all of its lines have.
+   * @param {string} text
+   */
+  const unindented = text => {
+    const lines = text.replace(/^\s*\n/, '').trimEnd().split('\n');
+    const margin = Math.min(...lines.filter(line => line.trim()).map(line => line.search(/\S/)));
+    return lines.map(line => line.slice(margin)).join('\n');
+  };
 
   class Stage extends HTMLElement {
     static observedAttributes = ['step', ...PLAIN];
@@ -53,6 +63,8 @@
     // The error of an embed that waits for its reader to press Retry.
     #problem;
     #timer;
+    // The scenario in the element, if no attribute names one.
+    #text;
     #theme;
     #step;
     // Messages that wait until the embed is ready, and calls that wait for their answers.
@@ -67,6 +79,14 @@
       const root = this.attachShadow({ mode: 'open' });
       root.adoptedStyleSheets = [sheet];
       root.append(this.#box);
+      // The parser may connect the element before it has read the children.
+      new MutationObserver(() => Stage.#all.has(this) && this.#text !== this.#written() && this.#load())
+        .observe(this, { childList: true, subtree: true, characterData: true });
+    }
+
+    #written() {
+      const child = this.querySelector('script[type="text/plain"]');
+      if (child && !this.scenario && !this.lesson) return unindented(child.textContent);
     }
 
     connectedCallback() {
@@ -98,9 +118,11 @@
       // A link reads an address and never throws.
       const home = this.#home = document.createElement('a');
       home.href = this.base ?? HOME;
+      this.#text = this.#written();
       let wrong;
       if (!/^(https?|file):/.test(home)) wrong = 'cannot determine the URL of Quorarium: add base="https://…/"';
-      else if (!this.scenario === !this.lesson) wrong = 'needs either scenario="raft/figure-8" or lesson="raft-roles/2"';
+      else if (this.#text === '') wrong = 'has an empty scenario: start it with a line such as "cluster raft 3"';
+      else if (!this.#text && !this.scenario === !this.lesson) wrong = 'needs either scenario="raft/figure-8" or lesson="raft-roles/2"';
       if (wrong) {
         const says = document.createElement('p');
         says.textContent = `<${NAME}> ${wrong}.`;
@@ -113,6 +135,7 @@
       if (this.#origin !== self.origin) {
         frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
       }
+      if (this.#text) frame.name = this.#text;
       frame.allow = 'fullscreen; clipboard-write';
       frame.loading = 'lazy';
       frame.height = this.height ?? 420;
@@ -134,7 +157,7 @@
       Stage.#near.unobserve(this);
       if (this.#frame?.src !== '') return;
       this.#theme = this.#wanted();
-      let what = this.scenario || `learn/${this.lesson}`;
+      let what = this.#text ? 'text' : this.scenario || `learn/${this.lesson}`;
       const { step, view, controls, faults, panels } = this;
       const said = { k: step, v: view, controls, faults, panels, theme: this.#theme, fit: this.height ? null : 'content' };
       for (const key in said) {
@@ -164,7 +187,7 @@
       this.#calls.clear();
     }
 
-    #entitle(title = this.scenario || this.lesson) {
+    #entitle(title = this.scenario || this.lesson || 'figure') {
       this.#frame.title = this.label ?? `Quorarium: ${title}`;
     }
 
@@ -265,4 +288,37 @@
     });
   }
   customElements.define(NAME, Stage);
+
+  // What Markdown renderers, MkDocs and Sphinx make of a fenced block in the language `quorarium`.
+  const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium';
+
+  // Puts a figure after each new block. The block is only hidden, because a framework may still own it.
+  const showBlocks = () => {
+    for (const marked of document.querySelectorAll(BLOCKS)) {
+      const block = marked.closest('pre') ?? marked;
+      if (block.closest(`${NAME}, [data-quorarium]`)) continue;
+      const code = (block.querySelector('code') ?? block).cloneNode(true);
+      code.querySelectorAll('.linenos, button').forEach(it => it.remove());
+      code.querySelectorAll('br').forEach(it => it.replaceWith('\n'));
+
+      const { textContent } = code;
+      const stage = document.createElement(NAME);
+      stage.append(
+        Object.assign(document.createElement('script'), { type: 'text/plain', textContent }),
+        Object.assign(document.createElement('pre'), { textContent }),
+      );
+      block.dataset.quorarium = '';
+      block.style.display = 'none';
+      block.after(stage);
+    }
+  };
+
+  // Many sites replace their content without loading a new page.
+  const watchBlocks = () => {
+    if (!document.querySelector('script[src*="embed.js?blocks"], script[src*="embed.js"][data-blocks]')) return;
+    showBlocks();
+    new MutationObserver(showBlocks).observe(document, { childList: true, subtree: true });
+  };
+  if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', watchBlocks);
+  else watchBlocks();
 })();

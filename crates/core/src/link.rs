@@ -3,6 +3,8 @@
 //! The parameter `s` holds the format version `1`, followed by the scenario text as raw deflate in base64url. The page
 //! compresses and decompresses the text with the browser's CompressionStream.
 
+#[doc(hidden)]
+pub mod figure;
 mod kind;
 pub mod lesson_source;
 mod query;

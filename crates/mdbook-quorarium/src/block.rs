@@ -1,7 +1,7 @@
 //! Parses a fenced block such as `quorarium scenario=raft/figure-8 step=50`, which may have a scenario as its body.
 
 use crate::settings::Settings;
-use quorarium_core::link::{Kind, Query};
+use quorarium_core::link::{Kind, Query, figure};
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
@@ -78,6 +78,7 @@ impl Block {
         let subject = match (scenario, lesson, body) {
             (Some(name), None, None) => named(&name)?,
             (None, Some(name), None) => Subject::Lesson(name),
+            (None, None, Some(text)) if let Some(name) = figure::name(text) => named(name)?,
             (None, None, Some(text)) => Subject::Inline(text.to_string()),
             (None, None, None) => {
                 return Err("the block has nothing to show: name a scenario, such as \

@@ -13,7 +13,7 @@ use quorarium_core::find::counterexample::Counterexample;
 use quorarium_core::find::search::CounterexampleSearch;
 use quorarium_core::find::undecided::Undecided;
 use quorarium_core::find::{self, Case};
-use quorarium_core::link::{Kind, Link, Query};
+use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::practice::{self, families, find_family};
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::fleet;
@@ -70,12 +70,7 @@ pub fn named(address: &str, block: &Block) -> Result<Moment, String> {
 
 /// Opens the body of a block, or returns `None` if it is the scenario of a lab.
 pub fn inline(text: &str, block: &Block) -> Option<Result<Moment, String>> {
-    let path = match parse(text).ok()? {
-        it if it.is_fleet() => "multi-raft",
-        it if it.is_comparison() => "compare",
-        it if it.is_experiment() => "speed",
-        _ => return None,
-    };
+    let path = figure::page_of(&parse(text).ok()?)?;
     let (kind, query) = (Kind::of(path), Query::parse(&Link::packed(text).print()));
     let drawn = check_options(kind, &Query::default(), block).and_then(|()| match kind {
         Kind::MultiRaft => multi_raft(text, &query, block),

@@ -1,5 +1,7 @@
 //! A lab in a frame on another site: the headline, the picture and the suggested actions, above the embed's bar.
 
+mod figure;
+
 use super::page::LabPage;
 use super::view::acts::acts;
 use super::view::toolbar::{back_link, origin};
@@ -18,6 +20,10 @@ use yew::prelude::*;
 
 /// Draws the embedded lab of a protocol.
 pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
+    if protocol == figure::NAME {
+        return html! { <figure::Figure page={page.clone()} query={query.to_string()} /> };
+    }
+
     let protocol = protocol.to_string();
     player(page, query, move |remote, query| match LabPage::open(remote, &protocol, query) {
         Ok(mut page) => {

@@ -1,0 +1,25 @@
+//! A figure that an author has written as text in a page of their own.
+
+use super::LINK_MAX;
+use crate::scenario::statement::Scenario;
+
+/// The longest `s` parameter of a figure. The rest of the address is left for the embed's options.
+pub const PACKED_MAX: usize = LINK_MAX - 200;
+
+/// The error for a figure that exceeds [`PACKED_MAX`].
+pub const TOO_LONG: &str = "this scenario is too long for a figure: save it next to the web app, and embed it with ?file=NAME";
+
+/// The name of built-in content, such as `raft/figure-8`, if that is all that the text has.
+pub fn name(text: &str) -> Option<&str> {
+    Some(text.trim()).filter(|it| it.contains('/') && !it.contains(char::is_whitespace))
+}
+
+/// The path of the page that shows a scenario, unless that page is a lab.
+pub fn page_of(scenario: &Scenario) -> Option<&'static str> {
+    match scenario {
+        it if it.is_fleet() => Some("multi-raft"),
+        it if it.is_comparison() => Some("compare"),
+        it if it.is_experiment() => Some("speed"),
+        _ => None,
+    }
+}
