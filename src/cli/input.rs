@@ -74,7 +74,7 @@ pub fn read_at_most(source: impl Read, most: u64) -> Result<Vec<u8>, String> {
 }
 
 /// Every built-in scenario, by a name such as `raft/figure-8`.
-fn built_in() -> impl Iterator<Item = (String, &'static str)> {
+pub fn built_in() -> impl Iterator<Item = (String, &'static str)> {
     let labs = presets::all().chain(fleet::presets::PRESETS);
     let labs = labs.map(|it| (format!("{}/{}", it.protocol, it.name), it.text));
     let comparisons = COMPARISONS.iter().map(|it| (format!("compare/{}", it.name), it.text));

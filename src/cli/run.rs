@@ -63,7 +63,6 @@ pub fn check(
     strict: Strict,
 ) -> Result<u8, Failure> {
     let input = Input::read(file, limits.file_size())?;
-    let is_subject = |line: &str| first_word(line).0 == AnnotationKind::About.word();
     if !is_required && !input.text.lines().any(is_subject) {
         return Ok(0);
     }
@@ -71,21 +70,27 @@ pub fn check(
         return history::judge(&input, false);
     }
 
-    if fleet::is_fleet(&input.text) {
-        fleet::end_of(&input, None, limits, strict)?;
-    } else {
-        let mut played = runner::play(&input.text, limits.max_events, None);
-        let line_of =
-            |it: &Diagnostic| input.text.lines().nth((it.line as usize).saturating_sub(1));
-        let missing: Vec<Diagnostic> =
-            played.warnings.extract_if(.., |it| line_of(it).is_some_and(is_subject)).collect();
-        concluded(&input, played, strict)?;
-        if !missing.is_empty() {
-            return Err(input.failure(1, &missing));
-        }
-    }
+    check_story(&input, limits, strict)?;
     say(format!("{}: all checks passed", input.name));
     Ok(0)
+}
+
+fn is_subject(line: &str) -> bool {
+    first_word(line).0 == AnnotationKind::About.word()
+}
+
+/// Runs a scenario, and checks that each of its subjects is in the picture.
+pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
+    if fleet::is_fleet(&input.text) {
+        return fleet::end_of(input, None, limits, strict).map(drop);
+    }
+
+    let mut played = runner::play(&input.text, limits.max_events, None);
+    let line_of = |it: &Diagnostic| input.text.lines().nth((it.line as usize).saturating_sub(1));
+    let missing: Vec<Diagnostic> =
+        played.warnings.extract_if(.., |it| line_of(it).is_some_and(is_subject)).collect();
+    concluded(input, played, strict)?;
+    if missing.is_empty() { Ok(()) } else { Err(input.failure(1, &missing)) }
 }
 
 /// Prints each step as soon as it has run, so that a long run needs no more memory than without `--json`.

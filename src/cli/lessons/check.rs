@@ -4,7 +4,7 @@ use super::files::Lessons;
 use crate::cli::input::Limits;
 use crate::cli::output::{is_closed, progress, say, warn};
 use crate::cli::strict::{Strict, labeled};
-use crate::cli::{Failure, exit_code, folder, languages, run as scenarios};
+use crate::cli::{Failure, exit_code, figures, folder, languages, run as scenarios};
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::check::{
     Answer, CheckReport, Guesses, LoneVerdicts, check_with, warnings,
@@ -20,7 +20,7 @@ use std::time::Duration;
 /// The arguments of `check`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Lesson files, language files, or folders that contain them, and scenario files. A folder with a `course.toml` is checked as a course.
+    /// Lesson files, language files, pages with figures, or folders that contain them, and scenario files. A folder with a `course.toml` is checked as a course.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// Print each question with the answer that the simulation produces, so that you can confirm it is the one you intended.
@@ -81,6 +81,8 @@ fn check_all(arguments: &Arguments, tested: &mut Tested, limits: Limits) -> u8 {
     }
     if lessons.is_empty() {
         code
+    } else if let Some(checked) = figures::check(&lessons, limits, arguments.strict) {
+        code.max(checked)
     } else {
         code.max(exit_code(check_lessons(&lessons, arguments, tested, limits)))
     }

@@ -1,0 +1,112 @@
+//! Checks the figures in an author's own pages, for `quorarium check`.
+
+mod find;
+
+use super::input::{Input, Limits, built_in};
+use super::output::say;
+use super::strict::Strict;
+use super::{Failure, compare, exit_code, folder, run};
+use find::Figure;
+use quorarium_core::catalog::{entries, find_protocol, words};
+use quorarium_core::experiment::Experiment;
+use quorarium_core::lesson::compile::has_front_matter;
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Kind, Link, Query, figure};
+use quorarium_core::practice::find_family;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::word::did_you_mean;
+use quorarium_core::wording::plural;
+use std::path::PathBuf;
+
+const EXTENSIONS: [&str; 6] = ["md", "mdx", "markdown", "rst", "html", "htm"];
+
+/// Checks pages and folders of pages, and returns the exit code. The result is `None` if the paths have lessons, or no figures.
+pub fn check(paths: &[PathBuf], limits: Limits, strict: Strict) -> Option<u8> {
+    let listed = paths.iter().map(|path| folder::files(path).ok().filter(|_| path.exists()));
+    let mut files = listed.collect::<Option<Vec<_>>>()?.concat();
+    files.retain(|file| {
+        file.extension()
+            .is_some_and(|it| EXTENSIONS.iter().any(|known| it.eq_ignore_ascii_case(known)))
+    });
+    let pages: Vec<_> = files.iter().map(|file| Input::read(file, limits.file_size())).collect();
+
+    let texts = || pages.iter().flatten().map(|page| &*page.text);
+    if texts().any(is_lesson) || texts().all(|text| find::figures(text).is_empty()) {
+        return None;
+    }
+    pages.into_iter().map(|page| exit_code(page.map(|it| check_page(&it, limits, strict)))).max()
+}
+
+/// A page for Hugo or Zola may have the same kind of front matter, but not with a lesson's keys.
+fn is_lesson(text: &str) -> bool {
+    let has_key = |key| text.lines().any(|line| line.split('=').next().map(str::trim) == Some(key));
+    has_front_matter(text) && (has_key("format") || has_key("id"))
+}
+
+fn check_page(page: &Input, limits: Limits, strict: Strict) -> u8 {
+    let figures = find::figures(&page.text);
+    let codes =
+        figures.iter().map(|it| exit_code(check_figure(page, it, limits, strict).map(|()| 0)));
+    let code = codes.max();
+
+    if code == Some(0) {
+        say(format!("{}: {}: all checks passed", page.name, plural(figures.len(), "figure")));
+    }
+    code.unwrap_or(0).min(1)
+}
+
+fn check_figure(
+    page: &Input,
+    Figure { line, text, is_name }: &Figure,
+    limits: Limits,
+    strict: Strict,
+) -> Result<(), Failure> {
+    let at_start = |error| Diagnostic { line: *line as u32, ..error };
+    let wrong = |message: &str| page.failure(1, &[at_start(Diagnostic::impossible(message))]);
+    if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
+        let (path, query) = Query::split(name);
+        let is_built_in = query.get("course").or(query.get("file")).is_none();
+        return name_problem(path).filter(|_| is_built_in).map_or(Ok(()), |it| Err(wrong(&it)));
+    }
+    if Link::packed(text).print().len() > figure::PACKED_MAX {
+        return Err(wrong(figure::TOO_LONG));
+    }
+
+    // With these blank lines, an error has the number of its line in the page.
+    let input = Input { name: page.name.clone(), text: "\n".repeat(line - 1) + text };
+    match parse(&input.text) {
+        Ok(it) if it.is_comparison() => compare::open(&input, strict).map(drop),
+        Ok(it) if it.is_experiment() => {
+            Experiment::open(&input.text).map(drop).map_err(|it| input.failure(1, &[it]))
+        }
+        Ok(it) if it.protocols().is_empty() => {
+            Err(wrong("this figure has no cluster: start it with a line such as `cluster raft 3`"))
+        }
+        _ => run::check_story(&input, limits, strict),
+    }
+}
+
+/// What is wrong with the name of a protocol or of built-in content.
+fn name_problem(name: &str) -> Option<String> {
+    let is_known = match (Kind::of(name), name.split_once('/')) {
+        (Kind::Lab, None) => find_protocol(words::protocol(name)).is_some(),
+        (Kind::Lab | Kind::MultiRaft | Kind::Comparison | Kind::Experiment, Some(_)) => {
+            built_in().any(|it| it.0 == name)
+        }
+        (Kind::Lesson, Some((_, rest))) => {
+            let (id, part) = rest.split_once('/').unwrap_or((rest, "1"));
+            lessons().any(|it| {
+                it.id == id && part.parse().is_ok_and(|part| (1..=it.parts).contains(&part))
+            })
+        }
+        (Kind::Practice, Some((_, topic))) => find_family(topic).is_some(),
+        _ => return Route::parse(name).problem(),
+    };
+
+    let known = built_in().map(|it| it.0).chain(entries().map(|it| it.name.to_string()));
+    (!is_known).then(|| {
+        format!("there is no built-in content named \"{name}\"{}", did_you_mean(name, known))
+    })
+}

@@ -1,0 +1,184 @@
+//! Finds the figures in Markdown, reStructuredText and HTML.
+//!
+//! A CommonMark parser would miss the blocks that MkDocs indents in tabs and notes, so this reads the page line by line.
+
+const LANGUAGE: &str = "quorarium";
+const ELEMENT: &str = "<quorarium-stage";
+
+/// A scenario, or the name of one.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Figure {
+    /// The line of the page on which the text begins, counted from 1.
+    pub line: usize,
+    pub text: String,
+    /// True if the text is the value of a `scenario` attribute.
+    pub is_name: bool,
+}
+
+impl Figure {
+    /// `index` is the position of the first line in the page. Blank lines at the start are left out.
+    fn written(index: usize, lines: &[&str]) -> Figure {
+        let blank = lines.iter().position(|it| !it.trim().is_empty()).unwrap_or(0);
+        let margin =
+            lines.iter().filter(|it| !it.trim().is_empty()).map(|it| indent(it)).min().unwrap_or(0);
+        let text =
+            lines[blank..].iter().flat_map(|it| [it.get(margin..).unwrap_or_default(), "\n"]);
+        Figure { line: index + blank + 1, text: text.collect(), is_name: false }
+    }
+
+    /// The figure that a `scenario=` or `lesson=` in a tag or a fence names. A template's placeholder is not a name.
+    fn named(index: usize, attributes: &str) -> Option<Figure> {
+        let value = |name| {
+            attributes
+                .split_whitespace()
+                .find_map(|it| Some(it.strip_prefix(name)?.trim_matches(['"', '\'', '/'])))
+        };
+        let lesson = || value("lesson=").map(|it| format!("learn/{it}"));
+        let text = value("scenario=").map(str::to_string).or_else(lesson)?;
+        (!text.contains('{')).then_some(Figure { line: index + 1, text, is_name: true })
+    }
+}
+
+/// The number of lines that a block takes, and its figures.
+type Block = (usize, Vec<Figure>);
+
+/// All figures of a page, except those that it only quotes in another block of code.
+pub fn figures(page: &str) -> Vec<Figure> {
+    let lines: Vec<&str> = page.lines().collect();
+    let mut found = Vec::new();
+    let mut index = 0;
+
+    while index < lines.len() {
+        let rest = &lines[index..];
+        let block = [comment, fence, directive, elements].iter().find_map(|read| read(index, rest));
+        let (length, inside) = block.unwrap_or((1, Vec::new()));
+        found.extend(inside);
+        index += length;
+    }
+    found
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start_matches([' ', '\t']).len()
+}
+
+/// A line without its indentation and the marks of a quotation.
+fn unquoted(line: &str) -> &str {
+    line.trim_start_matches([' ', '\t', '>'])
+}
+
+fn fence(index: usize, lines: &[&str]) -> Option<Block> {
+    let is_list_mark = |sign: char| sign.is_ascii_digit() || "-*+.) ".contains(sign);
+    let opening = unquoted(lines[0]).trim_start_matches(is_list_mark);
+    let sign = opening.chars().next().filter(|it| matches!(it, '`' | '~'))?;
+    let info = opening.trim_start_matches(sign);
+    let marker = &opening[..opening.len() - info.len()];
+
+    // In reStructuredText, a line of tildes underlines a heading.
+    if marker.len() < 3 || info.contains('`') || (sign == '~' && info.trim().is_empty()) {
+        return None;
+    }
+
+    let is_end = |line: &str| {
+        unquoted(line)
+            .strip_prefix(marker)
+            .is_some_and(|it| it.trim_end().chars().all(|it| it == sign))
+    };
+    let is_quoted = lines[0].trim_start().starts_with('>');
+    let body = lines[1..].iter().copied().take_while(|it| !is_end(it));
+    let body: Vec<&str> = body.map(|it| if is_quoted { unquoted(it) } else { it }).collect();
+
+    // MyST writes its directives as fences, and most of them hold further Markdown.
+    let info = info.trim_start_matches("{code-block}").trim_start_matches("{code}");
+    if info.starts_with('{') {
+        let inner = figures(&body.join("\n")).into_iter();
+        return Some((
+            body.len() + 2,
+            inner.map(|it| Figure { line: it.line + index + 1, ..it }).collect(),
+        ));
+    }
+
+    // The mdBook plugin checks the files that it includes.
+    let is_included = body.iter().any(|it| it.contains("{{#"));
+    let is_figure = info.split_whitespace().next() == Some(LANGUAGE) && !is_included;
+    let figure = is_figure
+        .then(|| Figure::named(index, info).unwrap_or_else(|| Figure::written(index + 1, &body)));
+    Some((body.len() + 2, Vec::from_iter(figure)))
+}
+
+/// A `code-block` of reStructuredText.
+fn directive(index: usize, lines: &[&str]) -> Option<Block> {
+    let (name, language) = lines[0].trim().strip_prefix(".. ")?.split_once("::")?;
+    if !["code-block", "code", "sourcecode"].contains(&name) {
+        return None;
+    }
+
+    let is_inside = |line: &&&str| line.trim().is_empty() || indent(line) > indent(lines[0]);
+    let length = 1 + lines[1..].iter().take_while(is_inside).count();
+    let start = 1 + lines[1..length].iter().take_while(|it| it.trim().starts_with(':')).count();
+
+    let has_class =
+        lines[1..start].iter().any(|it| it.contains(":class:") && it.contains(LANGUAGE));
+    let is_figure = language.trim() == LANGUAGE || has_class;
+    Some((
+        length,
+        Vec::from_iter(is_figure.then(|| Figure::written(index + start, &lines[start..length]))),
+    ))
+}
+
+fn comment(_: usize, lines: &[&str]) -> Option<Block> {
+    lines[0].trim_start().strip_prefix("<!--")?;
+    Some((1 + lines.iter().position(|it| it.contains("-->"))?, Vec::new()))
+}
+
+/// The elements that begin on the first line.
+fn elements(index: usize, lines: &[&str]) -> Option<Block> {
+    let starts = lines[0].match_indices(ELEMENT).filter(|(at, _)| !lines[0][..*at].ends_with('`'));
+    let found = starts.filter_map(|(at, _)| element(index, &lines.join("\n")[at..]));
+    Some((1, found.collect()))
+}
+
+fn element(index: usize, rest_of_page: &str) -> Option<Figure> {
+    let markup = rest_of_page.split("</quorarium-stage").next()?;
+    Figure::named(index, markup.split('>').next()?).or_else(|| {
+        let (_, tag) = markup.split_once("text/plain")?;
+        let (_, rest) = tag.split_once('>')?;
+        let (text, _) = rest.split_once("</script")?;
+        let above = markup[..markup.len() - rest.len()].matches('\n').count();
+        Some(Figure::written(index + above, &Vec::from_iter(text.lines())))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_figure_is_found_with_its_line_in_every_kind_of_page() {
+        for page in [
+            "# Raft\n\n```quorarium\ncluster raft 3\n```\n",
+            "- ```sh\n  ```\n1. ```quorarium\n   cluster raft 3\n   ```\n",
+            "````{note}\n\n```{code-block} quorarium\ncluster raft 3\n```\n````\n",
+            "!!! note\n\n    ~~~ quorarium\n    cluster raft 3\n    ~~~\n",
+            "Text\r\n\r\n> ```quorarium step=0\r\n> cluster raft 3\r\n> ```\r\n",
+            "~~~~\n.. code-block:: quorarium\n\n   cluster raft 3\nText\n",
+            ".. code-block:: text\n   :class: quorarium\n\n   cluster raft 3\n",
+            "<quorarium-stage\n  step=0>\n<script type='text/plain'>\n  cluster raft 3\n</script></quorarium-stage>",
+        ] {
+            let figure = Figure { line: 4, text: "cluster raft 3\n".to_string(), is_name: false };
+            assert_eq!(figures(page), [figure], "{page}");
+        }
+    }
+
+    #[test]
+    fn a_quoted_figure_is_left_alone() {
+        for page in [
+            "````markdown\n```quorarium\nwrong\n```\n````\n",
+            "```html\n<quorarium-stage scenario=\"wrong\"></quorarium-stage>\n```\n",
+            "<!--\n```quorarium\nwrong\n```\n-->",
+            "Write `<quorarium-stage scenario=\"NAME\"></quorarium-stage>`.",
+        ] {
+            assert_eq!(figures(page), [], "{page}");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! `quorarium check` finds the errors in the figures of an author's pages.
+
+use crate::program::{folder, quorarium, written};
+
+const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
+
+#[test]
+fn each_error_has_its_file_and_its_line() {
+    let site = folder("figures-with-errors");
+    written(&site, "plain.md", "# No figure\n");
+    written(
+        &site,
+        "good.md",
+        format!("+++\ntitle = 'For Hugo'\n+++\n{GOOD}```quorarium\nraft/figure-8\n```\n"),
+    );
+    written(
+        &site,
+        "typo.md",
+        format!("{GOOD}\n```quorarium\ncluster raft 3\ncrsh A\n```\n```quorarium\n```\n"),
+    );
+    written(
+        &site,
+        "false.rst",
+        ".. code-block:: quorarium\n\n   cluster raft 3\n   expect leader = A\n",
+    );
+    written(
+        &site,
+        "name.html",
+        "<p>\n<quorarium-stage scenario=\"raft/figure8\"></quorarium-stage>\n",
+    );
+    written(
+        &site,
+        "lesson.mdx",
+        "<quorarium-stage lesson='quorums/1' /><quorarium-stage lesson='nope/2' />",
+    );
+    written(&site, "headless.md", "Text\n\n```quorarium\ncrash A\n```\n");
+
+    let (code, report, errors) = quorarium(&["check", site.to_str().unwrap()]);
+    assert_eq!(code, Some(1), "{errors}");
+    assert!(report.ends_with("good.md: 2 figures: all checks passed\n"), "{report}");
+    for place in [
+        "typo.md:8:",
+        "typo.md:11:",
+        "false.rst:4:",
+        "name.html:2:",
+        "lesson.mdx:1: there is no built-in content named \"learn/nope/2\"",
+        "headless.md:4:",
+        "did you mean \"raft/figure-8\"",
+    ] {
+        assert!(errors.contains(place), "{place}: {errors}");
+    }
+}
+
+#[test]
+fn a_folder_of_lessons_is_still_checked_as_lessons() {
+    let course = folder("figures-beside-lessons");
+    written(&course, "README.md", "```quorarium\nnot a scenario\n```\n");
+    assert_eq!(quorarium(&["new-lesson", course.join("mine.md").to_str().unwrap()]).0, Some(0));
+
+    let (code, report, errors) = quorarium(&["check", course.to_str().unwrap()]);
+    assert!(code == Some(0) && report.contains("1 lesson"), "{report}{errors}");
+}
