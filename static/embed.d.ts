@@ -54,6 +54,15 @@ export interface Step {
   fingerprint: string;
 }
 
+/** A story has opened, or has set out for another cue. A cue is a stop, or the answer to a question. */
+export interface Cue {
+  type: 'cue';
+  /** The index of that cue, starting at 0. */
+  cue: number;
+  /** The number of cues in the story. */
+  cues: number;
+}
+
 /** A notable event happened in a step that was just shown. */
 export interface Incident {
   type: 'event';
@@ -119,6 +128,8 @@ export interface QuorariumEvents {
   'quorarium:ready': CustomEvent<Ready>;
   /** The current step has changed. */
   'quorarium:step': CustomEvent<Step>;
+  /** A story has opened, or has set out for another cue. */
+  'quorarium:cue': CustomEvent<Cue>;
   /** A notable event happened. */
   'quorarium:event': CustomEvent<Incident>;
   /** The reader passed a checkpoint in a lesson. */
@@ -167,6 +178,10 @@ export interface QuorariumStage extends HTMLElement {
   panels: string | null;
   /** The view to show, with the same values as `v` in a link: `stage` (the cluster view), `space-time` and so on. */
   view: string | null;
+  /** With `slide`, the text is as large as in presenter mode, and a story's cues become fragments of a reveal.js slide. */
+  layout: 'page' | 'slide' | null;
+  /** When the embed loads. Defaults to `lazy`, except on a slide. */
+  loading: 'lazy' | 'eager' | null;
   /** The URL of the folder that hosts Quorarium. Defaults to the folder that `embed.js` was loaded from. */
   base: string | null;
   /** The height in pixels. By default, the embed resizes to fit its content. */
@@ -185,6 +200,8 @@ export interface QuorariumStage extends HTMLElement {
   pause(): Promise<State>;
   /** Jumps to a step, or to a simulated time in microseconds in Multi-Raft and comparisons. */
   seek(step: number): Promise<State>;
+  /** Plays up to a cue of a story if that is the next one, and otherwise jumps there. */
+  cue(index: number): Promise<State>;
   /** Loads another scenario or lesson into the same embed, without changing the attributes. */
   load(source: Source): Promise<State>;
   /**
@@ -224,6 +241,7 @@ export interface Envelope {
 export type Request = Envelope & { id?: string | number } & (
   | { type: 'step' | 'back' | 'play' | 'pause' | 'state' }
   | { type: 'seek'; step: number }
+  | { type: 'cue'; cue: number }
   | ({ type: 'load' } & Source)
   | { type: 'act'; statement: string }
   | { type: 'theme'; theme: Theme }
@@ -238,7 +256,7 @@ export interface Resize {
 
 /** A message from an embed to its host page. */
 export type Message = Envelope & { id?: string | number } & (
-  Ready | Resize | Step | Incident | Checkpoint | Key | State | Failure
+  Ready | Resize | Step | Cue | Incident | Checkpoint | Key | State | Failure
 );
 
 declare global {

@@ -9,7 +9,7 @@
   // A module does not know its own script, but it is in the document.
   const script = document.currentScript?.src ? document.currentScript : document.querySelector('script[src*="embed.js"]');
   const HOME = script ? new URL("./", script.src) : 'none:';
-  const PLAIN = ['scenario', 'lesson', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels'];
+  const PLAIN = ['scenario', 'lesson', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels', 'layout', 'loading'];
   // Seconds until an embed that does not answer is said to be missing.
   const PATIENCE = 30;
 
@@ -73,6 +73,9 @@
     // How often it grew since anything else happened, and how wide it was.
     #grown;
     #width;
+    // In a reveal.js deck, an empty fragment stands for each cue after the first. The embed is at this cue, or heading for it.
+    #fragments = [];
+    #cue;
 
     constructor() {
       super();
@@ -137,11 +140,13 @@
       }
       if (this.#text) frame.name = this.#text;
       frame.allow = 'fullscreen; clipboard-write';
-      frame.loading = 'lazy';
+      // A deck hides its other slides, but has to know their fragments in advance.
+      frame.loading = this.loading ?? (this.layout === 'slide' ? 'eager' : 'lazy');
       frame.height = this.height ?? 420;
       this.#entitle();
       this.#box.replaceChildren(slot, frame);
       Stage.#near.observe(this);
+      if (frame.loading === 'eager') this.#open();
     }
 
     #unload() {
@@ -149,6 +154,7 @@
       this.#box.replaceChildren();
       this.#frame = this.#step = this.#isReady = this.#problem = undefined;
       this.#queue = [];
+      this.#fragments.splice(0).forEach(it => it.remove());
       this.#fail('The embed was reloaded or removed.');
     }
 
@@ -158,8 +164,8 @@
       if (this.#frame?.src !== '') return;
       this.#theme = this.#wanted();
       let what = this.#text ? 'text' : this.scenario || `learn/${this.lesson}`;
-      const { step, view, controls, faults, panels } = this;
-      const said = { k: step, v: view, controls, faults, panels, theme: this.#theme, fit: this.height ? null : 'content' };
+      const { step, view, controls, faults, panels, layout } = this;
+      const said = { k: step, v: view, controls, faults, panels, layout, theme: this.#theme, fit: this.height ? null : 'content' };
       for (const key in said) {
         if (said[key] !== null) what += `${what.includes('?') ? '&' : '?'}${key}=${encodeURIComponent(said[key])}`;
       }
@@ -239,8 +245,28 @@
         // An embed that cannot show what it is asked for is there too, and says so.
         if (type === 'ready' || type === 'error') this.#wake(message);
         if (type === 'key') this.#frame.blur();
+        if (type === 'cue' && this.layout === 'slide') this.#leadDeck(message);
         this.#emit(message);
       }
+    }
+
+    // Gives the deck its fragments, and moves it along while the lecturer uses the embed's own controls.
+    #leadDeck({ cue, cues }) {
+      if (this.#fragments.length !== cues - 1) {
+        const watch = new MutationObserver(() => this.#followDeck());
+        this.#fragments.forEach(it => it.remove());
+        this.#fragments = Array.from({ length: cues - 1 }, () => Object.assign(document.createElement('span'), { className: 'fragment' }));
+        this.#fragments.forEach(it => watch.observe(it, { attributeFilter: ['class'] }));
+        this.append(...this.#fragments);
+      } else if (this.shadowRoot.activeElement !== this.#frame) return;
+
+      this.#cue = cue;
+      this.#fragments.forEach((it, index) => it.classList.toggle('visible', index < cue));
+    }
+
+    #followDeck() {
+      const cue = this.#fragments.filter(it => it.matches('.visible')).length;
+      if (cue !== this.#cue) this.#send({ type: 'cue', cue: this.#cue = cue });
     }
 
     #wake({ title, retry, message }) {
@@ -276,6 +302,7 @@
     play() { return this.#call('play'); }
     pause() { return this.#call('pause'); }
     seek(step) { return this.#call('seek', { step }); }
+    cue(cue) { return this.#call('cue', { cue }); }
     load(what) { return this.#call('load', what); }
     act(statement) { return this.#call('act', { statement }); }
     state() { return this.#call('state'); }

@@ -45,6 +45,7 @@ export async function all(): Promise<State[]> {
     await stage.play(),
     await stage.pause(),
     await stage.seek(3),
+    await stage.cue(1),
     ...(await Promise.all(sources.map((source) => stage.load(source)))),
     await stage.act("crash A"),
     await stage.state(),

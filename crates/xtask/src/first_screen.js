@@ -8,7 +8,7 @@
    */
   const screens = new Map(Object.entries({/* screens */}));
   const root = document.documentElement;
-  const EMBED_OPTIONS = ["theme", "controls", "faults", "fit", "panels"];
+  const EMBED_OPTIONS = ["theme", "controls", "faults", "fit", "panels", "layout"];
   /** @type {Set<string>} */
   const requested = new Set();
 

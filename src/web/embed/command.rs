@@ -47,6 +47,8 @@ pub enum EmbedCommand {
     Theme(Theme),
     /// Reports the state.
     State,
+    /// Goes to a stop of a story, or to an answer. Both are counted together, from 0.
+    Cue(u64),
 }
 
 /// Reads a message of this type; `field` gives its other fields. The error says what would be right.
@@ -68,20 +70,21 @@ pub fn read(
         Some(Field::Text(text)) if !text.trim().is_empty() => Ok(text),
         _ => Err(format!("\"{kind}\" requires \"{name}\" to be a non-empty string.")),
     };
+    let integer = |name: &str| match field(name) {
+        Some(Field::Number(it)) if it.fract() == 0.0 && (0.0..=EXACT_MAX).contains(&it) => {
+            Ok(it as u64)
+        }
+        _ => Err(format!("\"{kind}\" requires \"{name}\" to be a non-negative integer.")),
+    };
+
     Ok(match kind.as_str() {
         "step" => EmbedCommand::Step,
         "back" => EmbedCommand::Back,
         "play" => EmbedCommand::Play,
         "pause" => EmbedCommand::Pause,
         "state" => EmbedCommand::State,
-        "seek" => match field("step") {
-            Some(Field::Number(step))
-                if step.fract() == 0.0 && (0.0..=EXACT_MAX).contains(&step) =>
-            {
-                EmbedCommand::Seek(step as u64)
-            }
-            _ => return Err("\"seek\" requires \"step\" to be a non-negative integer.".to_string()),
-        },
+        "seek" => EmbedCommand::Seek(integer("step")?),
+        "cue" => EmbedCommand::Cue(integer("cue")?),
         "load" => match ["scenario", "lesson", "text"].map(|name| field(name).is_some()) {
             [true, false, false] => EmbedCommand::Show(text("scenario", LINE_MAX)?),
             [false, true, false] => {
@@ -107,7 +110,7 @@ pub fn read(
         },
         other => {
             return Err(format!(
-                "Unknown message type \"{}\". Use step, back, seek, play, pause, load, act, theme or state.",
+                "Unknown message type \"{}\". Use step, back, seek, cue, play, pause, load, act, theme or state.",
                 quotable(other)
             ));
         }

@@ -184,6 +184,8 @@ impl Options {
             }
             "faults" => self.has_faults = named(&SWITCH, value).ok_or_else(|| one_of(&SWITCH))?,
             "fit" => self.fits_content = named(&FIT, value).ok_or_else(|| one_of(&FIT))?,
+            // The page reads this option from its address.
+            "layout" => named(&LAYOUTS, value).ok_or_else(|| one_of(&LAYOUTS))?,
             _ if value == "none" => self.panels.clear(),
             _ => {
                 let panels = value.split(',').map(|name| named(&Panel::ALL, name));
@@ -288,10 +290,11 @@ pub(crate) fn content_of(address: &str) -> Option<(String, Query)> {
 
 /// True for a parameter that configures the embed rather than its content.
 fn is_option(parameter: &Parameter) -> bool {
-    ["theme", "controls", "faults", "fit", "panels"].contains(&parameter.name())
+    ["theme", "controls", "faults", "fit", "panels", "layout"].contains(&parameter.name())
 }
 
 const SWITCH: [(bool, &str); 2] = [(true, "on"), (false, "off")];
+const LAYOUTS: [((), &str); 2] = [((), "page"), ((), "slide")];
 const FIT: [(bool, &str); 2] = [(false, "frame"), (true, "content")];
 
 /// True if a name refers to a lesson.

@@ -31,6 +31,8 @@ pub enum Event<'a> {
         cite: &'a str,
         fingerprint: &'a str,
     },
+    /// A story has set out for another of its cues.
+    Cue { cue: usize, cues: usize },
     /// A notable event.
     Event { kind: &'a str, step: u64, says: &'a str },
     /// The embed did not use this key, and has returned the focus to the parent.

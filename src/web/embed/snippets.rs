@@ -58,8 +58,8 @@ pub struct Snippet {
 /// The longest address that a fallback links to. With the element's own copy of it, the markup stays under 2 KB.
 const LINKED_MAX: usize = 600;
 
-/// The styles for a reveal.js deck. They make the embed as wide as its still, and stack the slides if scripts are disabled.
-const DECK: &str = "<style>.reveal quorarium-stage { display: block; width: 720px; margin: auto }</style>\n\
+/// The styles for a reveal.js deck. They make the embed as wide as the slide, and stack the slides if scripts are disabled.
+const DECK: &str = "<style>.reveal quorarium-stage { display: block; margin: 0 }</style>\n\
     <noscript><style>.reveal .slides, .reveal .slides > section { display: block; position: static } .reveal { overflow: auto }</style></noscript>";
 
 /// What a snippet says about its content.
@@ -131,9 +131,12 @@ impl Snippet {
             Tool::Jupyter => (tr!("Paste this into a code cell."), jupyter(spec, page)),
             Tool::Reveal => (
                 tr!(
-                    "Paste this into your deck as a new slide. Click the embed to give it keyboard focus. To return the focus to the slides, press Escape or step past the end of the run."
+                    "Paste this into your deck as a new slide. The deck's own keys go through a story's stops. For any other run, click the embed to give it the keys, and press Escape to return them."
                 ),
-                format!("<section>\n{tag}\n{DECK}\n{in_html}\n</section>"),
+                format!(
+                    "<section>\n{tag}\n{DECK}\n{}\n</section>",
+                    on_slide(spec, &fallback.html())
+                ),
             ),
             Tool::Readme => (
                 tr!(
@@ -175,6 +178,16 @@ fn script_tag(page: &str) -> String {
 
 fn element(spec: &Spec, inside: &str) -> String {
     format!("<quorarium-stage{}>{inside}</quorarium-stage>", written(spec, escaped))
+}
+
+/// The element for a slide of reveal.js, which is 700 pixels high by default.
+fn on_slide(spec: &Spec, inside: &str) -> String {
+    let spec =
+        Spec { size: Size { height: spec.size.height.or(Some(660)), ..spec.size }, ..spec.clone() };
+    format!(
+        "<quorarium-stage{} layout=\"slide\">{inside}</quorarium-stage>",
+        written(&spec, escaped)
+    )
 }
 
 /// The URL of the same content outside an embed.

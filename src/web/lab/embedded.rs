@@ -3,12 +3,13 @@
 mod figure;
 
 use super::page::LabPage;
+use super::state::reader::moves::Command;
 use super::view::acts::acts;
 use super::view::toolbar::{back_link, origin};
 use super::view::words;
 use crate::web::action::UiAction;
-use crate::web::embed::mailbox;
 use crate::web::embed::options::{Controls, Panel};
+use crate::web::embed::{mailbox, parent};
 use crate::web::keys::Key;
 use crate::web::player::page::Page;
 use crate::web::player::{Layout, Playable, bare, built_around, player};
@@ -30,7 +31,9 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
             if remote.page.embedding().is_some_and(|it| !it.options.has(Panel::Logs)) {
                 page.lab.appearance.beside = Beside::Nothing;
             }
-            Box::new(EmbeddedLab(page))
+            page.lab.appearance.emphasis.is_on_slide =
+                remote.page.embedding().is_some_and(|it| it.is_on_slide());
+            Box::new(EmbeddedLab { page, reported: None })
         }
         Err(problem) => {
             mailbox::give_up(&problem);
@@ -39,18 +42,29 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
     })
 }
 
-struct EmbeddedLab(LabPage);
+struct EmbeddedLab {
+    page: LabPage,
+    /// The position in the story that the parent knows.
+    reported: Option<(usize, usize)>,
+}
+
+impl EmbeddedLab {
+    fn position(&self) -> Option<(usize, usize)> {
+        self.page.lab.reader().map(|it| (it.position)(&self.page.lab.state))
+    }
+}
 
 impl Playable for EmbeddedLab {
-    built_around!(0);
+    built_around!(page);
 
     fn class(&self) -> String {
-        self.0.lab_class()
+        self.page.lab_class()
+            + if self.page.lab.appearance.emphasis.is_on_slide { " on-slide" } else { "" }
     }
 
     fn view(&self) -> Html {
-        let (state, parts) = (&self.0.lab.state, self.0.lab.parts());
-        let Some(embedding) = self.0.lab.handle.page.embedding() else { return Html::default() };
+        let (state, parts) = (&self.page.lab.state, self.page.lab.parts());
+        let Some(embedding) = self.page.lab.handle.page.embedding() else { return Html::default() };
         let options = &embedding.options;
         let offers_actions =
             embedding.asks_for_faults() || options.has_faults && !state.reader.is_reading();
@@ -86,8 +100,24 @@ impl Playable for EmbeddedLab {
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
         // An embed whose author asked for step buttons, or for none, also moves by steps with the keys.
-        let options = &self.0.lab.handle.page.embedding()?.options;
-        self.0.key_action(key).filter(|_| options.controls == Controls::Full)
+        let options = &self.page.lab.handle.page.embedding()?.options;
+        self.page.key_action(key).filter(|_| options.controls == Controls::Full)
+    }
+
+    fn cue(&self, index: u64) -> Option<UiAction> {
+        let (_, cues) = self.position()?;
+        (index < cues as u64).then(|| Command::Cue(index as usize).into())
+    }
+
+    fn after_render(&mut self) {
+        self.page.after_render();
+
+        let position = self.position();
+        if std::mem::replace(&mut self.reported, position) != position
+            && let Some((cue, cues)) = position
+        {
+            parent::post(&parent::Event::Cue { cue, cues });
+        }
     }
 
     fn layout(&self) -> Layout {

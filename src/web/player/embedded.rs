@@ -177,6 +177,9 @@ fn obey(player: &mut Player, command: EmbedCommand) -> Result<(), String> {
         EmbedCommand::Open(_) => return Err(tr!("This page cannot open scenario text.").into()),
         EmbedCommand::Act(_) if !allows_faults(player) => return Err(lookup(NO_FAULTS).into()),
         EmbedCommand::Act(statement) => UiAction::Statement(statement),
+        EmbedCommand::Cue(index) => {
+            player.page.cue(index).ok_or_else(|| format!("This embed has no cue {index}."))?
+        }
         _ if is_playing.is_none() => return Err(tr!("This page has nothing to play.").into()),
         EmbedCommand::Step => UiAction::StepBy(1),
         EmbedCommand::Back => UiAction::StepBy(-1),

@@ -49,11 +49,19 @@ impl Embedding {
         self.query.get("faults").and_then(|it| it.value()).is_some_and(|value| value == "on")
     }
 
+    /// True if the picture and the caption are as large as in presenter mode.
+    pub(crate) fn is_on_slide(&self) -> bool {
+        self.query.get("layout").is_some_and(|it| it.raw() == "slide")
+    }
+
     /// The URL of this embed with other content. `name` is the path after `#/embed/`.
     pub(crate) fn elsewhere(&self, name: &str, query: &str) -> String {
         let mut query = Query::parse(query);
         if self.asks_for_faults() && query.get("faults").is_none() {
             query.push("faults", "on");
+        }
+        if self.is_on_slide() && query.get("layout").is_none() {
+            query.push("layout", "slide");
         }
         self.options.elsewhere(name, &query.to_string())
     }

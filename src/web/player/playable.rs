@@ -141,6 +141,11 @@ pub trait Playable: Any {
         }
     }
 
+    /// The action that goes to a cue of an embedded story, if there is such a cue.
+    fn cue(&self, _index: u64) -> Option<UiAction> {
+        None
+    }
+
     /// Goes to another address of the same page. Only a [`super::lasting_player`] calls this.
     fn visit(&mut self, query: Query) {
         if let Some(inner) = self.inner_mut() {

@@ -166,8 +166,8 @@ impl Drawing {
             kind => kind,
         };
         let emphasis = &mut emphasis.clone();
-        emphasis.favors_logs |= state.view_options.is_presenting;
-        emphasis.is_on_slide = state.view_options.is_presenting;
+        emphasis.is_on_slide |= state.view_options.is_presenting;
+        emphasis.favors_logs |= emphasis.is_on_slide;
         emphasis.subject = emphasis.subject.take().or_else(|| self.subject.clone());
         emphasis.has_outlines = state.view_options.shows_quorums;
         let Painter { stage, frame, .. } = painter.unwrap_or(Painter::usual(state.stage()));

@@ -4,7 +4,7 @@ use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words, subject, unbreakable};
+use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
@@ -21,6 +21,7 @@ pub struct Code {
     pub class: fn(&LabState) -> &'static str,
     pub words: fn(&LabState) -> Html,
     pub controls: fn(&LabState) -> Html,
+    pub position: fn(&LabState) -> (usize, usize),
     pub subject: fn(&LabState) -> Option<Subject>,
 }
 
@@ -31,6 +32,7 @@ pub const CODE: Code = Code {
     class,
     words,
     controls,
+    position,
     subject,
 };
 

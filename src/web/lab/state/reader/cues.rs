@@ -185,3 +185,8 @@ pub fn unbreakable(caption: &str) -> Vec<String> {
     }
     terms
 }
+
+/// The index of the cue that the story is at or heading for, and the number of cues.
+pub fn position(state: &LabState) -> (usize, usize) {
+    (state.reader.at, cues(state).len())
+}

@@ -17,6 +17,8 @@ commands! {
         Back = "back",
         /// Jumps to the stop with this number.
         Stop(number: usize) = "stop",
+        /// Goes to the cue with this index, even from a detour. Only the way to the next cue is played.
+        Cue(index: usize) = "cue",
         /// Pauses a story that plays by itself, or lets it play on.
         TogglePlay = "play",
         TakeOver = "take-over",
@@ -65,6 +67,14 @@ pub fn run(state: &mut LabState, command: Command) {
         Command::Next => return play_to(state, place.next()),
         Command::Back => place.previous(),
         Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
+        Command::Cue(_) if state.reader.has_taken_over() => {
+            run(state, Command::Return);
+            return run(state, command);
+        }
+        Command::Cue(index) if place.is_at_cue && place.next() == Some(index) => {
+            return play_to(state, Some(index));
+        }
+        Command::Cue(index) => Some(index).filter(|it| *it < place.cues.len()),
         Command::TogglePlay if state.playback.is_playing => return state.pause(),
         Command::TogglePlay => {
             if place.next().is_none() {

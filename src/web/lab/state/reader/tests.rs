@@ -1,6 +1,6 @@
 //! Reading a story: from its link to its last stop, with questions, other endings and detours.
 
-use super::cues::{Place, Words, subject, unbreakable};
+use super::cues::{Place, Words, position, subject, unbreakable};
 use super::moves::{self, Command};
 use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
@@ -271,4 +271,18 @@ fn a_caption_does_not_break_inside_a_term() {
         unbreakable("In view 2, 3f + 1 nodes agree."),
         ["In", "view 2,", "3f + 1", "nodes", "agree."]
     );
+}
+
+#[test]
+fn a_deck_goes_to_any_cue_even_from_a_detour() {
+    let mut lab = story();
+    send(&mut lab, Command::Cue(1));
+    assert_eq!((position(&lab), lab.playback.is_replaying()), ((1, 7), true));
+
+    send(&mut lab, Command::Cue(3));
+    assert_eq!(Place::of(&lab).cue().unwrap().caption, "No.");
+
+    send(&mut lab, UiAction::Statement("crash B".to_string()));
+    send(&mut lab, Command::Cue(2));
+    assert_eq!(Place::of(&lab).cue().unwrap().caption, "Is x committed?");
 }
