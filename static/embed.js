@@ -23,7 +23,7 @@
     slot, iframe { display: block; grid-area: 1/1; width: 100%; border: 0 }
     iframe { visibility: hidden }
     .live iframe { visibility: visible }
-    @media print { .still slot { display: block } :is(.still, div:not(.live)) iframe { display: none } }
+    @media print { :host { break-inside: avoid } .still slot { display: block } :is(.still, div:not(.live)) iframe { display: none } }
   `);
 
   let count = 0;
@@ -73,8 +73,10 @@
     // How often it grew since anything else happened, and how wide it was.
     #grown;
     #width;
-    // In a reveal.js deck, an empty fragment stands for each cue after the first. The embed is at this cue, or heading for it.
+    // In a reveal.js deck, an empty fragment stands for each cue after the one at which the story opened.
+    #opening;
     #fragments = [];
+    // The cue that the embed is at, or is heading for.
     #cue;
 
     constructor() {
@@ -152,7 +154,7 @@
     #unload() {
       this.#box.className = '';
       this.#box.replaceChildren();
-      this.#frame = this.#step = this.#isReady = this.#problem = undefined;
+      this.#frame = this.#step = this.#isReady = this.#problem = this.#opening = undefined;
       this.#queue = [];
       this.#fragments.splice(0).forEach(it => it.remove());
       this.#fail('The embed was reloaded or removed.');
@@ -252,20 +254,21 @@
 
     // Gives the deck its fragments, and moves it along while the lecturer uses the embed's own controls.
     #leadDeck({ cue, cues }) {
-      if (this.#fragments.length !== cues - 1) {
+      if (this.#opening?.cues !== cues) {
+        this.#opening = { cue, cues };
         const watch = new MutationObserver(() => this.#followDeck());
         this.#fragments.forEach(it => it.remove());
-        this.#fragments = Array.from({ length: cues - 1 }, () => Object.assign(document.createElement('span'), { className: 'fragment' }));
+        this.#fragments = Array.from({ length: cues - 1 - cue }, () => Object.assign(document.createElement('span'), { className: 'fragment' }));
         this.#fragments.forEach(it => watch.observe(it, { attributeFilter: ['class'] }));
         this.append(...this.#fragments);
       } else if (this.shadowRoot.activeElement !== this.#frame) return;
 
       this.#cue = cue;
-      this.#fragments.forEach((it, index) => it.classList.toggle('visible', index < cue));
+      this.#fragments.forEach((it, index) => it.classList.toggle('visible', this.#opening.cue + index < cue));
     }
 
     #followDeck() {
-      const cue = this.#fragments.filter(it => it.matches('.visible')).length;
+      const cue = this.#opening.cue + this.#fragments.filter(it => it.matches('.visible')).length;
       if (cue !== this.#cue) this.#send({ type: 'cue', cue: this.#cue = cue });
     }
 
@@ -319,23 +322,37 @@
   // What Markdown renderers, MkDocs and Sphinx make of a fenced block in the language `quorarium`.
   const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium';
 
-  // Puts a figure after each new block. The block is only hidden, because a framework may still own it.
+  /** @type {Map<Element, Stage>} */
+  const figures = new Map();
+
+  // Keeps a figure after each block. The block is only hidden, because a framework may still change or remove it.
   const showBlocks = () => {
     for (const marked of document.querySelectorAll(BLOCKS)) {
       const block = marked.closest('pre') ?? marked;
       if (block.closest(`${NAME}, [data-quorarium]`)) continue;
+      figures.set(block, document.createElement(NAME));
+      block.dataset.quorarium = '';
+      block.style.display = 'none';
+    }
+
+    for (const [block, stage] of figures) {
+      if (!block.isConnected) {
+        delete block.dataset.quorarium;
+        figures.delete(block);
+        stage.remove();
+        continue;
+      }
+
       const code = (block.querySelector('code') ?? block).cloneNode(true);
       code.querySelectorAll('.linenos, button').forEach(it => it.remove());
       code.querySelectorAll('br').forEach(it => it.replaceWith('\n'));
-
       const { textContent } = code;
-      const stage = document.createElement(NAME);
-      stage.append(
+      if (stage.firstChild?.textContent === textContent) continue;
+
+      stage.replaceChildren(
         Object.assign(document.createElement('script'), { type: 'text/plain', textContent }),
         Object.assign(document.createElement('pre'), { textContent }),
       );
-      block.dataset.quorarium = '';
-      block.style.display = 'none';
       block.after(stage);
     }
   };
@@ -344,7 +361,7 @@
   const watchBlocks = () => {
     if (!document.querySelector('script[src*="embed.js?blocks"], script[src*="embed.js"][data-blocks]')) return;
     showBlocks();
-    new MutationObserver(showBlocks).observe(document, { childList: true, subtree: true });
+    new MutationObserver(showBlocks).observe(document, { childList: true, subtree: true, characterData: true });
   };
   if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', watchBlocks);
   else watchBlocks();
