@@ -4,6 +4,7 @@ mod compare;
 mod corrections;
 #[cfg(feature = "early-pictures")]
 mod early_pictures;
+mod embed_folder;
 mod encoding;
 mod explore;
 mod figures;
@@ -63,6 +64,8 @@ enum Command {
     Serve(serve::Serve),
     /// Open a scenario in the web app.
     Open(serve::Open),
+    /// Write a small copy of the web app, to publish with a site that has embeds.
+    EmbedFolder(embed_folder::Arguments),
     /// Run scenarios or judge typed histories, and check their expectations. Exit code 0: all passed; 1: a scenario failed; 2: a file is invalid or unreadable; 3: a history is too hard to decide.
     Run(run::Arguments),
     /// Run a comparison of protocols and print the differences. Exit code 0: success; 2: the comparison is invalid or cannot be run.
@@ -176,6 +179,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
     match command {
         Command::Serve(arguments) => serve::serve(&arguments, limits),
         Command::Open(arguments) => serve::open(&arguments, limits),
+        Command::EmbedFolder(arguments) => embed_folder::write(&arguments),
         Command::Run(arguments) => Ok(run::run(&arguments, limits)),
         Command::Compare { file, strict } => print(compare::report(&file, limits, strict)?),
         Command::Measure(arguments) => measure::run(&arguments, limits),

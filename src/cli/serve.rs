@@ -2,8 +2,8 @@
 
 mod http;
 mod live;
-mod offline;
-mod page;
+pub mod offline;
+pub mod page;
 
 use super::input::{Input, Limits};
 use super::lessons::{self, files::Lessons};

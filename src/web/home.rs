@@ -245,7 +245,7 @@ fn footer() -> Html {
             { link("#/practice".to_string(), tr!("Exam problems")) }
             { link("#/write".to_string(), tr!("Write a node")) }
             { ReferencePage::named(GLOSSARY).map(|it| link(it.address(), lookup(it.title))) }
-            if location::has_folder() { { link(site::manual("index.html"), tr!("Manual")) } }
+            if location::has_manual() { { link(site::manual("index.html"), tr!("Manual")) } }
         </footer>
     }
 }

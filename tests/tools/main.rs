@@ -14,6 +14,7 @@ mod ask;
 mod class_lists;
 mod cli;
 mod deprecated;
+mod embed_folder;
 mod figures;
 mod handouts;
 mod input;

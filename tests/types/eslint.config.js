@@ -4,7 +4,7 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  { files: ["crates/xtask/**/*.js", "tests/browser/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+  { files: ["crates/xtask/**/*.js", "src/cli/**/*.js", "tests/browser/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   { files: ["bundles/**/*.js", "src/web/**/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["crates/core/src/custom/quickjs/*.js"], languageOptions: { sourceType: "script" } },
   // A node's code is a script without any browser globals. The simulator reads its declarations and calls its handlers.

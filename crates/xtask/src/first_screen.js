@@ -52,8 +52,12 @@
     if (!document.querySelector("meta[name=worker]")) return;
     // A packaged site has its content in a hashed folder, whereas each chunk has a hash of its own.
     const content = document.querySelector("meta[name=content]")?.getAttribute("content") ?? "";
+    // In the folder for embeds, each chunk has a further extension, and the content has no files of its own.
+    const extension = document.querySelector("meta[name=packed]")?.getAttribute("content") ?? "";
     for (const file of visited().files) {
-      const href = new URL(file.startsWith("later/") ? file : content + file, document.baseURI).href;
+      const isChunk = file.startsWith("later/");
+      if (extension && !isChunk) continue;
+      const href = new URL(isChunk ? file + extension : content + file, document.baseURI).href;
       if (requested.has(href) || performance.getEntriesByName(href).length) continue;
       requested.add(href);
       const link = Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href });

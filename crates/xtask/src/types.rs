@@ -27,6 +27,7 @@ const TYPED_SCRIPTS: &[&str] = &[
     "bundles/codemirror/scenario.js",
     "bundles/quickjs/context.js",
     "bundles/quickjs/interpreter.js",
+    "src/cli/embed_folder/unpack.js",
     "src/web/present/popup.js",
     "src/web/storage/local.js",
 ];

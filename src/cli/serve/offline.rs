@@ -21,11 +21,17 @@ pub fn filled(template: &str, read: impl Fn(&str) -> io::Result<Vec<u8>>) -> io:
     let (head, (names, tail)) =
         parts.ok_or_else(|| io::Error::other("the template has no list of files"))?;
     let names: Vec<String> = serde_json::from_str(names)?;
+    let packed = BASE64_STANDARD.encode(pack(&names, read)?);
+    Ok(format!("{head}{FILES_TAG}{packed}</script>{tail}"))
+}
+
+/// Compresses files together: a line of JSON with the name and the length of each, and then their contents.
+pub fn pack(names: &[String], read: impl Fn(&str) -> io::Result<Vec<u8>>) -> io::Result<Vec<u8>> {
     let files = names.iter().map(|name| read(name)).collect::<io::Result<Vec<_>>>()?;
     let lengths: Vec<_> = names.iter().zip(files.iter().map(Vec::len)).collect();
+
     let mut deflate = DeflateEncoder::new(Vec::new(), Compression::best());
     writeln!(deflate, "{}", serde_json::to_string(&lengths)?)?;
     deflate.write_all(&files.concat())?;
-    let packed = BASE64_STANDARD.encode(deflate.finish()?);
-    Ok(format!("{head}{FILES_TAG}{packed}</script>{tail}"))
+    deflate.finish()
 }

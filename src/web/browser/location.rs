@@ -19,6 +19,11 @@ pub fn has_folder() -> bool {
     super::find("meta[name=worker]").is_some()
 }
 
+/// True if the manual and the other static pages lie beside the page. The folder for embeds has none.
+pub(crate) fn has_manual() -> bool {
+    has_folder() && super::find("meta[name=packed]").is_none()
+}
+
 /// True if the single-file version lies beside the page.
 pub(crate) fn has_offline_copy() -> bool {
     has_folder() && super::find("meta[name=offline-copy]").is_some()

@@ -97,7 +97,7 @@ fn manual() -> Html {
         html! { <a href={site::manual(file)} target="_blank" data-do="close">{ icon(data) }<b>{ name }</b></a> }
     };
     html! {
-        if location::has_folder() {
+        if location::has_manual() {
             <div class="items">
                 if let Some(file) = site::help(&Route::parse(&location::fragment())) {
                     { link(icon::HELP, tr!("Help for this page"), file) }

@@ -75,7 +75,7 @@ impl NotesUpdate {
                 </section>
                 if !self.presets.is_empty() { { self.scenarios() } }
                 if !self.events.is_empty() { { section(tr!("Recent steps"), &self.events, "") } }
-                if location::has_folder() {
+                if location::has_manual() {
                     <p><a href={site::manual("teaching.html#presenter-mode")} target="_blank" rel="noopener">{ tr!("Presenter mode in the manual") }</a></p>
                 }
                 { self.buttons() }

@@ -109,7 +109,7 @@ impl Playable for Teach {
 
 /// A link to the manual, unless this build has none.
 pub(super) fn manual_link(file: &str, label: &'static str) -> Html {
-    html! { if location::has_folder() { <a class="manual" href={site::manual(file)}>{ label }</a> } }
+    html! { if location::has_manual() { <a class="manual" href={site::manual(file)}>{ label }</a> } }
 }
 
 fn heading(title: &'static str, manual: Html) -> Html {

@@ -107,7 +107,7 @@ fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Handle<LiveLab>) -> H
             </div>
             if stops.is_empty() {
                 <p class="empty">{ tr!("A story is a run with captions. Play the run or act on the cluster, and add a stop at each step that you want to talk about. You can also go back and add stops at earlier steps.") }</p>
-                if location::has_folder() {
+                if location::has_manual() {
                     <p class="empty"><a href="./learn/manual/teaching.html#building-a-story" target="_blank" rel="noopener">{ tr!("Stories in the manual") }</a></p>
                 }
             } else {

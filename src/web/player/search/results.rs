@@ -32,7 +32,7 @@ thread_local! {
 pub fn draw(query: &str, host: Option<Host>) -> Html {
     let (page, remote) = (host.map(|it| it.0), host.map(|it| it.1.clone()));
     if let Some(remote) =
-        remote.as_ref().filter(|_| DOWNLOADS.get().is_none() && location::has_folder())
+        remote.as_ref().filter(|_| DOWNLOADS.get().is_none() && location::has_manual())
     {
         DOWNLOADS.set(Some(Downloads::default()));
         yew::platform::spawn_local(download(remote.clone()));
