@@ -45,8 +45,8 @@ const STAGES: &[Stage] = &[
     ("real", native::real),
     TOOLS,
     ("wasm", browser::wasm),
-    ("types", types),
     ("page", page),
+    ("types", types),
     ("browser", |run| browser::chromium(run, &[], None)),
 ];
 

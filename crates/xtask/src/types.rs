@@ -52,7 +52,7 @@ pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
     let mut npm = test_build::dist(project)?;
-    npm.args(["npm", "--out"]).arg(&package);
+    npm.args(["npm", "--out"]).arg(&package).envs(test_build::lent_programs(project)?);
     run(npm.args(program.iter().flat_map(|path| [Path::new("--program"), path])))?;
     for file in FILES {
         let path = here.join(file);

@@ -1,4 +1,4 @@
-//! `cargo xtask npm`: the program without the page as an npm package, a folder that can be published as it is.
+//! `cargo xtask npm`: the simulator and the folder for embeds as an npm package, a folder that can be published as it is.
 
 use std::fs;
 use std::path::Path;
@@ -7,9 +7,10 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use wasm_bindgen_cli_support::Bindgen;
 use xtask::compile::WasmProgram;
+use xtask::generator::Generator;
 use xtask::install;
 use xtask::output;
-use xtask::project::Project;
+use xtask::project::{Project, run};
 
 use crate::build;
 use crate::project_urls::ProjectUrls;
@@ -19,6 +20,9 @@ const PROGRAM: WasmProgram =
 
 /// The name of the program's files.
 const NAME: &str = "quorarium";
+
+/// The place of the web app in the package.
+const EMBED_FOLDER: &str = "embed";
 
 /// The scripts, words and licences that the package takes over as they are: their paths here, and their names there.
 const COPIED: [(&str, &str); 7] = [
@@ -76,7 +80,20 @@ pub fn build(project: &Project, folder: &Path, given: Option<&Path>) -> Result<(
     if given.is_none() {
         print!("{}", size::table(&build::weigh(project, folder)?));
     }
-    Ok(())
+    write_embed_folder(project, &folder.join(EMBED_FOLDER))
+}
+
+/// A CDN serves no page at the address of a folder, so this copy of the script names `index.html`.
+fn write_embed_folder(project: &Project, folder: &Path) -> Result<()> {
+    const HOME: &str = "new URL(\"./\"";
+    build::build_unless_fresh(project)?;
+    let generator = Generator::build_for_release(project)?;
+    run(generator.command().arg("embed-folder").arg(folder).arg("--page").arg(project.dist()))?;
+
+    let script = output::read_text(&folder.join(size::EMBED))?;
+    anyhow::ensure!(script.contains(HOME), "{} does not contain `{HOME}`", size::EMBED);
+    let script = script.replace(HOME, "new URL(\"./index.html\"");
+    output::write_into(folder, size::EMBED, script.as_bytes()).map(drop)
 }
 
 /// The types that wasm-bindgen wrote for the calls, without those for the program's loading: we word these ourselves.
@@ -114,7 +131,7 @@ fn manifest(known: &Value, urls: &ProjectUrls, has_element: bool) -> Value {
         "./quorarium_bg.wasm": "./quorarium_bg.wasm",
         "./package.json": "./package.json",
     });
-    let mut files = vec!["*.js", "*.d.ts", "*.wasm", "LICENSE-*"];
+    let mut files = vec!["*.js", "*.d.ts", "*.wasm", "LICENSE-*", EMBED_FOLDER];
     if has_element {
         exports["./embed.js"] = json!({ "types": "./embed.d.ts", "default": "./embed.js" });
     }
