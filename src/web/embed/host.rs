@@ -14,6 +14,27 @@ pub fn public_page() -> String {
     }
 }
 
+/// The URL of the folder that an author has typed, with a slash at its end. It is `None` if nothing was typed.
+pub fn typed_folder(typed: &str) -> Option<String> {
+    let address = typed.trim().split(['?', '#']).next().filter(|it| !it.is_empty())?;
+    let folder = address.trim_end_matches("index.html").trim_end_matches("embed.js");
+
+    // The URL goes into HTML, Markdown, TOML and Python as it is.
+    let encoded = |sign: char| match " \"'<>()\\`{}".contains(sign) {
+        true => format!("%{:02X}", u32::from(sign)),
+        false => sign.to_string(),
+    };
+    Some(folder.trim_end_matches('/').chars().map(encoded).collect::<String>() + "/")
+}
+
+/// A warning for the author about the folder that they have typed.
+pub fn folder_warning(folder: &str) -> Option<&'static str> {
+    if folder.contains("://") {
+        return warning(folder);
+    }
+    (!folder.starts_with('/')).then(|| tr!("This address is relative to each of your pages. For another host, start it with https://."))
+}
+
 /// A warning for the author if a link or an embed with this URL will not work for everyone.
 pub fn warning(url: &str) -> Option<&'static str> {
     let Some((scheme, rest)) = url.split_once("://") else {
@@ -45,6 +66,19 @@ pub fn warning(url: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_folder_is_read_as_people_type_it() {
+        for typed in
+            ["/my docs", " /my docs/ ", "/my docs/embed.js", "/my%20docs/index.html#/lab/raft"]
+        {
+            assert_eq!(typed_folder(typed).as_deref(), Some("/my%20docs/"), "{typed}");
+        }
+        assert_eq!(typed_folder(" "), None);
+
+        let folders = ["/q/", "https://example.org/", "example.org/", "http://localhost/"];
+        assert_eq!(folders.map(|it| folder_warning(it).is_some()), [false, false, true, true]);
+    }
 
     #[test]
     fn only_a_public_address_gets_no_warning() {

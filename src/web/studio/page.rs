@@ -19,10 +19,13 @@ use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
 use serde::Deserialize;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlIFrameElement, MessageEvent};
+use web_sys::{HtmlElement, HtmlIFrameElement, HtmlInputElement, MessageEvent};
 use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("studio.css");
+
+/// The browser remembers the author's folder under this name, because all of a site's figures share it.
+const FOLDER: &str = "quorarium-embed-folder";
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, studio_after_scenarios, STYLE, page);
 
@@ -37,6 +40,8 @@ struct Studio {
     spec: Spec,
     problems: Vec<String>,
     tool: Tool,
+    /// Where the author will publish Quorarium. If this is empty, the code points to the present copy.
+    folder: String,
     /// The URL that stills were last requested for, and the stills once they are ready.
     stills: (String, Option<Preview>),
     /// True if the content that was opened last is a story.
@@ -116,6 +121,7 @@ impl Studio {
             spec: Spec { language: spec.language.or_else(|| language(&present())), ..spec },
             problems,
             tool: Tool::Html,
+            folder: files::stored(FOLDER),
             stills: Default::default(),
             is_story: false,
             title: String::new(),
@@ -193,7 +199,8 @@ impl Studio {
 
     /// The code for the chosen tool, with every further step that it needs.
     fn code(&self) -> Html {
-        let (page, file) = (public_page(), self.spec.still());
+        let page = host::typed_folder(&self.folder).unwrap_or_else(public_page);
+        let file = self.spec.still();
         let caption = self.stills().map_or(&self.spec.name, |it| &it.caption);
         let content = Content { title: &self.title, caption, is_story: self.is_story };
         let Snippet { once, place, lines } = Snippet::new(self.tool, &self.spec, &page, content);
@@ -220,8 +227,31 @@ impl Studio {
                     </label>
                     <p class="done" role="status">{ self.outcome }</p>
                 </div>
-                if let Some(warning) = host::warning(&page) { <p class="problem">{ warning }</p> }
+                { self.folder_field() }
             </section>
+        }
+    }
+
+    /// Asks where Quorarium will be published, and says how to get it there.
+    fn folder_field(&self) -> Html {
+        let oninput = self.handle.callback(|it, event: InputEvent| {
+            it.folder = event.target_unchecked_into::<HtmlInputElement>().value();
+            files::store(FOLDER, &it.folder);
+        });
+
+        html! {
+            <>
+                <label class="host">
+                    <span>{ tr!("Where will you publish Quorarium?") }</span>
+                    <input class="field" name="folder" inputmode="url" value={self.folder.clone()} placeholder={public_page()} {oninput} />
+                </label>
+                if let Some(folder) = host::typed_folder(&self.folder) {
+                    if let Some(warning) = host::folder_warning(&folder) { <p class="problem">{ warning }</p> }
+                    <p>{ tr!("This command writes the folder to publish there:") }{ " " }<code>{ "quorarium embed-folder quorarium" }</code></p>
+                } else if let Some(warning) = host::warning(&public_page()) {
+                    <p class="problem">{ warning }</p>
+                }
+            </>
         }
     }
 
