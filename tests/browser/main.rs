@@ -13,6 +13,7 @@ mod coverage;
 mod driver;
 #[path = "../support/full_run.rs"]
 mod full_run;
+mod hall;
 mod harness;
 mod overviews;
 mod page;
@@ -41,6 +42,7 @@ mod early_picture;
 mod editor;
 mod element;
 mod embed;
+mod embed_folder;
 mod embed_retry;
 mod embedded_story;
 mod etcd;

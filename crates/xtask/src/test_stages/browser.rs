@@ -57,7 +57,7 @@ pub(super) fn trunk(run: &mut Run) -> Result<()> {
 }
 
 pub(super) fn tour(run: &mut Run) -> Result<()> {
-    in_firefox(run, &TOUR).context("in Firefox")?;
+    in_firefox(run, &[&TOUR[..], &["hall::the_notes_work_"]].concat()).context("in Firefox")?;
     in_webkit(run, &TOUR).context("in WebKitGTK")
 }
 

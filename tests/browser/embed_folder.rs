@@ -1,0 +1,148 @@
+//! An author's site that has only the folder for embeds, and figures that are written as text.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+use thirtyfour::prelude::*;
+
+use crate::coverage::first_and;
+use crate::harness::Browser;
+use crate::page::Page;
+use crate::site;
+
+static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("authors-site");
+    fs::create_dir_all(&root).unwrap();
+    site::quorarium(&root, &["embed-folder", "q", "--page", site::built_page().to_str().unwrap()]);
+    root
+});
+
+const STORY: &str = "cluster raft 3
+note Is 1 < 2 & \"so\"?
+timeout A
+settle
+question Who leads?
+reveal A does.
+";
+
+/// Publishes a page with this body, and opens it.
+fn on_page(name: &str, body: &str, test: impl AsyncFnOnce(&Page) -> WebDriverResult<()>) {
+    let Some(browser) = Browser::open() else { return };
+    let head = "<!doctype html><meta charset=utf-8><link rel=icon href=data:,><script src='q/embed.js?blocks'></script>";
+    fs::write(SITE.join(name), format!("{head}<body>{body}")).unwrap();
+
+    browser.run(async |page| {
+        page.goto(site::served(SITE.clone(), "/docs/") + name).await?;
+        test(page).await?;
+        page.enter_default_frame().await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+fn block(text: &str) -> String {
+    format!("<pre><code class=language-quorarium>{}</code></pre>", text.replace('<', "&lt;"))
+}
+
+/// Scrolls to a figure, and enters its frame once that is visible.
+async fn enter(page: &Page, index: usize) -> WebDriverResult<()> {
+    page.enter_default_frame().await?;
+    let stage = format!("document.querySelectorAll('quorarium-stage')[{index}]");
+    let frame = format!("{stage}.shadowRoot.querySelector('.live iframe')");
+    page.until("the figure", &format!("{stage} && ({stage}.scrollIntoView(), {frame})")).await?;
+    page.evaluate(&format!("return {frame}")).await?.element()?.enter_frame().await
+}
+
+#[test]
+fn the_folder_has_at_most_100_files_and_10_megabytes() {
+    let Some(_browser) = Browser::open() else { return };
+    let folder = SITE.join("q");
+    let list = fs::read_to_string(folder.join("quorarium-files.txt")).unwrap();
+    let bytes: u64 =
+        list.lines().skip(1).map(|it| fs::metadata(folder.join(it)).unwrap().len()).sum();
+    assert!(list.lines().count() <= 100 && bytes <= 10_000_000, "{bytes} bytes in {list}");
+}
+
+#[test]
+fn a_block_of_each_protocol_can_be_taken_over_and_explained() {
+    let lectures = first_and(1, quorarium::presets::LECTURES);
+    let body: String = lectures.iter().map(|it| block(it.text)).collect();
+    on_page("lectures.html", &body, async |page| {
+        for (index, lecture) in lectures.iter().enumerate() {
+            enter(page, index).await?;
+            page.sees(".headline", &lecture.about()).await?;
+            page.act("read stop 4").await?;
+            page.take_over().await?;
+            page.press_button("Why?").await?;
+            page.until("the answer", "document.querySelector('.panel')?.textContent").await?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn an_error_takes_the_place_of_its_figure_and_leaves_the_others_alone() {
+    let body = [
+        block("cluster raft 3\ncrsh A"),
+        block("cluster raft 3\n\ncrash Z"),
+        format!(
+            "<quorarium-stage><script type=text/plain>\n{STORY}</script>Fallback</quorarium-stage>"
+        ),
+        block("raft/figure-8"),
+        block("learn/quorums/1"),
+    ];
+    let expected = [
+        (".apology code", "crsh A"),
+        (".apology [role=alert]", "Line 3"),
+        (".headline", "Is 1 < 2 & \"so\"?"),
+        (".story-title", "Figure 8"),
+        (".crumb", "Quorums"),
+    ];
+    on_page("errors.html", &body.concat(), async |page| {
+        for (index, (selector, text)) in expected.into_iter().enumerate() {
+            enter(page, index).await?;
+            page.sees(selector, text).await?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn code_in_a_block_waits_for_the_readers_consent() {
+    let code =
+        fs::read_to_string(site::root().join("content/exercises/primary-backup.js")).unwrap();
+    let text = format!("cluster custom 3\nrequest x=1 to A\nrun 50ms\ncode\n{code}");
+    on_page("code.html", &block(&text), async |page| {
+        enter(page, 0).await?;
+        page.reach_control("button", "Run this code").await?;
+        assert_eq!(page.step().await?, 0);
+
+        page.press_button("Run this code").await?;
+        page.until("the run", "document.querySelector('main').dataset.step > 0").await
+    });
+}
+
+#[test]
+fn a_remote_goes_through_the_stops_in_a_deck_without_a_click() {
+    let library = site::root().join("tests/browser/node_modules/reveal.js/dist");
+    let library = site::served(library, "/");
+    let body = format!(
+        "<link rel=stylesheet href={library}reveal.css><div class=reveal><div class=slides><section>Before</section>
+        <section><quorarium-stage layout=slide height=660><script type=text/plain>{STORY}</script></quorarium-stage></section>
+        <section>After</section></div></div><script src={library}reveal.js></script><script>Reveal.initialize()</script>"
+    );
+    let shown = "(it => it.querySelector('quorarium-stage')?.shadowRoot.querySelector('iframe').contentDocument
+        .querySelector('.headline') ?? it)(Reveal.getCurrentSlide()).textContent";
+
+    on_page("deck.html", &body, async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.until("the fragments", "document.querySelectorAll('.fragment').length === 2").await?;
+        let forward = ["Is 1", "Who leads?", "A does.", "After"].map(|it| (Key::PageDown, it));
+        let back = ["A does.", "Who leads?", "Is 1", "Before"].map(|it| (Key::PageUp, it));
+        for (key, words) in forward.into_iter().chain(back) {
+            page.keys(key + "").await?;
+            page.until(words, &format!("{shown}.startsWith('{words}')")).await?;
+        }
+        Ok(())
+    });
+}
