@@ -164,7 +164,12 @@ impl<'a> Table<'a> {
         let Some(tally) = &scene.count else { return };
         if area.width() >= 50 {
             let title = if tally.is_observed { tr!("on disk") } else { tr!("counted") };
-            pen.before("axis", area.right, area.top - 10, &fitted_words(title, area.width() + 4));
+            pen.before(
+                "axis spoiler",
+                area.right,
+                area.top - 10,
+                &fitted_words(title, area.width() + 4),
+            );
         }
 
         let hue = scene.hue(outcome::counted(scene).map(|it| it.epoch).unwrap_or_default());

@@ -41,7 +41,7 @@ pub fn shape(scene: &Scene, counted: Option<&Count>, rows: Rows, seen: Seen) -> 
     };
 
     let at = Point::new(right(rows) + 30, rows.indexes());
-    parts.push(Shape::text("heading", "axis subject", at, Anchor::End, "Reply"));
+    parts.push(Shape::text("heading", "axis subject spoiler", at, Anchor::End, "Reply"));
     Some(Shape::new("replies", "", Point::default(), Form::Group { parts }))
 }
 

@@ -99,9 +99,9 @@ fn state_texts(
         Anchor::Start,
         shortened(state(node), fit),
     )];
-    parts.extend(
-        more.map(|it| Shape::text("more", "lab2", Point::new(x, base + 160), Anchor::Start, it)),
-    );
+    parts.extend(more.map(|it| {
+        Shape::text("more", "lab2 spoiler", Point::new(x, base + 160), Anchor::Start, it)
+    }));
     parts
 }
 
