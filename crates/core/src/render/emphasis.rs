@@ -155,6 +155,8 @@ impl Emphasis {
             let entry = subject.entry_in(scene).map(|it| it.index);
             scene.extras.index = entry.or(scene.extras.index);
             scene.extras.is_about_entry = entry.is_some();
+            let compares = self.is_on_slide && scene.has_certificates();
+            scene.extras.compared = subject.entry_in(scene).filter(|_| compares).cloned();
             scene.extras.message = subject.message_in(scene).map(|it| it.number);
         }
         if self.tallied().counted != Counted::Auto {

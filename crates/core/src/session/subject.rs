@@ -189,7 +189,12 @@ impl CountChoice {
 fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
     let votes = |id: NodeId| scene.members.as_ref().is_none_or(|it| it.voters().contains(id));
     let nodes = (0..).map(NodeId).zip(scene.members());
-    nodes.filter(|(id, node)| votes(*id) && matches(node)).map(|(id, _)| id).collect()
+    let role = scene.sized_role();
+    let has_role = |node: &NodeScene| role.zip(node.part).is_none_or(|(role, own)| own.plays(role));
+    nodes
+        .filter(|(id, node)| votes(*id) && has_role(node) && matches(node))
+        .map(|(id, _)| id)
+        .collect()
 }
 
 fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
@@ -197,6 +202,7 @@ fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
     let (election, commit) = (scene.quorums.election(of), scene.quorums.commit(of));
     let quorum = scene.quorums.are_flexible().then_some(commit);
     let enough = match quorum {
+        _ if scene.has_certificates() => String::new(),
         Some(_) => tr!("{election} needed to elect, {commit} to commit.", election, commit),
         None if scene.has_leaders() => tr!("A majority is {n}.", n = commit),
         None => String::new(),
@@ -207,8 +213,10 @@ fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
 /// The nodes that have an entry on disk. If the headline counts the same entry, its count is kept, so that the
 /// two agree while acknowledgments are in flight.
 fn replicas(scene: &Scene, entry: &LogCell) -> Count {
+    let ignores_view = scene.has_certificates();
     let is_entry = |cell: &LogCell| {
-        (&cell.number, &cell.label) == (&entry.number, &entry.label)
+        cell.label == entry.label
+            && (cell.number == entry.number || ignores_view)
             && (cell.index == entry.index || !scene.has_leaders())
     };
     let holders = voters_with(scene, |node| {

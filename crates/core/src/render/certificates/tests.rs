@@ -109,3 +109,22 @@ fn the_certificates_are_those_of_the_index_that_an_author_has_chosen() {
     let shapes = stage::of(&scene).picture(&scene, Seen::default(), look);
     assert!(!words(&shapes, "certificates1").contains('_'));
 }
+
+#[test]
+fn on_a_slide_equal_requests_share_a_color_and_a_different_one_does_not() {
+    let lecture = crate::presets::named("pbft", "lecture").unwrap();
+    let mut session = open_scenario(lecture.text).unwrap().session;
+
+    // A has equivocated at the first stop. At the second, B committed in another view than C and D.
+    for (stop, expected) in [(7, [true, true, true, false]), (12, [true; 4])] {
+        session.seek(session.stops()[stop - 1].step);
+        let mut emphasis = Emphasis::about(session.subject());
+        emphasis.is_on_slide = true;
+        let mut scene = session.scene();
+        emphasis.apply(&mut scene);
+
+        let class =
+            |node: usize| scene.cell_class(&scene.nodes[node].latest_view().unwrap().log[1]);
+        assert_eq!([0, 1, 2, 3].map(|node| class(node) == class(1)), expected, "stop {stop}");
+    }
+}

@@ -5,6 +5,7 @@ use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::{Form, Frame, Shape};
 use crate::session::consequences::Mark;
+use crate::session::open::open_scenario;
 use crate::session::open::open_within;
 
 const LESSON: Frame = Frame { width: 846, height: 450 };
@@ -283,4 +284,13 @@ fn a_subject_alone_leaves_the_other_extras_as_they_are() {
     let message = scene.messages.iter().find(|it| Some(it.number) == scene.extras.message);
     assert_eq!(message.map(|it| scene.name_of(&it.to)), Some("D"));
     assert_eq!((scene.extras.values, scene.count), (None, session.scene().count));
+}
+
+#[test]
+fn a_chosen_count_has_only_the_nodes_that_form_the_quorum() {
+    for cluster in ["cluster paxos 3", "cluster two-phase-commit-raft 3"] {
+        let mut scene = open_scenario(cluster).unwrap().session.scene();
+        Emphasis::parse("up", &[]).unwrap().apply(&mut scene);
+        assert_eq!(scene.count.map(|it| it.of), Some(3), "{cluster}");
+    }
 }
