@@ -129,7 +129,11 @@ impl LiveLab {
     /// Passes a key or a change of a field to the console. Returns true if it was meant for the console.
     fn take_typing(&mut self, event: &Event) -> bool {
         self.focus.follows_keys = true;
+        // Any key dismisses the description of the hovered step, which covers a part of the picture.
+        let is_dismissed =
+            event.type_() == "keydown" && self.drawing.views.hover(&self.state, None);
         console::code(&self.handle).is_some_and(|it| (it.input)(&mut self.state, event))
+            || is_dismissed
     }
 
     /// Follows a gesture. Returns true if the picture has changed.

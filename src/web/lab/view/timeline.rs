@@ -15,18 +15,20 @@ pub fn timeline(
 ) -> Html {
     let (step, last_step) = (state.run.step(), state.run.shown.last_step);
     let sentence = state.run.shown.line().map_or("", |line| &line.says);
-    let over = hover.reform(|event: MouseEvent| {
+    let away = hover.reform(|_: MouseEvent| None);
+    // The description stays until the pointer leaves the timeline, so that the pointer can move onto it.
+    let over = Callback::from(move |event: MouseEvent| {
         let scrub = crate::web::dom_events::element(event.target());
         let scrub = scrub.filter(|found| found.class_name() == "scrub");
-        let box_of = scrub.and_then(|found| found.parent_element());
-        box_of.map(|found| event.client_x() - found.get_bounding_client_rect().left() as i32)
+        if let Some(track) = scrub.and_then(|found| found.parent_element()) {
+            hover.emit(Some(event.client_x() - track.get_bounding_client_rect().left() as i32));
+        }
     });
-    let away = hover.reform(|_: MouseEvent| None);
     let (told, says) = views.told(state);
     html! {
-        <div class={if state.playback.is_fast() { "timeline fast" } else { "timeline" }}>
+        <div class={if state.playback.is_fast() { "timeline fast" } else { "timeline" }} onmouseleave={away}>
             if has_stops && views.has_flags() { <div class="flags">{ memo(views.flags()) }</div> }
-            <div class="track" ref={views.track.clone()} onmousemove={over} onmouseleave={away}>
+            <div class="track" ref={views.track.clone()} onmousemove={over}>
                 { memo(views.timeline()) }
                 <input
                     class="scrub"
