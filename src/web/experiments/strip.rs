@@ -92,6 +92,14 @@ impl Figure {
             (icon::PLAY, tr!("Play slowly"))
         };
         let (parameter, label) = (experiment.parameter().to_string(), experiment.label(value));
+        // These buttons serve a reader who cannot drag.
+        let nudge = |symbol: &'static str, by: isize| {
+            let next = value.saturating_add_signed(by).min(experiment.values.len() - 1);
+            let name = format!("{}: {}", experiment.parameter(), experiment.label(next));
+            html! {
+                <button type="button" class="btn nudge" aria-label={name} onclick={link.callback(move |_| Message::Turn(next))}>{ symbol }</button>
+            }
+        };
         let go = if strip.total() == 1.0 { tr!("goes") } else { tr!("go") };
         html! {
             <section class="write">
@@ -109,7 +117,7 @@ impl Figure {
                         { image(shapes, frame, strip.words()) }
                     }
                 </div>
-                <p class="about">{ tr!("Drag the handle to change {parameter}, which is now ", parameter) }<b>{ label }</b></p>
+                <p class="about">{ tr!("Drag the handle to change {parameter}, which is now ", parameter) }<b>{ label }</b>{ nudge("−", -1) }{ nudge("+", 1) }</p>
             </section>
         }
     }
