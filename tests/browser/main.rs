@@ -97,6 +97,7 @@ mod trunk;
 mod typed;
 mod typed_history;
 mod uses;
+mod wcag;
 mod why;
 mod workers;
 mod write;
