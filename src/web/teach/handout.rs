@@ -5,7 +5,7 @@ use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::StyleSheet;
 use crate::web::browser::lazy::{lazy, load_protocols};
-use crate::web::lab::live::links::text_of;
+use crate::web::lab::live::links;
 use crate::web::pages::Draw;
 use crate::web::player::{Keep, Playable, Remote, Snapshot, player, unhandled};
 use crate::web::widgets::buttons::{button, segment};
@@ -84,7 +84,7 @@ async fn load(protocol: String, query: String) -> Result<Handout, String> {
         || tr!("There is nothing to print, because this address names no story.").to_string();
     let (link, problems) = Link::parse(&query);
     let source = link.source.ok_or_else(|| problems.into_iter().next().unwrap_or_else(no_story))?;
-    let text = text_of(&protocol, source).await?;
+    let text = links::read(&protocol, source).await?;
 
     // Code runs only with the reader's consent, and its runs are not stories.
     if section::kind(text.words()).is_some() {

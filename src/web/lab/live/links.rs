@@ -115,9 +115,18 @@ fn rebuilds_run(address: &str) -> bool {
     Query::split(address).1.get("open").is_some()
 }
 
-/// Decompresses the scenario in a link, or fetches the file that the link names.
+/// Like [`read`], for a lab that keeps its present run if this fails.
 pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
-    let text = match source {
+    if let Source::Named(name) = &source {
+        LabState::preset_file(protocol, name)?;
+    }
+    let text = read(protocol, source).await;
+    text.map_err(|problem| tr!("{problem} The run shown is not the one in the link.", problem))
+}
+
+/// Decompresses the scenario in a link, or fetches the file that the link names.
+pub async fn read(protocol: &str, source: Source) -> Result<ScenarioText, String> {
+    match source {
         Source::Packed(bytes) => unpack(&bytes).await.map(ScenarioText::Packed),
         Source::Saved(id) => saved_text(&id).map(ScenarioText::Saved),
         Source::Named(name) => {
@@ -133,8 +142,7 @@ pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, Str
         Source::File(file) => {
             files::fetch_text(&file).await.map(|text| ScenarioText::Hosted(file, text))
         }
-    };
-    text.map_err(|problem| tr!("{problem} The run shown is not the one in the link.", problem))
+    }
 }
 
 /// Downloads the protocols that a text uses.
