@@ -60,7 +60,14 @@ fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
     let node = &plan.scene.nodes[index];
     let deciding = plan.scene.moment.iter().flat_map(|moment| &moment.deciding);
     let mut messages = plan.scene.messages.iter().chain(deciding);
-    if plan.has_own_docks() && messages.any(|it| it.from == MessageEnd::Node(index)) {
+
+    // An acceptor has no dock, so the card of its lie or of the subject stands at the receiver.
+    let here = MessageEnd::Node(index);
+    let has_card = messages.any(|it| {
+        let is_singled_out = it.is_changed || plan.scene.extras.message == Some(it.number);
+        it.from == here || (is_singled_out && it.to == here)
+    });
+    if plan.has_own_docks() && has_card {
         return;
     }
 
