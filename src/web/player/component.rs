@@ -9,9 +9,10 @@ use super::unfinished::Unfinished;
 use super::{Layout, Playable, Remote, Shell, Snapshot, bare, dialogs, search};
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
 use crate::web::browser::{self, listen};
+use crate::web::dom_events::{self, Pressed};
 use crate::web::embed::options::Theme;
 use crate::web::widgets::dialog::{follow_sheet, place_menu};
-use crate::web::{dom_events, keys};
+use crate::web::{crash, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use quorarium_core::language::in_english;
@@ -59,7 +60,7 @@ type Change = Box<dyn FnOnce(&mut Player) -> bool>;
 
 pub(super) enum Message {
     Do(UiAction),
-    Key(Event),
+    Key(Pressed, Event),
     Frame(f64),
     /// The page has been drawn, or the window has been resized.
     Measure,
@@ -162,8 +163,7 @@ impl Component for Player {
         let (mode, mut may_resize) = (&ctx.props().page.mode, true);
         match message {
             Message::Do(action) => self.apply(action),
-            Message::Key(event) => {
-                let Some(pressed) = dom_events::key(&event) else { return false };
+            Message::Key(pressed, event) => {
                 if !self.type_ahead(pressed.as_key().name, &event) {
                     let Some(action) = self.key_action(pressed.as_key()) else { return false };
                     event.prevent_default();
@@ -254,11 +254,27 @@ fn listeners(ctx: &Context<Player>) -> Vec<EventListener> {
         // Opening the same address again leaves the page as it is, but replaces its entry of the history.
         listen(ctx, "popstate", |_| Some(Message::SaveWork)),
         listen(ctx, "input", |_| Some(Message::Typed)),
-        listen(ctx, "keydown", |event| Some(Message::Key(event.clone()))),
+        listen_to_keys(ctx),
         listen(ctx, "resize", |_| Some(Message::Measure)),
         listen(ctx, "dragover", |event| dom_events::dropped(event).and(None)),
         listen(ctx, "drop", |event| dom_events::dropped(event).map(Message::File)),
     ]
+}
+
+/// On a busy machine, Yew may handle a message only after its event is over. A shortcut therefore cancels the browser's own
+/// action here, or Space would both play and press the focused button.
+fn listen_to_keys(ctx: &Context<Player>) -> EventListener {
+    let link = ctx.link().clone();
+    browser::on(&gloo_utils::window(), "keydown", move |event| {
+        let Some(pressed) = dom_events::key(event).filter(|_| !crash::has_panicked()) else {
+            return;
+        };
+        if link.get_component().is_some_and(|player| player.key_action(pressed.as_key()).is_some())
+        {
+            event.prevent_default();
+        }
+        link.send_message(Message::Key(pressed, event.clone()));
+    })
 }
 
 impl Player {
