@@ -161,7 +161,15 @@ impl Emphasis {
         }
         if self.tallied().counted != Counted::Auto {
             self.set_count(scene);
+        } else if self.is_on_slide && self.is_about_heartbeat(scene) {
+            // The count of the last election would draw the eye away from the heartbeat's small dot.
+            scene.count = None;
         }
+    }
+
+    fn is_about_heartbeat(&self, scene: &Scene) -> bool {
+        let message = self.subject.as_ref().and_then(|it| it.message_in(scene));
+        message.is_some_and(|it| it.card.is_heartbeat)
     }
 
     fn set_count(&self, scene: &mut Scene) {

@@ -294,3 +294,31 @@ fn a_chosen_count_has_only_the_nodes_that_form_the_quorum() {
         assert_eq!(scene.count.map(|it| it.of), Some(3), "{cluster}");
     }
 }
+
+/// The scene on the slide of a built-in lecture whose caption starts with these words.
+fn slide(protocol: &str, name: &str, caption: &str) -> Scene {
+    let lecture = crate::presets::named(protocol, name).unwrap();
+    let mut session = open_scenario(lecture.text).unwrap().session;
+    let stops = session.stops();
+    let stop = stops.iter().flat_map(|it| it.captions()).find(|it| it.note.starts_with(caption));
+    let stop = stop.expect(caption);
+    let emphasis = Emphasis::about(stop.subject.map(|it| Subject::parse(it).unwrap()));
+
+    session.seek(stop.step);
+    let mut scene = session.scene();
+    Emphasis { is_on_slide: true, ..emphasis }.apply(&mut scene);
+    scene
+}
+
+#[test]
+fn a_slide_about_a_heartbeat_counts_no_votes() {
+    assert!(slide("raft", "lecture-elections", "A times out first").count.is_some());
+    assert!(slide("raft", "lecture-elections", "A sends heartbeats").count.is_none());
+}
+
+#[test]
+fn a_new_view_shows_the_request_that_is_at_stake() {
+    let scene = slide("pbft", "lecture", "No: the NewView");
+    let new_view = scene.messages.iter().find(|it| it.kind == "NewView").unwrap();
+    assert_eq!(new_view.card.cells[0].label, "y=1");
+}

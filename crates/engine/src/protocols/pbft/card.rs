@@ -53,13 +53,13 @@ impl PbftMessage {
                 card.with_note(tr!("nothing prepared").to_string())
             }
             PbftMessage::ViewChange(change) => with_certificates(card, &change.prepared),
-            PbftMessage::NewView(new) => {
-                let mut cells = new.pre_prepares.iter().map(carried);
-                Card {
-                    signers: new.signers(),
-                    ..card.with_cells(new.pre_prepares.len(), &mut cells)
-                }
-            }
+            // The last request is the one at stake, as on a ViewChange.
+            PbftMessage::NewView(new) => Card {
+                cells: Vec::from_iter(new.pre_prepares.last().map(carried)),
+                more_cells: new.pre_prepares.len().saturating_sub(1),
+                signers: new.signers(),
+                ..card
+            },
             PbftMessage::State(state) if state.committed.is_empty() => {
                 Card { signers: state.checkpoint.signers, ..card.with_note(self.summary()) }
             }
