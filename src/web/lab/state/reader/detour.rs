@@ -24,18 +24,32 @@ pub fn play_on(state: &mut LabState) {
 
     let cause = cause_of_stall(session).map(|cause| tr!("Still waiting: {cause}", cause));
     let has_news = session.world().last_notable_step() > from;
-    if has_news && session.next_due().is_none() {
-        state.replay_from(from);
-    } else {
-        session.seek(from);
-        state.apply(if has_news { UiAction::Headline(true) } else { UiAction::Seek(from) });
-    }
+    let is_at_rest = session.next_due().is_none();
+    let reached = session.position();
 
-    let at_rest = || {
-        tr!("Nothing more happens by itself. Act on the cluster, or go back to the story.")
-            .to_string()
+    let remark = match (has_news, is_at_rest) {
+        (true, true) => {
+            state.replay_from(from);
+            ""
+        }
+        (true, false) => {
+            session.seek(from);
+            state.apply(UiAction::Headline(true));
+            ""
+        }
+        (false, true) => {
+            state.apply(UiAction::Seek(from));
+            tr!("Nothing more happens by itself. Act on the cluster, or go back to the story.")
+        }
+        // A slow disk or a long timeout may still bring news, so the next press looks further.
+        (false, false) => {
+            state.apply(UiAction::Seek(reached));
+            tr!(
+                "Nothing new has happened. Wait longer, act on the cluster, or go back to the story."
+            )
+        }
     };
-    state.refusal = cause.or_else(|| (!has_news).then(at_rest)).unwrap_or_default();
+    state.refusal = cause.unwrap_or_else(|| remark.to_string());
 }
 
 /// Runs on from the end of the branch, and returns the cause if the cluster cannot recover by itself.
@@ -100,11 +114,31 @@ mod tests {
         let old = lab.run.session().world().leader().unwrap();
 
         let said = after(&mut lab, "crash A").unwrap();
-        assert!(said.starts_with("Nothing more happens"), "{said}");
+        assert!(said.starts_with("Nothing new has happened"), "{said}");
         assert!(lab.run.session().world().leader().is_some_and(|new| new != old));
 
         let said = after(&mut lab, "crash B").unwrap();
         assert!(said.contains("down"), "{said}");
+    }
+
+    #[test]
+    fn next_reaches_a_commit_that_waits_for_a_slow_disk() {
+        // Without parallel fsyncs, the leader would fall silent and be deposed.
+        let text =
+            "cluster raft 5\nrun 1s\nset disk 5s\nset parallel-disk on\nrequest x=1\nrun 100ms\n";
+        let opened = open_scenario(text).unwrap();
+        assert_eq!(opened.problems, []);
+        let end = opened.session.last_step();
+        let mut lab = LabState::new(opened.session);
+        lab.apply(UiAction::Seek(end));
+
+        let presses = (1..20).find(|_| {
+            play_on(&mut lab);
+            lab.playback.end_replay(&mut lab.run);
+            assert!(!lab.refusal.starts_with("Nothing more happens"));
+            lab.run.session().record(lab.run.step()).is_some_and(|it| it.committed)
+        });
+        assert!(presses > Some(1), "{presses:?}");
     }
 
     #[test]
