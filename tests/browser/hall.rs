@@ -66,6 +66,22 @@ fn an_edited_lecture_has_a_qr_code_that_opens_it() {
 }
 
 #[test]
+fn a_lecture_has_pictures_at_full_size_on_a_phone() {
+    let Some(browser) = Browser::open() else { return };
+    let is_legible = "[...document.querySelectorAll('.printed section')].every(stop => {
+        const shown = [...stop.querySelectorAll('.stage > svg')].filter(it => it.clientWidth);
+        return shown.length === 1 && shown[0].clientWidth > 0.9 * shown[0].viewBox.baseVal.width;
+    })";
+
+    browser.run(async |page| {
+        page.viewport(390, 844).await?;
+        page.open("#/teach/handout?lab=zab&scenario=lecture").await?;
+        page.sees(".printed", "A is the leader of epoch 1").await?;
+        page.until("one legible picture for each stop", is_legible).await
+    });
+}
+
+#[test]
 fn a_story_prints_in_light_colors_with_what_was_chosen() {
     let Some(browser) = Browser::open() else { return };
     let card = presets::LECTURE_CARDS.iter().find(|it| it.protocol == "zab").unwrap();

@@ -52,7 +52,7 @@ struct Entry {
     detail: Option<String>,
     notes: Vec<String>,
     subject: Option<Subject>,
-    figure: String,
+    figures: String,
 }
 
 impl Handout {
@@ -64,8 +64,8 @@ impl Handout {
         for entry in &mut entries {
             session.perform(&entry.place.statement()).ok()?;
             title = title.or_else(|| Some(crate::render::still::heading(&session).to_string()));
-            entry.figure =
-                picture::figure(&session, entry.subject.clone(), entry.kind == Kind::Question);
+            entry.figures =
+                picture::figures(&session, entry.subject.as_ref(), entry.kind == Kind::Question);
             if entry.detail.as_deref() == Some("") {
                 let told = session.tell(entry.place.step, entry.place.step).pop();
                 entry.detail = told.map(|it| format!("{} {}", it.says, it.why));
@@ -133,7 +133,7 @@ impl Entry {
             detail: stop.explanation.map(|it| lookup(it).to_string()),
             notes: stop.asides.iter().map(|it| lookup(it).to_string()).collect(),
             subject: stop.subject.and_then(|it| Subject::parse(it).ok()),
-            figure: String::new(),
+            figures: String::new(),
         }
     }
 
@@ -156,7 +156,7 @@ impl Entry {
             "<section><h2><small>{}</small> {}</h2>{detail}\n{}<div class=\"spoken\">{notes}</div></section>\n",
             label.join(" · "),
             escaped(&self.caption),
-            self.figure
+            self.figures
         )
     }
 }

@@ -10,34 +10,44 @@ use crate::session::client_history::ClientHistory;
 use crate::text::escaped;
 
 /// The size of the picture on a slide, before it is enlarged.
-const FRAME: Frame = Frame { width: 960, height: 390 };
+const SLIDE: Frame = Frame { width: 960, height: 390 };
 
-/// The `figure` element for the session's present step. A question's has no counts and no verdict.
-pub fn figure(session: &Session, subject: Option<Subject>, is_question: bool) -> String {
-    let mut emphasis = Emphasis::about(subject);
+/// A slide's picture would be illegible if it were scaled down to fit a phone.
+const PHONE: Frame = Frame { width: 360, height: 400 };
+
+/// The `figure` elements for the session's present step, of which handout.css shows the one that fits. A question's have no
+/// counts and no verdict.
+pub fn figures(session: &Session, subject: Option<&Subject>, is_question: bool) -> String {
+    let tally = if is_question { " no-tally" } else { "" };
+    let figure = |(class, frame)| {
+        let images = images(session, subject, is_question, frame);
+        format!("<figure class=\"{class}{tally}\">{images}</figure>")
+    };
+    [("for-slide", SLIDE), ("for-phone", PHONE)].map(figure).concat()
+}
+
+fn images(session: &Session, subject: Option<&Subject>, is_question: bool, frame: Frame) -> String {
+    let mut emphasis = Emphasis::about(subject.cloned());
     emphasis.favors_logs = true;
-    emphasis.is_on_slide = true;
+    emphasis.is_on_slide = frame == SLIDE;
     let mut scene = session.scene();
     emphasis.apply(&mut scene);
 
     let stage = stage::of(&scene);
-    let params =
-        StageParams { frame: FRAME, clock: scene.now, selected: None, beside: Beside::All };
+    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     let shapes = stage.picture(&scene, Seen { selected: None, before: None }, params);
     let title = stage::title(&scene, session.protocol_title());
     // The description has the counts in words.
     let label = if is_question { title } else { format!("{title}. {}", (stage.describe)(&scene)) };
-    let mut images = image("stage", &label, shapes, FRAME);
+    let mut images = image("stage", &label, shapes, frame);
 
     if session.world().protocol().profile().shows_history() {
         let history = ClientHistory::of(session);
         let finding = (!is_question).then(|| history.judge());
-        let drawn = client_history::draw(&history, finding.as_ref(), FRAME.width, None);
+        let drawn = client_history::draw(&history, finding.as_ref(), frame.width, None);
         images += &image("client-history", &drawn.words, drawn.shapes, drawn.frame);
     }
-
-    let class = if is_question { " class=\"no-tally\"" } else { "" };
-    format!("<figure{class}>{images}</figure>")
+    images
 }
 
 fn image(class: &str, label: &str, shapes: Vec<Shape>, frame: Frame) -> String {
