@@ -48,6 +48,25 @@ fn captions_fit_with_wider_text_spacing() {
 }
 
 #[test]
+fn the_words_of_a_slide_fit_with_wider_text_spacing() {
+    let Some(browser) = Browser::open() else { return };
+    let words_fit = "document.querySelector('.show .words')
+        && [...document.querySelectorAll('.show :is(.words, .story-headline, .story-detail)')]
+            .every(it => it.scrollHeight <= it.clientHeight + 2)";
+
+    browser.run(async |page| {
+        page.viewport(1280, 720).await?;
+        for address in [&format!("{STORY}&present=1"), "#/learn/raft-roles/3?present=1"] {
+            page.open(address).await?;
+            page.evaluate(WIDEN_SPACING).await?;
+            page.until(address, words_fit).await?;
+            page.until(address, PICTURE_HAS_ROOM).await?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn pages_are_readable_at_400_percent_zoom() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
