@@ -86,7 +86,7 @@ pub fn lab_menu() -> [(&'static str, Vec<Entry>); 4] {
 
     // The adversary is on the page of Find a bug.
     let [compare, experiments, find, _] = all_tools();
-    let performance = Entry { title: tr!("Performance"), ..experiments };
+    let performance = Entry { title: tr!("Performance experiments"), ..experiments };
 
     [
         (tr!("Consensus"), consensus.into()),
@@ -267,7 +267,7 @@ mod tests {
                 "Paxos, Multi-Paxos, Raft, ZAB",
                 "Quorum register, Two-phase commit, PBFT",
                 "etcd and Kubernetes, ZooKeeper, Multi-Raft",
-                "Compare, Performance, Find a bug",
+                "Compare, Performance experiments, Find a bug",
             ]
         );
 

@@ -192,7 +192,7 @@ fn the_header_leads_from_any_page_to_any_other() {
         for (menu, entry, title) in [
             ("labs", "Multi-Paxos", "Multi-Paxos"),
             ("labs", "Compare", "Compare"),
-            ("labs", "Performance", "Experiments"),
+            ("labs", "Performance experiments", "Experiments"),
             ("labs", "Find a bug", "Find a bug"),
             ("practice", "Exam problems", "Practice"),
             ("teach", "Embed", "Embed"),
