@@ -89,7 +89,7 @@ enum Command {
     /// Compile a folder of experiments into the list that the web app loads.
     #[command(hide = true)]
     ListExperiments { folder: PathBuf, out: PathBuf },
-    /// Check lessons, stories and the figures in your own pages by playing through them, or list the untranslated strings in language files. Exit code 0: all checks passed; 1: a check failed; 2: a file is unreadable.
+    /// Check lessons, stories and the figures in your own pages by playing through them, or list the untranslated strings in language files. Exit code 0: all checks passed; 1: a check failed; 2: a file is unreadable; 3: a history could not be decided.
     Check(lessons::check::Arguments),
     /// Compile lessons for the web app. Serve them from the same host and open them with `#/learn?file=<url>`, or `#/write?file=<url>` for exercises.
     Compile(lessons::Compile),

@@ -19,7 +19,7 @@ use unicode_width::UnicodeWidthChar;
 #[derive(clap::Args, Clone, Copy)]
 #[command(next_help_heading = "Limits")]
 pub struct Limits {
-    /// The most events in a whole scenario, for run, render, range and explore [default: 10000000, or 100000000 for Multi-Raft].
+    /// The most events in a whole scenario, for run, render, handout, range and explore [default: 10000000, or 100000000 for Multi-Raft].
     #[arg(long, global = true, value_name = "EVENTS")]
     pub max_events: Option<u64>,
     /// The largest input file, in bytes [default: 1000000 for a lesson, otherwise 64000000].
