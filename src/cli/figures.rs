@@ -8,7 +8,9 @@ use super::strict::Strict;
 use super::{Failure, compare, exit_code, folder, run};
 use find::Figure;
 use quorarium_core::catalog::{entries, find_protocol, words};
+use quorarium_core::exercise::catalog::find_exercise_lesson;
 use quorarium_core::experiment::Experiment;
+use quorarium_core::find::{Case, NO_RULE};
 use quorarium_core::lesson::compile::has_front_matter;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::link::route::Route;
@@ -68,7 +70,8 @@ fn check_figure(
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
         let is_built_in = query.get("course").or(query.get("file")).is_none();
-        return name_problem(path).filter(|_| is_built_in).map_or(Ok(()), |it| Err(wrong(&it)));
+        let problem = name_problem(path).or_else(|| rule_problem(path, &query));
+        return problem.filter(|_| is_built_in).map_or(Ok(()), |it| Err(wrong(&it)));
     }
     if Link::packed(text).print().len() > figure::PACKED_MAX {
         return Err(wrong(figure::TOO_LONG));
@@ -96,10 +99,13 @@ fn name_problem(name: &str) -> Option<String> {
             built_in().any(|it| it.0 == name)
         }
         (Kind::Lesson, Some((_, rest))) => {
-            let (id, part) = rest.split_once('/').unwrap_or((rest, "1"));
-            lessons().any(|it| {
-                it.id == id && part.parse().is_ok_and(|part| (1..=it.parts).contains(&part))
-            })
+            is_part(rest, |id| Some(lessons().find(|it| it.id == id)?.parts.into()))
+        }
+        (Kind::Exercise, Some((_, rest))) => {
+            is_part(rest, |id| Some(find_exercise_lesson(id)?.parts.len()))
+        }
+        (Kind::Counterexample, Some((_, protocol))) => {
+            find_protocol(words::protocol(protocol)).is_some()
         }
         (Kind::Practice, Some((_, topic))) => find_family(topic).is_some(),
         _ => return Route::parse(name).problem(),
@@ -109,4 +115,21 @@ fn name_problem(name: &str) -> Option<String> {
     (!is_known).then(|| {
         format!("there is no built-in content named \"{name}\"{}", did_you_mean(name, known))
     })
+}
+
+/// True if `ID` or `ID/PART` exists. `parts_of` returns the number of a lesson's parts.
+fn is_part(name: &str, parts_of: impl Fn(&str) -> Option<usize>) -> bool {
+    let (id, part) = name.split_once('/').unwrap_or((name, "1"));
+    parts_of(id).zip(part.parse().ok()).is_some_and(|(parts, part)| (1..=parts).contains(&part))
+}
+
+/// What is wrong with the rule that a counterexample turns off.
+fn rule_problem(name: &str, query: &Query) -> Option<String> {
+    let protocol = find_protocol(words::protocol(name.strip_prefix("find/")?))?.protocol()?;
+    let rule = query.get("rule")?.value().filter(|it| it != NO_RULE)?;
+
+    let known = Case::all(protocol).into_iter().map(|it| it.rule.id.to_string());
+    Case::named(protocol, &rule)
+        .is_none()
+        .then(|| format!("there is no safety rule named \"{rule}\"{}", did_you_mean(&rule, known)))
 }

@@ -14,7 +14,7 @@ use super::player::header::{Toolbar, crumb};
 use super::player::page::Page;
 use super::player::{Playable, Remote, player};
 use quorarium_core::catalog::{entries, find_protocol};
-use quorarium_core::find::{ADVERSARY, Case, undecided};
+use quorarium_core::find::{ADVERSARY, Case, NO_RULE, undecided};
 use quorarium_core::language::tr;
 use quorarium_core::link::route::no_protocol;
 use quorarium_core::link::{Link, Query, quotable};
@@ -34,9 +34,6 @@ pub struct Find {
 }
 
 lazy!(CODE: Find, find_after_scenarios, STYLE, Find { page, work: worker::work::<job::Search> });
-
-/// The value of `rule` that leaves all rules on.
-const NO_RULE: &str = "none";
 
 /// The protocol whose code the page with this name needs. An unknown name gets the rules of the first protocol.
 pub fn protocol(name: &str) -> Option<&'static ProtocolEntry> {

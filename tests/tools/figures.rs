@@ -52,6 +52,25 @@ fn each_error_has_its_file_and_its_line() {
 }
 
 #[test]
+fn the_names_of_exercises_and_counterexamples_are_checked() {
+    let site = folder("figures-with-names");
+    for (name, expected) in [
+        ("write/fix-raft/3", 0),
+        ("write/fix-raft/99", 1),
+        ("write/nope/3", 1),
+        ("find/raft?rule=raft.refuse-log", 0),
+        ("find/raft?rule=none", 0),
+        ("find/adversary", 0),
+        ("find/raft?rule=nope", 1),
+        ("find/nope", 1),
+    ] {
+        written(&site, "page.md", format!("```quorarium\n{name}\n```\n"));
+        let (code, _, errors) = quorarium(&["check", site.to_str().unwrap()]);
+        assert_eq!(code, Some(expected), "{name}: {errors}");
+    }
+}
+
+#[test]
 fn a_folder_of_lessons_is_still_checked_as_lessons() {
     let course = folder("figures-beside-lessons");
     written(&course, "README.md", "```quorarium\nnot a scenario\n```\n");

@@ -28,6 +28,10 @@ use crate::sim::swarm::{ByHand, Failure};
 /// The name of the adversary's page, which takes the position of a protocol's name in the URL.
 pub const ADVERSARY: &str = "adversary";
 
+/// The value of `rule` in an address that leaves all rules on.
+#[doc(hidden)]
+pub const NO_RULE: &str = "none";
+
 /// The URL fragment of the search for a rule, or of the adversary's page.
 pub fn address(name: &str) -> String {
     match name.split_once('.') {
