@@ -3,7 +3,9 @@
 use crate::full_run::repetitions;
 use quorarium::catalog;
 use quorarium::find::Case;
-use quorarium::find::reach::{Answer, Bounds, Query, Reach, Schedule, search_lines};
+use quorarium::find::reach::{
+    Answer, Bounds, Ending, Query, Reach, Report, Schedule, search_lines,
+};
 use quorarium::find::search::CounterexampleSearch;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::value::Value;
@@ -198,17 +200,32 @@ fn plain(
     }
 }
 
+/// Searches within the page's limits, which also decide when the search changes its method. Only a finished search can be
+/// compared, so one that gives up, as on PBFT's view changes, is repeated without the limit on states.
+fn finished(query: &Query) -> Report {
+    let run = |mut reach: Reach| {
+        while reach.step().ending.is_none() {}
+        reach.report
+    };
+
+    let report = run(Reach::new(query).unwrap());
+    if !matches!(report.ending, Some(Ending::States(_) | Ending::Memory(_))) {
+        return report;
+    }
+
+    let mut reach = Reach::new(query).unwrap();
+    reach.limits = Limits { situations: usize::MAX, bytes: 2 << 30, ..reach.limits };
+    run(reach)
+}
+
 /// The length of the schedule that "Can this happen?" finds for each condition, and whether it claims that no schedule is
 /// shorter. Each schedule must replay.
 fn reduced(scenario: &str, conditions: &[String], bounds: Bounds) -> Vec<Option<(u64, bool)>> {
     let fingerprint = open(scenario).unwrap().fingerprint();
     let (text, asked) = (scenario.to_string(), conditions.to_vec());
     let query = Query { scenario: text, fingerprint, conditions: asked, bounds };
-    let mut reach = Reach::new(&query).unwrap();
-    // Only a finished search can be compared, and PBFT's view changes outgrow the page's limits.
-    reach.limits = Limits { situations: usize::MAX, bytes: 2 << 30, ..reach.limits };
-    while reach.step().ending.is_none() {}
-    let length = |index| match reach.report.answer(index) {
+    let report = finished(&query);
+    let length = |index| match report.answer(index) {
         Answer::Yes(Schedule { lines, steps, fingerprint, is_shortest }) => {
             assert_eq!(
                 open(&format!("{scenario}{}", lines.join("\n"))).unwrap().fingerprint(),
