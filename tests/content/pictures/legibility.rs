@@ -1,7 +1,7 @@
 //! Checks that no text is too small, leaves the picture, or overlaps other text or a node.
 
 use super::fonts::Text;
-use super::messages::tokens;
+use super::messages::token_keys;
 use super::walk::Picture;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::render::layout::Bounds;
@@ -14,7 +14,8 @@ pub fn check(picture: &Picture) -> Vec<String> {
     let texts = picture.fonts.texts(&picture.shapes, picture.class);
     let layout = picture.layout();
     // A token passes over whatever is in its way.
-    let is_on_token = |text: &Text| tokens(&picture.shapes).any(|it| it.key == text.owner);
+    let tokens = token_keys(&picture.shapes);
+    let is_on_token = |text: &Text| tokens.contains(&text.owner);
     // This square lies inside every figure, even a diamond.
     let side = layout.radius * 11 / 10;
     let figures: Vec<(usize, Bounds)> = (layout.places.iter().enumerate())

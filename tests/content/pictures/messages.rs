@@ -39,8 +39,12 @@ fn has_class(shape: &Shape, class: &str) -> bool {
 }
 
 /// The tokens among these shapes.
-pub fn tokens(shapes: &[Shape]) -> impl Iterator<Item = &Shape> {
+fn tokens(shapes: &[Shape]) -> impl Iterator<Item = &Shape> {
     shapes.iter().filter(|shape| has_class(shape, "msg"))
+}
+
+pub fn token_keys(shapes: &[Shape]) -> Vec<String> {
+    tokens(shapes).map(|it| it.key.to_string()).collect()
 }
 
 /// The cards among these shapes, each with its bounds.
@@ -121,7 +125,8 @@ impl Look<'_> {
         }
 
         let mut texts = self.fonts.texts(shapes, self.class);
-        texts.retain(|text| !tokens(shapes).any(|token| token.key == text.owner));
+        let tokens = token_keys(shapes);
+        texts.retain(|text| !tokens.contains(&text.owner));
         let mut wrong = Vec::new();
         if cards.len() > CARDS_MAX {
             wrong.push(format!("there are {} cards", cards.len()));
