@@ -13,7 +13,7 @@ use crate::text::escaped;
 const SLIDE: Frame = Frame { width: 960, height: 390 };
 
 /// A slide's picture would be illegible if it were scaled down to fit a phone.
-const PHONE: Frame = Frame { width: 360, height: 400 };
+const PHONE: Frame = Frame { width: 360, height: 460 };
 
 /// The `figure` elements for the session's present step, of which handout.css shows the one that fits. A question's have no
 /// counts and no verdict.
