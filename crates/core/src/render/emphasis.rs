@@ -161,15 +161,27 @@ impl Emphasis {
         }
         if self.tallied().counted != Counted::Auto {
             self.set_count(scene);
-        } else if self.is_on_slide && self.is_about_heartbeat(scene) {
-            // The count of the last election would draw the eye away from the heartbeat's small dot.
-            scene.count = None;
+        } else if self.is_on_slide {
+            self.remove_distractions(scene);
         }
     }
 
-    fn is_about_heartbeat(&self, scene: &Scene) -> bool {
-        let message = self.subject.as_ref().and_then(|it| it.message_in(scene));
-        message.is_some_and(|it| it.card.is_heartbeat)
+    /// Removes what would draw the eye away from the message that a slide is about.
+    fn remove_distractions(&self, scene: &mut Scene) {
+        let Some(message) = self.subject.as_ref().and_then(|it| it.message_in(scene)) else {
+            return;
+        };
+        let number = message.number;
+
+        // The count of the last election is far larger than a heartbeat's dot.
+        if message.card.is_heartbeat {
+            scene.count = None;
+        }
+
+        scene.moment.take_if(|moment| {
+            let has_other_cause = moment.deciding.as_ref().is_some_and(|it| it.number != number);
+            has_other_cause && !moment.next.contains(&number)
+        });
     }
 
     fn set_count(&self, scene: &mut Scene) {

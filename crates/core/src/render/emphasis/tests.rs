@@ -317,6 +317,12 @@ fn a_slide_about_a_heartbeat_counts_no_votes() {
 }
 
 #[test]
+fn a_slide_about_a_message_highlights_no_unrelated_delivery() {
+    assert!(slide("paxos", "lecture", "P1 has been preempted").moment.is_some());
+    assert!(slide("paxos", "lecture", "P2's Accepts are in flight").moment.is_none());
+}
+
+#[test]
 fn a_new_view_shows_the_request_that_is_at_stake() {
     let scene = slide("pbft", "lecture", "No: the NewView");
     let new_view = scene.messages.iter().find(|it| it.kind == "NewView").unwrap();
