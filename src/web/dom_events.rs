@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
 
 thread_local! {
-    /// True if the reader's latest input came from the pointer rather than from a key.
+    /// True if the reader's latest input, other than Space, came from the pointer rather than from a key.
     static USES_POINTER: Cell<bool> = const { Cell::new(false) };
     /// True if the reader moved the focus to its current element with a key, and has not clicked since. Only then does that
     /// element get Space, which otherwise plays and pauses.
@@ -105,7 +105,12 @@ impl Pressed {
 /// Reads a key press. Returns `None` if it uses Ctrl, Meta or Alt, was already handled, or belongs to a text field.
 pub fn key(event: &Event) -> Option<Pressed> {
     let event = event.dyn_ref::<KeyboardEvent>()?;
-    USES_POINTER.set(false);
+    let name = event.key();
+    // Space does not move the focus. If the page moves it afterward, that is still not the reader's choice.
+    if name != " " {
+        USES_POINTER.set(false);
+    }
+
     let is_chord = event.ctrl_key() || event.meta_key() || event.alt_key();
     if is_chord || event.default_prevented() {
         return None;
@@ -116,7 +121,6 @@ pub fn key(event: &Event) -> Option<Pressed> {
     // Radio buttons are treated like sliders, because the arrow keys move between a question's answers.
     let on_slider = matches!(kind.as_deref(), Some("range" | "radio"));
     let is_text = is_field(&tag) && !on_slider && kind.as_deref() != Some("checkbox");
-    let name = event.key();
     let plays = name == " " && !IS_FOCUS_CHOSEN.get() && (!is_text || tag == "SELECT");
     if is_text && name != "Escape" && !plays {
         return None;

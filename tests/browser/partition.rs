@@ -127,6 +127,26 @@ fn no_control_moves_with_a_story_and_the_console_open() {
 }
 
 #[test]
+fn space_presses_no_button_that_the_page_focuses_late() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.lab_of("raft", "do run until leader != none").await?;
+        press(page, false, "Partition").await?;
+        press(page, false, "Leader in the minority").await?;
+
+        // On a busy machine, a menu can return the focus after the reader's next key.
+        page.evaluate("window.menuButton = document.activeElement; menuButton.blur()").await?;
+        page.keys(" ").await?;
+        page.evaluate("menuButton.focus()").await?;
+        page.sees("button:focus", "Partition").await?;
+
+        page.keys(" ").await?;
+        assert_eq!(page.count(".sheet").await?, 0);
+        Ok(())
+    });
+}
+
+#[test]
 fn a_fresh_lab_has_at_most_twenty_controls_and_its_main_action() {
     in_every_lab(async |page, lab| {
         // "Why?" and the timeline need a step.
