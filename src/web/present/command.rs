@@ -19,6 +19,8 @@ commands! {
         /// Returns from a detour.
         Return = "return",
         Notes = "notes",
+        /// Reports whether the browser has allowed the notes window.
+        NotesOpened(is_open: bool) = "notes-opened",
         FullScreen = "full",
         /// Opens a lab's scenario by its number, counted from 1.
         Preset(number: usize) = "preset",

@@ -60,8 +60,9 @@ impl Presentation {
             Command::Black => self.is_black ^= true,
             Command::Freeze => self.is_frozen ^= true,
             Command::FullScreen => browser::toggle_fullscreen(),
-            Command::Notes if notes_window::open().is_some() => {}
-            Command::Notes => {
+            Command::Notes => self.open_notes(),
+            Command::NotesOpened(true) => {}
+            Command::NotesOpened(false) => {
                 return Err(tr!(
                     "The browser blocked the notes window. Allow pop-ups for this page."
                 ));
@@ -69,6 +70,14 @@ impl Presentation {
             command => return Ok(Some(command)),
         }
         Ok(None)
+    }
+
+    /// Firefox runs other tasks while it opens a window. In the middle of one of Yew's updates, they would enter its task
+    /// queue a second time and stop it permanently, so the window opens in a task of its own.
+    fn open_notes(&self) {
+        let act = self.act.clone();
+        let open = move || act.emit(Command::NotesOpened(notes_window::open().is_some()).into());
+        Timeout::new(0, open).forget();
     }
 
     /// Sends the notes window its content.
