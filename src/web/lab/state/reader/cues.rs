@@ -186,7 +186,10 @@ pub fn unbreakable(caption: &str) -> Vec<String> {
     terms
 }
 
-/// The index of the cue that the story is at or heading for, and the number of cues.
+/// The index of the cue that the story is at or heading for, and the number of cues. A story that is paused between two
+/// cues is at the earlier one, so that a deck does not skip the later one.
 pub fn position(state: &LabState) -> (usize, usize) {
-    (state.reader.at, cues(state).len())
+    let place = Place::of(state);
+    let is_paused = !state.playback.is_replaying() && !state.playback.is_playing;
+    (place.passed.filter(|_| is_paused).unwrap_or(state.reader.at), place.cues.len())
 }

@@ -286,3 +286,21 @@ fn a_deck_goes_to_any_cue_even_from_a_detour() {
     send(&mut lab, Command::Cue(2));
     assert_eq!(Place::of(&lab).cue().unwrap().caption, "Is x committed?");
 }
+
+#[test]
+fn a_deck_reaches_another_ending_during_a_replay() {
+    let mut lab = story();
+    send(&mut lab, Command::Cue(1));
+    send(&mut lab, Command::Cue(6));
+    assert!(Place::of(&lab).is_at_cue);
+    assert_eq!(position(&lab), (6, 7));
+}
+
+#[test]
+fn a_deck_that_starts_between_two_cues_has_the_later_one_ahead() {
+    let mut lab = story();
+    let before = Place::of(&lab).cues[1].step - 1;
+    send(&mut lab, UiAction::Seek(before));
+    assert!(!Place::of(&lab).is_at_cue);
+    assert_eq!(position(&lab).0, 0);
+}
