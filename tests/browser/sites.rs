@@ -72,7 +72,9 @@ fn a_figure_is_live_and_still_and_printed_in_every_tool() {
             assert!(errors.iter().all(|it| it.contains("favicon")), "{name}: {errors:?}");
             if name == "reveal" {
                 page.find(By::Css("quorarium-stage")).await?.click().await?;
-                page.keys(Key::End + Key::Right).await?;
+                page.evaluate("return document.querySelector('quorarium-stage').cue(7)").await?;
+                page.until("the last stop", "!document.querySelector('.fragment:not(.visible)')").await?;
+                page.keys(Key::Right).await?;
                 page.until("the next slide", "Reveal.getIndices().h === 1").await?;
                 page.keys(Key::Left).await?;
                 page.until("the deck has the keys", "Reveal.getIndices().h === 0").await?;
