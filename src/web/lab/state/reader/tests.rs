@@ -289,11 +289,15 @@ fn a_deck_goes_to_any_cue_even_from_a_detour() {
 
 #[test]
 fn a_deck_reaches_another_ending_during_a_replay() {
-    let mut lab = story();
+    let text = presets::named("raft", "figure-8").unwrap().text;
+    let mut lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
+    let first_ending = lab.run.place().branch;
     send(&mut lab, Command::Cue(1));
-    send(&mut lab, Command::Cue(6));
+    assert!(lab.playback.is_replaying());
+
+    send(&mut lab, Command::Cue(7));
+    assert_ne!(lab.run.place().branch, first_ending);
     assert!(Place::of(&lab).is_at_cue);
-    assert_eq!(position(&lab), (6, 7));
 }
 
 #[test]
