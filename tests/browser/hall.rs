@@ -11,7 +11,7 @@ use crate::site;
 
 const LECTURE: &str = "#/lab/zab?scenario=lecture&present=1";
 
-/// Opens the notes, and goes to the second stop with their button.
+/// Opens the notes, and goes on with their button and with a key.
 async fn lead_from_the_notes(page: &Page) -> WebDriverResult<()> {
     let slides = page.window().await?;
     page.keys("w").await?;
@@ -26,21 +26,22 @@ async fn lead_from_the_notes(page: &Page) -> WebDriverResult<()> {
             .await?
     );
 
-    // The second press jumps to the stop.
     page.find(By::Css("[data-do='present next']")).await?.click().await?;
-    page.keys(Key::PageDown + "").await?;
     page.sees(".lecturer .says", "A is the leader of epoch 1").await?;
+    page.keys(Key::PageDown + "").await?;
+    page.sees(".lecturer .says", "and proposes it to its followers").await?;
     page.screenshot("notes-without-network").await?;
 
     page.close_window().await?;
     page.switch_to_window(slides).await?;
-    page.sees(".big", "A is the leader of epoch 1").await
+    page.sees(".big", "and proposes it to its followers").await
 }
 
 #[test]
 fn the_notes_work_from_the_single_file() {
     let Some(browser) = Browser::open_at(site::single_file, &[]) else { return };
     browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open(LECTURE).await?;
         page.sees(".big", "ZAB").await?;
         lead_from_the_notes(page).await
