@@ -98,8 +98,6 @@ pub fn run(state: &mut LabState, command: Command) {
     };
     if let Some(index) = wanted {
         let (branch, step) = (place.cues[index].branch.0.to_string(), place.cues[index].step);
-        // A replay would carry on in spite of a jump to another ending.
-        state.playback.end_replay(&mut state.run);
         go_to(state, Bookmark { branch, step });
         state.reader.at = index;
     }
