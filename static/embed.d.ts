@@ -57,7 +57,7 @@ export interface Step {
 /** A story has opened, or has set out for another cue. A cue is a stop, or the answer to a question. */
 export interface Cue {
   type: 'cue';
-  /** The index of that cue, starting at 0. */
+  /** The index of that cue, starting at 0. A story that is paused between two cues reports the earlier one. */
   cue: number;
   /** The number of cues in the story. */
   cues: number;
@@ -200,7 +200,10 @@ export interface QuorariumStage extends HTMLElement {
   pause(): Promise<State>;
   /** Jumps to a step, or to a simulated time in microseconds in Multi-Raft and comparisons. */
   seek(step: number): Promise<State>;
-  /** Plays up to a cue of a story if that is the next one, and otherwise jumps there. */
+  /**
+   * Plays up to a cue of a story if that is the next one, and otherwise jumps there. If the story is still on its way
+   * to another cue, this jumps, and the earlier call resolves with the step that was reached.
+   */
   cue(index: number): Promise<State>;
   /** Loads another scenario or lesson into the same embed, without changing the attributes. */
   load(source: Source): Promise<State>;

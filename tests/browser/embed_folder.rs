@@ -146,3 +146,22 @@ fn a_remote_goes_through_the_stops_in_a_deck_without_a_click() {
         Ok(())
     });
 }
+
+#[test]
+fn a_cue_does_not_wait_for_the_replay_of_the_previous_one() {
+    let body =
+        format!("<quorarium-stage><script type=text/plain>{STORY}</script></quorarium-stage>");
+    let calls = "const stage = document.querySelector('quorarium-stage');
+        Promise.all([stage.cue(1), stage.cue(2)]).then(all => window.steps = all.map(it => it.step))";
+
+    on_page("cues.html", &body, async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        page.evaluate(calls).await?;
+        page.until("both replies", "window.steps").await?;
+
+        // The question and its answer are at the same step.
+        let [question, answer]: [u64; 2] = page.evaluate("return steps").await?.convert()?;
+        assert!(question < answer, "the first replay ran to its end, at step {question}");
+        Ok(())
+    });
+}

@@ -159,6 +159,11 @@ pub fn next() -> Option<EmbedCommand> {
     command.ok()
 }
 
+/// True if the parent has asked for a cue that is still in the queue.
+pub fn has_cue() -> bool {
+    MAIL.with_borrow(|mail| mail.letters.iter().any(|it| matches!(it.1, Ok(EmbedCommand::Cue(_)))))
+}
+
 /// Answers this message when the command is done.
 fn wait(id: Option<MessageId>) {
     MAIL.with_borrow_mut(|mail| mail.waiting.push(id));

@@ -245,7 +245,9 @@ fn report(player: &mut Player, is_first: bool) {
     if std::mem::replace(&mut reported.notice, notice.clone()) != notice && !notice.is_empty() {
         mailbox::problem(&notice);
     }
-    if !steps.as_ref().is_some_and(|it| it.is_replaying) {
+
+    // A cue interrupts a replay, or else quick presses would leave a figure behind its slide deck.
+    if mailbox::has_cue() || !steps.as_ref().is_some_and(|it| it.is_replaying) {
         let script = || session.map(Session::to_whole_scenario).or_else(|| page.script());
         let script = std::mem::take(&mut reported.wants_script).then(script).flatten();
         let own = std::mem::take(&mut reported.refusal);
