@@ -19,6 +19,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::outbox::Outbox;
 use crate::protocol::quorum_sizes::QuorumKind::Election;
+use crate::protocol::sort::sort_by_number;
 
 /// The entry points of this module, which a lab downloads only when it needs them.
 #[derive(Clone, Copy)]
@@ -45,7 +46,7 @@ impl<'a> Claims<'a> {
     fn new(disks: &[Persistent], stated: &'a Stated, cluster: &'a Cluster) -> Self {
         let with_term = |node: NodeId| (disks[node.index()].current_term, node);
         let mut leaders: Vec<_> = leaders::given(stated, cluster).iter().map(with_term).collect();
-        leaders.sort_unstable();
+        sort_by_number(&mut leaders, |(term, _)| *term);
 
         let horizon = if leaders.is_empty() { u64::MAX } else { highest_term(disks) };
         Claims { stated, cluster, leaders, horizon }

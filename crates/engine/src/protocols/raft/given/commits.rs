@@ -6,6 +6,7 @@ use super::{Claims, before_term, has, is_log_stated, up_to};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation};
 use crate::protocol::quorum_sizes::QuorumKind;
+use crate::protocol::sort::sort_by_number;
 use crate::protocols::raft::log::{Entry, Position};
 use crate::protocols::raft::node::Persistent;
 
@@ -26,7 +27,7 @@ fn stated(disks: &[Persistent], claims: &Claims) -> impl Iterator<Item = (u64, N
             all.push((index, node));
         }
     }
-    all.sort_unstable();
+    sort_by_number(&mut all, |(index, _)| *index);
     all.into_iter().rev()
 }
 

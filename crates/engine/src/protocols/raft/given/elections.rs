@@ -16,6 +16,7 @@
 use super::{Claims, before_term, has};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::quorum_sizes::QuorumKind::Election;
+use crate::protocol::sort::sort_by_number;
 use crate::protocols::raft::log::{Log, Position};
 use crate::protocols::raft::node::Persistent;
 
@@ -85,7 +86,7 @@ impl<'a> Past<'a> {
             }
             ends.push(own);
         }
-        terms.sort_unstable();
+        sort_by_number(&mut terms, |(term, _)| *term);
 
         let last_change = servers.iter().map(|node| claims.latest_term(node)).collect();
         let quorum = claims.cluster.quorums().election(servers.len());

@@ -5,6 +5,7 @@ use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::Stated;
 use crate::protocol::quorum_sizes::QuorumKind::Election;
+use crate::protocol::sort::sort_by_number;
 use crate::protocols::raft::node::Persistent;
 
 /// The servers whose role is stated as leader.
@@ -141,7 +142,7 @@ pub fn complete_votes(disks: &mut [Persistent], claims: &Claims) -> Result<(), S
             };
             ranked.push((rank, voter));
         }
-        ranked.sort_unstable();
+        sort_by_number(&mut ranked, |(rank, _)| *rank);
 
         // Take the votes that need nothing filled in, and then only as many as a quorum needs.
         let mut votes = NodeSet::EMPTY;

@@ -4,6 +4,7 @@
 use super::{Claims, before_term, is_log_stated};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::quorum_sizes::QuorumKind::Election;
+use crate::protocol::sort::sort_by_number;
 use crate::protocols::raft::node::Persistent;
 
 /// Names a term that has an entry, although no quorum can have voted for one candidate in it.
@@ -15,7 +16,7 @@ pub fn missing_quorum(disks: &[Persistent], claims: &Claims) -> Option<String> {
         terms.extend(all.filter(|term| *term > 0).map(|term| (term, holder)));
     }
     terms.dedup();
-    terms.sort_unstable();
+    sort_by_number(&mut terms, |(term, _)| *term);
 
     terms.into_iter().rev().find_map(|(term, holder)| why_unelected(disks, claims, term, holder))
 }
