@@ -10,8 +10,8 @@ jobs:
     runs-on: ubuntu-latest
     # Debian has Chromium, etcd and ZooKeeper as packages, which the tests install.
     container: rust:1.95-bookworm
-    # A full run also compiles Trunk, and builds the app with it.
-    timeout-minutes: 180
+    # A full run takes well over four hours on two cores.
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
       - run: .ci/run --full
