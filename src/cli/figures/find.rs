@@ -131,11 +131,43 @@ fn comment(_: usize, lines: &[&str]) -> Option<Block> {
     Some((1 + lines.iter().position(|it| it.contains("-->"))?, Vec::new()))
 }
 
-/// The elements that begin on the first line.
+/// The HTML elements that begin on the first line.
 fn elements(index: usize, lines: &[&str]) -> Option<Block> {
-    let starts = lines[0].match_indices(ELEMENT).filter(|(at, _)| !lines[0][..*at].ends_with('`'));
-    let found = starts.filter_map(|(at, _)| element(index, &lines.join("\n")[at..]));
-    Some((1, found.collect()))
+    let starting_with = |tag: &'static str| {
+        let starts = lines[0].match_indices(tag).filter(|(at, _)| !lines[0][..*at].ends_with('`'));
+        starts.map(|(at, _)| lines.join("\n").split_off(at))
+    };
+
+    let stages = starting_with(ELEMENT).filter_map(|rest| element(index, &rest));
+    let blocks = starting_with("<pre").filter_map(|rest| preformatted(index, &rest));
+    Some((1, stages.chain(blocks).collect()))
+}
+
+/// A block of code in HTML. One that a highlighter has marked up is left out, because its source is another file.
+fn preformatted(index: usize, rest_of_page: &str) -> Option<Figure> {
+    let (markup, _) = rest_of_page.split_once("</pre")?;
+    let (_, content) = markup.split_once('>')?;
+    let rest = match content.trim_start().strip_prefix("<code") {
+        Some(tag) => tag.split_once('>')?.1,
+        None => content,
+    };
+    let tags = markup.strip_suffix(rest)?;
+    let text = rest.split("</code").next()?;
+
+    let is_figure = classes(tags).any(|it| it.trim_start_matches("language-") == LANGUAGE);
+    (is_figure && !text.contains("</")).then(|| {
+        let text = html_escape::decode_html_entities(text);
+        Figure::written(index + tags.matches('\n').count(), &Vec::from_iter(text.lines()))
+    })
+}
+
+fn classes(tags: &str) -> impl Iterator<Item = &str> {
+    let values =
+        tags.split("class=").skip(1).filter_map(|rest| match rest.strip_prefix(['"', '\'']) {
+            Some(quoted) => quoted.split(['"', '\'']).next(),
+            None => rest.split([' ', '\n', '>']).next(),
+        });
+    values.flat_map(str::split_whitespace)
 }
 
 fn element(index: usize, rest_of_page: &str) -> Option<Figure> {
@@ -164,6 +196,8 @@ mod tests {
             "~~~~\n.. code-block:: quorarium\n\n   cluster raft 3\nText\n",
             ".. code-block:: text\n   :class: quorarium\n\n   cluster raft 3\n",
             "<quorarium-stage\n  step=0>\n<script type='text/plain'>\n  cluster raft 3\n</script></quorarium-stage>",
+            "\n<pre>\n<code class=\"wide language-quorarium\">\ncluster raft 3\n</code></pre>",
+            "\n\n\n<pre>ls</pre><pre class=quorarium>cluster&#32;raft 3</pre>",
         ] {
             let figure = Figure { line: 4, text: "cluster raft 3\n".to_string(), is_name: false };
             assert_eq!(figures(page), [figure], "{page}");
@@ -176,6 +210,8 @@ mod tests {
             "````markdown\n```quorarium\nwrong\n```\n````\n",
             "```html\n<quorarium-stage scenario=\"wrong\"></quorarium-stage>\n```\n",
             "<!--\n```quorarium\nwrong\n```\n-->",
+            "<pre id=quorarium><code class=language-sh>wrong</code></pre>",
+            "<pre class=quorarium><span class=linenos>1</span>cluster raft 3</pre>",
             "Write `<quorarium-stage scenario=\"NAME\"></quorarium-stage>`.",
         ] {
             assert_eq!(figures(page), [], "{page}");
