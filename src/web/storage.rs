@@ -33,10 +33,10 @@ pub struct Memory {
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 impl Memory {
-    /// Everything that e84b297b stored in a browser during one visit.
-    pub fn of_e84b297b() -> Memory {
-        let text = include_str!("../../tests/data/frozen/storage-e84b297b.json");
-        let mut sample: serde_json::Value = serde_json::from_str(text).unwrap();
+    /// Everything that a release stored in a browser during one visit.
+    pub fn of_release(commit: &str) -> Memory {
+        let text = std::fs::read_to_string(format!("tests/data/frozen/storage-{commit}.json"));
+        let mut sample: serde_json::Value = serde_json::from_str(&text.unwrap()).unwrap();
         let entries = serde_json::from_value(sample["localStorage"].take()).unwrap();
         Memory { entries: std::cell::RefCell::new(entries), ..Memory::default() }
     }

@@ -159,7 +159,8 @@ pub fn sample(name: &str) -> Value {
 /// Opens a link, and lists how its moment differs from the expected one.
 async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResult<Vec<String>> {
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
-    let is_open = "document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
+    let is_open = "(document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
+            || location.hash.startsWith('#/learn/') && document.querySelector('g.node[data-key]') && document.querySelector('[data-do]'))
         && !document.querySelector('[aria-busy=true], .running')
         && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries'))
         && !document.querySelector('.answer progress')";
@@ -251,9 +252,23 @@ fn links_of_e84b297b_open_at_their_moment() {
 }
 
 #[test]
+fn links_of_a0462045_open_at_their_moment() {
+    assert_links_open("links-a0462045.json", 21);
+}
+
+#[test]
 fn the_saved_work_of_e84b297b_opens() {
+    assert_saved_work_opens("storage-e84b297b.json");
+}
+
+#[test]
+fn the_saved_work_of_a0462045_opens() {
+    assert_saved_work_opens("storage-a0462045.json");
+}
+
+fn assert_saved_work_opens(file: &str) {
     let Some(browser) = Browser::open() else { return };
-    let sample = sample("storage-e84b297b.json");
+    let sample = sample(file);
 
     for saved in sample["opens"].as_array().expect("a list of addresses") {
         browser.run(async |page| {
@@ -264,7 +279,11 @@ fn the_saved_work_of_e84b297b_opens() {
 
             let fragment = saved["fragment"].as_str().expect("a fragment");
             page.open(fragment).await?;
-            let texts = "[document.body.textContent, ...[...document.querySelectorAll('#text, #code')].map(it => it.value)]";
+            if let Some(label) = saved["click"].as_str() {
+                page.press_button(label).await?;
+            }
+
+            let texts = "[document.body.textContent, ...[...document.querySelectorAll('#text, #code, input, textarea')].map(it => it.value)]";
             let is_shown = format!("{texts}.join().includes({})", saved["text"]);
             page.until(fragment, &is_shown).await?;
             page.assert_no_console_errors().await
@@ -300,7 +319,7 @@ fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
 fn stored_progress_is_counted() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json"] {
+        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json", "storage-a0462045.json"] {
             let sample = sample(file);
             page.open("#/learn").await?;
             let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
@@ -350,7 +369,7 @@ fn compiled_lessons_of_both_formats_are_played() {
 }
 
 #[test]
-fn the_compiled_course_and_lesson_of_e84b297b_are_played() {
+fn the_compiled_course_and_lessons_of_later_releases_are_played() {
     let with_samples = || {
         site::with_files("frozen-course", |folder| {
             let samples = site::root().join("tests/data/frozen");
@@ -367,10 +386,12 @@ fn the_compiled_course_and_lesson_of_e84b297b_are_played() {
         page.lead_on("Next: A small lesson").await?;
         page.sees(".crumb", "Lesson 2 of 2").await?;
 
-        page.open("#/learn?file=frozen/own-e84b297b.lesson").await?;
-        page.press(".ask .opt").await?;
-        page.lead_on("Run and see").await?;
-        page.sees(".opt.right", "Yes").await?;
+        for release in ["e84b297b", "a0462045"] {
+            page.open(&format!("#/learn?file=frozen/own-{release}.lesson")).await?;
+            page.press(".ask .opt").await?;
+            page.lead_on("Run and see").await?;
+            page.sees(".opt.right", "Yes").await?;
+        }
         page.assert_no_console_errors().await
     });
 }

@@ -21,6 +21,7 @@ const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
 const FORMAT_6: &[u8] = include_bytes!("../data/frozen/own-format6.lesson");
 const FORMAT_7: &[u8] = include_bytes!("../data/frozen/own-format7.lesson");
 const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
+const A0462045: &[u8] = include_bytes!("../data/frozen/own-a0462045.lesson");
 const EXERCISES: &[u8] = include_bytes!("../data/frozen/exercises-format5.lesson");
 
 /// Runs the command line on a sample, and returns what it prints.
@@ -62,6 +63,7 @@ fn compiled_lessons_of_formats_5_to_7_equal_their_source() {
         (FORMAT_6, include_str!("../data/frozen/own-format6.md")),
         (FORMAT_7, include_str!("../data/frozen/own-format7.md")),
         (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
+        (A0462045, include_str!("../data/frozen/own-a0462045.md")),
     ] {
         let source = compile::read(text).unwrap();
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
@@ -108,16 +110,33 @@ fn a_damaged_lesson_of_any_format_is_an_error() {
 }
 
 #[test]
-fn the_stored_progress_of_e84b297b_opens_whole() {
-    let text = include_str!("../data/frozen/storage-e84b297b.json");
-    let sample: serde_json::Value = serde_json::from_str(text).unwrap();
-    let code = sample["localStorage"]["quorarium-progress"].as_str().unwrap();
+fn the_stored_progress_of_each_release_opens_whole() {
+    for release in ["e84b297b", "a0462045"] {
+        let text = fs::read_to_string(format!("tests/data/frozen/storage-{release}.json")).unwrap();
+        let sample: serde_json::Value = serde_json::from_str(&text).unwrap();
+        let code = sample["localStorage"]["quorarium-progress"].as_str().unwrap();
 
-    let progress: Progress = code.parse().unwrap();
-    assert_eq!(progress.to_string(), code);
-    for (lesson, done) in sample["partsDone"].as_object().unwrap() {
-        assert_eq!(*done, progress.count(lesson), "{lesson}");
+        let progress: Progress = code.parse().unwrap();
+        assert_eq!(progress.to_string(), code);
+        for (lesson, done) in sample["partsDone"].as_object().unwrap() {
+            assert_eq!(*done, progress.count(lesson), "{lesson}");
+        }
     }
+}
+
+#[test]
+fn the_typed_history_of_a0462045_keeps_its_verdict() {
+    let printed = quorarium(&["run", "--json", "history-a0462045.scenario"]);
+    let history = &serde_json::from_str::<serde_json::Value>(&printed).unwrap()["history"];
+
+    assert_eq!(history["linearizable"], false);
+    assert_eq!(history["conflict"], serde_json::json!([2, 3, 5]));
+}
+
+#[test]
+fn the_figures_of_a_page_of_a0462045_still_play() {
+    let report = quorarium(&["check", "figures-a0462045.md"]);
+    assert!(report.ends_with("6 figures: all checks passed\n"), "{report}");
 }
 
 #[test]

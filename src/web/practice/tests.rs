@@ -99,13 +99,15 @@ fn the_stored_record_of_format_1_opens() {
 }
 
 #[test]
-fn the_stored_record_of_e84b297b_opens() {
-    let text = Memory::of_e84b297b().read(ENTRY);
-    let record = Record::parse(&text);
+fn the_stored_record_of_each_release_opens() {
+    for (release, missed) in [("e84b297b", "raft-commit"), ("a0462045", "commit-recovery")] {
+        let text = Memory::of_release(release).read(ENTRY);
+        let record = Record::parse(&text);
 
-    let retries = Vec::from_iter(record.missed().map(|it| (it.family.as_str(), it.seed)));
-    assert_eq!(retries, [("raft-commit", 3)]);
-    assert_eq!(record.to_string(), text);
+        let retries = Vec::from_iter(record.missed().map(|it| (it.family.as_str(), it.seed)));
+        assert_eq!(retries, [(missed, 3)]);
+        assert_eq!(record.to_string(), text);
+    }
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn an_entry_of_version_2_keeps_opening_and_a_later_version_is_left_alone() {
 
 #[test]
 fn the_saved_texts_of_e84b297b_open_whole() {
-    let storage = Memory::of_e84b297b();
+    let storage = Memory::of_release("e84b297b");
     let entries = tab(&storage, "a", 0).around(LAB);
 
     let kinds = Vec::from_iter(entries.iter().map(|it| (it.place(), it.kind)));
@@ -62,6 +62,23 @@ fn the_saved_texts_of_e84b297b_open_whole() {
         let stored = storage.read(&format!("quorarium-draft:{}", entry.id));
         assert_eq!(entry.text, stored.split_once('\n').unwrap().1);
     }
+}
+
+#[test]
+fn the_texts_forms_and_visits_of_a0462045_open_whole() {
+    let storage = Memory::of_release("a0462045");
+    let work = tab(&storage, "a", 0);
+
+    let names = storage.names();
+    let ids = Vec::from_iter(names.iter().filter_map(|it| it.strip_prefix("quorarium-draft:")));
+    assert_eq!(ids.len(), 12);
+    for id in ids {
+        let stored = storage.read(&format!("quorarium-draft:{id}"));
+        assert_eq!(work.get(id).expect(id).text, stored.split_once('\n').unwrap().1);
+    }
+
+    assert!(work.form("history").starts_with("ann: |-Wy7-|\n"));
+    assert_eq!(work.of_visit("247618198759281", "work").unwrap(), "answers=0000&revealed=true");
 }
 
 #[test]

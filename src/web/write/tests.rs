@@ -44,14 +44,16 @@ fn the_first_stored_format_keeps_opening() {
 }
 
 #[test]
-fn the_stored_code_of_e84b297b_opens_whole() {
-    let storage = Rc::new(Memory::of_e84b297b());
-    let stored = storage.read("quorarium-write/write-raft/1");
-    let place = Place { lesson: "write-raft".into(), part: 0, file: None };
+fn the_stored_code_of_each_release_opens_whole() {
+    for release in ["e84b297b", "a0462045"] {
+        let storage = Rc::new(Memory::of_release(release));
+        let stored = storage.read("quorarium-write/write-raft/1");
+        let place = Place { lesson: "write-raft".into(), part: 0, file: None };
 
-    let draft = Draft::open(storage.clone(), &place, "starter".into());
-    assert_eq!(Some(&**draft.text()), stored.strip_prefix("1 open 1388\n"));
-    assert_eq!(last_opened(&*storage).as_deref(), Some("write-raft/1"));
+        let draft = Draft::open(storage.clone(), &place, "starter".into());
+        assert_eq!(Some(&**draft.text()), stored.strip_prefix("1 open 1388\n"));
+        assert_eq!(last_opened(&*storage).as_deref(), Some("write-raft/1"));
+    }
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Opens every link to a lab that e84b297b recorded. The browser tests open only a sample of them
-//! in a default run, but they also cover the comparisons and the answers to questions.
+//! Opens every link to a lab that e84b297b and a0462045 recorded. The browser tests open only a
+//! sample of them, but they also cover the comparisons and the answers to questions.
 
 use super::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
@@ -8,8 +8,6 @@ use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use quorarium_core::presets;
 use quorarium_core::session::bookmark::Bookmark;
 use serde_json::{Value, json};
-
-const SAMPLE: &str = include_str!("../../../../../tests/data/frozen/links-e84b297b.json");
 
 /// Opens the part of an address that follows `#/lab/`, and returns the lab with the link's text.
 fn open(address: &str) -> (LabState, ScenarioText) {
@@ -33,9 +31,10 @@ fn open(address: &str) -> (LabState, ScenarioText) {
     (lab, text)
 }
 
-#[test]
-fn every_lab_link_of_e84b297b_opens_at_its_state() {
-    let sample: Value = serde_json::from_str(SAMPLE).unwrap();
+/// Checks each link to a lab among a release's samples, and returns their number.
+fn open_lab_links(release: &str) -> usize {
+    let text = std::fs::read_to_string(format!("tests/data/frozen/links-{release}.json"));
+    let sample: Value = serde_json::from_str(&text.unwrap()).unwrap();
     let mut opened = 0;
 
     for link in sample["links"].as_array().unwrap() {
@@ -45,20 +44,33 @@ fn every_lab_link_of_e84b297b_opens_at_its_state() {
         let session = lab.run.session();
 
         // A state that differs from the link's fingerprint would appear in the notice.
-        let seen = json!({
+        let mut seen = json!({
             "notice": lab.sharing.notice,
             "step": session.position(),
             // The sample has the end of the slider, which is 1 for an empty run.
             "last": session.last_step().max(1),
             "branch": Bookmark::of(session).branch,
             "view": lab.view_options.view.name(),
-            "scenario": matches!(text, ScenarioText::Packed(_)).then(|| text.words()),
         });
+        // Only e84b297b recorded the text of its links.
+        if release == "e84b297b" {
+            seen["scenario"] = json!(matches!(text, ScenarioText::Packed(_)).then(|| text.words()));
+        }
         for (field, value) in seen.as_object().unwrap() {
             assert_eq!(value, &link["showed"][field], "{}: {field}", link["name"]);
         }
         opened += 1;
     }
 
-    assert_eq!(opened, 29);
+    opened
+}
+
+#[test]
+fn every_lab_link_of_e84b297b_opens_at_its_state() {
+    assert_eq!(open_lab_links("e84b297b"), 29);
+}
+
+#[test]
+fn every_lab_link_of_a0462045_opens_at_its_state() {
+    assert_eq!(open_lab_links("a0462045"), 18);
 }
