@@ -3,15 +3,20 @@
 //!
 //! The macro could declare the modules itself, but then rustfmt would not find their files.
 
-use std::path::Path;
+use std::path::{self, Path};
 use std::{env, fs};
 
 const LIST: &str = "src/protocols.rs";
 
 fn main() {
-    println!("cargo::rerun-if-changed={LIST}");
+    // The package in `unit-tests/` shares this script.
+    if !Path::new(LIST).exists() {
+        env::set_current_dir("..").expect("the package is inside the engine's folder");
+    }
+    let list = path::absolute(LIST).expect("the current folder exists");
+    println!("cargo::rerun-if-changed={}", list.display());
 
-    let source = fs::read_to_string(LIST).expect("the list of protocols is readable");
+    let source = fs::read_to_string(list).expect("the list of protocols is readable");
     let protocols = source.lines().filter_map(declared_module).filter(|it| is_protocol(it));
     let rows: String = protocols.map(|it| format!("    {it} {};\n", type_name(it))).collect();
 
