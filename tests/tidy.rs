@@ -1,10 +1,7 @@
 //! Enforces the architecture: which module may import which, what the simulation may not use, and that
 //! every file says what it is for. `docs/architecture.md` gives the reasons.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "tidy/names.rs"]
 mod names;
-#[path = "support/source.rs"]
 mod source;
 
 use quorarium::protocols::all_protocols;

@@ -1,7 +1,7 @@
 //! Files that earlier releases wrote still open, and mean what they meant.
 
-use crate::generated;
-use crate::languages::{english, shown, speak};
+use crate::content::languages::{english, shown, speak};
+use crate::support::generated;
 use quorarium::language::file::File;
 use quorarium::lesson::check::check;
 use quorarium::lesson::collection::{self, assemble};

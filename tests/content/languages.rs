@@ -2,15 +2,14 @@
 
 mod template;
 
-use crate::generated;
+use crate::support::generated;
+use crate::support::scenarios::open;
 use quorarium::language::file::File;
 use quorarium::language::{LANGUAGES, install, translate_if_covered};
 use quorarium::link::Link;
 use quorarium::presets::{self, PRESETS};
 use quorarium::render::still;
-use quorarium::session::Session;
 use quorarium::session::json::run_to_json;
-use quorarium::session::open::open_scenario;
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -39,10 +38,6 @@ fn pseudo_language() -> File {
     };
     let rows: BTreeSet<String> = keys.map(row).collect();
     File::read(&format!("name = \"ж\"\nformat = 2\n[all]\n{}", String::from_iter(rows))).unwrap()
-}
-
-fn open(text: &str) -> Session {
-    open_scenario(text).unwrap().session
 }
 
 /// The sentences of all steps, and the texts of the pictures at some of them, optionally with their accessible names.

@@ -5,8 +5,8 @@ mod numbers;
 mod reading;
 mod readme;
 
-use crate::files::files_below;
-use crate::program::{folder, quorarium};
+use crate::support::files::files_below;
+use crate::support::program::{folder, quorarium};
 use quorarium::catalog::find_protocol;
 use quorarium::compare::find_comparison;
 use quorarium::exercise::catalog::find_exercise_lesson;

@@ -1,6 +1,6 @@
 //! The built-in scenarios run, and their lists match the files in `content/scenarios`.
 
-use crate::files::files_below;
+use crate::support::files::files_below;
 use quorarium::catalog;
 use quorarium::compare::{COMPARISONS, Comparison};
 use quorarium::experiment::Experiment;

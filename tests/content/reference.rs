@@ -1,6 +1,6 @@
 //! The reference of the scenario language: it has everything, and its examples run.
 
-use crate::generated;
+use crate::support::generated;
 use quorarium::compare::Comparison;
 use quorarium::experiment::Experiment;
 use quorarium::experiment::measurement::Measurement;

@@ -1,6 +1,6 @@
 //! The table of rules in `docs/rules.md` is written from the rules themselves, and so is what is said of differing sources.
 
-use crate::generated;
+use crate::support::generated;
 use quorarium::catalog;
 use quorarium::protocol::rule::Switch;
 use std::fmt::Write;

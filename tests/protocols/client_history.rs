@@ -1,6 +1,8 @@
 //! The picture of the clients' history: its orders against a replay, its verdicts, and real runs.
 
-use crate::histories::{PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories};
+use crate::support::histories::{
+    PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
+};
 use quorarium::protocol::command::Reply;
 use quorarium::render::client_history::{Drawn, draw, text};
 use quorarium::render::{Form, Shape};

@@ -1,21 +1,17 @@
 //! The key moments of etcd, Kubernetes and etcd's lock, and the reasons that their steps give.
 
+use crate::support::scenarios::open_inline;
 use quorarium::link::ready::KUBERNETES;
 use quorarium::presets::PRESETS;
-use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
 use std::collections::BTreeSet;
 
 const ETCD: &str = "cluster etcd 3; set latency 1ms; timeout A; run 20ms";
 
-fn open(scenario: &str) -> Session {
-    open_scenario(&scenario.replace("; ", "\n")).unwrap().session
-}
-
 /// The headlines at which playback holds once a cluster is set up, each with its deciding count.
 fn holds(set_up: &str, actions: &str) -> Vec<String> {
-    let first = open(set_up).last_step() + 1;
-    let mut session = open(&format!("{set_up}\n{actions}"));
+    let first = open_inline(set_up).last_step() + 1;
+    let mut session = open_inline(&format!("{set_up}\n{actions}"));
     let held = |step| {
         session.seek(step);
         let scene = session.scene();
@@ -23,12 +19,12 @@ fn holds(set_up: &str, actions: &str) -> Vec<String> {
         let count = scene.count.map(|it| format!(" {} of {}", it.known.len(), it.of));
         Some(scene.headline + &count.unwrap_or_default())
     };
-    let last = open(&format!("{set_up}\n{actions}")).last_step();
+    let last = open_inline(&format!("{set_up}\n{actions}")).last_step();
     (first..=last).filter_map(held).collect()
 }
 
 fn told(scenario: &str) -> String {
-    let session = open(scenario);
+    let session = open_inline(scenario);
     session.tell(1, session.last_step()).iter().map(|line| line.text() + "\n").collect()
 }
 
@@ -49,7 +45,7 @@ fn a_write_a_read_and_an_expiry_hold_at_their_quorum() {
 
 #[test]
 fn a_commit_keeps_its_headline_and_its_count_after_the_client_has_its_reply() {
-    let scene = open(&format!("{ETCD}; request put foo bar; run 200ms")).scene();
+    let scene = open_inline(&format!("{ETCD}; request put foo bar; run 200ms")).scene();
     assert_eq!(scene.headline, "foo is committed as revision 2.");
     assert_eq!(scene.count.map(|it| (it.known.len(), it.late.len())), Some((2, 1)));
 }

@@ -1,6 +1,6 @@
 //! Flexible quorums: sizes that intersect are safe, other sizes are not, and the page counts with the configured sizes.
 
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::catalog::find_protocol;
 use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;

@@ -1,9 +1,9 @@
 //! PBFT in clusters of every size, including those whose quorums must be larger than 2f + 1.
 
-use crate::full_run::repetitions;
-use crate::pbft::{pbft, run};
+use crate::protocols::pbft::pbft;
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::run_inline;
 use quorarium::protocol::cluster::NodeId;
-use quorarium::session::Session;
 use quorarium::session::why_not::Subject;
 use quorarium::sim::action::Action;
 use quorarium::sim::swarm::{self, Failure, SwarmOptions};
@@ -14,10 +14,6 @@ const SIZES: [(usize, usize, usize); 6] =
     [(4, 1, 3), (5, 1, 4), (6, 1, 4), (7, 2, 5), (8, 2, 6), (9, 2, 6)];
 
 const RULE_OFF: &str = "rule off pbft.quorum-size";
-
-fn play(statements: &str) -> Session {
-    run(&statements.replace("; ", "\n")).unwrap_or_else(|error| panic!("{statements}\n{error}"))
-}
 
 /// A cluster in which only this many backups are running, so that a request needs a view change.
 fn with_backups(size: usize, running: usize, setup: &str) -> String {
@@ -33,7 +29,7 @@ fn every_kind_of_certificate_is_complete_with_exactly_a_quorum() {
     for (size, faults, quorum) in SIZES {
         for (setup, needed) in [("", quorum), (RULE_OFF, 2 * faults + 1)] {
             let start = with_backups(size, needed, setup);
-            let session = play(&format!("{start}; run until B.checkpoint = 1"));
+            let session = run_inline(&format!("{start}; run until B.checkpoint = 1"));
 
             let mut complete = BTreeSet::new();
             session.history().visit(0, session.position(), &mut |world, _| {
@@ -52,14 +48,15 @@ fn every_kind_of_certificate_is_complete_with_exactly_a_quorum() {
 fn one_replica_less_than_a_quorum_starts_no_view() {
     for (size, _, quorum) in SIZES {
         let start = with_backups(size, quorum - 1, "");
-        let session = play(&format!("{start}; run 1s; expect B.view = 2 and sent.NewView = 0"));
+        let session =
+            run_inline(&format!("{start}; run 1s; expect B.view = 2 and sent.NewView = 0"));
         assert_eq!(session.headline().1, "No quorum: too many nodes are down.", "{start}");
     }
 }
 
 #[test]
 fn the_roll_call_counts_toward_the_larger_quorum() {
-    let session = play("cluster pbft 6; partition A B C | D E F; request x=1; run 50ms");
+    let session = run_inline("cluster pbft 6; partition A B C | D E F; request x=1; run 50ms");
     let why = session.why_not(Subject::Headline).unwrap();
     let count = why.roll_call.unwrap().count.unwrap();
 
@@ -76,7 +73,8 @@ fn the_sides_of_a_partition_follow_the_rule_whenever_it_is_switched() {
         (format!("{RULE_OFF}; request x=1; run 20ms; rule on pbft.quorum-size"), false),
     ];
     for (start, has_quorum) in cases {
-        let scene = play(&format!("cluster pbft 6; {start}; partition A B C | D E F")).scene();
+        let scene =
+            run_inline(&format!("cluster pbft 6; {start}; partition A B C | D E F")).scene();
         let sides = Vec::from_iter(scene.sides().iter().map(|it| it.has_quorum));
         assert_eq!(sides, [Some(has_quorum); 2], "{start}");
     }
@@ -84,7 +82,7 @@ fn the_sides_of_a_partition_follow_the_rule_whenever_it_is_switched() {
 
 #[test]
 fn f_plus_one_honest_replicas_among_six_are_too_few_to_have_prepared_a_committed_request() {
-    play(&format!(
+    run_inline(&format!(
         "cluster pbft 6; {RULE_OFF}; byzantine C; partition A B C | D E F; request x=1; run 50ms; \
          expect violated = \"CommittedInv\""
     ));

@@ -1,7 +1,7 @@
 //! Plays each scenario under `tests/data/scenarios` once, for all the tests that examine its run.
 
-use crate::files::files_below;
-use crate::transcripts::writer::Writer;
+use crate::protocols::transcripts::writer::Writer;
+use crate::support::files::files_below;
 use quorarium::protocol::rule::Rule;
 use quorarium::scenario::parse::parse;
 use quorarium::session::Session;

@@ -1,6 +1,6 @@
 //! The scenarios under `tests/data/scenarios` pass without a warning, and reach every rule.
 
-use crate::played::RUNS;
+use crate::protocols::played::RUNS;
 use quorarium::catalog;
 use std::collections::BTreeSet;
 

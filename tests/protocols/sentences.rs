@@ -1,7 +1,7 @@
 //! Steps and rules fit together: every name in a rule's sentences has a value, and every fact of a step is used by a rule
 //! that is cited with it.
 
-use crate::played::RUNS;
+use crate::protocols::played::RUNS;
 use quorarium::protocol::fact::{fill, names};
 use quorarium::protocol::rule::Rule;
 use quorarium::protocol::value::Value;

@@ -1,6 +1,6 @@
 //! The swarm, for as long as a test may take: what it must not find, and what it must.
 
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::catalog;
 use quorarium::catalog::find_protocol;
 use quorarium::protocol::erased::AnyProtocol;

@@ -16,8 +16,8 @@
 mod json;
 pub mod writer;
 
-use crate::generated;
-use crate::played::{RUNS, names_below, scenario_file};
+use crate::protocols::played::{RUNS, names_below, scenario_file};
+use crate::support::generated;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};

@@ -1,12 +1,12 @@
 //! Two-phase commit releases its locks after failures, and describes only what is durable.
 
-use crate::full_run::repetitions;
-use crate::pbft::key_moments;
+use crate::protocols::pbft::key_moments;
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::run_inline;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::time::Micros;
 use quorarium::protocol::value::Value;
 use quorarium::session::Session;
-use quorarium::session::runner::play_observed;
 use quorarium::sim::action::Action;
 use quorarium::sim::event::EventKind;
 use quorarium::sim::swarm::{self, SwarmOptions};
@@ -20,13 +20,6 @@ const SINGLE: &str = "cluster two-phase-commit 3; set disk 5ms";
 const PRESUMING: &str = "cluster two-phase-commit 3; set disk 5ms; set presumed-abort on";
 const OVER_RAFT: &str = "cluster two-phase-commit-raft 3; set disk 5ms; timeout C1; settle";
 
-/// Runs a scenario whose statements are separated by semicolons or line breaks.
-fn run(text: &str) -> Session {
-    let played = play_observed(&text.replace("; ", "\n"), &mut |_, _, _| {});
-    assert!(played.errors.is_empty(), "{text}: {:?}", played.errors);
-    played.session.unwrap()
-}
-
 /// The kinds of the steps whose explanation has these words.
 fn steps_saying(session: &Session, words: &str) -> Vec<EventKind> {
     let lines = session.tell(0, session.position());
@@ -36,18 +29,18 @@ fn steps_saying(session: &Session, words: &str) -> Vec<EventKind> {
 #[test]
 fn a_request_that_a_leader_loses_is_retried_once() {
     for fault in ["drop all; crash C1; run 1s; restart C1; run 60s", "isolate C1; run 2s"] {
-        let session = run(&format!(
+        let session = run_inline(&format!(
             "cluster two-phase-commit-raft 3; timeout C1; settle; propose C1 commit; {fault}
             expect count(locked = true) = 0 and count(status = committed) = 3"
         ));
         assert_eq!(steps_saying(&session, "The client retries"), [EventKind::Retry]);
-        assert_eq!(run(&session.to_scenario()).fingerprint(), session.fingerprint());
+        assert_eq!(run_inline(&session.to_scenario()).fingerprint(), session.fingerprint());
     }
 }
 
 #[test]
 fn the_client_retries_its_latest_request() {
-    run(&format!(
+    run_inline(&format!(
         "{SINGLE}; propose C1 commit; propose C1 abort; crash C1; restart C1; run 1s
         expect all.decision = abort"
     ));
@@ -56,7 +49,7 @@ fn the_client_retries_its_latest_request() {
 #[test]
 fn a_logged_request_is_not_retried() {
     for fault in ["crash C1; restart C1", "wipe C1"] {
-        let session = run(&format!("{SINGLE}; propose C1 commit; sync C1; {fault}; run 2s"));
+        let session = run_inline(&format!("{SINGLE}; propose C1 commit; sync C1; {fault}; run 2s"));
         assert_eq!(steps_saying(&session, "The client retries"), []);
     }
 }
@@ -64,7 +57,7 @@ fn a_logged_request_is_not_retried() {
 #[test]
 fn votes_and_decisions_are_described_when_their_fsync_finishes() {
     for setup in [SINGLE, OVER_RAFT] {
-        let session = run(&format!("{setup}; propose C1 commit; settle"));
+        let session = run_inline(&format!("{setup}; propose C1 commit; settle"));
         for words in ["votes yes", "commits, and releases"] {
             assert_eq!(steps_saying(&session, words), [EventKind::Sync; 3], "{setup}: {words}");
         }
@@ -74,10 +67,11 @@ fn votes_and_decisions_are_described_when_their_fsync_finishes() {
 #[test]
 fn a_decision_that_a_crash_undoes_is_never_announced() {
     let logging = format!("{SINGLE}; propose C1 commit; run until C1.yesVotes = [P1 P2 P3]");
-    let before = run(&format!("{logging}; expect C1.phase = logging and C1.decision = none"));
+    let before =
+        run_inline(&format!("{logging}; expect C1.phase = logging and C1.decision = none"));
     assert_eq!(before.headline().1, "All voted yes, so C1 logs a commit.");
 
-    let after = run(&format!("{logging}; crash C1; restart C1; settle"));
+    let after = run_inline(&format!("{logging}; crash C1; restart C1; settle"));
     assert_eq!(steps_saying(&after, "sends Commit"), []);
     assert_eq!(steps_saying(&after, "record is durable"), [EventKind::Sync]);
     assert_eq!(steps_saying(&after, "commit point"), []);
@@ -85,7 +79,7 @@ fn a_decision_that_a_crash_undoes_is_never_announced() {
 
 /// The headline of each key moment of a run, with its tally.
 fn moments(text: &str) -> Vec<String> {
-    key_moments(&run(text))
+    key_moments(&run_inline(text))
 }
 
 #[test]
@@ -93,14 +87,14 @@ fn the_commit_point_is_the_step_in_which_the_record_becomes_durable() {
     let logs = "All voted yes, so C1 logs a commit. 3 of 3";
     let single = format!("{SINGLE}; propose C1 commit; settle");
     assert_eq!(moments(&single), [logs, "C1's commit record is on disk. 3 of 3"]);
-    assert_eq!(steps_saying(&run(&single), "commit point"), [EventKind::Sync]);
+    assert_eq!(steps_saying(&run_inline(&single), "commit point"), [EventKind::Sync]);
 
     let over_raft = moments(&format!("{OVER_RAFT}; propose C1 commit; settle"));
     assert_eq!(over_raft, ["C1 wins term 1. 2 of 3", logs, "The decision is replicated. 2 of 3"]);
 
     let at_once = "cluster two-phase-commit 3; propose C1 commit; settle";
     assert_eq!(moments(at_once), ["All voted yes, so C1 commits. 3 of 3"]);
-    assert_eq!(run(at_once).headline().1, "Every participant has committed.");
+    assert_eq!(run_inline(at_once).headline().1, "Every participant has committed.");
 }
 
 #[test]
@@ -116,7 +110,7 @@ fn every_abort_names_its_cause() {
         assert!(found.len() == 1 && found[0].starts_with(headline), "{found:?}");
     }
 
-    let failover = run(&format!(
+    let failover = run_inline(&format!(
         "{OVER_RAFT}; propose C1 commit; run until count(status = prepared) = 3; crash C1
         run until cited two-phase-commit.recover-undecided within 2s"
     ));
@@ -131,15 +125,17 @@ fn only_the_first_blocked_participant_holds_playback() {
 
 #[test]
 fn a_wiped_coordinator_ignores_a_vote_because_it_knows_of_no_transaction() {
-    let session = run("cluster two-phase-commit 2; propose C1 commit
-        run until count(status = prepared) = 2; wipe C1; run 10ms");
+    let session = run_inline(
+        "cluster two-phase-commit 2; propose C1 commit
+        run until count(status = prepared) = 2; wipe C1; run 10ms",
+    );
     assert_eq!(steps_saying(&session, "It has no record of any transaction.").len(), 2);
 }
 
 #[test]
 fn a_yes_vote_stays_yes_after_an_abort() {
     for setup in ["", "rule off two-phase-commit.persist-prepare"] {
-        let session = run(&format!(
+        let session = run_inline(&format!(
             "cluster two-phase-commit 1\n{setup}
             propose C1 commit; duplicate C1->P1 Prepare; deliver #1
             propose C1 abort; deliver C1->P1 Abort; settle
@@ -195,7 +191,7 @@ impl Watched {
 #[test]
 fn after_one_request_and_random_failures_no_lock_stays() {
     for setup in [SINGLE, PRESUMING, OVER_RAFT] {
-        let start = run(&format!("{setup}; propose C1 commit"));
+        let start = run_inline(&format!("{setup}; propose C1 commit"));
         let mut retries = 0;
         for seed in 0..repetitions(200, 5_000) {
             let mut rng = ChaCha8Rng::seed_from_u64(seed);
@@ -216,7 +212,7 @@ fn after_one_request_and_random_failures_no_lock_stays() {
 
 #[test]
 fn presumed_abort_survives_random_faults_and_still_needs_every_safety_rule() {
-    let protocol = run(PRESUMING).world().protocol();
+    let protocol = run_inline(PRESUMING).world().protocol();
     let failure = |seed, rule_off| {
         let set = vec![("presumed-abort".to_string(), "on".to_string())];
         let options = SwarmOptions { events: 500, set, rule_off, ..SwarmOptions::default() };

@@ -5,7 +5,7 @@ use crate::etcd_cluster::{Cluster, Name, SERVERS, found, outcome};
 use crate::etcd_member::{etcdctl, eventually, version, wait_until};
 use crate::etcd_sequence::Step::{self, *};
 use crate::etcd_sequence::{Record, Seen, sequence};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use base64::prelude::*;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,12 +1,7 @@
 //! Compares our implementations with etcd, ZooKeeper, TiKV's Raft and Stateright.
 //! `cargo xtask test --only real` provides the servers, and runs these tests.
 
-#[path = "../support/full_run.rs"]
-mod full_run;
-#[path = "../support/histories.rs"]
-mod histories;
-#[path = "../support/stateright_paxos.rs"]
-mod stateright_paxos;
+mod support;
 
 // The comparison with TiKV needs only a part of the harness of the Raft tests.
 #[allow(dead_code)]
@@ -15,9 +10,6 @@ mod configurations;
 #[allow(dead_code)]
 #[path = "../protocols/raft/harness.rs"]
 mod harness;
-#[allow(dead_code)]
-#[path = "../protocols/single_node.rs"]
-mod single_node;
 
 mod etcd;
 mod etcd_cluster;

@@ -1,7 +1,9 @@
 //! Compares our linearizability checker and our model checker with those of Stateright.
 
-use crate::histories::{PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories};
-use crate::stateright_paxos::{our_count, their_count};
+use crate::support::histories::{
+    PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
+};
+use crate::support::stateright_paxos::{our_count, their_count};
 use quorarium::protocol::command::{Operation, Reply};
 use quorarium::session::client_history::ClientHistory;
 use quorarium::sim::linearize::{CallRecord, Finding};

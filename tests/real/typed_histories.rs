@@ -1,7 +1,9 @@
 //! Prints random histories in both notations, types them back in, and has Stateright judge the answers.
 
-use crate::histories::{PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories};
 use crate::stateright_checkers::stateright_accepts;
+use crate::support::histories::{
+    PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
+};
 use quorarium::ask::history::check;
 use quorarium::protocol::command::{Operation, Reply};
 use quorarium::sim::linearize::CallRecord;

@@ -1,8 +1,8 @@
 //! Random commands of three clients go to a real ZooKeeper and to a cluster of ours: answers, names, versions, zxids and events
 //! have to be the same.
 
-use crate::full_run::is_full;
 use crate::shortest;
+use crate::support::full_run::is_full;
 use crate::zookeeper_server::Server;
 use quorarium::protocol::value::Value;
 use quorarium::scenario::parse::parse_statement;

@@ -1,17 +1,12 @@
 //! An operator's request for a chosen node: it reaches that node, and an exported run sends it there again.
 
+use crate::support::scenarios::open;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
 
 /// A is a stale leader with the learner F, and B leads a later term.
 const TWO_LEADERS: &str = "cluster raft 5\ntimers manual\ntimeout A\nsettle\nadd F learner\nsettle\n\
     isolate A\ntimeout B\nsettle\n";
-
-fn run(text: &str) -> Session {
-    let opened = open_scenario(text).unwrap();
-    assert_eq!(opened.problems, [], "{text}");
-    opened.session
-}
 
 #[test]
 fn every_request_reaches_the_named_leader_and_replays() {
@@ -25,16 +20,16 @@ fn every_request_reaches_the_named_leader_and_replays() {
         ("transfer to C", "from"),
     ] {
         let fingerprint = |session: &Session| session.world().fingerprint();
-        let usual = run(&format!("{TWO_LEADERS}{request}\n"));
-        let current = run(&format!("{TWO_LEADERS}{request} {word} B\n"));
+        let usual = open(&format!("{TWO_LEADERS}{request}\n"));
+        let current = open(&format!("{TWO_LEADERS}{request} {word} B\n"));
         assert_eq!(fingerprint(&current), fingerprint(&usual), "{request}");
         assert!(current.to_scenario().ends_with(&format!("{request}\n")), "{request}");
 
         let line = format!("{request} {word} A\n");
-        let stale = run(&format!("{TWO_LEADERS}{line}"));
+        let stale = open(&format!("{TWO_LEADERS}{line}"));
         assert_ne!(fingerprint(&stale), fingerprint(&usual), "{line}");
         assert!(stale.to_scenario().ends_with(&line), "{}", stale.to_scenario());
-        assert_eq!(fingerprint(&run(&stale.to_scenario())), fingerprint(&stale), "{line}");
+        assert_eq!(fingerprint(&open(&stale.to_scenario())), fingerprint(&stale), "{line}");
     }
 }
 

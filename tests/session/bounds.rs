@@ -1,20 +1,16 @@
 //! What no text may ask for: time that stands still, numbers and disks that no run comes to, and moves without an end.
 //! Each is refused in a sentence that says what to write instead.
 
+use crate::support::scenarios::start;
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::options::{OptionKind, OptionSpec};
 use quorarium::protocol::profile::Workload;
 use quorarium::protocol::time::Micros;
 use quorarium::protocols;
-use quorarium::scenario::parse::{parse, parse_statement};
+use quorarium::scenario::parse::parse_statement;
 use quorarium::session::runner::run_scenario;
 use quorarium::session::{Session, open};
 use quorarium::sim::network;
-
-fn open(text: &str) -> Session {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
-    Session::open(&scenario).unwrap_or_else(|error| panic!("{error:?}\n{text}"))
-}
 
 /// Carries out a statement; the answer is its refusal, or nothing.
 fn refusal(session: &mut Session, statement: &str) -> String {
@@ -114,7 +110,7 @@ fn time_passes_whatever_is_set() {
                 let text = format!(
                     "cluster {entry} {size}\nset {option} {least}\nset loss {loss}%\n{clocks}"
                 );
-                let mut session = open(&text);
+                let mut session = start(&text);
                 if let Some(work) = work(&mut session) {
                     assert_eq!(refusal(&mut session, &work), "", "{text}");
                 }
@@ -218,7 +214,7 @@ fn a_move_comes_to_its_end() {
         (format!("never {long}"), "step 4000000000".to_string()),
         ("set loss 0%".to_string(), format!("run until {long} within 1000000s")),
     ] {
-        let mut session = open("cluster raft 3\n");
+        let mut session = start("cluster raft 3\n");
         assert_eq!(refusal(&mut session, &before), "");
         let said = refusal(&mut session, &statement);
         assert_eq!(said, format!("stopped at {}: {STOPPED}", session.now()), "{statement}");

@@ -1,15 +1,10 @@
 //! Branches as people meet them: their names, what can be done to them, what is said where one cannot; and reading a
 //! whole scenario that does not hold.
 
+use crate::support::scenarios::open;
 use quorarium::presets;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::{Session, open};
-
-fn open(text: &str) -> Session {
-    let opened = open::open_scenario(text).unwrap_or_else(|problem| panic!("{problem}"));
-    assert_eq!(opened.problems, []);
-    opened.session
-}
 
 fn does(session: &mut Session, text: &str) {
     let statement = parse_statement(text).unwrap_or_else(|fault| panic!("{text}: {fault:?}"));

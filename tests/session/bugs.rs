@@ -1,7 +1,7 @@
 //! The ten planted bugs, which are the exercises of `content/exercises/fix-raft.md`, and twenty more.
 
-use crate::full_run::repetitions;
-use crate::suites::without_search;
+use crate::session::suites::without_search;
+use crate::support::full_run::repetitions;
 use quorarium::custom::NodeCode;
 use quorarium::exercise::catalog::FILES;
 use quorarium::exercise::tester::Tester;

@@ -1,17 +1,13 @@
 //! Byzantine nodes: their statements, their menus, and what their lies do to the honest nodes.
 
+use crate::support::scenarios::run;
 use quorarium::render::Frame;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::session::Session;
 use quorarium::session::json;
 use quorarium::session::runner::end_of_scenario;
 
 const MANUAL: &str = "timers manual\nnetwork manual";
-
-fn run(text: &str) -> Session {
-    end_of_scenario(text, "test").unwrap_or_else(|outcome| panic!("{}", outcome.complaint))
-}
 
 fn error(text: &str) -> String {
     end_of_scenario(text, "test").err().expect("the scenario should fail").complaint

@@ -1,14 +1,10 @@
 //! The colors of terms, epochs and ballots: rivals differ, and a color never changes.
 
+use crate::support::scenarios::open;
 use quorarium::protocol::epoch::Epoch;
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium::session::scene::Scene;
 use std::collections::{BTreeMap, BTreeSet};
-
-fn open(text: &str) -> Session {
-    open_scenario(text).unwrap().session
-}
 
 /// The epochs of the nodes, of their logs and of the messages in flight.
 fn epochs(scene: &Scene) -> BTreeSet<Epoch> {

@@ -1,35 +1,20 @@
 //! Sessions: what is printed replays to the same state, and going back and forth changes nothing.
 
+use crate::support::scenarios::{replay, start};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use quorarium::protocols;
 use quorarium::scenario::condition::Condition;
 use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium::scenario::parse::{parse, parse_statement};
+use quorarium::scenario::parse::parse_statement;
+use quorarium::session::Session;
 use quorarium::session::runner::run_scenario;
-use quorarium::session::{Session, setup};
 use quorarium::sim::world::check_setting;
 use std::collections::BTreeMap;
 
-fn open(text: &str) -> Session {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}"));
-    Session::open(&scenario).unwrap_or_else(|error| panic!("{error:?}"))
-}
-
 fn perform(session: &mut Session, text: &str) -> Result<(), Diagnostic> {
     session.perform(&parse_statement(text).unwrap_or_else(|fault| panic!("{text}: {fault:?}")))
-}
-
-fn replay(text: &str) -> Session {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
-    let mut session = Session::open(&scenario).unwrap_or_else(|error| panic!("{error:?}"));
-    for (line, statement) in setup::after_setup(&scenario) {
-        session
-            .perform(statement)
-            .unwrap_or_else(|refusal| panic!("line {line}: {refusal:?}\n{text}"));
-    }
-    session
 }
 
 /// Set-ups of every protocol that is here, so that a new one is tested as soon as it is added.
@@ -181,7 +166,7 @@ proptest! {
 
     #[test]
     fn what_is_printed_replays_to_the_same_state(set_up in set_up(), actions in vec(action(), 0..60)) {
-        let mut session = open(&set_up);
+        let mut session = start(&set_up);
         play(&mut session, &actions);
         let printed = session.to_scenario();
         let again = replay(&printed);
@@ -198,7 +183,7 @@ proptest! {
         actions in vec(action(), 0..50),
         deletes in any::<bool>(),
     ) {
-        let mut session = open(&set_up);
+        let mut session = start(&set_up);
         play(&mut session, &actions);
         if deletes && let Some(line) = session.branches().get(1) {
             session.delete_branch(&line.name).unwrap();
@@ -226,7 +211,7 @@ proptest! {
         actions in vec(action(), 0..50),
         which in any::<prop::sample::Index>(),
     ) {
-        let mut session = open(&set_up);
+        let mut session = start(&set_up);
         play(&mut session, &actions);
         let before = session.branches();
         let whole = session.to_whole_scenario().to_string();
@@ -262,7 +247,7 @@ proptest! {
         one in any::<prop::sample::Index>(),
         other in any::<prop::sample::Index>(),
     ) {
-        let mut session = open(&set_up);
+        let mut session = start(&set_up);
         play(&mut session, &actions);
         let lines = session.branches();
         let (one, other) = (one.get(&lines), other.get(&lines));
@@ -310,7 +295,7 @@ proptest! {
         actions in vec(action(), 0..60),
         places in vec(0..600_u64, 1..30),
     ) {
-        let mut session = open(&set_up);
+        let mut session = start(&set_up);
         play(&mut session, &actions);
         session.seek(u64::MAX);
         let last = session.last_step();
@@ -435,7 +420,7 @@ fn refusals_say_where_and_what() {
 /// `cited` is about the whole last move in an expectation, and about the event just handled in watchers and `run until`.
 #[test]
 fn cited_means_the_move_or_the_event() {
-    let mut session = open("cluster register A B\nset latency 1ms\n");
+    let mut session = start("cluster register A B\nset latency 1ms\n");
     let does = |session: &mut Session, text: &str| perform(session, text).map_err(|r| r.message);
     assert_eq!(does(&mut session, "expect not cited register.write-at-once"), Ok(()));
     does(&mut session, "request x=1 to A").unwrap();
@@ -466,7 +451,7 @@ fn a_broken_invariant_fails_only_while_every_rule_is_on() {
 /// A setting made at step 0 is no set-up, and must not become one when it is printed.
 #[test]
 fn a_setting_at_step_0_stays_a_move() {
-    let mut session = open("cluster register 2\nset clock A 2\n");
+    let mut session = start("cluster register 2\nset clock A 2\n");
     perform(&mut session, "set latency 4ms").unwrap();
     let printed = session.to_scenario();
     assert_eq!(printed, "cluster register 2\nset clock A 2\nexpect time = 0ms\nset latency 4ms\n");
@@ -475,7 +460,7 @@ fn a_setting_at_step_0_stays_a_move() {
 
 #[test]
 fn a_large_partition_is_printed_by_its_sides() {
-    let mut session = open("cluster register 5\n");
+    let mut session = start("cluster register 5\n");
     perform(&mut session, "partition D B | A C E").unwrap();
     let printed = session.to_scenario();
     assert!(printed.ends_with("partition A C E | B D\n"), "{printed}");
@@ -484,7 +469,7 @@ fn a_large_partition_is_printed_by_its_sides() {
 
 #[test]
 fn a_small_partition_is_printed_as_one_cut() {
-    let mut session = open("cluster register A B C\n");
+    let mut session = start("cluster register A B C\n");
     perform(&mut session, "cut B->C").unwrap();
     perform(&mut session, "partition A | B C").unwrap();
     perform(&mut session, "heal").unwrap();
@@ -495,7 +480,7 @@ fn a_small_partition_is_printed_as_one_cut() {
 /// One variable alone is the same as that variable among all.
 #[test]
 fn one_variable_is_looked_up_as_all_are_shown() {
-    let mut session = open("cluster register A B\n");
+    let mut session = start("cluster register A B\n");
     perform(&mut session, "request x=1 to A").unwrap();
     perform(&mut session, "crash B").unwrap();
     for (place, node) in session.scene().nodes.iter().enumerate() {
@@ -514,7 +499,7 @@ fn one_variable_is_looked_up_as_all_are_shown() {
 /// At a step where a setting was made and a branch opened, going back shows the step, on either line.
 #[test]
 fn a_branch_behind_a_setting_begins_at_the_same_step() {
-    let mut session = open("cluster register A B\nset latency 1ms\nnetwork manual\n");
+    let mut session = start("cluster register A B\nset latency 1ms\nnetwork manual\n");
     perform(&mut session, "request x=1 to A").unwrap();
     let after_request = session.fingerprint();
     perform(&mut session, "set loss 5%").unwrap();

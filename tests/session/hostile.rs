@@ -1,8 +1,8 @@
 //! Thousands of links, parameters, messages and scenarios, valid and corrupted, go through the parsers that the page calls:
 //! none of them stumbles, and what is wrong is said in a sentence.
 
-use crate::full_run::repetitions;
-use crate::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
+use crate::support::full_run::repetitions;
+use crate::support::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
 use quorarium::link::route::Route;
 use quorarium::link::{LINK_MAX, Link, View};
 use quorarium::presets::PRESETS;

@@ -11,9 +11,9 @@
 //! words       = one letter or more, none of them ";", "<", ">", "&", "%" or "#" but in "#" digits ";"
 //! ```
 
+use crate::support::scenarios::run;
 use quorarium::presets::PRESETS;
 use quorarium::render::mermaid;
-use quorarium::session::{Session, runner};
 use quorarium::sim::event::EventKind;
 use std::collections::BTreeSet;
 
@@ -89,16 +89,12 @@ fn lines(diagram: &str) -> Vec<Line> {
     lines.collect()
 }
 
-fn session(text: &str) -> Session {
-    runner::end_of_scenario(text, "scenario").unwrap_or_else(|wrong| panic!("{}", wrong.complaint))
-}
-
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
     let mut notes = 0;
     for preset in PRESETS {
-        let mut session = session(preset.text);
+        let mut session = run(preset.text);
         for step in [session.last_step(), session.last_step() / 2, 0] {
             session.seek(step);
             let diagram = mermaid::sequence(&session, 1);
@@ -139,7 +135,7 @@ fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
 fn arrows_say_what_became_of_a_message_and_notes_what_came_of_the_step() {
     let text = "title One vote; 100% #1 <b>\ncluster raft end B\nnetwork manual\ntimers manual\n\
                 timeout end\ndeliver end->B\ndeliver B->end\nrequest x=1\ndrop end->B\ncrash B\n";
-    let printed = mermaid::sequence(&session(text), 1);
+    let printed = mermaid::sequence(&run(text), 1);
     lines(&printed);
     for line in [
         "accTitle: One vote#59; 100#37; #35;1 #60;b#62;",
@@ -157,7 +153,7 @@ fn arrows_say_what_became_of_a_message_and_notes_what_came_of_the_step() {
 
 #[test]
 fn a_diagram_may_begin_later() {
-    let session = session(PRESETS[0].text);
+    let session = run(PRESETS[0].text);
     let all = mermaid::sequence(&session, 1);
     let part = mermaid::sequence(&session, session.last_step());
     lines(&part);
@@ -181,7 +177,7 @@ fn the_grammar_refuses_what_mermaid_would_misread() {
 
 #[test]
 fn nodes_named_like_keywords_get_an_alias() {
-    let diagram = mermaid::sequence(&session("cluster raft destroy details accTitle accDescr"), 1);
+    let diagram = mermaid::sequence(&run("cluster raft destroy details accTitle accDescr"), 1);
     for name in ["destroy", "details", "accTitle", "accDescr"] {
         assert!(diagram.contains(&format!("participant {name}_ as {name}\n")), "{diagram}");
     }
@@ -189,7 +185,7 @@ fn nodes_named_like_keywords_get_an_alias() {
 
 #[test]
 fn a_diagram_too_long_for_mermaid_gets_a_warning_with_the_earliest_step_that_fits() {
-    let session = session("cluster raft 5\nrun 10s");
+    let session = run("cluster raft 5\nrun 10s");
     let length = |from| mermaid::sequence(&session, from).encode_utf16().count();
     let warning =
         |from| mermaid::size_warning(&session, &mermaid::sequence(&session, from), "from=");

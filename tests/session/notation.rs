@@ -8,9 +8,9 @@ mod records;
 mod replica_values;
 mod shipped_states;
 
+use crate::support::scenarios::open;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;
 
 /// A scenario with a `given` line for each part of a list.
@@ -34,12 +34,6 @@ fn open_if_possible(text: &str) -> Option<Session> {
 /// Performs a statement, unless that is impossible in the present state.
 fn attempt(session: &mut Session, line: &str) {
     _ = session.perform(&parse_statement(line).unwrap());
-}
-
-fn open(text: &str) -> Session {
-    let opened = open_scenario(text).unwrap_or_else(|error| panic!("{text}{error}"));
-    assert_eq!(opened.problems, [], "{text}");
-    opened.session
 }
 
 /// Source: question 1 of the Raft quiz in Ongaro's dissertation, appendix A.1.

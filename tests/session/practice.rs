@@ -38,13 +38,13 @@ macro_rules! examine {
 
             #[test]
             fn some_seeds() {
-                $crate::practice::check(&$examiner, $seeds);
+                $crate::session::practice::check(&$examiner, $seeds);
             }
 
             #[test]
             #[ignore = "is slow unless it is optimized: cargo xtask test --only find"]
             fn a_thousand_seeds() {
-                $crate::practice::check(&$examiner, 1_000);
+                $crate::session::practice::check(&$examiner, 1_000);
             }
         }
     };

@@ -1,23 +1,20 @@
 //! Forcing a new cluster, backup and restore, and disks that lose the end of their logs.
 
-use crate::noise::Noise;
+use crate::support::noise::Noise;
+use crate::support::scenarios::run;
 use quorarium::render::Frame;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
 use quorarium::scenario::parse::parse;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
-use quorarium::session::runner::{end_of_scenario, run_scenario};
+use quorarium::session::runner::run_scenario;
 
 /// A is the leader, and every node knows that x = 1 is committed.
 fn after_a_write(machine: &str, rest: &str) -> String {
     format!(
         "cluster {machine} 3\nset latency 1ms\ntimeout A\nrun 20ms\nrequest x=1\nrun 60ms\n{rest}"
     )
-}
-
-fn run(text: &str) -> Session {
-    end_of_scenario(text, "test").unwrap_or_else(|outcome| panic!("{}", outcome.complaint))
 }
 
 #[test]

@@ -2,8 +2,8 @@
 //!
 //! The searches are slow, so they are ignored here and run by `cargo xtask test --only find`.
 
-use crate::bugs::{LIVENESS, bugs, built_in};
-use crate::full_run::is_full;
+use crate::session::bugs::{LIVENESS, bugs, built_in};
+use crate::support::full_run::is_full;
 use quorarium::custom::NodeCode;
 use quorarium::exercise::plan::Plan;
 use quorarium::exercise::report::Report;

@@ -1,7 +1,7 @@
 //! The built-in suites on the variations of our Raft in `tests/data/custom/variations.toml`, and the failures that they report.
 
-use crate::full_run::is_full;
-use crate::suites::without_search;
+use crate::session::suites::without_search;
+use crate::support::full_run::is_full;
 use quorarium::custom::{NodeCode, RUNS_WITHOUT_ERROR};
 use quorarium::exercise::failed::Failed;
 use quorarium::exercise::plan::Plan;

@@ -1,5 +1,6 @@
 //! Why something happened: the exact causes in fixed scenarios, and what holds of causes in any history.
 
+use crate::support::scenarios::replay;
 use proptest::prelude::*;
 use proptest::sample::select;
 use quorarium::protocol::profile::Transport;
@@ -8,17 +9,6 @@ use quorarium::scenario::parse::parse;
 use quorarium::session::why::{About, Quorum, Why};
 use quorarium::session::{Session, setup};
 use quorarium::sim::trace::Sentence;
-
-fn replay(text: &str) -> Session {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
-    let mut session = Session::open(&scenario).unwrap_or_else(|error| panic!("{error:?}"));
-    for (line, statement) in setup::after_setup(&scenario) {
-        session
-            .perform(statement)
-            .unwrap_or_else(|refusal| panic!("line {line}: {refusal:?}\n{text}"));
-    }
-    session
-}
 
 /// The reasons as text: a line each, indented by how far they are.
 fn told(why: &Why) -> String {

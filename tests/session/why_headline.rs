@@ -1,5 +1,6 @@
 //! Why? explains the headline: which step it picks, which sentence comes first, and which causes it lists.
 
+use crate::support::scenarios::open_inline;
 use quorarium::presets::{self, PRESETS};
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
@@ -14,7 +15,7 @@ const LIAR: &str =
 
 /// Runs a scenario whose statements are separated by semicolons.
 fn run(scenario: &str) -> Session {
-    open_scenario(&format!("cluster {}\n", scenario.replace("; ", "\n"))).unwrap().session
+    open_inline(&format!("cluster {scenario}"))
 }
 
 fn preset(protocol: &str, name: &str) -> Session {

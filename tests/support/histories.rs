@@ -1,6 +1,6 @@
 //! Histories of reads and writes. Both their pictures and Stateright's verdicts are tested on them.
 
-use crate::full_run::repetitions;
+use super::full_run::repetitions;
 use proptest::collection::vec;
 use proptest::option::{of, weighted};
 use proptest::prelude::*;

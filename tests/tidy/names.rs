@@ -1,7 +1,7 @@
 //! Shared code must not decide by the name of a protocol or a service, or by the ID of a rule. It
 //! reads a fact from the protocol's profile instead, so that a new protocol needs no special case.
 
-use crate::source::sources;
+use super::source::sources;
 use quorarium::catalog;
 
 /// The beginnings of the paths that may name a protocol in a condition.

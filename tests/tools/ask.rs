@@ -1,10 +1,7 @@
 //! `explore --ask` takes the lab's questions by their names, and gives the lab's answers.
 
-#[path = "../support/answers.rs"]
-mod answers;
-
-use crate::program::{Ended, file, quorarium};
-use answers::{ANSWERS, FORGETFUL, LECTURE};
+use crate::support::answers::{ANSWERS, FORGETFUL, LECTURE};
+use crate::support::program::{Ended, file, quorarium};
 use quorarium::find::reach::Bounds;
 use quorarium::session::runner::run_scenario;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! `quorarium practice --names`: class lists as course systems export them and as people type them.
 
-use crate::program::{Ended, file, quorarium};
+use crate::support::program::{Ended, file, quorarium};
 use serde_json::Value;
 
 fn practice(arguments: &[&str]) -> Ended {

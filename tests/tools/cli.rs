@@ -1,6 +1,6 @@
 //! The command line `run` and `render`: exit codes and what they print.
 
-use crate::program::{self, file};
+use crate::support::program::{self, file};
 
 fn run(arguments: &[&str]) -> (Option<i32>, String, String) {
     quorarium("run", arguments)

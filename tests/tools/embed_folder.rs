@@ -1,6 +1,6 @@
 //! `quorarium embed-folder` replaces its own files, and no others.
 
-use crate::program::{folder, quorarium};
+use crate::support::program::{folder, quorarium};
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -1,6 +1,6 @@
 //! `quorarium check` finds the errors in the figures of an author's pages.
 
-use crate::program::{folder, quorarium, written};
+use crate::support::program::{folder, quorarium, written};
 
 const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
 

@@ -1,6 +1,6 @@
 //! `quorarium handout` prints every stop of a story, and only the notes and answers that were asked for.
 
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 
 const STORY: &str = "title <b>Mine</b>
 cluster raft 3

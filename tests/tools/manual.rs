@@ -4,9 +4,9 @@
 //! it. A fenced block with a file name after its language is saved under that name.
 #![cfg(unix)]
 
-use crate::files::files_below;
-use crate::program::{PROGRAM, ended, folder, quorarium, written};
-use crate::serving::Serving;
+use crate::support::files::files_below;
+use crate::support::program::{PROGRAM, ended, folder, quorarium, written};
+use crate::support::serving::Serving;
 use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;

@@ -1,6 +1,6 @@
 //! `quorarium test`: its layers, its exit codes, and the failing run that it saves.
 
-use crate::program::{Ended, file, quorarium};
+use crate::support::program::{Ended, file, quorarium};
 use std::fs;
 
 const RAFT: &str = include_str!("../../content/exercises/raft.js");

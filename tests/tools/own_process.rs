@@ -1,6 +1,6 @@
 //! `quorarium test -- COMMAND`: the Python adapter, its Raft, and processes that break the line protocol.
 
-use crate::program::{Ended, PROGRAM, ended, folder, quorarium, written};
+use crate::support::program::{Ended, PROGRAM, ended, folder, quorarium, written};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,6 +1,6 @@
 //! `quorarium practice`: worksheets, answer keys and lists of names.
 
-use crate::program::{self, Ended, file, folder};
+use crate::support::program::{self, Ended, file, folder};
 use std::fs;
 
 fn practice(arguments: &[&str]) -> Ended {

@@ -1,8 +1,8 @@
 //! Every release's own scenarios still pass as that release wrote them, unless `docs/upgrading.md`
 //! has a correction. They come from frozen archives, so editing a scenario cannot hide a change.
 
-use crate::files::files_below;
-use crate::program::{PROGRAM, ended, folder, quorarium};
+use crate::support::files::files_below;
+use crate::support::program::{PROGRAM, ended, folder, quorarium};
 use flate2::read::GzDecoder;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};

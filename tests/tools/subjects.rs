@@ -1,6 +1,6 @@
 //! `quorarium check` reports a subject that is not in the picture, in stories and in lessons.
 
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 
 const ELECTION: &str = "cluster raft 3\ntimers manual\nnetwork manual\ntimeout A\n";
 

@@ -1,6 +1,6 @@
 //! Files that hold a typed history.
 
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 use serde_json::{Value, json};
 
 const BARS: &str = "tests/data/frozen/history-bars-format1.scenario";

@@ -1,6 +1,6 @@
 //! A failed `expect` or `run until` says what the cluster is waiting for.
 
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 use serde_json::Value;
 
 /// Only A and C have y=7 on disk, so it cannot be committed.

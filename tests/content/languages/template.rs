@@ -199,7 +199,7 @@ fn add_content(sections: &mut Sections) {
         .add("interface", TOPICS.iter().map(|(_, heading, _)| *heading).filter(|it| !is_name(it)));
     let pages = REFERENCE_PAGES.iter().flat_map(|page| [page.label, page.title]);
     sections.add("interface", pages.filter(|it| !is_name(it)));
-    crate::lessons::COURSE.paths.iter().for_each(|path| add_path(sections, path));
+    crate::content::lessons::COURSE.paths.iter().for_each(|path| add_path(sections, path));
     sections.add("course-page", ABOUT);
     sections.add("course-page", TERMS.iter().flat_map(|(name, definition)| [*name, *definition]));
     for preset in PRESETS.iter().chain(UNLISTED) {

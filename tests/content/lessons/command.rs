@@ -1,7 +1,7 @@
 //! `quorarium check` and `new-lesson`, by their program.
 
 use super::{COURSE, OTHER, SMALL};
-use crate::program::{file, folder, quorarium, written};
+use crate::support::program::{file, folder, quorarium, written};
 use std::fs;
 
 #[test]

@@ -1,7 +1,7 @@
 //! Exercises in lessons: how they are written, checked, compiled and graded.
 
 use super::{COURSE, listed, source};
-use crate::program::{folder, quorarium, written};
+use crate::support::program::{folder, quorarium, written};
 use quorarium::custom::NodeCode;
 use quorarium::exercise::catalog::{EXERCISE_LESSONS, FILES};
 use quorarium::exercise::script::play;

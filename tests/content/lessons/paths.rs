@@ -1,7 +1,7 @@
 //! Paths through a course: the built-in ones, the errors in a lecturer's, and their compiled form.
 
 use super::{COURSE, OTHER, SMALL, file};
-use crate::manual::is_page_of_the_app;
+use crate::content::manual::is_page_of_the_app;
 use quorarium::lesson::collection::{Collection, assemble};
 use quorarium::lesson::course::Outline;
 use quorarium::lesson::path::LearningPath;

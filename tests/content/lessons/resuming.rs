@@ -1,7 +1,7 @@
 //! A reader returns to the same place in a part, given its record and the text of the run.
 
 use super::{COURSE, source};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::lesson::Lesson;
 use quorarium::lesson::player::{Pending, Player, ShownBlock, perform};
 use quorarium::session::open::open_scenario;

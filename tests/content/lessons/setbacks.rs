@@ -4,8 +4,8 @@
 mod attempt;
 
 use super::source;
-use crate::full_run::repetitions;
-use crate::noise::Noise;
+use crate::support::full_run::repetitions;
+use crate::support::noise::Noise;
 use attempt::Attempt;
 use quorarium::lesson::compile::read;
 use quorarium::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};

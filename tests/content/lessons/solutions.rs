@@ -1,7 +1,7 @@
 //! Solutions that are handed in, honest and otherwise; and lessons in other languages and courses.
 
 use super::{COURSE, OTHER, SMALL, file};
-use crate::program::{folder, quorarium, written};
+use crate::support::program::{folder, quorarium, written};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::solution::Solution;
 use std::rc::Rc;

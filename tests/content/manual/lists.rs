@@ -1,7 +1,7 @@
 //! A list in the manual that repeats the code has the same members as the code.
 
 use super::reading::{Names, fields, first_column, listed, literals, names, passage, unwrapped};
-use crate::program::quorarium;
+use crate::support::program::quorarium;
 use quorarium::catalog::{self, is_custom};
 use quorarium::exercise::catalog::EXERCISE_LESSONS;
 use quorarium::exercise::suites::Suites;

@@ -1,7 +1,7 @@
 //! The picture of an overview is legible at every step, and draws only what its lesson has introduced.
 
 use super::fonts::{Fonts, Text};
-use crate::lessons::COURSE;
+use crate::content::lessons::COURSE;
 use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
 use quorarium::lesson::player::{Player, perform};

@@ -3,7 +3,7 @@
 use super::fonts::Fonts;
 use super::messages::{Look, cards, words};
 use super::runs::{self, Run};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::render::layout::{Bounds, Layout};
 use quorarium::render::message::Flights;
 use quorarium::render::stage::{self, Seen, StageParams};

@@ -1,6 +1,6 @@
 //! The runs whose pictures are checked, and the sizes at which each is shown.
 
-use crate::lessons::COURSE;
+use crate::content::lessons::COURSE;
 use quorarium::lesson::player::{Pending, Player, perform};
 use quorarium::lesson::{Detail, Lesson};
 use quorarium::presets::{LECTURES, PRESETS};

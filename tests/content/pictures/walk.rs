@@ -2,7 +2,7 @@
 
 use super::fonts::{Fonts, sheet};
 use super::runs::{self, Run, Stretch};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::protocol::time::Micros;
 use quorarium::render::layout::Layout;
 use quorarium::render::stage::{self, Seen, Stage, StageParams};

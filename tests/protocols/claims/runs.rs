@@ -2,8 +2,8 @@
 
 use super::checker::{Checker, Findings};
 use super::texts::{self, Text};
-use crate::files::files_below;
-use crate::full_run::repetitions;
+use crate::support::files::files_below;
+use crate::support::full_run::repetitions;
 use quorarium::catalog;
 use quorarium::lesson::compile;
 use quorarium::lesson::player::{Pending, Player};

@@ -1,7 +1,7 @@
 //! Random runs: nothing breaks, a range is the same in a lab, and the past is what it was.
 
 use super::{does, run};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::fleet::descriptor::RangeId;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::value::Value;

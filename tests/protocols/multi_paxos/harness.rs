@@ -1,6 +1,6 @@
 //! A Multi-Paxos node alone, and the messages that it is handed.
 
-pub use crate::single_node::{NodeBuilder, SingleNode, Step};
+pub use crate::support::single_node::{NodeBuilder, SingleNode, Step};
 use quorarium::protocol::cluster::{ClientId, Cluster, NodeId};
 use quorarium::protocol::command::{Command, Operation, Reply};
 use quorarium::protocol::outbox::{Effect, Request};

@@ -1,14 +1,9 @@
 //! The ballot table of Basic Paxos against what the acceptors' disks hold and what is in flight, after every event.
 
+use crate::support::scenarios::run;
 use quorarium::protocol::inspect::{BallotRow, RequestStatus};
 use quorarium::protocol::value::Value;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
 use quorarium::session::scene::{BALLOTS, MessageEnd, Scene};
-
-fn session(text: &str) -> Session {
-    end_of_scenario(text, "ballots").unwrap_or_else(|outcome| panic!("{}", outcome.complaint))
-}
 
 fn variable(scene: &Scene, node: usize, name: &str) -> Option<String> {
     match &scene.nodes[node].variables.iter().find(|variable| variable.name == name)?.value {
@@ -100,7 +95,7 @@ fn the_table_agrees_with_disks_and_messages_after_every_event() {
             seed % 4,
             seed % 3,
         );
-        let mut session = session(&text);
+        let mut session = run(&text);
         for step in 0..=session.last_step() {
             session.seek(step);
             let scene = session.scene();
@@ -126,7 +121,7 @@ fn table(text: &str) -> Vec<String> {
         Some(RequestStatus::Done) => 'y',
         Some(RequestStatus::Refused) => 'x',
     };
-    let scene = session(text).scene();
+    let scene = run(text).scene();
     check(&scene);
     let row = |row: &BallotRow| {
         let cells =

@@ -1,6 +1,6 @@
 //! A node alone, of two proposers, three acceptors and a learner, and what it is handed.
 
-pub use crate::single_node::{NodeBuilder, SingleNode, Step};
+pub use crate::support::single_node::{NodeBuilder, SingleNode, Step};
 use quorarium::protocol::Protocol;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::command::{Command, Operation};

@@ -2,7 +2,7 @@
 //!
 //! A digest does not show what changed. The transcript of the same scenario does.
 
-use crate::{generated, json_digests};
+use crate::support::{generated, json_digests};
 
 #[test]
 fn json_is_golden() {

@@ -1,7 +1,7 @@
 //! Random waits. Each explanation must be true and relevant, and each remedy sufficient and necessary.
 
 use super::{ends, fates};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::catalog;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::erased::AnyProtocol;

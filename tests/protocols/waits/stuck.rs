@@ -1,9 +1,9 @@
 //! The states in which learners get stuck. Each names its cause, and offers a remedy that works.
 
 use super::{ends, fates};
+use crate::support::scenarios::open_inline;
 use quorarium::protocol::cluster::ClientId;
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium::session::why_not::{Outlook, StallWatch, Subject, WhyNot};
 
 const RAFT: &str = "cluster raft 5; timeout B; run 20ms";
@@ -38,7 +38,7 @@ const UNCOMMITTED: &str = "cluster raft 5; seed 3; set disk 5ms; set client-netw
     run until B.log.length = 2; crash B; run until C.matchIndex[A] = 2 and inFlight = 0";
 
 fn open(scenario: &str) -> Session {
-    open_scenario(&scenario.replace("RAFT", RAFT).replace("; ", "\n")).expect(scenario).session
+    open_inline(&scenario.replace("RAFT", RAFT))
 }
 
 fn sentences(why: &WhyNot) -> Vec<&str> {

@@ -1,6 +1,6 @@
 //! A ZAB server alone, of three, and what it is handed.
 
-pub use crate::single_node::NodeBuilder;
+pub use crate::support::single_node::NodeBuilder;
 use quorarium::protocol::cluster::{Cluster, NodeId};
 use quorarium::protocol::command::{Command, Operation};
 use quorarium::protocols::zab::Zab;

@@ -1,10 +1,10 @@
 //! The key moments of ZAB and ZooKeeper, their tallies, and the picture of an election.
 
+use crate::support::scenarios::open_inline;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
 use quorarium::render::{Form, Frame, Shape};
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
 const PHONE: Frame = Frame { width: 390, height: 596 };
@@ -17,16 +17,9 @@ const MISSED_WRITE: &str = "cluster zab 3; run 1s; request x=1; run 20ms; cut B-
 const STALE_WRITE: &str = "cluster zab 5; run 400ms; request x=1; run 50ms; isolate E; \
     request x=2 as c2 to E; run 1s; request x=3 to D; run 50ms; heal; run 1s";
 
-/// Runs a scenario whose statements are separated by semicolons.
-fn run(scenario: &str) -> Session {
-    let opened = open_scenario(&scenario.replace("; ", "\n")).unwrap();
-    assert_eq!(opened.problems, [], "{scenario}");
-    opened.session
-}
-
 /// The headlines at which playback holds, each with its tally.
 fn holds(scenario: &str) -> Vec<String> {
-    let mut session = run(scenario);
+    let mut session = open_inline(scenario);
     let last = session.last_step();
     let held = |step| {
         session.seek(step);
@@ -97,7 +90,7 @@ fn a_headline_claims_a_quorum_exactly_when_its_tally_has_one() {
     let variants = ["set disk 10ms", "set mode zookeeper", "rule off zab.majority"];
 
     for variant in variants {
-        let mut session = run(&STALE_WRITE.replacen("; ", &format!("; {variant}; "), 1));
+        let mut session = open_inline(&STALE_WRITE.replacen("; ", &format!("; {variant}; "), 1));
         for step in 0..=session.last_step() {
             session.seek(step);
             let scene = session.scene();
@@ -114,7 +107,7 @@ fn a_headline_claims_a_quorum_exactly_when_its_tally_has_one() {
 
 #[test]
 fn a_vote_says_why_it_wins_and_why_the_election_goes_on() {
-    let session = run(MISSED_WRITE);
+    let session = open_inline(MISSED_WRITE);
     let scene = session.scene();
     assert_eq!(scene.headline, "B votes for A, whose log is newer.");
     assert_eq!(
@@ -130,7 +123,7 @@ fn a_vote_says_why_it_wins_and_why_the_election_goes_on() {
 
 #[test]
 fn the_picture_compares_the_votes_where_it_has_room() {
-    let session = run(MISSED_WRITE);
+    let session = open_inline(MISSED_WRITE);
     let columns = "last zxid|1.2|1.1|votes for|A|A|B|";
     let comparison = "1. Higher epoch|1|=|1|a tie|2. Higher last zxid|1.2|>|1.1|A wins|\
         3. Higher server ID|A|<|B|not needed|";
@@ -140,15 +133,15 @@ fn the_picture_compares_the_votes_where_it_has_room() {
     let phone = drawn(&session, PHONE);
     assert!(phone.contains(columns) && !phone.contains("Higher"), "{phone}");
 
-    let five = drawn(&run("cluster zab 5; run until cited zab.better-vote"), LAPTOP);
+    let five = drawn(&open_inline("cluster zab 5; run until cited zab.better-vote"), LAPTOP);
     assert!(five.contains("|votes for|") && !five.contains("Higher"), "{five}");
-    let led = drawn(&run(&format!("{MISSED_WRITE}; run 1s")), LAPTOP);
+    let led = drawn(&open_inline(&format!("{MISSED_WRITE}; run 1s")), LAPTOP);
     assert!(!led.contains("|votes for|") && !led.contains("Higher"), "{led}");
 }
 
 #[test]
 fn a_timeout_comes_before_the_messages_that_it_loses() {
-    let session = run("cluster zab 3; run 400ms; isolate A; timeout A connection");
+    let session = open_inline("cluster zab 3; run 400ms; isolate A; timeout A connection");
     let step = session.last_step();
     let text = session.tell(step, step)[0].text();
 

@@ -1,5 +1,6 @@
 //! Scenarios with a `code` section: how they are read, run, edited and exported, and `tell`.
 
+use crate::support::scenarios::open;
 use quorarium::catalog::{entries, find_protocol};
 use quorarium::compare::Comparison;
 use quorarium::custom::NodeCode;
@@ -7,7 +8,6 @@ use quorarium::experiment::Experiment;
 use quorarium::link::Link;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;
 use quorarium::web::lab::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
@@ -40,12 +40,6 @@ fn with_code(statements: &str, source: &str) -> String {
     format!("{statements}\ncode\n{source}")
 }
 
-fn opened(text: &str) -> Session {
-    let opened = open_scenario(text).unwrap();
-    assert_eq!(opened.problems, []);
-    opened.session
-}
-
 fn perform(session: &mut Session, lines: &[&str]) {
     lines.iter().for_each(|line| session.perform(&parse_statement(line).unwrap()).unwrap());
 }
@@ -62,7 +56,7 @@ fn the_source_survives_parsing_printing_and_every_export() {
         assert_eq!(scenario.code(), Some(ECHO));
         assert_eq!(scenario.to_string(), text);
     }
-    let mut session = opened(&text);
+    let mut session = open(&text);
     let written = session.written_as(&text);
     assert_eq!(session.continued(&written).as_ref(), Some(&text));
     perform(&mut session, &["crash B"]);
@@ -70,7 +64,7 @@ fn the_source_survives_parsing_printing_and_every_export() {
     assert_eq!(continued, with_code("cluster custom A B # two\nstep\n\ncrash B", ECHO));
     for export in [continued, session.to_scenario(), session.to_whole_scenario()] {
         assert_eq!(parse(&export).unwrap().code(), Some(ECHO));
-        assert_eq!(opened(&export).fingerprint(), session.fingerprint());
+        assert_eq!(open(&export).fingerprint(), session.fingerprint());
     }
     assert_eq!(parse(&session.to_block()).unwrap().code(), Some(&*format!("{ECHO}\n")));
     assert!(session.to_block().starts_with("````scenario\n"));
@@ -125,11 +119,11 @@ fn tell_is_one_step_that_replays_and_conditions_read_later_variables() {
         tell A from B Ping count = 3, tags=[a, b]
         expect A.seen[from] = B and A.seen.tags = [a b] and count(count = 3) = 1
         expect delivered.Ping = 1 and sent.Ping = 0";
-    let session = opened(&with_code(lines, ECHO));
+    let session = open(&with_code(lines, ECHO));
     assert_eq!(session.position(), 2);
     let exported = "cluster custom A B\ncut A-B\ntell A from B Ping count=3 tags=[a b]\n";
     assert_eq!(session.to_scenario_without_code(), exported);
-    assert_eq!(opened(&session.to_scenario()).fingerprint(), session.fingerprint());
+    assert_eq!(open(&session.to_scenario()).fingerprint(), session.fingerprint());
     assert!(session.tell(2, 2)[0].says.starts_with("The scenario sends Ping to A on behalf of B."));
     assert_eq!(session.space_time(1, 2).steps.len(), 2);
 }
@@ -141,7 +135,7 @@ fn conditions_read_the_time_until_a_timer_fires() {
         crash B
         expect A.timer[tick] = 60ms and A.timer.spare = none and B.timer[tick] = none
         expect count(timer[tick] > 50ms) = 1 and not A.timer[spare] < 1s";
-    opened(&with_code(lines, ECHO));
+    open(&with_code(lines, ECHO));
 }
 
 #[test]
@@ -165,7 +159,7 @@ fn seeking_and_branching_give_the_states_that_playing_gives() {
     }
     perform(&mut session, &["isolate leader", "step 20"]);
     assert_eq!(session.branches().len(), 2);
-    let mut copy = opened(&session.to_whole_scenario());
+    let mut copy = open(&session.to_whole_scenario());
     assert_eq!(copy.fingerprint(), session.fingerprint());
     perform(&mut copy, &["switch \"main\""]);
     assert_eq!(copy.fingerprint(), played[120]);

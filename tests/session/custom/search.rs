@@ -1,6 +1,6 @@
 //! The random search in a learner's code: it finds bugs, leaves correct code alone, and reports runs that replay.
 
-use crate::bugs::{LIVENESS, bugs};
+use crate::session::bugs::{LIVENESS, bugs};
 use quorarium::custom::{self, NodeCode};
 use quorarium::exercise::failed::Failed;
 use quorarium::exercise::search::FaultKind::{self, *};

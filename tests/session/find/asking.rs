@@ -2,6 +2,7 @@
 
 mod reached;
 
+use crate::support::scenarios::open_inline;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
 use quorarium_core::ask::draft::Draft;
@@ -10,11 +11,6 @@ use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::find::inquiry::Inquiry;
 use quorarium_core::find::reach::bounds::Stated;
-
-/// Opens a scenario whose statements are separated by semicolons.
-fn open(statements: &str) -> Session {
-    open_scenario(&statements.replace("; ", "\n")).unwrap().session
-}
 
 /// Asks a question by its name, or a condition. If `is_hasty`, a Yes is not shortened by a search.
 fn ask_within(session: &Session, text: &str, stated: Stated, is_hasty: bool) -> Search {
@@ -35,7 +31,7 @@ fn ask_within(session: &Session, text: &str, stated: Stated, is_hasty: bool) -> 
 }
 
 fn ask(statements: &str, text: &str) -> Search {
-    ask_within(&open(statements), text, Stated::default(), false)
+    ask_within(&open_inline(statements), text, Stated::default(), false)
 }
 
 /// Checks that the run of a Yes replays from its text, and that a condition holds at its end.
@@ -50,7 +46,7 @@ fn assert_replays(session: &Session, search: &Search, condition: &str) {
 
 fn assert_all_yes(cases: &[(&str, &str)]) {
     for (statements, condition) in cases {
-        let session = open(statements);
+        let session = open_inline(statements);
         let search = ask_within(&session, condition, Stated::default(), true);
 
         assert_eq!(search.verdict(0), Verdict::Yes, "{statements}: {condition}");
@@ -124,7 +120,7 @@ fn an_option_that_only_affects_timing_does_not_change_an_answer() {
 
 #[test]
 fn bounds_that_allow_no_election_make_no_entry_safe() {
-    let session = open("cluster raft 3; timeout A; settle; isolate A; request x=1");
+    let session = open_inline("cluster raft 3; timeout A; settle; isolate A; request x=1");
     let search = ask_within(&session, "safe-to-apply", [4, 0, 0, 0, 0, 0].map(Some), false);
 
     assert_eq!(search.headline(), "At least up to entry 1");
@@ -133,7 +129,7 @@ fn bounds_that_allow_no_election_make_no_entry_safe() {
 
 #[test]
 fn no_run_exceeds_a_stated_bound() {
-    let session = open("cluster raft 3");
+    let session = open_inline("cluster raft 3");
 
     for (index, needed, condition) in [
         (0, 3, "A.role = leader"),

@@ -1,7 +1,7 @@
 //! Two-phase commit against the TLA+ specification `TCommit`, whose states are the combinations of participant states.
 
 use super::finish;
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::protocol::value::Value;
 use quorarium::protocols::theory;
 use quorarium::session::open::open_scenario;

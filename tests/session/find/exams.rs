@@ -1,6 +1,6 @@
 //! The published answers to questions of the size that courses use.
 
-use crate::exam_states::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
+use crate::support::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
 use quorarium::find::reach::{Answer, Bounds, Query, Reach};
 use quorarium::session::open::open_scenario;
 

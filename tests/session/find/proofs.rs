@@ -3,7 +3,8 @@
 mod random;
 mod states;
 
-use crate::exam_states::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
+use crate::support::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
+use crate::support::scenarios::open;
 use quorarium::protocol::cluster::NodeSet;
 use quorarium::protocols::{PROTOCOLS, theorems};
 use quorarium::session::Session;
@@ -17,12 +18,6 @@ const QUIZ: &str = include_str!("../../../content/scenarios/raft/quiz-safe-to-ap
 const LECTURE: &str = "cluster raft 3\ngiven A log=[5 6 7]\ngiven B log=[5 8]\ngiven C log=[5 8]\n";
 const WRITE: &str = "run until leader != none\nrequest x=1\nrun 200ms\n";
 const STALE_READ: &str = "not holds(\"Linearizability\")";
-
-fn open(scenario: &str) -> Session {
-    let opened = open_scenario(scenario).unwrap();
-    assert!(opened.problems.is_empty(), "{:?} in\n{scenario}", opened.problems);
-    opened.session
-}
 
 fn prove(session: &Session, condition: &str) -> Option<Proof> {
     proof::of(session, &[condition.parse().unwrap()], NodeSet::EMPTY).remove(0)

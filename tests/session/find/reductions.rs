@@ -1,6 +1,7 @@
 //! "Can this happen?" against searches that reduce nothing, on random states and questions.
 
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::try_open;
 use quorarium::catalog;
 use quorarium::find::Case;
 use quorarium::find::reach::{
@@ -12,7 +13,6 @@ use quorarium::protocol::value::Value;
 use quorarium::protocols::theory;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium::sim::explore::{self, End, Limits, Question, Search};
 use quorarium::sim::swarm::Failure;
 use rand::{RngExt, SeedableRng};
@@ -156,10 +156,6 @@ impl Dice {
     }
 }
 
-fn open(scenario: &str) -> Option<Session> {
-    open_scenario(scenario).ok().filter(|it| it.problems.is_empty()).map(|it| it.session)
-}
-
 /// The length of the shortest schedule that a plain search finds, and the length up to which it has covered all schedules.
 /// One plain search copies worlds. The other looks steps up, and so gets much deeper.
 fn plain(
@@ -168,7 +164,7 @@ fn plain(
     bounds: Bounds,
     copies_worlds: bool,
 ) -> (Option<u64>, usize) {
-    let session = open(&format!("{scenario}never {condition}\n")).unwrap();
+    let session = try_open(&format!("{scenario}never {condition}\n")).unwrap();
     let (world, watch) = (session.world(), session.search_watch().unwrap().unwrap());
     let theory = theory(session.protocol()).unwrap();
     let names = world.protocol().invariants().into_iter().map(|it| it.name);
@@ -221,14 +217,14 @@ fn finished(query: &Query) -> Report {
 /// The length of the schedule that "Can this happen?" finds for each condition, and whether it claims that no schedule is
 /// shorter. Each schedule must replay.
 fn reduced(scenario: &str, conditions: &[String], bounds: Bounds) -> Vec<Option<(u64, bool)>> {
-    let fingerprint = open(scenario).unwrap().fingerprint();
+    let fingerprint = try_open(scenario).unwrap().fingerprint();
     let (text, asked) = (scenario.to_string(), conditions.to_vec());
     let query = Query { scenario: text, fingerprint, conditions: asked, bounds };
     let report = finished(&query);
     let length = |index| match report.answer(index) {
         Answer::Yes(Schedule { lines, steps, fingerprint, is_shortest }) => {
             assert_eq!(
-                open(&format!("{scenario}{}", lines.join("\n"))).unwrap().fingerprint(),
+                try_open(&format!("{scenario}{}", lines.join("\n"))).unwrap().fingerprint(),
                 *fingerprint
             );
             Some((*steps, *is_shortest))
@@ -242,11 +238,11 @@ fn reduced(scenario: &str, conditions: &[String], bounds: Bounds) -> Vec<Option<
 /// Compares the answers for one random state, and returns the longest, unless the state or a question is not usable.
 fn compare(protocol: &str, dice: &mut Dice) -> Option<Option<u64>> {
     let set_up = dice.set_up(protocol);
-    let mut session = open(&set_up)?;
+    let mut session = try_open(&set_up)?;
     let statements = dice.pick(&[0, 2, 5, 10, 20, 40]);
     dice.walk(&mut session, statements, true);
     let scenario = session.to_scenario();
-    let mut later = open(&scenario).filter(|it| it.world().breaches().is_empty())?;
+    let mut later = try_open(&scenario).filter(|it| it.world().breaches().is_empty())?;
     let statements = dice.pick(&[4, 8, 16, 24]);
     dice.walk(&mut later, statements, false);
     let conditions: Vec<String> =
@@ -254,8 +250,8 @@ fn compare(protocol: &str, dice: &mut Dice) -> Option<Option<u64>> {
     for condition in &conditions {
         session.read_goal(condition).ok()?;
         // A crashed node can hide that its variable of the same name has another type.
-        open(&set_up)?.read_goal(condition).ok()?;
-        open(&format!("{scenario}never {condition}\n"))?;
+        try_open(&set_up)?.read_goal(condition).ok()?;
+        try_open(&format!("{scenario}never {condition}\n"))?;
     }
     let [timeouts, heartbeats, requests, crashes, duplicates] =
         [&[0, 1, 1, 2, 3][..], &[0, 0, 1], &[0, 1, 2], &[0, 0, 1], &[0, 0, 0, 1]]
@@ -343,7 +339,7 @@ fn a_violation_is_found_again_with_a_safety_rule_off() {
         let Failure::Invariant(invariant) = case.failure else { continue };
         let mut search = CounterexampleSearch::new(case.clone());
         while search.step().scenario.is_none() {}
-        let mut session = open(search.progress.scenario.as_ref().unwrap()).unwrap();
+        let mut session = try_open(search.progress.scenario.as_ref().unwrap()).unwrap();
         let step =
             session.world().breaches().iter().find(|it| it.invariant == invariant).unwrap().step;
         let steps = step.min(4);

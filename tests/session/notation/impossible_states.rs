@@ -1,7 +1,8 @@
 //! An impossible state opens with a warning, and takes the blame for a violation.
 
-use super::{open, scenario};
-use crate::exam_states::FIGURE_7_LOGS;
+use super::scenario;
+use crate::support::exams::FIGURE_7_LOGS;
+use crate::support::scenarios::open;
 use quorarium::compare::Comparison;
 use quorarium::session::open::{open_scenario, open_shared};
 use quorarium::session::runner::run_scenario;

@@ -1,9 +1,9 @@
 //! States from real runs, written as an exercise would print them, get no warning and stay safe.
 //! A state that is pieced together from different times gets a warning, or else stays safe too.
 
-use super::open;
 use super::random_runs::{disturb, violation};
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::open;
 use quorarium::protocol::value::Value;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;

@@ -1,6 +1,7 @@
 //! Two-phase commit starts from given records, and accepts exactly those that its runs reach.
 
-use super::{assert_verdict, attempt, open, open_if_possible, scenario};
+use super::{assert_verdict, attempt, open_if_possible, scenario};
+use crate::support::scenarios::open;
 use quorarium::session::Session;
 use rand::SeedableRng;
 use rand::seq::IndexedRandom;

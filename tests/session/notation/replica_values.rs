@@ -1,7 +1,8 @@
 //! The quorum register starts from given values, and its reads are checked against them.
 
-use super::{assert_verdict, attempt, open, open_if_possible, scenario};
-use crate::full_run::repetitions;
+use super::{assert_verdict, attempt, open_if_possible, scenario};
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::open;
 use quorarium::session::Session;
 use quorarium::session::client_history::ClientHistory;
 use quorarium::sim::linearize::{Finding, Verdict};

@@ -1,8 +1,9 @@
 //! No `given` state that we ship gets a warning, or leads to a violation with every rule on.
 
 use super::random_runs::violation;
-use crate::files::files_below;
-use crate::full_run::repetitions;
+use crate::support::files::files_below;
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::open;
 use quorarium::compare::Comparison;
 use quorarium::find::reach::{Answer, Bounds, Query, Reach};
 use quorarium::practice::families;
@@ -75,7 +76,7 @@ fn search_finds_violation(session: &Session) -> bool {
 
 fn assert_possible(starts: &BTreeSet<String>, runs: u64) {
     let fault = |text: &String| {
-        let session = super::open(text);
+        let session = open(text);
         let warning = session.impossible_start().map(|it| format!("# {it}\n{text}"));
         warning
             .or_else(|| violation(&session, runs))
@@ -89,7 +90,7 @@ fn assert_possible(starts: &BTreeSet<String>, runs: u64) {
 #[test]
 fn the_runs_and_the_search_both_notice_a_term_that_can_be_won_twice() {
     let given = "A log=[1:x=1]; B currentTerm=0; C currentTerm=0";
-    let session = super::open(&super::scenario("raft 3", given));
+    let session = open(&super::scenario("raft 3", given));
 
     assert!(violation(&session, 10).is_some());
     assert!(search_finds_violation(&session));

@@ -2,7 +2,7 @@
 
 use super::conditions::{Fake, Nobody, ask};
 use super::statements::STATEMENTS;
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 

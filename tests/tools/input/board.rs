@@ -1,7 +1,7 @@
 //! States as lectures and exams write them: logs without keywords, plain proposal numbers, zxids, and numbers for nodes.
 
 use super::all_end_with;
-use crate::files::files_below;
+use crate::support::files::files_below;
 use quorarium::scenario::parse::parse;
 use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;

@@ -1,6 +1,6 @@
 //! Every command that an earlier release accepted is still sent as it was, with a warning if it is ambiguous.
 
-use crate::full_run::repetitions;
+use crate::support::full_run::repetitions;
 use quorarium::api;
 use quorarium::protocol::command::Operation;
 use quorarium::session::open::open_scenario;

@@ -1,7 +1,7 @@
 //! A condition with a word that its variable can never hold is an error, in every reader and before anything runs.
 
 use super::{CASES, all_end_with};
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 use quorarium::api;
 use quorarium::compare::Comparison;
 use quorarium::lesson::compile;

@@ -1,7 +1,7 @@
 //! `explore` checks a scenario's `always` and `never` lines, or says that it cannot.
 
 use super::all_end_with;
-use crate::program::{Ended, file, quorarium};
+use crate::support::program::{Ended, file, quorarium};
 
 /// From MIT 6.824's notes on Raft: S2 and S3 can be elected, and S1 cannot.
 const LOGS: &str = "cluster raft S1 S2 S3\ngiven S1 log=[5:a 6:b 7:c]\ngiven S2 log=[5:a 8:d]\ngiven S3 log=[5:a 8:d]\n";

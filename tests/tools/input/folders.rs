@@ -1,7 +1,7 @@
 //! `check`, `compile` and `grade` read whole folders, and leave nothing out without saying so.
 
 use super::CASES;
-use crate::program::{file, folder, quorarium, written};
+use crate::support::program::{file, folder, quorarium, written};
 use quorarium::lesson::course::Outline;
 use std::fs;
 use std::io::{Cursor, Write};

@@ -1,7 +1,7 @@
 //! Input just past a limit is rejected before anything runs, and a run stops at its limit with a message.
 
 use super::CASES;
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 use std::fs;
 
 #[test]
@@ -59,7 +59,7 @@ fn the_flag_also_raises_the_limit_of_one_statement() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn json_is_streamed() {
-    use crate::program::{PROGRAM, ended};
+    use crate::support::program::{PROGRAM, ended};
     let path = file("streamed.scenario", "cluster raft 3\nstep 120000");
     let script = "ulimit -d 30000; \"$0\" run --json \"$1\" | wc -lc";
     let (_, counts, error) =

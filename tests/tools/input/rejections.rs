@@ -1,7 +1,7 @@
 //! An error names the earlier requests that were rejected, and the correction that may have caused it.
 
 use super::all_end_with;
-use crate::program::{file, quorarium};
+use crate::support::program::{file, quorarium};
 use quorarium::session::runner::run_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimeout A\nsettle\n";

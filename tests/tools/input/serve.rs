@@ -1,8 +1,8 @@
 //! What `serve` and `open` respond with. The browser tests use them with the real web app.
 
 use super::CASES;
-use crate::program::{PROGRAM, file, folder, quorarium, written};
-use crate::serving::Serving;
+use crate::support::program::{PROGRAM, file, folder, quorarium, written};
+use crate::support::serving::Serving;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::read::DeflateDecoder;
 use std::io::Write;

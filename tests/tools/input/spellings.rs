@@ -1,7 +1,7 @@
 //! Every scenario of the repository, rewritten with random spellings and saved in a random encoding, has the same statements.
 
-use crate::files::files_below;
-use crate::full_run::repetitions;
+use crate::support::files::files_below;
+use crate::support::full_run::repetitions;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 use quorarium::text::decode;

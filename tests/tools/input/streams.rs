@@ -1,7 +1,7 @@
 //! The command line among other programs: pipes, full disks, standard input and shell completions.
 
 use super::CASES;
-use crate::program::{PROGRAM, ended, file, quorarium};
+use crate::support::program::{PROGRAM, ended, file, quorarium};
 use std::fs::File;
 use std::io::pipe;
 use std::process::Command;

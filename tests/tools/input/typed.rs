@@ -1,7 +1,7 @@
 //! Particular spellings: those with one meaning, those with several, and data that must stay as it is.
 
 use super::{CASES, all_end_with};
-use crate::program::quorarium;
+use crate::support::program::quorarium;
 use quorarium::scenario::parse::parse;
 use std::fs;
 

@@ -1,9 +1,9 @@
 //! A check that has the same result in every state gets a warning, and a check that can fail gets none.
 
 use super::CASES;
-use crate::files::files_below;
-use crate::full_run::repetitions;
-use crate::program::{file, quorarium};
+use crate::support::files::files_below;
+use crate::support::full_run::repetitions;
+use crate::support::program::{file, quorarium};
 use quorarium::presets::PRESETS;
 use quorarium::protocol::value::Value;
 use quorarium::session::open::open_scenario;

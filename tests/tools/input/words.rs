@@ -1,7 +1,7 @@
 //! The words that the papers and the lab use for protocols, nodes, messages, sizes and options.
 
 use super::{all_end_with, warnings_of};
-use crate::program::quorarium;
+use crate::support::program::quorarium;
 use quorarium::catalog::{self, about, words};
 use quorarium::scenario::parse::parse;
 use quorarium::session::open::open_scenario;

@@ -1,7 +1,7 @@
 //! A reader's attempt at a goal, with moves that are given or drawn at random.
 
 use super::super::COURSE;
-use crate::noise::Noise;
+use crate::support::noise::Noise;
 use quorarium::lesson::player::{Pending, Player, Setback, perform, statements};
 use quorarium::lesson::{Do, Lesson};
 use quorarium::scenario::parse::parse_line;

@@ -1,8 +1,9 @@
 //! Asks about states that a run has reached. These runs share nothing with those of the search:
 //! they follow the simulator's clock and its seeds, through one operation and one failover.
 
-use super::{ask_within, assert_replays, open};
-use crate::full_run::repetitions;
+use super::{ask_within, assert_replays};
+use crate::support::full_run::repetitions;
+use crate::support::scenarios::open_inline;
 use quorarium::protocol::cluster::{ClientId, NodeId};
 use quorarium::protocol::profile::Workload;
 use quorarium::protocol::time::Micros;
@@ -134,7 +135,7 @@ fn check(protocol: &str, sizes: &[u8], options: &[&str]) {
         for option in options.iter().chain(&["disk 5ms"]).filter(|_| rng.random_ratio(1, 4)) {
             setup += &format!("; set {option}");
         }
-        let session = open(&setup);
+        let session = open_inline(&setup);
         let run = Run::play(session.world(), rng);
 
         for condition in (0..4).filter_map(|_| run.condition(rng)) {

@@ -2,8 +2,8 @@
 
 use super::STALE_READ;
 use super::states::{attempt, set_up, step};
-use crate::find::reductions::Dice;
-use crate::full_run::repetitions;
+use crate::session::find::reductions::Dice;
+use crate::support::full_run::repetitions;
 use quorarium::find::reach::{Bounds, Ending, Query, Reach};
 use quorarium::protocol::cluster::NodeSet;
 use quorarium::scenario::condition::Condition;

@@ -1,20 +1,10 @@
 //! Tests of what the library does with a run: the scenario language, history, links, comparisons, experiments and searches.
-#![cfg(not(target_arch = "wasm32"))]
-
-mod byzantine;
-#[path = "../support/exams.rs"]
-mod exam_states;
-#[path = "../support/files.rs"]
-mod files;
-#[path = "../support/full_run.rs"]
-mod full_run;
-#[path = "../support/noise.rs"]
-mod noise;
 
 mod addressed;
 mod bounds;
 mod branches;
 mod bugs;
+mod byzantine;
 mod capacity;
 mod colors;
 mod compare;

@@ -1,16 +1,4 @@
 //! Tests of the protocols and services: against their papers, in scenarios, and in random runs.
-#![cfg(not(target_arch = "wasm32"))]
-
-#[path = "../support/files.rs"]
-mod files;
-#[path = "../support/full_run.rs"]
-mod full_run;
-#[path = "../support/generated.rs"]
-mod generated;
-#[path = "../support/histories.rs"]
-mod histories;
-#[path = "../support/json_digests.rs"]
-mod json_digests;
 
 mod claims;
 mod client_history;
@@ -30,7 +18,6 @@ mod played;
 mod raft;
 mod scenarios;
 mod sentences;
-mod single_node;
 mod storm;
 mod swarm;
 mod transcripts;
