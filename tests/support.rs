@@ -2,9 +2,9 @@
 //! include single files of this folder by their paths.
 
 pub mod answers;
+pub mod dice;
 pub mod exams;
 pub mod files;
-pub mod full_run;
 pub mod generated;
 pub mod histories;
 pub mod json_digests;
@@ -13,3 +13,5 @@ pub mod program;
 pub mod scenarios;
 pub mod serving;
 pub mod single_node;
+pub mod standalone;
+pub mod sweep;

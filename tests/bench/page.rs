@@ -16,7 +16,7 @@ mod controls;
 mod driver;
 #[path = "../support/exams.rs"]
 mod exams;
-#[path = "../support/full_run.rs"]
+#[path = "../browser/full_run.rs"]
 mod full_run;
 #[allow(dead_code)]
 #[path = "../browser/harness.rs"]

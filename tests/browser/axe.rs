@@ -2,7 +2,7 @@
 
 use thirtyfour::prelude::*;
 
-use crate::coverage::is_full;
+use crate::coverage::is_due;
 use crate::harness::Browser;
 use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
@@ -45,7 +45,7 @@ const BLANK: &str = "return [...document.querySelectorAll('button.icon')]
 /// The widths at which something is checked in a theme. A full run checks the most important pages at all of them, and the
 /// others so that every width is seen in one theme.
 fn widths(is_important: bool, scheme: &str) -> &'static [(u32, u32)] {
-    match (is_full(), is_important, scheme) {
+    match (is_due((is_important, scheme)), is_important, scheme) {
         (true, true, _) => &WIDTHS,
         (true, false, "light") => &[WIDTHS[0], WIDTHS[2]],
         (_, false, "dark") => &[WIDTHS[1]],
@@ -101,7 +101,7 @@ impl Page {
         lab.open_full(self).await?;
         let is_first = lab.name == LABS[0].name;
         // The other labs differ from the first one mostly on the stage and in the panel of a node.
-        for (name, actions) in if is_first || is_full() { LOOKS } else { &LOOKS[..2] } {
+        for (name, actions) in if is_first || is_due(lab.name) { LOOKS } else { &LOOKS[..2] } {
             self.look(lab, actions).await?;
             let what = format!("{} {name} {scheme}", lab.name);
             self.check_at(&what, widths(is_first, scheme), &mut found).await?;

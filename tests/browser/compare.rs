@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
-use crate::coverage::{is_full, repetitions, sample};
+use crate::coverage::{is_due, repetitions, sample};
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -354,7 +354,8 @@ fn axe_finds_no_violation_in_the_comparisons() {
             let places = stages.into_iter().chain(others);
             // A default run checks the light theme in a wide window and the dark theme in a narrow one.
             let sizes = [(SIZES[0], "light"), (SIZES[3], "dark")].into_iter();
-            let sizes = sizes.filter(|(_, own)| is_full() || *own == scheme).map(|(size, _)| size);
+            let sizes =
+                sizes.filter(|(_, own)| is_due(scheme) || *own == scheme).map(|(size, _)| size);
             for place in if scheme == "light" { places.collect() } else { sample(2, places) } {
                 page.open(&format!("#/compare/{}", if place == "edit" { NAMES[0] } else { place }))
                     .await?;

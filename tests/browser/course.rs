@@ -23,7 +23,7 @@ use quorarium::session::scene::Scene;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
-use crate::coverage::is_full;
+use crate::coverage::{is_full, rotation, sample};
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -519,13 +519,14 @@ fn learn(lessons: &[Rc<Lesson>], learners: &[Learner]) {
     });
 }
 
-/// The lessons of a default run. Together they have review questions, a typed request, a reader who is the network, and
+/// The lessons that the first seed takes. Together they have review questions, a typed request, a reader who is the network, and
 /// Multi-Raft. `quorarium check` plays every lesson natively.
 const SAMPLE: [&str; 4] = ["why-agree", "quorums", "flp", "multi-raft-tikv"];
 
 #[test]
 fn lessons_are_done_by_keys_or_with_a_finger_in_turn() {
-    let lessons = if is_full() { course() } else { SAMPLE.map(lesson).into() };
+    let is_fixed = rotation() == 0 && !is_full();
+    let lessons = if is_fixed { SAMPLE.map(lesson).into() } else { sample(SAMPLE.len(), course()) };
     learn(&lessons, &[Learner::Typing, Learner::Tapping]);
 }
 

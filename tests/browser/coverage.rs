@@ -1,22 +1,40 @@
-//! How often a test repeats itself. A default run takes a sample of the labs, sizes and lessons, and `cargo xtask test --full`
-//! takes all of them.
+//! How often a test repeats itself. It takes a sample of the labs, sizes and lessons, which is always the same in CI. The seed
+//! of `cargo xtask test --full` rotates the samples, so that many runs together cover everything.
 //!
-//! Sample only what repeats one check on the same code. Every feature must stay in the default run.
+//! Sample only what repeats one check on the same code.
 
+use std::hash::Hash;
 use std::thread;
 
 use quorarium::protocol::digest::Digest;
 
 pub use crate::full_run::{is_full, repetitions};
+use crate::sweep;
 
-/// All items in a full run, and otherwise `count` of them at even distances, in their order. The test's name decides which, so the
-/// tests together cover more than each does, and a test gets the same ones in every run.
+/// The number of seeds after which every optional check has had its turn.
+const TURNS: u64 = 6;
+
+/// How far the seed rotates the samples. It is 0 in CI.
+pub fn rotation() -> u64 {
+    u64::from(sweep::seed() - 1)
+}
+
+/// True if it is the turn of a check that CI leaves out. `case` tells the checks of one test apart.
+pub fn is_due(case: impl Hash) -> bool {
+    let offset = Digest::of(&(thread::current().name(), case));
+    is_full() || rotation() > 0 && offset.wrapping_add(rotation()).is_multiple_of(TURNS)
+}
+
+/// All items in a full run, and otherwise `count` of them at even distances, in their order. The seed and the test's name
+/// decide which, so the tests together cover more than each does.
 pub fn sample<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let items = Vec::from_iter(items);
-    match is_full() {
-        true => items,
-        false => spread(count, items, Digest::of(thread::current().name().unwrap_or_default())),
+    if is_full() {
+        return items;
     }
+
+    let own = Digest::of(thread::current().name().unwrap_or_default());
+    spread(count, items, own.wrapping_add(rotation()))
 }
 
 /// The first item, which is the most important one, and a [`sample`] of the others.

@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, VecDeque};
 use serde_json::json;
 use thirtyfour::prelude::*;
 
-use crate::coverage::is_full;
+use crate::coverage::{is_due, is_full, rotation};
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -82,7 +82,7 @@ impl Return {
     /// Both ways in a full run. Otherwise the cases take turns.
     fn for_case(index: usize) -> Vec<Return> {
         let both = [Return::Reload, Return::Back];
-        if is_full() { both.to_vec() } else { vec![both[index % 2]] }
+        if is_full() { both.to_vec() } else { vec![both[(index + rotation() as usize) % 2]] }
     }
 }
 
@@ -180,7 +180,7 @@ async fn discover(
             // Most buttons open the same thing on every page.
             let owner = match &*kind {
                 "sheet branches" => address,
-                _ if is_full() || kind == "sheet editor" => section,
+                _ if is_due(section) || kind == "sheet editor" => section,
                 _ => "",
             };
             if known.insert(format!("{owner} button {kind}")) {

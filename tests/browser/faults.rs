@@ -3,7 +3,7 @@
 
 use thirtyfour::prelude::*;
 
-use crate::coverage::is_full;
+use crate::coverage::is_due;
 use crate::fault_table::{Fault, FaultContext, OF_LINKS, OF_NODES, On};
 use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
@@ -163,7 +163,7 @@ impl Page {
         for fault in faults {
             let state = self.suffer(lab, fault, Way::Pointer).await?;
             // The keyboard's code is the same in every lab.
-            if !is_full() && lab.name != LABS[0].name {
+            if !is_due(lab.name) && lab.name != LABS[0].name {
                 continue;
             }
             assert_eq!(self.suffer(lab, fault, Way::Keyboard).await?, state, "{}", fault.action);

@@ -6,7 +6,7 @@ use thirtyfour::prelude::*;
 
 use quorarium::protocols::{PROTOCOLS, ProtocolEntry};
 
-use crate::coverage::{is_full, repetitions, sample};
+use crate::coverage::{is_due, repetitions, sample};
 use crate::harness::Browser;
 use crate::lab_table::{in_raft_lab, in_two_labs};
 use crate::page::Page;
@@ -69,7 +69,7 @@ fn nothing_overlaps_is_cut_off_or_moves() {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab("").await?;
-        for count in repetitions(&COUNTS[3..], &COUNTS) {
+        for count in COUNTS.iter().filter(|it| COUNTS[3..].contains(it) || is_due(it)) {
             page.viewport(1440, 900).await?;
             page.act(&format!("set-up cluster {count}")).await?;
             let drawn = format!("document.querySelectorAll('.stage .node').length === {count}");
@@ -157,7 +157,7 @@ fn nothing_overlaps_is_cut_off_or_moves_in_any_lab() {
                 let what = format!("{} {count}", entry.name);
                 page.measure_everywhere(&what, &mut found).await?;
             }
-            if entry.leads && is_full() {
+            if entry.leads && is_due(entry.name) {
                 page.viewport(1440, 900).await?;
                 let size = refusals.fitting_size(5);
                 let led = format!("set-up cluster {size}\ndo run 250ms\n{}", work(entry));
@@ -274,8 +274,8 @@ fn the_panel_never_covers_its_target() {
     in_two_labs(async |page, lab| {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
-        let sizes = [3, 9];
-        for count in repetitions(&sizes[1..], &sizes) {
+        let sizes: &[u8] = if is_due(lab.name) { &[3, 9] } else { &[9] };
+        for count in sizes {
             page.viewport(1440, 900).await?;
             let set_up = format!("set-up cluster {count}\n{}\ndo run 1ms", lab.on_its_way());
             page.lab_of(lab.name, &set_up).await?;

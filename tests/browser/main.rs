@@ -1,5 +1,5 @@
-//! The page in a real browser, built and served as people get it. Run by `cargo xtask test --only browser` in Chromium,
-//! and by `cargo xtask test --browser firefox` or `webkit` in others.
+//! The page in a real browser, built and served as people get it. `cargo xtask test --only browser` runs the tests
+//! that `ci.txt` lists in Chromium, and with `--full` all of them. `--browser firefox` or `webkit` runs some in other browsers.
 #![cfg(not(target_arch = "wasm32"))]
 // Clocks and hash maps are kept out of the simulator (clippy.toml), not out of its tests.
 #![allow(clippy::disallowed_types)]
@@ -11,7 +11,6 @@ mod byzantine;
 mod controls;
 mod coverage;
 mod driver;
-#[path = "../support/full_run.rs"]
 mod full_run;
 mod hall;
 mod harness;
@@ -22,6 +21,9 @@ mod pool;
 #[path = "../support/serving.rs"]
 mod serving;
 mod site;
+#[allow(dead_code)]
+#[path = "../support/sweep.rs"]
+mod sweep;
 
 mod accessibility;
 mod ask;

@@ -102,7 +102,7 @@ async fn type_at_random(
     page.execute(&format!("{field}.value = arguments[0]"), vec![text]).await?;
     page.keys(Key::PageDown + "").await?;
 
-    let mut random = ChaCha8Rng::seed_from_u64(1);
+    let mut random = ChaCha8Rng::seed_from_u64(crate::sweep::seed().into());
     for _ in 0..repetitions(2, 25) {
         model.move_to(random.random_range(0..model.tokens.len().max(1)));
         model.home();

@@ -11,6 +11,7 @@ use thirtyfour::prelude::*;
 use crate::coverage::{first_and, repetitions};
 use crate::harness::Browser;
 use crate::page::Page;
+use crate::sweep;
 
 const PRESSES: u32 = 120;
 
@@ -64,8 +65,9 @@ async fn link(page: &Page) -> WebDriverResult<String> {
 /// Makes random presses at an address for each seed, and checks that the link leads to the same result.
 fn assert_links_replay(addresses: &[String]) {
     let Some(browser) = Browser::open() else { return };
-    let seeds = std::env::var("REPLAY_SEEDS").map_or(repetitions(1, 2), |it| it.parse().unwrap());
-    for (address, seed) in addresses.iter().flat_map(|it| (1..=seeds).map(move |seed| (it, seed))) {
+    let seeds = (sweep::seed()..).take(repetitions(1, 2));
+    for (address, seed) in addresses.iter().flat_map(|it| seeds.clone().map(move |seed| (it, seed)))
+    {
         browser.run(async |page| {
             page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
             page.open(address).await?;

@@ -72,7 +72,7 @@ fn read_lesson(path: &Path, reached: &mut Reached) {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn each_protocol_has_enough_and_a_built_in_scenario_reaches_each() {
     let mut reached = Reached::new();
     PRESETS.iter().for_each(|preset| read_lab(preset.text, &mut reached));

@@ -86,6 +86,7 @@ fn every_shipped_language_covers_the_interface() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_protocol_shows_text_that_the_template_lacks() {
     assert!(speak(&pseudo_language(), &[]));
     // The stages of the services also show what the real programs print, which stays in English.
@@ -119,7 +120,7 @@ fn a_page_that_is_not_covered_is_wholly_english() {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_run_has_the_same_fingerprint_link_variables_and_json_in_every_language() {
     let data = |text: &str| {
         let session = open(text);

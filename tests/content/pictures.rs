@@ -1,7 +1,7 @@
 //! The picture of every step of every built-in scenario and lesson, at the sizes that people have.
 //!
-//! A default run takes a sample. `TEST_FULL=1` takes every step, and `TEST_PICTURES=WORD` takes a larger sample of only the
-//! runs whose names contain the word. The first picture with each run's complaints is saved in `target/shots/pictures/`.
+//! A sweep takes more steps and more parts of lessons as its budget grows. `TEST_PICTURES=WORD` takes all the runs whose
+//! names contain the word, and no others. The first picture with each run's complaints is saved in `target/shots/pictures/`.
 
 mod colors;
 mod contrast;
@@ -21,7 +21,7 @@ use walk::Check;
 const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check, messages::check];
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_step_of_every_scenario_and_lesson_is_legible_at_every_size() {
     let complaints = walk::walk(CHECKS);
     assert!(complaints.is_empty(), "{} complaints:\n{}", complaints.len(), complaints.join("\n"));

@@ -29,6 +29,7 @@ fn names_its_subject_again(sentence: &str, nodes: &[String]) -> bool {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_step_has_a_known_kind_of_awkward_sentence() {
     let mut wrong = BTreeSet::new();
     for preset in PRESETS.iter().chain(LECTURES) {

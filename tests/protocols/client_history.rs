@@ -104,6 +104,7 @@ fn judged(calls: &[CallRecord]) -> String {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_picture_of_a_random_history_agrees_with_a_replay() {
     let histories = random_histories();
     let count = histories.len();

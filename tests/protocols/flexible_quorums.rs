@@ -1,6 +1,6 @@
 //! Flexible quorums: sizes that intersect are safe, other sizes are not, and the page counts with the configured sizes.
 
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::catalog::find_protocol;
 use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;
@@ -44,6 +44,7 @@ fn random_runs_violate_agreement_exactly_if_the_quorums_do_not_intersect() {
 
 /// The runs with a clock include PreVote, CheckQuorum, every kind of read, membership changes, and the recovery at the end.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn random_raft_runs_with_safe_sizes_violate_nothing() {
     let raft = find_protocol("raft").unwrap().protocol().unwrap();
     let by_hand = |size| Some(ByHand { size, has_operator: true });
@@ -56,9 +57,9 @@ fn random_raft_runs_with_safe_sizes_violate_nothing() {
         (3, 4, None, 600),
     ] {
         let safe = SwarmOptions { by_hand, events, ..options(election, commit) };
-        for seed in 1..=repetitions(25, 2_000) {
+        sweep::each(25, |seed| {
             assert_eq!(swarm::run(raft, seed, &safe).found, None, "seed {seed}: {safe:?}");
-        }
+        });
     }
 }
 

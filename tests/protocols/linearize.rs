@@ -1,5 +1,6 @@
 //! The linearizability checker: known histories, the oldest definition taken at its word, and histories of real registers.
 
+use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::option::{of, weighted};
 use proptest::prelude::*;
@@ -434,23 +435,26 @@ fn agrees(
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(1_500))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(1_500)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn short_records_are_judged_as_by_all_permutations(plans in vec(plan(2, 3, 12, 4, 0.3), 0..=6)) {
         agrees(&record(&plans), some_permutation_explains)?;
     }
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn longer_records_are_judged_as_by_a_plain_search(plans in vec(plan(1, 3, 16, 8, 0.15), 0..=14)) {
         agrees(&record(&plans), |calls| plain_search(calls, 0, None, &mut BTreeSet::new()))?;
     }
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(100))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(100)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn what_real_registers_answer_is_linearizable(mut plans in vec(plan(2, 5, 600, 30, 0.5), 0..=400)) {
         plans.iter_mut().for_each(|plan| plan.lie = None);
         prop_assert_eq!(check(&record(&plans), BUDGET), Verdict::Linearizable);

@@ -1,8 +1,8 @@
 //! PBFT in clusters of every size, including those whose quorums must be larger than 2f + 1.
 
 use crate::protocols::pbft::pbft;
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::run_inline;
+use crate::support::sweep;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::session::why_not::Subject;
 use quorarium::sim::action::Action;
@@ -99,7 +99,7 @@ fn assert_tolerates(size: u8, liars: u8, runs: u32) {
     let mut executed = 0;
     let mut runs_with_both = 0;
 
-    for seed in 1..=runs {
+    sweep::each(runs, |seed| {
         let report = swarm::run(pbft(), seed, &options);
         assert_eq!(report.found, None, "{size} replicas, seed {seed}");
         assert!(!report.undecided, "{size} replicas, seed {seed}");
@@ -111,8 +111,9 @@ fn assert_tolerates(size: u8, liars: u8, runs: u32) {
 
         // The check that the healed cluster recovers sends a request of its own.
         runs_with_both += u32::from(told > 0 && report.committed > 1);
-    }
+    });
 
+    let runs = sweep::scaled(runs);
     println!(
         "{size} replicas, {runs} runs: {lies} lies, {executed} requests, {runs_with_both} runs with both"
     );
@@ -120,19 +121,22 @@ fn assert_tolerates(size: u8, liars: u8, runs: u32) {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn five_replicas_tolerate_a_random_liar() {
-    assert_tolerates(5, 1, repetitions(40, 2_000));
+    assert_tolerates(5, 1, 40);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn six_replicas_tolerate_a_random_liar() {
-    assert_tolerates(6, 1, repetitions(40, 2_000));
+    assert_tolerates(6, 1, 40);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn eight_and_nine_replicas_tolerate_two_random_liars() {
     for size in [8, 9] {
-        assert_tolerates(size, 2, repetitions(4, 200));
+        assert_tolerates(size, 2, 4);
     }
 }
 

@@ -1,8 +1,9 @@
 //! A storm passes: for five simulated seconds a third of all messages is lost, links are cut in one direction and nodes
 //! restart; then nothing is wrong any more, and within ten seconds a new request must be answered.
 //!
-//! `CLUSTERS=1000 cargo test --release --test protocols storm` tries more of them.
+//! `cargo xtask sweep storm --budget 10` tries more of them.
 
+use crate::support::sweep;
 use quorarium::protocol::cluster::{ClientId, NodeId};
 use quorarium::protocol::command::Operation;
 use quorarium::protocol::erased::AnyProtocol;
@@ -149,15 +150,17 @@ fn weather(kind: &'static dyn AnyProtocol, seed: u32) -> Option<Micros> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn after_a_storm_a_new_request_is_answered() {
-    let clusters = std::env::var("CLUSTERS").ok().and_then(|count| count.parse().ok());
-    let clusters: u32 = clusters.unwrap_or(100);
     for kind in all_protocols().filter(|kind| kind.profile().guarantee != Guarantee::Nothing) {
-        let times: Vec<_> = (1..=clusters).map(|seed| (seed, weather(kind, seed))).collect();
-        let silent: Vec<u32> =
-            times.iter().filter(|(_, time)| time.is_none()).map(|(seed, _)| *seed).collect();
-        let longest = times.iter().filter_map(|(_, time)| *time).max().unwrap_or_default();
-        println!("{}: {clusters} clusters, the last answer after {longest}", kind.profile().name);
-        assert!(silent.is_empty(), "{}: no answer with seeds {silent:?}", kind.profile().name);
+        let name = kind.profile().name;
+        let times = sweep::each(100, |seed| {
+            let time = weather(kind, seed);
+            assert!(time.is_some(), "{name}: no answer with seed {seed}");
+            time
+        });
+
+        let longest = times.iter().flatten().max().unwrap();
+        println!("{name}: {} clusters, the last answer after {longest}", times.len());
     }
 }

@@ -1,6 +1,6 @@
 //! The swarm, for as long as a test may take: what it must not find, and what it must.
 
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::catalog;
 use quorarium::catalog::find_protocol;
 use quorarium::protocol::erased::AnyProtocol;
@@ -12,8 +12,8 @@ use quorarium::session::swarm_export;
 use quorarium::sim::swarm::shrink::shortest;
 use quorarium::sim::swarm::{self, Failure, Finding, Report, SwarmOptions};
 
-/// The seeds of a full run. A default run tries a third of them, and `quorarium swarm raft` tries 2,000.
-const SEEDS: u32 = 150;
+/// The number of seeds that CI tries. `quorarium swarm raft` tries 2,000.
+const SEEDS: u32 = 50;
 
 /// An early seed that finds each rule missing, by `quorarium swarm PROTOCOL --seeds 200000 --rule-off ID`. That of a recipe
 /// has one on each service.
@@ -203,11 +203,12 @@ fn safety_rules() -> impl Iterator<Item = (&'static dyn AnyProtocol, &'static Ru
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn nothing_breaks_while_all_rules_are_on() {
-    let seeds = repetitions(SEEDS / 3, SEEDS);
+    let seeds = sweep::scaled(SEEDS);
     for kind in catalog::loaded() {
         let (mut events, mut committed) = (0, 0);
-        for seed in 1..=seeds {
+        sweep::each(SEEDS, |seed| {
             let report = run(kind, seed, None);
             if let Some(Finding { failure, step, because, .. }) = report.found {
                 panic!("{}, seed {seed}, step {step}: {failure}. {because}", kind.profile().name);
@@ -219,7 +220,7 @@ fn nothing_breaks_while_all_rules_are_on() {
             );
             events += report.events;
             committed += report.committed;
-        }
+        });
         println!(
             "{}: {seeds} seeds, {events} events, {committed} commands committed",
             kind.profile().name

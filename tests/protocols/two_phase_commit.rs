@@ -1,8 +1,8 @@
 //! Two-phase commit releases its locks after failures, and describes only what is durable.
 
 use crate::protocols::pbft::key_moments;
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::run_inline;
+use crate::support::sweep;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::time::Micros;
 use quorarium::protocol::value::Value;
@@ -189,12 +189,13 @@ impl Watched {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn after_one_request_and_random_failures_no_lock_stays() {
     for setup in [SINGLE, PRESUMING, OVER_RAFT] {
         let start = run_inline(&format!("{setup}; propose C1 commit"));
         let mut retries = 0;
-        for seed in 0..repetitions(200, 5_000) {
-            let mut rng = ChaCha8Rng::seed_from_u64(seed);
+        sweep::each(200, |seed| {
+            let mut rng = ChaCha8Rng::seed_from_u64(seed.into());
             let mut watched =
                 Watched { world: start.world().clone(), decisions: BTreeMap::new(), retries: 0 };
             (0..4).for_each(|_| watched.disturb(&mut rng));
@@ -205,12 +206,13 @@ fn after_one_request_and_random_failures_no_lock_stays() {
             let is_locked = |node| world.variable(node, "locked") == Some(Value::Bool(true));
             assert!(!world.cluster().nodes().any(is_locked), "{setup}, seed {seed}");
             assert_eq!(world.breaches(), [], "{setup}, seed {seed}");
-        }
+        });
         assert!(retries > 0, "{setup}: no run lost its request");
     }
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn presumed_abort_survives_random_faults_and_still_needs_every_safety_rule() {
     let protocol = run_inline(PRESUMING).world().protocol();
     let failure = |seed, rule_off| {
@@ -219,9 +221,9 @@ fn presumed_abort_survives_random_faults_and_still_needs_every_safety_rule() {
         swarm::run(protocol, seed, &options).found
     };
 
-    for seed in 1..=repetitions(200, 5_000) {
+    sweep::each(200, |seed| {
         assert_eq!(failure(seed, None), None, "seed {seed}");
-    }
+    });
     for rule in protocol.profile().rules.iter().filter(|rule| rule.can_be_off()) {
         assert!((1..2_000).any(|seed| failure(seed, Some(*rule)).is_some()), "{}", rule.id);
     }

@@ -5,7 +5,7 @@ use crate::etcd_cluster::{Cluster, Name, SERVERS, found, outcome};
 use crate::etcd_member::{etcdctl, eventually, version, wait_until};
 use crate::etcd_sequence::Step::{self, *};
 use crate::etcd_sequence::{Record, Seen, sequence};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use base64::prelude::*;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -258,19 +258,14 @@ fn compare(seed: u64) -> Vec<Step> {
     std::mem::take(&mut real.steps)
 }
 
-/// Set `ETCD_SEEDS` to a range such as `20..60` to try other seeds.
 #[test]
 fn random_recoveries_end_as_in_etcd() {
-    let range = |text: String| {
-        let ends = text.split_once("..").and_then(|(a, b)| a.parse().ok().zip(b.parse().ok()));
-        ends.map(|(first, end)| first..end).expect("ETCD_SEEDS is a range such as 20..60")
-    };
-    let seeds = std::env::var("ETCD_SEEDS").map_or(0..repetitions(3, 18), range);
+    let seeds = sweep::seed()..sweep::seed() + sweep::scaled(3);
     let mut counts = BTreeMap::<String, usize>::new();
     thread::scope(|scope| {
         let share = |skipped| {
             let seeds = seeds.clone().skip(skipped).step_by(CLUSTERS);
-            scope.spawn(|| seeds.flat_map(compare).collect::<Vec<Step>>())
+            scope.spawn(|| seeds.map(u64::from).flat_map(compare).collect::<Vec<Step>>())
         };
         let shares: Vec<_> = (0..CLUSTERS).map(share).collect();
         for step in shares.into_iter().flat_map(|share| share.join().unwrap()) {

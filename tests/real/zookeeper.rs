@@ -2,7 +2,6 @@
 //! have to be the same.
 
 use crate::shortest;
-use crate::support::full_run::is_full;
 use crate::zookeeper_server::Server;
 use quorarium::protocol::value::Value;
 use quorarium::scenario::parse::parse_statement;
@@ -151,12 +150,9 @@ fn two_thousand_commands_get_the_same_answers() {
     );
 }
 
-/// Three Java processes take too long to start for a default run.
 #[test]
+#[ignore = "it starts three Java processes: cargo xtask test --full"]
 fn a_sync_on_the_leader_does_not_wait_for_a_pending_write() {
-    if !is_full() {
-        return;
-    }
     let mut ours = Ours::start("set sync-limit 2s");
     ours.answer("c3 create /config red");
     let lines = [

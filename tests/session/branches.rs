@@ -175,6 +175,7 @@ fn what_fails_is_listed_and_the_rest_is_done() {
 
 /// What the page does with a preset that somebody went on with: keep it, open it again, and be at the same place.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn presets_are_kept_whole() {
     for preset in presets::all() {
         let mut session = open(preset.text);

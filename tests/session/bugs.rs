@@ -1,7 +1,7 @@
 //! The ten planted bugs, which are the exercises of `content/exercises/fix-raft.md`, and twenty more.
 
 use crate::session::suites::without_search;
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::custom::NodeCode;
 use quorarium::exercise::catalog::FILES;
 use quorarium::exercise::tester::Tester;
@@ -41,6 +41,7 @@ struct Edit {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn twenty_bugs_that_were_written_without_the_tests_are_caught() {
     let raft = include_str!("../../content/exercises/raft.js");
     let edits: Edits = toml::from_str(include_str!("../data/custom/more-bugs.toml")).unwrap();
@@ -49,7 +50,7 @@ fn twenty_bugs_that_were_written_without_the_tests_are_caught() {
     for Edit { name, old, .. } in &edits.bug {
         assert_eq!(raft.matches(old).count(), 1, "{name}");
     }
-    for Edit { name, old, new } in edits.bug.into_iter().step_by(repetitions(4, 1)) {
+    for Edit { name, old, new } in sweep::sample(4, edits.bug) {
         let code = NodeCode::compile(&raft.replace(&old, &new)).unwrap();
         assert!(Tester::new(&plan, &code, &[], 1).unwrap().finish().failure().is_some(), "{name}");
     }

@@ -11,6 +11,7 @@ mod exams;
 mod proofs;
 mod reductions;
 mod searches;
+mod stills;
 
 use quorarium::sim::explore::{End, Limits, Search};
 

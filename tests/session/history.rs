@@ -1,6 +1,7 @@
 //! Sessions: what is printed replays to the same state, and going back and forth changes nothing.
 
 use crate::support::scenarios::{replay, start};
+use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -162,9 +163,10 @@ fn play(session: &mut Session, actions: &[RandomAction]) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(150))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(150)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn what_is_printed_replays_to_the_same_state(set_up in set_up(), actions in vec(action(), 0..60)) {
         let mut session = start(&set_up);
         play(&mut session, &actions);
@@ -178,6 +180,7 @@ proptest! {
 
     /// All branches with their ends, and where one stands: told, read and done again.
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn the_whole_history_is_told_and_done_again(
         set_up in set_up(),
         actions in vec(action(), 0..50),
@@ -206,6 +209,7 @@ proptest! {
 
     /// What is deleted and put back is as if nothing had been done; meanwhile nothing else changes.
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn a_deletion_can_be_undone(
         set_up in set_up(),
         actions in vec(action(), 0..50),
@@ -241,6 +245,7 @@ proptest! {
 
     /// A comparison says of every step what going there and looking says.
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn two_branches_are_compared_step_by_step(
         set_up in set_up(),
         actions in vec(action(), 0..60),
@@ -290,6 +295,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn seeking_back_and_forth_finds_the_same_states(
         set_up in set_up(),
         actions in vec(action(), 0..60),

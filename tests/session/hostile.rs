@@ -1,8 +1,8 @@
 //! Thousands of links, parameters, messages and scenarios, valid and corrupted, go through the parsers that the page calls:
 //! none of them stumbles, and what is wrong is said in a sentence.
 
-use crate::support::full_run::repetitions;
 use crate::support::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
+use crate::support::sweep;
 use quorarium::link::route::Route;
 use quorarium::link::{LINK_MAX, Link, View};
 use quorarium::presets::PRESETS;
@@ -12,18 +12,10 @@ use quorarium::web::embed::command::{EmbedCommand, Field, read};
 use quorarium::web::embed::options::{Options, Subject};
 use quorarium::web::studio::spec::Spec;
 
-/// The number of links, of frames and of messages in a full run.
-const INPUTS: u64 = 32_000;
-/// The number of scenarios in a full run.
-const SCENARIOS: u64 = 4_000;
-
-fn inputs() -> u64 {
-    repetitions(8_000, INPUTS)
-}
-
-fn scenarios() -> u64 {
-    repetitions(600, SCENARIOS)
-}
+/// The number of links, of frames and of messages for each unit of the budget.
+const INPUTS: u32 = 8_000;
+/// The number of scenarios for each unit of the budget.
+const SCENARIOS: u32 = 1_000;
 
 /// The most steps of a bent scenario that are carried out.
 const STEPS: u64 = 150;
@@ -70,9 +62,11 @@ fn is_link_pair(name: &str, value: &str) -> bool {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn links_are_read_or_refused() {
-    let (mut noise, mut count) = (Noise::new(7), Count::default());
-    for _ in 0..inputs() {
+    let mut count = Count::default();
+    sweep::each(INPUTS, |seed| {
+        let mut noise = Noise::new(seed.into());
         let query = match noise.below(8) {
             0 => noise.junk(),
             1 => {
@@ -103,16 +97,18 @@ fn links_are_read_or_refused() {
             }
         }
         count.add(problems.is_empty());
-    }
+    });
     let long = format!("b={}", "x".repeat(LINK_MAX));
     assert_eq!(Link::parse(&long).1.len(), 1);
-    count.is_fair(inputs());
+    count.is_fair(sweep::scaled(INPUTS).into());
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn parameters_of_frames_are_read_or_refused() {
-    let (mut noise, mut count) = (Noise::new(11), Count::default());
-    for _ in 0..inputs() {
+    let mut count = Count::default();
+    sweep::each(INPUTS, |seed| {
+        let mut noise = Noise::new(seed.into());
         let query = match noise.below(8) {
             0 => noise.junk(),
             _ => noise.query(FRAME),
@@ -158,16 +154,18 @@ fn parameters_of_frames_are_read_or_refused() {
             assert_eq!(again.options.own(""), spec.options.own(""), "{name:?} {query:?}");
         }
         count.add(problems.is_empty());
-    }
-    count.is_fair(inputs());
+    });
+    count.is_fair(sweep::scaled(INPUTS).into());
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn messages_are_read_or_refused() {
     const KINDS: &[&str] =
         &["step", "back", "play", "pause", "state", "seek", "load", "act", "theme"];
-    let (mut noise, mut count) = (Noise::new(13), Count::default());
-    for _ in 0..inputs() {
+    let mut count = Count::default();
+    sweep::each(INPUTS, |seed| {
+        let mut noise = Noise::new(seed.into());
         let kind = noise.of(KINDS);
         let kind = if noise.below(6) == 0 { noise.bent(kind) } else { kind.to_string() };
         let mut fields: Vec<(&str, Field)> = Vec::new();
@@ -226,15 +224,16 @@ fn messages_are_read_or_refused() {
             }
         }
         count.add(order.is_ok());
-    }
-    count.is_fair(inputs());
+    });
+    count.is_fair(sweep::scaled(INPUTS).into());
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn scenarios_are_read_or_refused() {
-    let (mut noise, mut count) = (Noise::new(17), Count::default());
-    for _ in 0..scenarios() {
+    let mut count = Count::default();
+    sweep::each(SCENARIOS, |seed| {
+        let mut noise = Noise::new(seed.into());
         let preset = PRESETS[noise.below(PRESETS.len())];
         let mut lines: Vec<String> = preset.text.lines().map(str::to_string).collect();
         if noise.below(2) == 0 {
@@ -279,11 +278,11 @@ fn scenarios_are_read_or_refused() {
                 }
             }
         }
-    }
-    count.is_fair(scenarios());
+    });
+    count.is_fair(sweep::scaled(SCENARIOS).into());
 }
 
 #[test]
-fn a_full_run_reads_a_hundred_thousand_inputs() {
-    assert_eq!(3 * INPUTS + SCENARIOS, 100_000);
+fn a_budget_of_4_reads_a_hundred_thousand_inputs() {
+    assert_eq!(4 * (3 * INPUTS + SCENARIOS), 100_000);
 }

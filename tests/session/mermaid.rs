@@ -90,7 +90,7 @@ fn lines(diagram: &str) -> Vec<Line> {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_named_scenario_is_of_the_grammar_and_has_every_message_once() {
     let mut notes = 0;
     for preset in PRESETS {

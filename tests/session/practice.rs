@@ -1,6 +1,6 @@
 //! Practice problems. Each family has an [`Examiner`], which solves its problems a second time, straight from the paper.
 //!
-//! By default, each family is checked on a few seeds. `cargo xtask test --only find` checks 1,000 seeds of each.
+//! A sweep checks a few seeds of each family in CI, and `cargo xtask test --only find` checks 1,000.
 
 mod general;
 mod paxos;
@@ -8,6 +8,7 @@ mod raft;
 mod transactions;
 mod zab;
 
+use crate::support::sweep;
 use quorarium::practice::problem::{Figure, Part, Problem};
 use quorarium::practice::{families, find_family};
 use quorarium::protocol::digest::Digest;
@@ -27,7 +28,7 @@ struct Examiner {
     digest: u64,
 }
 
-/// Declares the two tests of an examiner. A family whose problems take long runs can check fewer seeds by default.
+/// Declares the tests of an examiner. A family whose problems take long runs can check fewer seeds in CI.
 macro_rules! examine {
     ($name:ident, $examiner:expr) => {
         examine!($name, $examiner, 60);
@@ -37,6 +38,12 @@ macro_rules! examine {
             use super::*;
 
             #[test]
+            fn links_keep_their_problems() {
+                $crate::session::practice::check_digest(&$examiner);
+            }
+
+            #[test]
+            #[ignore = "a sweep: cargo xtask sweep"]
             fn some_seeds() {
                 $crate::session::practice::check(&$examiner, $seeds);
             }
@@ -53,25 +60,35 @@ use examine;
 
 fn check(examiner: &Examiner, seeds: u32) {
     let family = find_family(examiner.family).expect("the family exists");
-    let generate = |seed| family.problem(seed).unwrap_or_else(|why| panic!("seed {seed}: {why}"));
-    let problems: Vec<Problem> = (1..=seeds).map(generate).collect();
-    for (problem, seed) in problems.iter().zip(1..) {
-        check_shape(problem);
+    let problems = sweep::each(seeds, |seed| {
+        let problem = family.problem(seed).unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+        check_shape(&problem);
         let answers: Vec<&str> = problem.parts.iter().map(answer).collect();
-        assert_eq!((examiner.solve)(&unsolved(problem)), answers, "seed {seed}: {problem:#?}");
+        assert_eq!((examiner.solve)(&unsolved(&problem)), answers, "seed {seed}: {problem:#?}");
         for part in &problem.parts {
             let session = end_of_scenario(&part.show, "show")
                 .unwrap_or_else(|it| panic!("seed {seed}: {}\n{}", it.complaint, part.show));
             assert!(session.caption().is_some(), "seed {seed} has no caption:\n{}", part.show);
-            let is_shown = (examiner.is_shown)(problem, part, &session);
+            let is_shown = (examiner.is_shown)(&problem, part, &session);
             assert!(is_shown, "seed {seed} does not show \"{}\":\n{}", part.verdict, part.show);
         }
-    }
+        problem
+    });
+
     check_guessing(family.id, &problems);
+
+    // Some families have only a few thousand problems, so a larger sample would have to repeat some.
+    let problems = &problems[..problems.len().min(1_000)];
+    let count = problems.len();
     let distinct = problems.iter().map(identity).collect::<BTreeSet<_>>().len();
-    println!("{}: {distinct} of {seeds} problems are distinct", family.id);
-    assert!(distinct * 10 >= problems.len() * 7, "only {distinct} of {seeds} are distinct");
-    let digest = Digest::of(&problems[..20].iter().map(identity).collect::<Vec<_>>());
+    println!("{}: {distinct} of {count} problems are distinct", family.id);
+    assert!(distinct * 10 >= count * 7, "only {distinct} of {count} are distinct");
+}
+
+fn check_digest(examiner: &Examiner) {
+    let family = find_family(examiner.family).expect("the family exists");
+    let first = (1..=20).map(|seed| identity(&family.problem(seed).unwrap()));
+    let digest = Digest::of(&Vec::from_iter(first));
     assert!(digest == examiner.digest, "links show other problems now: the digest is {digest:#x}");
 }
 

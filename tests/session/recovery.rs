@@ -2,6 +2,7 @@
 
 use crate::support::noise::Noise;
 use crate::support::scenarios::run;
+use crate::support::sweep;
 use quorarium::render::Frame;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
@@ -297,8 +298,8 @@ fn draw(session: &Session) {
     assert!(!stage::of(&scene).picture(&scene, Seen::default(), look).is_empty());
 }
 
-/// Set `RECOVERY_SEEDS` to try more seeds.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn random_recoveries_can_be_drawn_and_replayed() {
     let set_ups = [
         "raft 3",
@@ -310,10 +311,10 @@ fn random_recoveries_can_be_drawn_and_replayed() {
         "zab 3",
     ];
     let mut recoveries = 0;
-    for seed in 0..std::env::var("RECOVERY_SEEDS").map_or(28, |it| it.parse().unwrap()) {
-        let set_up = set_ups[seed % set_ups.len()];
+    sweep::each(28, |seed| {
+        let set_up = set_ups[seed as usize % set_ups.len()];
         let mut session = run(&format!("cluster {set_up}\nseed {seed}\nrun 500ms"));
-        let mut noise = Noise::new(seed as u64);
+        let mut noise = Noise::new(seed.into());
         for _ in 0..40 {
             let lines = parse(&random_line(&mut noise, set_up.contains("kubernetes"))).unwrap();
             // Many of the lines are impossible in the state in which they are drawn.
@@ -329,6 +330,6 @@ fn random_recoveries_can_be_drawn_and_replayed() {
         session.seek(last / 2);
         session.seek(last);
         assert_eq!(session.invariants(), reopened.invariants(), "{text}");
-    }
+    });
     assert!(recoveries > 0);
 }

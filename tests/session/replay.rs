@@ -1,8 +1,9 @@
 //! Whatever a control does can be replayed: after random actions in any lab, the lab's link opens the same state.
 //!
 //! The actions here are a superset of those that the page offers, since an embed's host may send any statement.
-//! `tests/browser/replay.rs` presses the controls themselves. Set `REPLAY_SEEDS` to try more seeds.
+//! `tests/browser/replay.rs` presses the controls themselves.
 
+use crate::support::sweep;
 use quorarium::link::Link;
 use quorarium::protocol::options::OptionKind;
 use quorarium::session::scene::Scene;
@@ -14,7 +15,7 @@ use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
-const SEEDS: u64 = 12;
+const SEEDS: u32 = 12;
 const ACTIONS: usize = 48;
 
 /// The number of actions between two links.
@@ -179,14 +180,13 @@ fn assert_link_replays(lab: &LabState, preset: Option<&ScenarioText>, context: &
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_link_replays_random_actions_in_every_lab() {
-    let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
     for entry in catalog::entries() {
         let presets: Vec<_> = presets::of(entry.name).collect();
         let mut accepted = [0; DRAWS];
-        for seed in 0..seeds {
-            let (mut random, mut lab) = (ChaCha8Rng::seed_from_u64(seed), lab(entry.name));
+        sweep::each(SEEDS, |seed| {
+            let (mut random, mut lab) = (ChaCha8Rng::seed_from_u64(seed.into()), lab(entry.name));
             let preset = presets.choose(&mut random).filter(|_| seed % 2 == 1);
             let preset = preset.map(|it| ScenarioText::Preset(it.name.into(), it.text.into()));
             if let Some(preset) = &preset {
@@ -206,7 +206,7 @@ fn a_link_replays_random_actions_in_every_lab() {
                     assert_link_replays(&lab, preset.as_ref(), &context);
                 }
             }
-        }
+        });
         // Many actions are impossible when they are drawn, but a kind that is always rejected tests nothing.
         assert!(!accepted.contains(&0), "{}: {accepted:?}", entry.name);
     }

@@ -1,5 +1,6 @@
 //! Experiments: their dots lie on their curves, and what is wrong with one is said at its place.
 
+use crate::support::sweep;
 use proptest::prelude::*;
 use quorarium::experiment::Experiment;
 use quorarium::experiment::measurement::{Measurement, Point};
@@ -289,9 +290,9 @@ fn a_stray_comma_in_a_setting_is_printed_as_it_is_read() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(2_000))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(2_000)))]
     #[test]
-    #[ignore = "takes long: cargo xtask test --only slow"]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn no_line_makes_it_panic(
         vary in "(disk|disk B|nodes|down|leader|seed|batch|é) ([0-3B](ms)?(\\.\\.| | by )?){0,3}",
         other in "(curve|series)? ?(d|T|0|2|é|1ms|min\\(| for |nodes=|\"a\"|[-+*/(), ]){0,5}",

@@ -3,7 +3,7 @@
 //! The searches are slow, so they are ignored here and run by `cargo xtask test --only find`.
 
 use crate::session::bugs::{LIVENESS, bugs, built_in};
-use crate::support::full_run::is_full;
+use crate::support::sweep;
 use quorarium::custom::NodeCode;
 use quorarium::exercise::plan::Plan;
 use quorarium::exercise::report::Report;
@@ -45,11 +45,11 @@ fn with_events(suite: &str, events: u64) -> Plan {
     plan
 }
 
-/// The rules and stories of a suite. Those with long logs take most of the time, so only a full run includes them.
+/// The rules and stories of a suite. Those with long logs take most of the time, so only a large sweep includes them.
 pub fn without_search(suite: &str) -> Plan {
     let mut plan = with_events(suite, 0);
     for tests in [&mut plan.rules, &mut plan.stories] {
-        tests.retain(|text| is_full() || !text.contains("1*"));
+        tests.retain(|text| sweep::is_large() || !text.contains("1*"));
     }
     plan
 }
@@ -65,6 +65,7 @@ fn assert_passes(path: &str, plan: &Plan) {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn correct_rafts_pass_every_rule_and_story() {
     for path in CORRECT {
         assert_passes(path, &without_search("crashes"));
@@ -78,6 +79,7 @@ fn a_raft_passes_the_stories_for_any_log() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_suite_demands_its_own_part_and_no_later_one() {
     for (path, passed, next) in PARTIAL {
         assert_passes(path, &without_search(passed));
@@ -133,6 +135,7 @@ fn a_primary_and_a_backup_pass_their_tests_and_lose_a_write_in_a_partition() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_bug_fails_a_rule_or_a_story() {
     let plan = without_search("crashes");
     for (title, bug) in bugs() {

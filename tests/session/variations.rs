@@ -1,7 +1,7 @@
 //! The built-in suites on the variations of our Raft in `tests/data/custom/variations.toml`, and the failures that they report.
 
 use crate::session::suites::without_search;
-use crate::support::full_run::is_full;
+use crate::support::sweep;
 use quorarium::custom::{NodeCode, RUNS_WITHOUT_ERROR};
 use quorarium::exercise::failed::Failed;
 use quorarium::exercise::plan::Plan;
@@ -67,7 +67,7 @@ impl Variations {
 
 impl Variation {
     fn is_tested(&self) -> bool {
-        is_full() || !self.slow
+        sweep::is_large() || !self.slow
     }
 
     fn edit(&self, source: &str) -> String {
@@ -107,6 +107,7 @@ fn failure(source: &str, plan: &Plan) -> Option<(Failed, String)> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn correct_variations_pass() {
     let (all, plan) = (Variations::read(), without_search("crashes"));
     for variation in all.correct.iter().filter(|it| it.is_tested()) {
@@ -116,25 +117,27 @@ fn correct_variations_pass() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_design_that_the_tests_do_not_allow_is_told_the_rule() {
     let all = Variations::read();
     for variation @ Variation { name, fails, says, .. } in
         all.unsupported.iter().filter(|it| it.is_tested())
     {
-        let plan = if is_full() { scripted(|_| true) } else { titled(fails) };
+        let plan = if sweep::is_large() { scripted(|_| true) } else { titled(fails) };
         let (_, summary) = failure(&all.source(variation), &plan).expect(name);
         assert!(!says.is_empty() && summary.contains(says), "{name}: {summary}");
     }
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn each_bug_is_caught_by_the_test_for_its_kind() {
     let all = Variations::read();
     for variation @ Variation { name, fails, .. } in &all.wrong {
         let plan = titled(fails);
         let (failed, summary) = failure(&all.source(variation), &plan).expect(name);
         assert!(failed.line.is_none() && !summary.contains("built-in tests"), "{name}: {summary}");
-        assert!(!is_full() || test(&all.base(variation), &plan).has_passed(), "{name}");
+        assert!(!sweep::is_large() || test(&all.base(variation), &plan).has_passed(), "{name}");
     }
 }
 

@@ -85,6 +85,7 @@ fn a_goal_stays_reached_after_it_has_held_once() {
 /// A session reads only a part of a long list, and remembers its searches. Here it is compared with whole values, while logs
 /// grow, are overwritten and are compacted, and while the session goes back in time.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_condition_on_a_part_of_a_list_agrees_with_the_whole_list() {
     use quorarium::protocol::value::Value;
     use quorarium::scenario::condition::{Condition, Expr};

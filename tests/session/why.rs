@@ -1,6 +1,7 @@
 //! Why something happened: the exact causes in fixed scenarios, and what holds of causes in any history.
 
 use crate::support::scenarios::replay;
+use crate::support::sweep;
 use proptest::prelude::*;
 use proptest::sample::select;
 use quorarium::protocol::profile::Transport;
@@ -182,9 +183,10 @@ fn quorums_are_those_of_the_present_leader_and_the_last_commit() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(12)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn causes_come_earlier_and_come_to_an_end(
         protocol in 0..protocols::PROTOCOLS.len(),
         seed in any::<u32>(),

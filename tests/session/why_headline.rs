@@ -206,6 +206,7 @@ fn a_headline_that_no_step_made_true_says_so() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_built_in_scenario_has_an_answer_from_its_past() {
     for preset in PRESETS.iter() {
         let mut session = open_scenario(preset.text).unwrap().session;

@@ -1,6 +1,6 @@
 //! Histories of reads and writes. Both their pictures and Stateright's verdicts are tested on them.
 
-use super::full_run::repetitions;
+use super::sweep;
 use proptest::collection::vec;
 use proptest::option::{of, weighted};
 use proptest::prelude::*;
@@ -93,12 +93,12 @@ impl Store {
     }
 }
 
-/// The same random histories in every run.
+/// Random histories, which depend on the seed of the property tests.
 pub fn random_histories() -> Vec<Vec<CallRecord>> {
     let strategy = random_history();
-    let mut runner = TestRunner::deterministic();
+    let mut runner = TestRunner::default();
     let draw = |_| strategy.new_tree(&mut runner).unwrap().current();
-    (0..repetitions(2_000, 20_000)).map(draw).collect()
+    (0..sweep::scaled(2_000)).map(draw).collect()
 }
 
 /// Up to seven calls to a real store with two keys and three values, in which some reads then get a random result.

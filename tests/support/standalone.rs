@@ -1,4 +1,4 @@
-//! A check of exported pictures, which the unit tests of two crates share.
+//! A check of exported pictures, which the unit tests of two crates share with the integration tests.
 
 /// Checks that a still needs no CSS that only browsers understand.
 pub fn assert_standalone(svg: &str) {

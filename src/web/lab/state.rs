@@ -533,9 +533,6 @@ fn changes(statement: &Statement) -> bool {
 #[cfg(test)]
 mod consequence_tests;
 #[cfg(test)]
-#[path = "../../../tests/support/full_run.rs"]
-mod full_run;
-#[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod why_tests;

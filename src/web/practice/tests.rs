@@ -242,6 +242,7 @@ fn show_me_can_be_paused_and_played_again_without_leaving_the_story() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_stop_of_show_me_has_its_own_step_and_its_subject_in_the_picture() {
     let is_missing = |it: &Diagnostic| it.message.contains("not in the picture");
     assert!(check::scenario("cluster raft 3\nnote One.\nabout entry 1\n").iter().any(is_missing));

@@ -274,11 +274,11 @@ fn a_wish_finds_its_action_or_its_page_first() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_phrase_of_an_action_finds_that_action_first() {
     let cases = ACTIONS.iter().flat_map(|action| {
         action.phrases.split(", ").chain([action.title]).map(|it| (it, action.title, 1))
     });
-    let cases = cases.step_by(if std::env::var_os("TEST_FULL").is_some() { 1 } else { 7 });
     assert_eq!(missed("en", &Vec::from_iter(cases)), [""; 0]);
 }
 
@@ -325,7 +325,7 @@ fn three_in_four_questions_in_the_readers_own_words_find_their_answers() {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_document_is_found_by_its_title_and_leads_to_a_page() {
     let index = index("en");
     for document in documents::all(Downloads::default()) {

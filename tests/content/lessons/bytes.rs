@@ -1,6 +1,7 @@
 //! Whatever the bytes and whatever the text: an error at worst.
 
 use super::{COURSE, FILES};
+use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -91,9 +92,10 @@ fn play(lesson: Lesson, part: Index) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(500))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(500)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn random_bytes_are_read_or_refused(
         bytes in vec(any::<u8>(), 0..200),
         is_marked in any::<bool>(),
@@ -104,9 +106,10 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
+    #![proptest_config(ProptestConfig::with_cases(sweep::scaled(200)))]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn damaged_lessons_are_entered_or_refused(
         mut bytes in bytes(),
         edits in vec((any::<Index>(), prop_oneof![any::<u8>(), select(b"0123456789 ABC".to_vec())]), 1..12),
@@ -122,7 +125,7 @@ proptest! {
     }
 
     #[test]
-    #[ignore = "takes long: cargo xtask test --only slow"]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn any_text_is_read_or_complained_of(
         text in text(),
         edits in vec(edit(), 1..8),

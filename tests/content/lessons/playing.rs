@@ -167,6 +167,7 @@ fn the_solution_keeps_what_the_reader_did() {
 
 /// The reader lets some time pass, and crashes every node.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_solution_reaches_each_goal_of_the_course_after_whatever_the_reader_did() {
     for (path, source) in &COURSE.lessons {
         let lesson = Rc::new(source.lesson.clone());

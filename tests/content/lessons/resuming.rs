@@ -1,7 +1,7 @@
 //! A reader returns to the same place in a part, given its record and the text of the run.
 
 use super::{COURSE, source};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::lesson::Lesson;
 use quorarium::lesson::player::{Pending, Player, ShownBlock, perform};
 use quorarium::session::open::open_scenario;
@@ -62,9 +62,10 @@ fn play(lesson: Rc<Lesson>, part: usize) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_part_resumes_at_each_of_its_stops() {
     let mut wrong = Vec::new();
-    for (path, source) in COURSE.lessons.iter().step_by(repetitions(9, 1)) {
+    for (path, source) in sweep::sample(9, &COURSE.lessons) {
         let lesson = Rc::new(source.lesson.clone());
         for part in (0..source.lines.len()).filter(|part| !lesson.has_fleet(*part)) {
             let differences = play(lesson.clone(), part);

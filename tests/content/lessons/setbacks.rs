@@ -4,8 +4,8 @@
 mod attempt;
 
 use super::source;
-use crate::support::full_run::repetitions;
 use crate::support::noise::Noise;
+use crate::support::sweep;
 use attempt::Attempt;
 use quorarium::lesson::compile::read;
 use quorarium::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};
@@ -117,18 +117,20 @@ fn faults(attempt: &Attempt, setback: &Setback, noise: &mut Noise) -> Vec<String
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn after_random_wrong_moves_every_verdict_and_every_rewind_is_true() {
     let (mut wrong, mut verdicts) = (Vec::new(), [0, 0]);
 
-    // Each goal takes seconds, so a default run has only a sample, unless the goals are named.
+    // Each goal takes long, so a small sweep has only a sample, unless the goals are named.
     let is_named = std::env::var_os("TEST_GOALS").is_some();
-    let stride = if is_named { 1 } else { repetitions(12, 1) };
-    for (index, (name, start)) in Attempt::all().into_iter().enumerate() {
-        if index % stride != 0 && !EASILY_LOST.iter().any(|it| name.starts_with(it)) {
+    let all = Attempt::all();
+    let sample = Vec::from_iter(sweep::sample(if is_named { 1 } else { 12 }, 0..all.len()));
+    for (index, (name, start)) in all.into_iter().enumerate() {
+        if !sample.contains(&index) && !EASILY_LOST.iter().any(|it| name.starts_with(it)) {
             continue;
         }
 
-        for seed in 0..3 {
+        for seed in (u64::from(sweep::seed()) - 1..).take(3) {
             let mut noise =
                 Noise::new(name.bytes().fold(seed, |sum, it| sum * 3 % 99_991 + u64::from(it)));
             let Some((attempt, setback)) = blunder(&start, &mut noise) else { continue };

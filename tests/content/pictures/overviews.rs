@@ -61,6 +61,7 @@ fn illegible(texts: &[Text], (width, height): (u32, u32)) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_text_is_cut_off_or_covered_at_any_step() {
     let fonts = Fonts::new();
     let mut wrong = Vec::new();

@@ -3,7 +3,7 @@
 use super::fonts::Fonts;
 use super::messages::{Look, cards, words};
 use super::runs::{self, Run};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::render::layout::{Bounds, Layout};
 use quorarium::render::message::Flights;
 use quorarium::render::stage::{self, Seen, StageParams};
@@ -28,18 +28,18 @@ struct Findings {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn cards_and_the_key_stand_still_while_a_run_plays() {
     let word = env::var("TEST_PICTURES").ok();
-    let (one_in, frames) = repetitions((if word.is_some() { 1 } else { 23 }, 100), (1, 400));
+    let one_in = if word.is_some() { 1 } else { 23 };
+    let frames = if sweep::is_large() { 400 } else { 100 };
     let (fonts, mut findings) = (Fonts::new(), Findings::default());
-    for (number, (name, perform)) in runs::all().into_iter().enumerate().step_by(one_in) {
+    for (number, (name, perform)) in sweep::sample(one_in, runs::all().into_iter().enumerate()) {
         if word.as_ref().is_none_or(|word| name.contains(word)) {
             let mut run = perform();
-            // A default run takes the sizes in turns.
-            let sizes = repetitions(1, run.frames.len());
-            for size in (0..run.frames.len()).cycle().skip(number).take(sizes) {
-                play(&name, &mut run, (size, frames), &fonts, &mut findings);
-            }
+            // The runs take the sizes in turns, and the seed decides which comes first.
+            let size = (number + (sweep::seed() - 1) as usize) % run.frames.len();
+            play(&name, &mut run, (size, frames), &fonts, &mut findings);
         }
     }
     let Findings { complaints, stays } = findings;

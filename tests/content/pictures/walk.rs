@@ -2,7 +2,7 @@
 
 use super::fonts::{Fonts, sheet};
 use super::runs::{self, Run, Stretch};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::protocol::time::Micros;
 use quorarium::render::layout::Layout;
 use quorarium::render::stage::{self, Seen, Stage, StageParams};
@@ -60,28 +60,21 @@ impl Picture<'_> {
     }
 }
 
-/// How much of the runs is walked.
-#[derive(Clone, Copy)]
-struct Sample {
-    /// The most steps of a run.
-    steps: usize,
-    /// One in this many parts of lessons is taken.
-    parts: usize,
-}
-
 /// Returns each complaint once for each run and size, with the first step that has it.
 pub fn walk(checks: &[Check]) -> Vec<String> {
     let word = env::var("TEST_PICTURES").ok();
-    let few = match word {
-        Some(_) => Sample { steps: 24, parts: 1 },
-        None => Sample { steps: 2, parts: 7 },
-    };
-    let sample = repetitions(few, Sample { steps: usize::MAX, parts: 1 });
+    let all = runs::all();
+    let sample = Vec::from_iter(sweep::sample(7, 0..all.len()));
+    let steps = sweep::scaled(2) as usize;
+
     let (fonts, mut complaints, mut walked) = (Fonts::new(), Vec::new(), 0);
-    for (number, (name, perform)) in runs::all().into_iter().enumerate() {
-        let is_sampled = !name.starts_with("lesson") || number % sample.parts == 0;
-        if is_sampled && word.as_ref().is_none_or(|word| name.contains(word)) {
-            complaints.extend(walk_run(&name, perform(), sample.steps, &fonts, checks));
+    for (number, (name, perform)) in all.into_iter().enumerate() {
+        let is_wanted = match &word {
+            Some(word) => name.contains(word),
+            None => !name.starts_with("lesson") || sample.contains(&number),
+        };
+        if is_wanted {
+            complaints.extend(walk_run(&name, perform(), steps, &fonts, checks));
             walked += 1;
         }
     }
@@ -95,8 +88,9 @@ fn walk_run(name: &str, run: Run, most: usize, fonts: &Fonts, checks: &[Check]) 
         stretches.iter().flat_map(|it| it.steps.clone().map(move |step| (it, step))).collect();
     let stride = steps.len().div_ceil(most);
     let (mut found, mut saved) = (BTreeMap::new(), BTreeSet::new());
-    // The sample includes the last step, which shows the outcome.
-    for &(stretch, step) in steps.iter().skip((steps.len() - 1) % stride).step_by(stride) {
+    // With seed 1, the sample includes the last step, which shows the outcome.
+    let first = (steps.len() - 1 + (sweep::seed() - 1) as usize) % stride;
+    for &(stretch, step) in steps.iter().skip(first).step_by(stride) {
         let mut scene_at = |step| {
             session.seek(step);
             let mut scene = session.scene();

@@ -22,7 +22,8 @@ const RECHECK_EVERY: u64 = 16;
 #[derive(Default)]
 pub struct Findings {
     faults: BTreeMap<String, String>,
-    checked: usize,
+    /// The number of claims that were checked.
+    pub checked: usize,
 }
 
 impl Findings {

@@ -3,7 +3,7 @@
 use super::checker::{Checker, Findings};
 use super::texts::{self, Text};
 use crate::support::files::files_below;
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::catalog;
 use quorarium::lesson::compile;
 use quorarium::lesson::player::{Pending, Player};
@@ -23,12 +23,8 @@ use std::rc::Rc;
 /// The number of events in a random run.
 const EVENTS: u64 = 400;
 
-/// The number of steps of a built-in run that a default test checks. The longer ones repeat themselves.
-const STEPS: u64 = 1_500;
-
-/// The seeds that reach rare cases, which every sample therefore includes.
-const RARE: &[(&str, u32)] =
-    &[("raft", 339), ("two-phase-commit", 235), ("etcd", 1_249), ("etcd", 1_395)];
+/// The number of steps of a built-in run that CI checks. The longer ones repeat themselves.
+const STEPS: u32 = 1_500;
 
 /// True if a scenario runs this protocol or service. It is not played to find out.
 fn is_about(scenario: &str, protocol: &str) -> bool {
@@ -46,7 +42,7 @@ fn visit(session: &Session, last: u64, mut see: impl FnMut(&World, &World, &Even
 
 fn check_session(session: &Session, run: &str, findings: &mut Findings) {
     let mut checker = Checker::new(findings, run);
-    let last = session.last_step().min(repetitions(STEPS, u64::MAX));
+    let last = session.last_step().min(sweep::scaled(STEPS).into());
     visit(session, last, |before, world, event| {
         checker.step(before, world, event);
         if event.step == last {
@@ -103,14 +99,17 @@ pub fn lessons(protocol: &str) -> Findings {
 }
 
 /// Random runs. All have crashes, pauses and partitions, and most have slow disks.
-pub fn random(name: &str) -> Findings {
-    let protocol = catalog::loaded().find(|it| it.profile().name == name).unwrap();
-    let runs = std::env::var("CLAIM_RUNS").map_or(repetitions(16, 2_000), |it| it.parse().unwrap());
+pub fn random(protocol: &str) {
+    let checked = sweep::each(16, |seed| check_random_run(protocol, seed));
+    assert!(checked.iter().sum::<usize>() > 0, "no claim was checked");
+}
 
-    let mut findings = Findings::default();
-    let rare = RARE.iter().filter(|(of, seed)| *of == name && *seed > runs).map(|it| it.1);
-    (1..=runs).chain(rare).for_each(|seed| check_random_run(protocol, seed, &mut findings));
-    findings
+#[test]
+fn the_random_runs_that_reach_rare_cases_make_no_false_claim() {
+    let rare = [("raft", 339), ("two-phase-commit", 235), ("etcd", 1_249), ("etcd", 1_395)];
+    for (protocol, seed) in rare {
+        assert!(check_random_run(protocol, seed) > 0, "{protocol}, seed {seed}");
+    }
 }
 
 /// By its seed, a run also has a wiped disk, flexible quorums, a liar too many, a rule off, or an unusual size.
@@ -154,7 +153,9 @@ fn options(protocol: &'static dyn AnyProtocol, seed: u32) -> SwarmOptions {
     options
 }
 
-fn check_random_run(protocol: &'static dyn AnyProtocol, seed: u32, findings: &mut Findings) {
+/// Panics if the run makes a false claim, and otherwise returns the number of claims.
+fn check_random_run(name: &str, seed: u32) -> usize {
+    let protocol = catalog::loaded().find(|it| it.profile().name == name).unwrap();
     let (setup, mut turns) = swarm::turns(protocol, seed, &options(protocol, seed));
     let mut world = World::new(&setup).unwrap();
     world.watch_key_moments();
@@ -169,7 +170,8 @@ fn check_random_run(protocol: &'static dyn AnyProtocol, seed: u32, findings: &mu
         );
     }
 
-    let mut checker = Checker::new(findings, &format!("seed {seed}"));
+    let mut findings = Findings::default();
+    let mut checker = Checker::new(&mut findings, &format!("{name}, seed {seed}"));
     for turn in turns {
         let before = world.clone();
         let event = match turn {
@@ -179,6 +181,9 @@ fn check_random_run(protocol: &'static dyn AnyProtocol, seed: u32, findings: &mu
         event.iter().for_each(|event| checker.step(&before, &world, event));
     }
     checker.check_promises(&world);
+
+    findings.assert_none_false();
+    findings.checked
 }
 
 /// The faults of a text that is said at the last step of a scenario, whose statements semicolons
@@ -196,12 +201,17 @@ pub fn faults_of(text: &Text, scenario: &str) -> String {
     findings.faults().join("\n")
 }
 
-/// Some false sentences use no verb that makes a claim, so their scenarios name them in a comment.
+/// These scenarios once had a false sentence. Some such sentences use no verb that makes a claim,
+/// so their scenarios name them in a comment.
 #[test]
 fn no_run_says_what_its_scenario_rules_out() {
     for file in files_below("tests/data/claims", "scenario") {
         let scenario = fs::read_to_string(&file).unwrap();
         let session = open_scenario(&scenario).unwrap().session;
+        let mut findings = Findings::default();
+        check_session(&session, &file.display().to_string(), &mut findings);
+        findings.assert_none_false();
+
         let mut said = Vec::new();
         visit(&session, session.last_step(), |_, world, event| {
             said.extend(texts::of_step(world, event).into_iter().map(|it| it.words));

@@ -1,7 +1,7 @@
 //! Random runs: nothing breaks, a range is the same in a lab, and the past is what it was.
 
 use super::{does, run};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::fleet::descriptor::RangeId;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::value::Value;
@@ -11,20 +11,31 @@ use quorarium::session::fleet::open_range;
 use quorarium::session::fleet::swarm::Run;
 use quorarium::sim::random::{Source, Streams};
 
+/// A random run that has recovered from its faults.
+fn recovered(seed: u32) -> Run {
+    let mut run = Run::new(seed, None, "").unwrap();
+    assert_eq!(run.disturb(200).and_then(|()| run.recover()), Ok(()), "seed {seed}");
+    run
+}
+
+/// In this run, a last heartbeat reaches a replica that was removed while its store was paused.
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+fn a_late_heartbeat_to_a_removed_replica_does_no_harm() {
+    recovered(1841);
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_swarm_finds_nothing_while_ranges_split_move_and_merge() {
     let (mut splits, mut merges, mut moves) = (0, 0, 0);
-    // In seed 1841, a late last heartbeat reaches a replica that was removed while its store was paused.
-    for seed in (1..=200).chain([1841]) {
-        let mut run = Run::new(seed, None, "").unwrap();
-        assert_eq!(run.disturb(200).and_then(|()| run.recover()), Ok(()), "seed {seed}");
+    sweep::each(200, |seed| {
+        let run = recovered(seed);
         let (fleet, all) =
             (run.session.fleet(), run.session.fleet().history().present.ranges.len() as u32);
         splits += all - fleet.setup().ranges;
         merges += all - fleet.tally().ranges;
         moves += fleet.global("moves").unwrap().to_string().parse::<u32>().unwrap();
-    }
+    });
     println!("{splits} splits, {merges} merges, {moves} moves");
     assert!(splits.min(merges).min(moves) > 200);
 }
@@ -70,12 +81,15 @@ fn compare(run: &Run, ranges: impl Iterator<Item = usize>) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn random_ranges_opened_as_labs_equal_the_fleet_in_every_variable() {
-    let count = repetitions(40, 200);
+    let count = sweep::scaled(40).min(200) as usize;
     let mut run = Run::new(7, Some(400), "set keepalive store\nset rate 20/s\n").unwrap();
     run.disturb(120).unwrap();
-    let (mut left, mut dice): (Vec<usize>, _) =
-        ((0..run.session.fleet().history().present.ranges.len()).collect(), Streams::new(1));
+    let (mut left, mut dice): (Vec<usize>, _) = (
+        (0..run.session.fleet().history().present.ranges.len()).collect(),
+        Streams::new(sweep::seed()),
+    );
     let scenarios = compare(
         &run,
         (0..count)
@@ -86,14 +100,14 @@ fn random_ranges_opened_as_labs_equal_the_fleet_in_every_variable() {
 
 /// In a small fleet much more happens to each range.
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn so_do_ranges_that_have_split_moved_and_merged() {
     let mut all = Vec::new();
-    for seed in 1..=40 {
+    sweep::each(40, |seed| {
         let mut run = Run::new(seed, None, "").unwrap();
         run.disturb(80).unwrap();
         all.extend(compare(&run, 0..run.session.fleet().history().present.ranges.len()));
-    }
+    });
     println!("{} ranges", all.len());
     for input in [
         "state=[",
@@ -112,9 +126,9 @@ fn so_do_ranges_that_have_split_moved_and_merged() {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_past_is_drawn_as_it_was_and_can_be_run_again() {
-    for seed in 1..=20 {
+    sweep::each(20, |seed| {
         let (mut random, mut seen) = (Run::new(seed, None, "").unwrap(), Vec::new());
         for _ in 0..8 {
             random.disturb(12).unwrap();
@@ -140,5 +154,5 @@ fn the_past_is_drawn_as_it_was_and_can_be_run_again() {
             assert_eq!(run(&random.session.to_scenario(at)).fingerprint(), fingerprint);
             assert!(moment.claim().0.split(' ').count() <= 8, "{:?}", moment.claim());
         }
-    }
+    });
 }

@@ -83,6 +83,7 @@ fn check(scene: &Scene) {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_table_agrees_with_disks_and_messages_after_every_event() {
     let mut rows = 0;
     for seed in 1..=40 {

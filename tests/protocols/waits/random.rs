@@ -1,7 +1,7 @@
 //! Random waits. Each explanation must be true and relevant, and each remedy sufficient and necessary.
 
 use super::{ends, fates};
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::catalog;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::erased::AnyProtocol;
@@ -14,6 +14,9 @@ use quorarium::sim::world::{Setup, World};
 
 /// The number of events during which a random run has faults.
 const EVENTS: u64 = 300;
+
+/// The number of runs with a wait that CI checks for each protocol.
+const RUNS: u32 = 16;
 
 /// The number of points at which each run is examined.
 const POINTS: usize = 4;
@@ -168,49 +171,80 @@ fn points(protocol: &'static dyn AnyProtocol, seed: u32, see: &mut dyn FnMut(Poi
     }
 }
 
+/// Checks the waits at a few points of one run. For each, it returns the outlook, and the whole
+/// answer if that gives no reason.
+fn check_run(protocol: &'static dyn AnyProtocol, seed: u32) -> Vec<(Outlook, Option<String>)> {
+    let mut waits = Vec::new();
+    let mut faults = Vec::new();
+
+    points(protocol, seed, &mut |point, number| {
+        let session = point.session();
+        let mut subjects = subjects(session.world());
+        let first = number % subjects.len();
+        subjects.rotate_left(first);
+        let Some((subject, why)) =
+            subjects.iter().find_map(|it| Some((*it, session.why_not(*it)?)))
+        else {
+            return;
+        };
+
+        let place = format!(
+            "seed {seed}, step {}, {subject:?}:
+{why}",
+            session.position()
+        );
+        let fault = check(&point, session, subject, &why).err();
+        faults.extend(fault.map(|it| {
+            format!(
+                "{it}
+{place}"
+            )
+        }));
+        waits.push((why.outlook, (!has_reason(&why)).then_some(place)));
+    });
+
+    assert!(
+        faults.is_empty(),
+        "{} faults:
+{}",
+        faults.len(),
+        faults.join(
+            "
+
+"
+        )
+    );
+    waits
+}
+
 fn check_protocol(name: &str) {
     let protocol = catalog::loaded().find(|it| it.profile().name == name).unwrap();
-    let wanted = std::env::var("WAITS").map_or(repetitions(24, 1_000), |it| it.parse().unwrap());
-    let mut outlooks = Vec::new();
-    let mut faults = Vec::new();
-    let mut unexplained = Vec::new();
+    let with_waits = |seed| Some(check_run(protocol, seed)).filter(|waits| !waits.is_empty());
+    let waits = sweep::each_usable(RUNS, with_waits).concat();
 
-    let mut seeds = 1..=20 * wanted as u32;
-    while outlooks.len() < wanted || !outlooks.contains(&Outlook::Stalled) {
-        let seed = seeds.next().expect("too few runs have a wait");
-        points(protocol, seed, &mut |point, number| {
-            let session = point.session();
-            let mut subjects = subjects(session.world());
-            let first = number % subjects.len();
-            subjects.rotate_left(first);
-            let Some((subject, why)) =
-                subjects.iter().find_map(|it| Some((*it, session.why_not(*it)?)))
-            else {
-                return;
-            };
-
-            let place = format!("seed {seed}, step {}, {subject:?}:\n{why}", session.position());
-            faults.extend(
-                check(&point, session, subject, &why).err().map(|it| format!("{it}\n{place}")),
-            );
-            unexplained.extend((!has_reason(&why)).then_some(place));
-            outlooks.push(why.outlook);
-        });
-    }
-
-    let stalls = outlooks.iter().filter(|it| **it == Outlook::Stalled).count();
+    let stalls = waits.iter().filter(|(outlook, _)| *outlook == Outlook::Stalled).count();
+    let unexplained = Vec::from_iter(waits.iter().filter_map(|(_, answer)| answer.as_deref()));
     println!(
         "{name}: {} waits, {stalls} stalls, {} without a reason",
-        outlooks.len(),
+        waits.len(),
         unexplained.len()
     );
-    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n\n"));
-    assert!(unexplained.len() <= (outlooks.len() / 50).max(1), "{}", unexplained.join("\n\n"));
+    assert!(stalls > 0, "no run has a stall");
+    assert!(
+        unexplained.len() <= (waits.len() / 50).max(1),
+        "{}",
+        unexplained.join(
+            "
+
+"
+        )
+    );
 }
 
 macro_rules! protocols {
     ($($test:ident)*) => {$(
         #[test]
+        #[ignore = "a sweep: cargo xtask sweep"]
         fn $test() {
             check_protocol(&stringify!($test).replace('_', "-"));
         }

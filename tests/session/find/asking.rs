@@ -128,6 +128,7 @@ fn bounds_that_allow_no_election_make_no_entry_safe() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_run_exceeds_a_stated_bound() {
     let session = open_inline("cluster raft 3");
 

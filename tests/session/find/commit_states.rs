@@ -1,7 +1,7 @@
 //! Two-phase commit against the TLA+ specification `TCommit`, whose states are the combinations of participant states.
 
 use super::finish;
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::protocol::value::Value;
 use quorarium::protocols::theory;
 use quorarium::session::open::open_scenario;
@@ -78,14 +78,16 @@ fn reached(setup: &str, timeouts: u8, crashes: u8) -> BTreeSet<States> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_participants_reach_exactly_the_34_states_of_tcommit() {
     assert_eq!(specified().len(), 34);
-    assert_eq!(reached("", 1, repetitions(0, 1) as u8), specified());
+    assert_eq!(reached("", 1, sweep::is_large().into()), specified());
 }
 
 /// Purdue's exercise asks whether one participant can vote to abort while another passes on a commit.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_participant_commits_if_one_votes_no() {
-    let all = reached("set cooperative on\ngiven P3 vote=no", repetitions(0, 1) as u8, 0);
+    let all = reached("set cooperative on\ngiven P3 vote=no", sweep::is_large().into(), 0);
     assert!(all.contains(&['p', 'p', 'a']) && all.iter().all(|states| !states.contains(&'c')));
 }

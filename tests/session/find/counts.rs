@@ -91,6 +91,7 @@ fn raft_has_these_states_within_wider_bounds() {
 
 /// The fast model takes steps by itself. A world has to agree with it on every state.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn looking_steps_up_sees_what_copying_worlds_sees() {
     let paxos = "paxos proposers=2 acceptors=3 learners=1";
     let sizes = [

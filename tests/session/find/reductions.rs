@@ -1,7 +1,8 @@
 //! "Can this happen?" against searches that reduce nothing, on random states and questions.
 
-use crate::support::full_run::repetitions;
+use crate::support::dice::Dice;
 use crate::support::scenarios::try_open;
+use crate::support::sweep;
 use quorarium::catalog;
 use quorarium::find::Case;
 use quorarium::find::reach::{
@@ -15,27 +16,11 @@ use quorarium::scenario::parse::parse_statement;
 use quorarium::session::Session;
 use quorarium::sim::explore::{self, End, Limits, Question, Search};
 use quorarium::sim::swarm::Failure;
-use rand::{RngExt, SeedableRng};
-use rand_chacha::ChaCha8Rng;
 
 /// The maximum length of a schedule. The plain searches mostly reach their limits on states before that.
 const STEPS: usize = 12;
 
-pub struct Dice(ChaCha8Rng);
-
 impl Dice {
-    pub fn new() -> Dice {
-        Dice(ChaCha8Rng::seed_from_u64(1))
-    }
-
-    pub fn below(&mut self, bound: usize) -> usize {
-        self.0.random_range(0..bound)
-    }
-
-    pub fn pick<T: Clone>(&mut self, items: &[T]) -> T {
-        items[self.below(items.len())].clone()
-    }
-
     fn set_up(&mut self, protocol: &str) -> String {
         let (clusters, options): (&[&str], &[&str]) = match protocol {
             "raft" => (
@@ -158,11 +143,13 @@ impl Dice {
 
 /// The length of the shortest schedule that a plain search finds, and the length up to which it has covered all schedules.
 /// One plain search copies worlds. The other looks steps up, and so gets much deeper.
+/// `effort` multiplies the number of states that either may visit.
 fn plain(
     scenario: &str,
     condition: &str,
     bounds: Bounds,
     copies_worlds: bool,
+    effort: usize,
 ) -> (Option<u64>, usize) {
     let session = try_open(&format!("{scenario}never {condition}\n")).unwrap();
     let (world, watch) = (session.world(), session.search_watch().unwrap().unwrap());
@@ -183,8 +170,8 @@ fn plain(
         ..Question::default()
     };
     let (mut search, situations) = match copies_worlds {
-        true => (Search::watching(world, theory, &question, Some(watch)), repetitions(100, 1_000)),
-        false => (search_lines(&session, theory, &question, watch), repetitions(1_000, 20_000)),
+        true => (Search::watching(world, theory, &question, Some(watch)), 100 * effort),
+        false => (search_lines(&session, theory, &question, watch), 1_000 * effort),
     };
     let limits = Limits { depth: bounds.steps.into(), situations, bytes: usize::MAX };
     match search.advance(usize::MAX, &limits).unwrap() {
@@ -236,7 +223,10 @@ fn reduced(scenario: &str, conditions: &[String], bounds: Bounds) -> Vec<Option<
 }
 
 /// Compares the answers for one random state, and returns the longest, unless the state or a question is not usable.
-fn compare(protocol: &str, dice: &mut Dice) -> Option<Option<u64>> {
+fn compare(protocol: &str, seed: u32) -> Option<Option<u64>> {
+    // A deep comparison can take seconds, so only a few seeds get one.
+    let effort = if seed.is_multiple_of(50) { 20 } else { 1 };
+    let dice = &mut Dice::new(seed);
     let set_up = dice.set_up(protocol);
     let mut session = try_open(&set_up)?;
     let statements = dice.pick(&[0, 2, 5, 10, 20, 40]);
@@ -259,7 +249,7 @@ fn compare(protocol: &str, dice: &mut Dice) -> Option<Option<u64>> {
     let widest = Bounds { steps: STEPS as u8, timeouts, heartbeats, requests, crashes, duplicates };
     let mut longest = None;
     for copies_worlds in [true, false] {
-        let each = conditions.iter().map(|it| plain(&scenario, it, widest, copies_worlds));
+        let each = conditions.iter().map(|it| plain(&scenario, it, widest, copies_worlds, effort));
         let (lengths, covered): (Vec<_>, Vec<_>) = each.unzip();
         let unfound = lengths.iter().zip(covered).filter(|(length, _)| length.is_none());
         let known = unfound.map(|(_, covered)| covered).min().unwrap_or(STEPS) as u64;
@@ -284,46 +274,51 @@ fn compare(protocol: &str, dice: &mut Dice) -> Option<Option<u64>> {
 }
 
 fn compare_many(protocol: &str) {
-    let dice = &mut Dice::new();
-    let cases = repetitions(15, 1_000);
-    let answers: Vec<_> =
-        std::iter::repeat_with(|| compare(protocol, dice)).flatten().take(cases).collect();
+    let answers = sweep::each_usable(15, |seed| compare(protocol, seed));
+    let cases = answers.len();
     let (yes, longest) = (answers.iter().flatten().count(), answers.iter().flatten().max());
     println!("{protocol}: {cases} states, {yes} with a Yes, the longest of {longest:?} steps");
     assert!(0 < yes && yes < cases);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn raft_gets_the_answers_of_the_plain_search() {
     compare_many("raft");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn paxos_gets_the_answers_of_the_plain_search() {
     compare_many("paxos");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn multi_paxos_gets_the_answers_of_the_plain_search() {
     compare_many("multi-paxos");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn zab_gets_the_answers_of_the_plain_search() {
     compare_many("zab");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_quorum_register_gets_the_answers_of_the_plain_search() {
     compare_many("quorum-register");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn pbft_gets_the_answers_of_the_plain_search() {
     compare_many("pbft");
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn two_phase_commit_gets_the_answers_of_the_plain_search() {
     compare_many("two-phase-commit");
     compare_many("two-phase-commit-raft");
@@ -332,10 +327,11 @@ fn two_phase_commit_gets_the_answers_of_the_plain_search() {
 /// The end of each counterexample is cut off, and the search has to find one again. It cannot where that end needs a step
 /// that no search takes, such as a membership change, and then the plain search must not find one either.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_violation_is_found_again_with_a_safety_rule_off() {
     let protocols = catalog::loaded().filter(|it| theory(it.profile().name).is_some());
     let (mut found, mut missed) = (0, Vec::new());
-    for case in protocols.flat_map(Case::all).step_by(repetitions(15, 1)) {
+    for case in sweep::sample(15, protocols.flat_map(Case::all)) {
         let Failure::Invariant(invariant) = case.failure else { continue };
         let mut search = CounterexampleSearch::new(case.clone());
         while search.step().scenario.is_none() {}
@@ -350,7 +346,7 @@ fn a_violation_is_found_again_with_a_safety_rule_off() {
         let condition = format!("not holds(\"{invariant}\")");
         let bounds = Bounds::of([steps as u8, 2, 1, 1, 1, 1]);
         if reduced(&scenario, std::slice::from_ref(&condition), bounds) == [None] {
-            assert_eq!(plain(&scenario, &condition, bounds, true).0, None, "{}", case.rule.id);
+            assert_eq!(plain(&scenario, &condition, bounds, true, 10).0, None, "{}", case.rule.id);
             missed.push(case.rule.id);
         } else {
             found += 1;

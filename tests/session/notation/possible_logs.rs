@@ -93,12 +93,14 @@ fn missed(servers: usize, terms: u8, longest: usize) -> [Vec<Logs>; 2] {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_logs_of_three_servers_are_accepted_exactly_if_they_are_possible() {
     assert_eq!(missed(3, 4, 2), [Vec::<Logs>::new(), Vec::new()]);
 }
 
 /// The check does not notice when two different logs can only have been replicated in the same term.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_possible_logs_of_five_servers_are_rejected() {
     let [plain, with_leader] = missed(5, 4, 1);
     assert!(plain.len() <= 2 && with_leader.is_empty(), "{plain:?} {with_leader:?}");

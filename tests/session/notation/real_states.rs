@@ -2,8 +2,8 @@
 //! A state that is pieced together from different times gets a warning, or else stays safe too.
 
 use super::random_runs::{disturb, violation};
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::open;
+use crate::support::sweep;
 use quorarium::protocol::value::Value;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
@@ -70,11 +70,12 @@ fn typed(entry: &Value, omits_command: bool) -> Value {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn any_part_of_a_real_state_is_accepted_and_stays_safe() {
     for (cluster, variables) in CLUSTERS {
-        let few = if variables == RAFT || variables == PAXOS { 40 } else { 12 };
-        for seed in 0..repetitions(few, 300) {
-            let mut random = ChaCha8Rng::seed_from_u64(seed);
+        let count = if variables == RAFT || variables == PAXOS { 40 } else { 12 };
+        sweep::each(count, |seed| {
+            let mut random = ChaCha8Rng::seed_from_u64(seed.into());
             let head = format!("cluster {cluster}\nseed {seed}\n");
             let mut first = open(&head);
             for _ in 0..=seed % 3 {
@@ -86,16 +87,17 @@ fn any_part_of_a_real_state_is_accepted_and_stays_safe() {
             let second = open(&text);
             assert_eq!(second.impossible_start(), None, "{text}");
             assert_eq!(violation(&second, 1), None);
-        }
+        });
     }
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_mix_of_disks_from_different_times_gets_a_warning_or_stays_safe() {
     let mut warnings = 0;
     for (cluster, variables) in CLUSTERS {
-        for seed in 0..repetitions(15, 150) {
-            let mut random = ChaCha8Rng::seed_from_u64(seed);
+        sweep::each(15, |seed| {
+            let mut random = ChaCha8Rng::seed_from_u64(seed.into());
             let mut text = format!("cluster {cluster}\nseed {seed}\n");
             let mut run = open(&text);
             let times = [(); 3].map(|()| {
@@ -105,12 +107,12 @@ fn a_mix_of_disks_from_different_times_gets_a_warning_or_stays_safe() {
             let nodes = 0..times[0].len();
             text.extend(nodes.map(|node| &*times[random.random_range(0..times.len())][node]));
 
-            let Ok(opened) = open_scenario(&text) else { continue };
+            let Ok(opened) = open_scenario(&text) else { return };
             match opened.session.impossible_start() {
                 Some(_) => warnings += 1,
                 None => assert_eq!(violation(&opened.session, 2), None),
             }
-        }
+        });
     }
     assert!(warnings >= 10, "only {warnings} states got a warning");
 }

@@ -55,6 +55,7 @@ fn typed_states() -> Vec<[Option<String>; 3]> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn exactly_the_reachable_records_are_accepted_and_recover_to_one_decision() {
     for variant in VARIANTS {
         let head = format!("cluster two-phase-commit 2\n{variant}\n");

@@ -1,8 +1,8 @@
 //! The quorum register starts from given values, and its reads are checked against them.
 
 use super::{assert_verdict, attempt, open_if_possible, scenario};
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::open;
+use crate::support::sweep;
 use quorarium::session::Session;
 use quorarium::session::client_history::ClientHistory;
 use quorarium::sim::linearize::{Finding, Verdict};
@@ -56,10 +56,11 @@ fn disturb(session: &mut Session, random: &mut ChaCha8Rng) {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_state_without_a_warning_stays_linearizable() {
     let mut accepted = 0;
-    for seed in 0..repetitions(300, 5_000) {
-        let mut random = ChaCha8Rng::seed_from_u64(seed);
+    sweep::each(300, |seed| {
+        let mut random = ChaCha8Rng::seed_from_u64(seed.into());
         let read = 1 + seed % 3;
         let mut text = format!("cluster abd 3\nset R {read}\nset W {}\n", 4 - read);
         for node in &NODES[random.random_range(0..2)..] {
@@ -68,12 +69,12 @@ fn every_state_without_a_warning_stays_linearizable() {
                 &format!("given {node} x={} timestamp={timestamp}\n", random.random_range(1..4));
         }
 
-        let Some(mut session) = open_if_possible(&text) else { continue };
+        let Some(mut session) = open_if_possible(&text) else { return };
         accepted += 1;
         disturb(&mut session, &mut random);
         assert!(is_linearizable(&session), "{}", session.to_scenario());
         assert!(session.world().consequences().first_stale_read().is_none(), "{text}");
-    }
+    });
     assert!(accepted > 100, "{accepted}");
 }
 

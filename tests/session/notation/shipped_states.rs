@@ -2,8 +2,8 @@
 
 use super::random_runs::violation;
 use crate::support::files::files_below;
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::open;
+use crate::support::sweep;
 use quorarium::compare::Comparison;
 use quorarium::find::reach::{Answer, Bounds, Query, Reach};
 use quorarium::practice::families;
@@ -97,6 +97,7 @@ fn the_runs_and_the_search_both_notice_a_term_that_can_be_won_twice() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_state_in_a_file_is_possible() {
     let read = |folder, extension| {
         files_below(folder, extension).into_iter().map(|it| fs::read_to_string(it).unwrap())
@@ -107,14 +108,16 @@ fn every_state_in_a_file_is_possible() {
     let all: BTreeSet<String> = scenarios.flat_map(|it| starts(&it)).collect();
     println!("{} states", all.len());
     assert!(all.len() >= 30);
-    assert_possible(&all, repetitions(4, 50));
+    assert_possible(&all, sweep::scaled(4).into());
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_state_of_a_practice_problem_is_possible() {
     let mut topics = 0;
     for family in families() {
-        let parts = (1..=repetitions(3, 200)).flat_map(|seed| family.problem(seed).unwrap().parts);
+        let seeds = (sweep::seed()..).take(sweep::scaled(3) as usize);
+        let parts = seeds.flat_map(|seed| family.problem(seed).unwrap().parts);
         let all: BTreeSet<String> = parts.flat_map(|part| starts(&part.show)).collect();
 
         println!("{}: {} states", family.id, all.len());

@@ -2,7 +2,8 @@
 
 use super::conditions::{Fake, Nobody, ask};
 use super::statements::STATEMENTS;
-use crate::support::full_run::repetitions;
+use crate::support::dice::Dice;
+use crate::support::sweep;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 
@@ -25,38 +26,23 @@ fn survives(text: &str) {
     }
 }
 
-/// Enough chance for a fuzzer, and the same on every machine (SplitMix64, Steele et al. 2014).
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ (z >> 31)) as usize % bound
-    }
-
-    fn pick<T: Copy>(&mut self, from: &[T]) -> T {
-        from[self.below(from.len())]
-    }
-}
-
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_bytes_make_it_panic() {
-    let mut dice = Dice(1);
-    for _ in 0..repetitions(5_000, 50_000) {
+    sweep::each(5_000, |seed| {
+        let mut dice = Dice::new(seed);
         let bytes: Vec<u8> = (0..dice.below(60)).map(|_| dice.below(256) as u8).collect();
         survives(&String::from_utf8_lossy(&bytes));
         let letters: String = (0..dice.below(40)).map(|_| dice.pick(LETTERS)).collect();
         survives(&format!("expect {letters}"));
-    }
+    });
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_mutation_makes_it_panic() {
-    let mut dice = Dice(2);
-    for _ in 0..repetitions(5_000, 50_000) {
+    sweep::each(5_000, |seed| {
+        let mut dice = Dice::new(seed);
         let lines = [dice.pick(STATEMENTS), dice.pick(STATEMENTS)];
         let mut text: Vec<char> = lines[..=dice.below(2)].join("\n").chars().collect();
         for _ in 0..=dice.below(4) {
@@ -69,11 +55,11 @@ fn no_mutation_makes_it_panic() {
             }
         }
         survives(&text.into_iter().collect::<String>());
-    }
+    });
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn nothing_deep_or_long_makes_it_panic() {
     for part in [
         "(",

@@ -1,5 +1,6 @@
 //! Any scenario that can be built is parsed back unchanged after it has been printed.
 
+use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
@@ -313,9 +314,10 @@ fn scenario() -> impl Strategy<Value = Scenario> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_000, failure_persistence: None, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sweep::scaled(1_000), failure_persistence: None, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn what_is_printed_is_read_back(scenario in scenario()) {
         let text = scenario.to_string();
         let read = parse(&text);

@@ -1,6 +1,6 @@
 //! Every command that an earlier release accepted is still sent as it was, with a warning if it is ambiguous.
 
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::api;
 use quorarium::protocol::command::Operation;
 use quorarium::session::open::open_scenario;
@@ -66,11 +66,12 @@ fn another_sign_of_assignment_writes_the_key_unless_it_is_in_quotes() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_short_word_that_the_first_release_accepted_is_accepted_and_can_be_sent_literally() {
     let signs = ["", "x", "1", "=", ":", "<", "-", "+", ",", "'", "“"];
     let endings =
         signs.iter().flat_map(|a| signs.iter().flat_map(move |b| signs.map(|c| [*a, *b, c])));
-    for [a, b, c] in endings.step_by(repetitions(7, 1)) {
+    for [a, b, c] in sweep::sample(7, endings) {
         let word = format!("x{a}{b}{c}");
         for word in [&word[..], &word[1..]].into_iter().filter(|word| !word.is_empty()) {
             let Some(literal) = literally(word) else { continue };

@@ -121,7 +121,7 @@ fn every_reader_checks_the_words() {
 
 /// The lists of values are written apart from the code that produces them, so this compares the two.
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_word_that_a_variable_holds_in_a_run_is_allowed() {
     let mut seen = 0;
     for preset in PRESETS {

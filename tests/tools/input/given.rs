@@ -1,6 +1,7 @@
 //! `given` rejects stated values that contradict each other, and every protocol stays safe from a possible state.
 
 use super::all_end_with;
+use crate::support::sweep;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::session::Session;
 use quorarium::session::open::{open_scenario, open_shared};
@@ -97,7 +98,7 @@ fn disturb(session: &mut Session, random: &mut ChaCha8Rng, first_value: u32) {
 
 /// Takes a state from a real run, states a random part of it, and goes on from there.
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn any_part_of_a_reachable_state_is_accepted_and_stays_safe() {
     for (cluster, variables) in [
         ("raft 3", &["currentTerm", "votedFor", "log"][..]),
@@ -106,8 +107,8 @@ fn any_part_of_a_reachable_state_is_accepted_and_stays_safe() {
         ("multi-paxos 3", &["promised", "log"]),
         ("zab 3", &["acceptedEpoch", "currentEpoch", "history"]),
     ] {
-        for seed in 0..150 {
-            let mut random = ChaCha8Rng::seed_from_u64(seed);
+        sweep::each(150, |seed| {
+            let mut random = ChaCha8Rng::seed_from_u64(seed.into());
             let mut text = format!("cluster {cluster}\nseed {seed}\n");
             let mut first = open_scenario(&text).unwrap().session;
             disturb(&mut first, &mut random, 0);
@@ -121,7 +122,7 @@ fn any_part_of_a_reachable_state_is_accepted_and_stays_safe() {
                 open_scenario(&text).unwrap_or_else(|error| panic!("{text}{error}")).session;
             disturb(&mut second, &mut random, 100);
             assert_eq!(second.world().breaches(), [], "{}", second.to_scenario());
-        }
+        });
     }
 }
 

@@ -1,7 +1,7 @@
 //! Every scenario of the repository, rewritten with random spellings and saved in a random encoding, has the same statements.
 
 use crate::support::files::files_below;
-use crate::support::full_run::repetitions;
+use crate::support::sweep;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 use quorarium::text::decode;
@@ -152,15 +152,15 @@ fn statements(text: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_respelled_scenario_has_the_same_statements() {
     let folders = ["content/scenarios", "content/experiments", "tests/data/scenarios"];
     let files = folders.into_iter().flat_map(|folder| files_below(folder, "scenario"));
     let texts = files.map(|file| fs::read_to_string(file).unwrap());
-    let mut typist = Typist(ChaCha8Rng::seed_from_u64(1));
+    let mut typist = Typist(ChaCha8Rng::seed_from_u64(sweep::seed().into()));
     for text in texts {
         let (scenario, expected) = (parse(&text).unwrap(), statements(&text));
-        for _ in 0..repetitions(1, 5) {
+        for _ in 0..sweep::scaled(1) {
             let lines: Vec<String> = scenario.statements().map(|(_, it)| typist.line(it)).collect();
             let typed = decode(&typist.file(&lines)).unwrap();
             assert_eq!(statements(&typed), expected, "{typed}");

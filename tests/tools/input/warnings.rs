@@ -2,8 +2,8 @@
 
 use super::CASES;
 use crate::support::files::files_below;
-use crate::support::full_run::repetitions;
 use crate::support::program::{file, quorarium};
+use crate::support::sweep;
 use quorarium::presets::PRESETS;
 use quorarium::protocol::value::Value;
 use quorarium::session::open::open_scenario;
@@ -124,6 +124,7 @@ fn a_condition_that_can_change_gets_no_warning() {
 
 /// The shapes of variables are written apart from the code that produces their values, so this compares the two.
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_value_that_a_variable_holds_in_a_run_gets_a_warning() {
     fn describe(path: String, value: Value, conditions: &mut BTreeSet<String>) {
         let written = |value: &Value| match value {
@@ -145,7 +146,7 @@ fn no_value_that_a_variable_holds_in_a_run_gets_a_warning() {
         }
     }
     let mut wrong = Vec::new();
-    for preset in PRESETS.iter().step_by(repetitions(4, 1)) {
+    for preset in sweep::sample(4, PRESETS) {
         let (mut session, mut conditions) =
             (open_scenario(preset.text).unwrap().session, BTreeSet::new());
         for step in (0..=session.last_step()).rev().step_by(1 + session.last_step() as usize / 4) {
@@ -254,6 +255,7 @@ fn json_and_the_verdict_of_explore_include_the_warnings() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_tests_of_exercises_have_no_warnings() {
     for path in files_below("content/exercises/tests", "scenario") {
         let is_raft = !path.file_name().unwrap().to_string_lossy().starts_with("primary");

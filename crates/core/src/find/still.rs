@@ -138,28 +138,8 @@ pub fn verdict(title: &str, headline: &str, lines: &[String], width: u32, style:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalog::entries;
     use crate::render::stylesheet::{Theme, stylesheet};
     use crate::render::test_support::assert_standalone;
-
-    #[test]
-    #[ignore = "takes long: cargo xtask test --only slow"]
-    fn every_stored_counterexample_is_drawn_with_both_endings() {
-        let cases = entries().filter_map(|it| it.protocol()).flat_map(Case::all);
-        let stored: Vec<_> = cases.filter_map(|case| Some((case.stored()?, case))).collect();
-        assert!(!stored.is_empty());
-        for (text, case) in stored {
-            let found = Counterexample::new(&case, text).unwrap();
-            for (step, side_by_side, width) in
-                [(0, false, 320), (3, false, 1_180), (999, true, 720)]
-            {
-                let style = stylesheet(Theme::Dark);
-                let svg = counterexample(&case, &found, step, side_by_side, width, &style);
-                assert_standalone(&svg);
-                assert!(svg.contains(">Rule off<") && svg.contains(">Rule on<"), "{}", case.title);
-            }
-        }
-    }
 
     #[test]
     fn the_adversary_is_drawn_at_the_nearest_step_that_exists() {

@@ -2,8 +2,8 @@
 //! they follow the simulator's clock and its seeds, through one operation and one failover.
 
 use super::{ask_within, assert_replays};
-use crate::support::full_run::repetitions;
 use crate::support::scenarios::open_inline;
+use crate::support::sweep;
 use quorarium::protocol::cluster::{ClientId, NodeId};
 use quorarium::protocol::profile::Workload;
 use quorarium::protocol::time::Micros;
@@ -125,12 +125,10 @@ fn literal(value: &Value) -> String {
 }
 
 fn check(protocol: &str, sizes: &[u8], options: &[&str]) {
-    let count = repetitions(12, 1_000);
     let mut asked = BTreeSet::new();
-    let mut missed = 0;
 
-    for seed in 1_000..100_000 {
-        let rng = &mut ChaCha8Rng::seed_from_u64(seed);
+    let answers = sweep::each_usable(12, |seed| {
+        let rng = &mut ChaCha8Rng::seed_from_u64(seed.into());
         let mut setup = format!("cluster {protocol} {}; seed {seed}", sizes.choose(rng).unwrap());
         for option in options.iter().chain(&["disk 5ms"]).filter(|_| rng.random_ratio(1, 4)) {
             setup += &format!("; set {option}");
@@ -138,34 +136,31 @@ fn check(protocol: &str, sizes: &[u8], options: &[&str]) {
         let session = open_inline(&setup);
         let run = Run::play(session.world(), rng);
 
-        for condition in (0..4).filter_map(|_| run.condition(rng)) {
-            let is_false = session
-                .read_goal(&condition)
-                .is_ok_and(|it| it.holds(session.facts()) == Ok(false));
-            if !is_false || asked.len() == count || !asked.insert(condition.clone()) {
-                continue;
-            }
-
-            let search = ask_within(&session, &condition, Default::default(), true);
-            match search.verdict(0) {
-                Verdict::Yes => assert_replays(&session, &search, &condition),
-                Verdict::Impossible => panic!("{setup} reaches {condition}"),
-                verdict => {
-                    println!("{verdict:?}: {setup}: {condition}");
-                    missed += 1;
-                }
-            }
+        let is_false = |condition: &String| {
+            session.read_goal(condition).is_ok_and(|it| it.holds(session.facts()) == Ok(false))
+        };
+        let condition = (0..4).filter_map(|_| run.condition(rng)).find(is_false)?;
+        if !asked.insert(condition.clone()) {
+            return None;
         }
-        if asked.len() == count {
-            break;
-        }
-    }
 
-    println!("{protocol}: {} of {count} conditions get a Yes", asked.len() - missed);
+        let search = ask_within(&session, &condition, Default::default(), true);
+        match search.verdict(0) {
+            Verdict::Yes => assert_replays(&session, &search, &condition),
+            Verdict::Impossible => panic!("{setup} reaches {condition}"),
+            verdict => println!("{verdict:?}: {setup}: {condition}"),
+        }
+        Some(search.verdict(0) == Verdict::Yes)
+    });
+
+    let count = answers.len();
+    let missed = answers.iter().filter(|is_yes| !**is_yes).count();
+    println!("{protocol}: {} of {count} conditions get a Yes", count - missed);
     assert!(asked.len() == count && 50 * missed <= count);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn raft() {
     let options =
         ["pre-vote on", "check-quorum on", "no-op off", "pipeline on", "reads read-index"];
@@ -173,21 +168,25 @@ fn raft() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn paxos() {
     check("paxos", &[3, 4, 5, 7], &["nack off", "backoff off"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn multi_paxos() {
     check("multi-paxos", &[3, 4, 5, 7], &["nack off", "stable-leader off", "parallel-disk on"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn zab() {
     check("zab", &[3, 4, 5], &["mode zookeeper", "reads sync", "parallel-disk on"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn two_phase_commit() {
     check(
         "two-phase-commit",
@@ -197,21 +196,25 @@ fn two_phase_commit() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn two_phase_commit_over_raft() {
     check("two-phase-commit-raft", &[2, 3, 4], &["cooperative on", "idle-timeout 1s"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn pbft() {
     check("pbft", &[4, 5, 6, 7], &["client-network off", "checkpoint-interval 1"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn quorum_register() {
     check("quorum-register", &[3, 4, 5, 7], &["read-quorum 2", "write-quorum 3"]);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn register() {
     check("register", &[3, 4, 5, 7], &[]);
 }

@@ -2,8 +2,8 @@
 
 use super::STALE_READ;
 use super::states::{attempt, set_up, step};
-use crate::session::find::reductions::Dice;
-use crate::support::full_run::repetitions;
+use crate::support::dice::Dice;
+use crate::support::sweep;
 use quorarium::find::reach::{Bounds, Ending, Query, Reach};
 use quorarium::protocol::cluster::NodeSet;
 use quorarium::scenario::condition::Condition;
@@ -118,65 +118,65 @@ fn search(session: &Session, condition: &Condition) {
 
 /// Checks random states that have a proof. On average, each must have at least `floor` of them.
 fn check(protocol: &str, floor: f64) {
-    let dice = &mut Dice::new();
-    let wanted = repetitions(15, 500);
-    let mut counts = Vec::new();
-
-    for _ in 0..10 * wanted {
-        let Some((session, down)) = state(dice, protocol) else { continue };
+    let counts = sweep::each_usable(15, |seed| {
+        let dice = &mut Dice::new(seed);
+        let (session, down) = state(dice, protocol)?;
         let conditions = proved(&session, down);
         if conditions.is_empty() {
-            continue;
+            return None;
         }
 
         for _ in 0..3 {
             continue_at_random(dice, &session.to_scenario(), down, &conditions);
         }
         search(&session, &dice.pick(&conditions));
-
-        counts.push(conditions.len());
-        if counts.len() == wanted {
-            break;
-        }
-    }
+        Some(conditions.len())
+    });
 
     let proofs: usize = counts.iter().sum();
     println!("{protocol}: {proofs} proofs in {} states", counts.len());
-    assert!(proofs as f64 >= floor * wanted as f64);
+    assert!(proofs as f64 >= floor * counts.len() as f64);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_raft_hold() {
     check("raft", 4.0);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_paxos_hold() {
     check("paxos", 1.5);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_multi_paxos_hold() {
     check("multi-paxos", 1.5);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_zab_hold() {
     check("zab", 2.0);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_two_phase_commit_hold() {
     check("two-phase-commit", 1.3);
     check("two-phase-commit-raft", 1.3);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_pbft_hold() {
     check("pbft", 1.0);
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_proofs_of_the_registers_hold() {
     check("quorum-register", 1.0);
     check("register", 1.0);

@@ -1,6 +1,6 @@
 //! Random clusters, given states and steps, on which the proofs are tried.
 
-use crate::session::find::reductions::Dice;
+use crate::support::dice::Dice;
 use quorarium::protocol::cluster::NodeSet;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::session::Session;

@@ -4,7 +4,7 @@
 mod answers;
 
 use super::commands::{Command, update};
-use crate::web::lab::state::full_run::is_full;
+use crate::sweep;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, SEED, open_session};
 use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
@@ -265,7 +265,7 @@ fn deeper_bounds_belong_to_one_question() {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn the_bounds_of_a_question_leave_room_for_its_plain_answer() {
     let zab = "cluster zab 3\nrun 2s\nrequest x=1\nrun 1s\nexpect leader = C\n";
     let all = "cluster paxos 3\nset election-quorum 3\nset commit-quorum 3\n";
@@ -343,6 +343,7 @@ fn the_lab_starts_from_the_grid_and_keeps_what_was_typed() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_question_of_every_new_lab_gets_a_verdict() {
     let mut undecided = Vec::new();
     for entry in &PROTOCOLS {
@@ -352,7 +353,8 @@ fn every_question_of_every_new_lab_gets_a_verdict() {
         let list = std::mem::take(&mut lab.ask.list);
         assert!((4..=8).contains(&list.offers.len()), "{}", entry.name);
 
-        for offer in list.offers.iter().chain(list.more.iter().filter(|_| is_full())) {
+        for offer in list.offers.iter().chain(if sweep::is_large() { &list.more[..] } else { &[] })
+        {
             pick(&mut lab, &offer.id);
             let answer = format!("{}, {}: {}", entry.name, offer.id, finish(&mut lab));
             println!("{answer}");

@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "takes long: cargo xtask test --only slow"]
+    #[ignore = "a sweep: cargo xtask sweep"]
     fn a_fault_at_any_stop_of_a_lecture_leads_to_progress_or_to_a_reason() {
         let mut wrong = Vec::new();
         for lecture in LECTURES {

@@ -239,6 +239,7 @@ fn a_run_without_stops_opens_as_a_plain_run() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_built_in_scenario_is_read_from_its_first_stop_to_its_last() {
     for preset in presets::PRESETS {
         let mut lab =

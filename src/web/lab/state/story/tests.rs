@@ -56,7 +56,7 @@ fn copies(lab: &mut LabState) -> [LabState; 2] {
 }
 
 #[test]
-#[ignore = "takes long: cargo xtask test --only slow"]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn a_stop_can_be_added_anywhere_in_every_built_in_scenario() {
     for protocol in quorarium_core::catalog::entries() {
         for preset in presets::of(protocol.name) {

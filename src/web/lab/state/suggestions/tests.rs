@@ -261,6 +261,7 @@ fn statements(lab: &LabState) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_button_works_and_keeps_its_verb_and_its_recorded_line_replays() {
     let starts = [
         RAFT,

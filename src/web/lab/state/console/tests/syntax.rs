@@ -1,6 +1,6 @@
 //! Tests of the syntax: what a line is translated into, its errors, and its completions.
 
-use crate::web::lab::state::full_run::repetitions;
+use crate::sweep;
 use quorarium_core::console::Terminal;
 use quorarium_core::session::Session;
 use quorarium_core::session::open::open_scenario;
@@ -224,6 +224,7 @@ fn completion_offers_commands_flags_and_what_exists() {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn no_combination_of_words_panics() {
     let odd = [
         "", "''", "-", "--", "-f", "--prefix", "--server", "-server", "to", "é", "/", "a/", ";",
@@ -241,7 +242,7 @@ fn no_combination_of_words_panics() {
             .chain(["lease grant", "member add"])
         {
             let pairs = odd.iter().flat_map(|first| odd.map(|second| (first, second)));
-            for (first, second) in pairs.skip(name.len()).step_by(repetitions(11, 1)) {
+            for (first, second) in sweep::sample(11, pairs.skip(name.len())) {
                 let line = format!("{name} {first} {second}");
                 assert!(line.starts_with(terminal.complete(&line).0));
                 assert!(

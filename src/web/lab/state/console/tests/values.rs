@@ -1,8 +1,8 @@
 //! Tests that keys and values reach the service as the real tools would send them, and survive an export.
 
 use super::{assert_replays, enter, lab, output, shown};
+use crate::sweep;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::full_run::repetitions;
 use crate::web::lab::state::sharing::ScenarioText;
 use quorarium_core::console::{Terminal, quoted, quoted_for_zkcli};
 use quorarium_core::protocol::command::Operation;
@@ -91,11 +91,12 @@ fn exported(terminal: &Terminal, line: &str) -> Operation {
 }
 
 #[test]
+#[ignore = "a sweep: cargo xtask sweep"]
 fn every_pair_of_awkward_words_is_a_key_and_a_value_or_a_range() {
     let state = lab("cluster etcd 3\n");
     let terminal = Terminal::all(state.run.session().world())[0];
     let pairs = AWKWARD.iter().flat_map(|a| AWKWARD.iter().map(move |b| (*a, *b)));
-    for (first, second) in pairs.step_by(repetitions(5, 1)) {
+    for (first, second) in sweep::sample(5, pairs) {
         for verb in ["put", "get --keys-only", "del"] {
             let line = format!("{verb} -- {} {}", quoted(first), quoted(second));
             let Operation::Service(payload) = exported(&terminal, &line) else { panic!("{line}") };

@@ -1,4 +1,5 @@
-//! Tells a default run from `cargo xtask test --full`, in which tests repeat themselves more often.
+//! `TEST_FULL=1` makes the tests take every lab, size and lesson instead of a sample. That takes hours
+//! for all tests, so use it for a few.
 
 /// True if this run repeats every test in full.
 pub fn is_full() -> bool {
