@@ -1,14 +1,15 @@
 //! The command line of `cargo xtask`: its commands and options. The modules do the work.
 
+use std::ops::Range;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Result;
 use clap::error::ErrorKind;
-use clap::{Args, CommandFactory, Parser, Subcommand};
+use clap::{Args, CommandFactory, Parser, Subcommand, value_parser};
 
 use crate::base::Base;
-use crate::bench;
+use crate::{bench, test_stages};
 
 /// Builds, serves and tests Quorarium.
 #[derive(Debug, Parser)]
@@ -105,6 +106,8 @@ pub enum Task {
     Check,
     /// Run all test stages, or only the named ones.
     Test(TestOptions),
+    /// Run the random and exhaustive checks with optimization.
+    Sweep(SweepOptions),
     /// Record the public Rust API that later releases must keep.
     FreezeApi,
     /// Benchmark the simulator and the web app.
@@ -128,10 +131,35 @@ pub struct TestOptions {
     /// Build the web app and run a subset of its tests in another browser.
     #[arg(long, value_name = "firefox|webkit")]
     browser: Vec<String>,
-    /// Repeat the browser tests in every lab, size and lesson, and also test Firefox, WebKitGTK, the development server and Trunk.
+    /// Also run all other browser tests and a larger sweep, and go on after a failure.
     #[arg(long)]
     pub full: bool,
+    /// Check what only a release needs: the long searches, Firefox, WebKitGTK, the development server, Trunk and the documentation tools.
+    #[arg(long, conflicts_with = "full")]
+    pub release: bool,
+    /// The seed of the random cases and the samples. The default is 1, or a new one with --full.
+    #[arg(long, value_parser = value_parser!(u32).range(SEEDS))]
+    pub seed: Option<u32>,
 }
+
+#[derive(Args, Debug, PartialEq)]
+pub struct SweepOptions {
+    /// Run only the sweeps whose names contain one of these texts.
+    #[arg(value_name = "NAME")]
+    pub names: Vec<String>,
+    /// The seed of the first case. CI uses 1, and the default is a new one.
+    #[arg(long, value_parser = value_parser!(u32).range(SEEDS))]
+    pub seed: Option<u32>,
+    /// The amount of work, as a multiple of CI's.
+    #[arg(long, default_value_t = test_stages::FULL_BUDGET, value_parser = value_parser!(u32).range(1..=10_000))]
+    pub budget: u32,
+    /// Also show what the sweeps that pass have printed, such as their counts.
+    #[arg(long)]
+    pub verbose: bool,
+}
+
+/// Later cases take the following seeds, so the range leaves room for them.
+const SEEDS: Range<i64> = 1..1 << 31;
 
 impl TestOptions {
     /// The stages that were asked for. Each browser is a stage, which needs the page to be built first.
@@ -211,6 +239,9 @@ mod tests {
             ("dist --debug", "--debug"),
             ("dist --base a", "is not a valid base path"),
             ("scorm", "LESSON"),
+            ("sweep --budget 0", "--budget"),
+            ("sweep --seed 0", "--seed"),
+            ("test --full --release", "--release"),
             ("bild", "bild"),
         ] {
             let error = parse(line).unwrap_err();

@@ -2,7 +2,7 @@
 
 use std::env;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result};
@@ -91,6 +91,24 @@ impl Drop for Background {
 /// Cargo's messages about a build. They give the paths of its files, because the target folder can be anywhere.
 pub struct Artifacts(Vec<Value>);
 
+/// A compiled program of tests.
+pub struct TestProgram {
+    /// Its name in the manifest.
+    pub target: String,
+    pub path: PathBuf,
+    /// The folder of its package.
+    pub package: PathBuf,
+}
+
+impl TestProgram {
+    /// A command that starts it where Cargo would.
+    pub fn command(&self) -> Command {
+        let mut command = Command::new(&self.path);
+        command.current_dir(&self.package);
+        command
+    }
+}
+
 /// Runs a build. `what` names it for people, and `flags` go to the compiler.
 pub fn artifacts(what: &str, mut cargo: Command, flags: &[&str]) -> Result<Artifacts> {
     eprintln!("> {}", describe(&cargo));
@@ -114,11 +132,14 @@ impl Artifacts {
         found.with_context(|| format!("cargo produced no file for the binary `{name}`"))
     }
 
-    /// The test programs, each with the manifest of its package.
-    pub fn tests(&self) -> impl Iterator<Item = (PathBuf, PathBuf)> {
-        let tests = self.0.iter().filter(|it| it["profile"]["test"] == true);
-        let path = |value: &Value| value.as_str().map(PathBuf::from);
-        tests.filter_map(move |it| path(&it["executable"]).zip(path(&it["manifest_path"])))
+    pub fn tests(&self) -> impl Iterator<Item = TestProgram> {
+        self.0.iter().filter(|it| it["profile"]["test"] == true).filter_map(|it| {
+            Some(TestProgram {
+                target: it["target"]["name"].as_str()?.to_owned(),
+                path: it["executable"].as_str()?.into(),
+                package: Path::new(it["manifest_path"].as_str()?).parent()?.to_owned(),
+            })
+        })
     }
 
     /// The build script of the package `quorarium-core`, and the folder that it wrote.

@@ -45,7 +45,7 @@ pub fn workflows(project: &Project) -> Result<()> {
 }
 
 /// Compiles, and thereby lints, every target of the workspace.
-pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
+pub fn clippy(project: &Project, is_release: bool) -> Result<()> {
     // The default targets leave out the benchmarks and the tests that run only by name.
     for targets in [&[][..], &["--test", "*", "--bench", "engine"]] {
         Build::Workspace.compile(project, targets)?;
@@ -53,7 +53,7 @@ pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
     Build::Wasm.compile(project, &[])?;
     test_build::npm_program(project)?;
 
-    if is_full {
+    if is_release {
         // On their own, the release tools get no features from the other packages.
         dist::command(project)?;
 
@@ -77,7 +77,7 @@ pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
 /// Fails if code written against a release no longer compiles, natively or for the browser.
 pub fn public_api(project: &Project) -> Result<()> {
     // Naming a test brings in the features of the dev-dependencies, so the libraries are those that the tests use.
-    for (build, test) in [(Build::Workspace, &["--test", "tidy"][..]), (Build::Wasm, &[])] {
+    for (build, test) in [(Build::Workspace, &["--test", "native"][..]), (Build::Wasm, &[])] {
         run(build.cargo(project, "build")?.arg("--lib").args(test)).context(
             "a public item of a release was removed or changed. \
              Restore it, or leave a deprecated alias at its old path (see docs/changing.md)",
@@ -86,8 +86,8 @@ pub fn public_api(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Builds the API documentation of the published packages, and that of the build tools too if `is_full`.
-pub fn docs(project: &Project, is_full: bool) -> Result<()> {
+/// Builds the API documentation of the published packages, and that of the build tools too if `is_release`.
+pub fn docs(project: &Project, is_release: bool) -> Result<()> {
     let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
     // Only the command line uses the default features.
     let published = [
@@ -98,7 +98,7 @@ pub fn docs(project: &Project, is_full: bool) -> Result<()> {
         "--no-default-features",
     ];
     for packages in
-        [&published[..]].into_iter().chain(is_full.then_some(&["-p=xtask", "-p=dist"][..]))
+        [&published[..]].into_iter().chain(is_release.then_some(&["-p=xtask", "-p=dist"][..]))
     {
         let mut cargo = project.cargo();
         run(cargo.args(["doc", "--no-deps"]).args(packages).env("RUSTDOCFLAGS", flags.trim()))?;

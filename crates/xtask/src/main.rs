@@ -27,6 +27,7 @@ fn run(task: Task) -> Result<ExitCode> {
         }
         Task::Check => test_stages::check(project)?,
         Task::Test(options) => test_stages::test(project, &options)?,
+        Task::Sweep(options) => test_stages::sweep(project, &options)?,
         Task::Bench(options) => bench::bench(project, &options)?,
         _ => {
             let status = dist::command(project)?.args(env::args_os().skip(1)).status();

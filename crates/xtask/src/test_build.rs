@@ -1,4 +1,4 @@
-//! The builds that the test stages share. Each of them lints what it compiles.
+//! The builds that the test stages share. They lint what they compile.
 //!
 //! `cargo clippy` cannot use compiled libraries, so it would spend minutes on checking every dependency a second time. These
 //! builds therefore compile our own packages with Clippy's driver, which is the compiler with the lints added.
@@ -26,6 +26,8 @@ pub enum Build {
     /// Every package. It reuses all of `Default`, because `tests/shared_features` gives both builds
     /// the same features.
     Workspace,
+    /// The main crate's tests, on an optimized engine and core. It reuses the dependencies of `Default`.
+    Optimized,
     /// The library for the browser, with its tests and the npm package's program.
     Wasm,
 }
@@ -40,6 +42,12 @@ impl Build {
         match self {
             Build::Default => cargo.args(["--profile", "test"]),
             Build::Workspace => cargo.args(["--profile", "test", "--workspace"]),
+            Build::Optimized => {
+                // `Default` has linted the same code.
+                cargo.env_remove("RUSTC_WORKSPACE_WRAPPER");
+                cargo.args(["--profile", "test", "--config", "tests/optimized.toml"]);
+                cargo.args(["-p=quorarium", "--lib", "--test", "native"])
+            }
             Build::Wasm => {
                 install::wasm_target()?;
                 // These tests are too short to gain from the optimizations in the profile `test`.

@@ -1,14 +1,17 @@
 //! The stages of `cargo xtask test` and `cargo xtask check`: their commands, their order, and the final table of timings.
 
 mod browser;
-mod ignored;
+mod inventory;
+mod listing;
 mod native;
+mod sweep;
 
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, UNIX_EPOCH};
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, bail};
 
-use crate::cli::TestOptions;
+use self::sweep::{Batch, Work};
+use crate::cli::{SweepOptions, TestOptions};
 use crate::compile::WEB_APP;
 use crate::install::{self, Tool};
 use crate::project::{Project, run};
@@ -17,114 +20,179 @@ use crate::{lint, python, test_build, types};
 /// A stage's name and its work.
 type Stage = (&'static str, fn(&mut Run) -> Result<()>);
 
+/// How much a run checks.
+#[derive(Clone, Copy, PartialEq)]
+enum Level {
+    /// What CI runs.
+    Default,
+    /// The same stages, with all browser tests and a larger sweep.
+    Full,
+    /// The checks of the toolchain and of other browsers.
+    Release,
+}
+
 /// What a stage works with.
 struct Run<'a> {
     project: &'a Project,
     stage: &'static str,
-    /// True under `--full`.
-    is_full: bool,
+    level: Level,
+    /// The seed of the random cases and of the samples.
+    seed: u32,
     /// Notes that the final table prints below the stage.
     remarks: Vec<String>,
 }
 
+/// The budget of the sweep under `--full`, and the default of `cargo xtask sweep`.
+pub const FULL_BUDGET: u32 = 8;
+
+const INSTALL: Stage = ("install", install_everything);
 const FORMAT: Stage = ("format", |run| lint::format(run.project));
+const CLIPPY: Stage = ("clippy", |run| lint::clippy(run.project, run.level == Level::Release));
 const TOOLS: Stage = ("tools", native::other_packages);
 
-/// The cheapest and most informative stages come first, because a run stops at the first failure.
+/// The cheapest and most informative stages come first, because CI stops at the first failure.
 const STAGES: &[Stage] = &[
-    ("install", install_everything),
+    INSTALL,
     FORMAT,
     ("css", |run| lint::css(run.project)),
     ("workflows", |run| lint::workflows(run.project)),
     ("python", |run| python::check(run.project)),
-    ("clippy", |run| lint::clippy(run.project, run.is_full)),
-    ("api", |run| lint::public_api(run.project)),
-    ("docs", |run| lint::docs(run.project, run.is_full)),
     ("native", native::default_members),
+    CLIPPY,
+    ("inventory", inventory::check),
+    ("api", |run| lint::public_api(run.project)),
+    ("docs", |run| lint::docs(run.project, run.level == Level::Release)),
     ("slow", native::slow),
+    ("sweep", sweep_stage),
     ("real", native::real),
     TOOLS,
     ("wasm", browser::wasm),
     ("page", page),
     ("types", types),
-    ("browser", |run| browser::chromium(run, &[], None)),
+    ("browser", browser::default),
 ];
 
-/// The stages that `--full` adds.
-const FULL: &[Stage] = &[
+/// The stages that `--release` runs after [`STRICTER_FOR_RELEASE`].
+const RELEASE: &[Stage] = &[
+    ("find", |run| Batch::of(run.stage, Work::IN_CI).run(run.project)),
     ("tour", browser::tour),
     ("serve", |run| browser::ignored(run, None)),
     ("trunk", browser::trunk),
+    ("sites", |run| browser::ignored(run, None)),
 ];
+
+/// The default stages that `--release` runs too, because they then check more or the others need them.
+const STRICTER_FOR_RELEASE: [&str; 5] = ["install", "clippy", "docs", "page", "types"];
 
 /// Stages that run only when they are named, mostly because they are slow or need downloads.
 const ON_DEMAND: &[Stage] = &[
-    ("find", native::find),
     ("course", |run| browser::ignored(run, None)),
     ("firefox", browser::firefox),
     ("webkit", browser::webkit),
-    ("sites", |run| browser::ignored(run, None)),
     ("compile-page", compile_page),
 ];
 
 /// The stages of `cargo xtask check`.
-const CHECK: &[Stage] =
-    &[FORMAT, ("clippy", |run| lint::clippy(run.project, false)), ("unit", native::unit), TOOLS];
+const CHECK: &[Stage] = &[FORMAT, CLIPPY, ("unit", native::unit), TOOLS];
 
-/// The variable that makes the tests repeat themselves in full. See `tests/support/full_run.rs`.
-const FULL_RUN: (&str, &str) = ("TEST_FULL", "1");
-
-/// Runs the named stages in order, or by default all stages that are not on demand.
+/// Runs the named stages in order, or by default all stages of the chosen level.
 pub fn test(project: &Project, options: &TestOptions) -> Result<()> {
+    let (level, seed) = match options {
+        TestOptions { full: true, .. } => (Level::Full, options.seed.map_or_else(new_seed, Ok)?),
+        TestOptions { release: true, .. } => (Level::Release, options.seed.unwrap_or(1)),
+        _ => (Level::Default, options.seed.unwrap_or(1)),
+    };
     let only = options.stages();
-    let stages = chosen(options.full, &only, &options.skip)?;
+    let stages = chosen(level, &only, &options.skip)?;
 
     // The release build fills the time in which the earlier stages leave a core idle.
     let _release_build = match only.as_slice() {
         [] => Some(install::wasm_target().and_then(|()| WEB_APP.compile_in_background(project))?),
         _ => None,
     };
-    run_stages(project, options.full, &stages)
+    run_stages(project, level, seed, &stages)
 }
 
 /// Runs the quick checks.
 pub fn check(project: &Project) -> Result<()> {
-    run_stages(project, false, CHECK)
+    run_stages(project, Level::Default, 1, CHECK)
 }
 
-fn chosen(is_full: bool, only: &[String], skip: &[String]) -> Result<Vec<Stage>> {
-    let mut stages = [STAGES, FULL, ON_DEMAND].concat();
+/// Runs `cargo xtask sweep`.
+pub fn sweep(project: &Project, options: &SweepOptions) -> Result<()> {
+    let work = Work { seed: options.seed.map_or_else(new_seed, Ok)?, budget: options.budget };
+    Batch { stage: "sweep", filters: &options.names, work, is_verbose: options.verbose }
+        .run(project)
+}
+
+/// A seed from the clock. Cases take consecutive seeds, so two runs must get seeds that are far apart.
+fn new_seed() -> Result<u32> {
+    Ok(2 + UNIX_EPOCH.elapsed()?.subsec_nanos())
+}
+
+fn chosen(level: Level, only: &[String], skip: &[String]) -> Result<Vec<Stage>> {
+    let mut stages = [STAGES, RELEASE, ON_DEMAND].concat();
     let names: Vec<&str> = stages.iter().map(|(name, _)| *name).collect();
     if let Some(name) = only.iter().chain(skip).find(|name| !names.contains(&name.as_str())) {
         bail!("`{name}` is not a stage. The stages are {}", names.join(", "));
     }
 
-    if only.is_empty() {
-        stages = [STAGES, if is_full { FULL } else { &[] }].concat();
-    } else {
+    if !only.is_empty() {
         stages.retain(|(name, _)| only.iter().any(|it| it == name));
+    } else if level == Level::Release {
+        stages = STAGES.to_vec();
+        stages.retain(|(name, _)| STRICTER_FOR_RELEASE.contains(name));
+        stages.extend(RELEASE);
+    } else {
+        stages = STAGES.to_vec();
     }
     stages.retain(|(name, _)| skip.iter().all(|it| it != name));
     Ok(stages)
 }
 
-fn run_stages(project: &Project, is_full: bool, stages: &[Stage]) -> Result<()> {
+/// A default run stops at the first failure. The longer runs go on, so that one of them finds all failures.
+fn run_stages(project: &Project, level: Level, seed: u32, stages: &[Stage]) -> Result<()> {
     let mut rows = Vec::new();
-    let outcome = stages.iter().try_for_each(|(name, work)| {
-        println!("\n==== {name} ====");
+    let mut errors = Vec::new();
+    if seed != 1 {
+        println!("This run has seed {seed}.");
+    }
+
+    for (name, work) in stages {
+        println!(
+            "
+==== {name} ===="
+        );
         let start = Instant::now();
-        let mut run = Run { project, stage: name, is_full, remarks: Vec::new() };
+        let mut run = Run { project, stage: name, level, seed, remarks: Vec::new() };
         let result = work(&mut run);
-        rows.push(Row {
-            name,
-            time: start.elapsed(),
-            passed: result.is_ok(),
-            remarks: run.remarks,
-        });
-        result.map_err(|error| anyhow!("stage {name}: {error:#}"))
-    });
-    print!("\n{}", table(&rows));
-    outcome
+        let (time, remarks) = (start.elapsed(), run.remarks);
+        rows.push(Row { name, time, passed: result.is_ok(), remarks });
+
+        let Err(error) = result else { continue };
+        errors.push(format!("stage {name}: {error:#}"));
+        if level == Level::Default {
+            break;
+        }
+    }
+
+    print!(
+        "
+{}",
+        table(&rows)
+    );
+    if errors.is_empty() {
+        return Ok(());
+    }
+    if level == Level::Full {
+        errors.push(format!(
+            "to repeat a stage, run `cargo xtask test --full --seed {seed} --only STAGE`"
+        ));
+    }
+    bail!(errors.join(
+        "
+"
+    ))
 }
 
 /// The result of a stage.
@@ -156,9 +224,32 @@ fn install_everything(Run { project, .. }: &mut Run) -> Result<()> {
     Ok(())
 }
 
-/// Only a full run optimizes the npm package, which takes minutes.
-fn types(Run { project, is_full, .. }: &mut Run) -> Result<()> {
-    let program = (!*is_full).then(|| test_build::npm_program(project)).transpose()?;
+/// Sweeps with CI's seed, and under `--full` once more with the run's seed and a larger budget.
+fn sweep_stage(run: &mut Run) -> Result<()> {
+    let sweep = |work| Batch::of(run.stage, work).run(run.project);
+    if run.level != Level::Full {
+        return sweep(Work { seed: run.seed, ..Work::IN_CI });
+    }
+
+    let results = [Work::IN_CI, Work { seed: run.seed, budget: FULL_BUDGET }].map(sweep);
+    let errors =
+        Vec::from_iter(results.into_iter().filter_map(|it| Some(format!("{:#}", it.err()?))));
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        bail!(errors.join(
+            "
+"
+        ))
+    }
+}
+
+/// Only the check before a release optimizes the npm package, which takes minutes.
+fn types(Run { project, level, .. }: &mut Run) -> Result<()> {
+    let program = match level {
+        Level::Release => None,
+        _ => Some(test_build::npm_program(project)?),
+    };
     types::check(project, program.as_deref())
 }
 
@@ -191,26 +282,37 @@ mod tests {
     }
 
     #[test]
-    fn a_full_run_adds_stages_and_named_stages_keep_their_order() {
-        let names = |is_full, only: &[&str]| -> Result<Vec<&str>> {
+    fn a_release_has_its_own_stages_and_named_stages_keep_their_order() {
+        let names = |level, only: &[&str]| -> Result<Vec<&str>> {
             let only: Vec<String> = only.iter().map(|it| it.to_string()).collect();
-            Ok(chosen(is_full, &only, &[])?.into_iter().map(|(name, _)| name).collect())
+            Ok(chosen(level, &only, &[])?.into_iter().map(|(name, _)| name).collect())
         };
+        assert_eq!(names(Level::Full, &[]).unwrap(), names(Level::Default, &[]).unwrap());
         assert_eq!(
-            names(true, &[]).unwrap(),
-            [names(false, &[]).unwrap(), vec!["tour", "serve", "trunk"]].concat()
+            names(Level::Release, &[]).unwrap(),
+            [STRICTER_FOR_RELEASE, ["find", "tour", "serve", "trunk", "sites"]].concat()
         );
-        assert_eq!(names(false, &["firefox", "page"]).unwrap(), ["page", "firefox"]);
-        assert!(
-            names(false, &["pages"]).unwrap_err().to_string().contains("`pages` is not a stage")
-        );
+        assert_eq!(names(Level::Default, &["firefox", "page"]).unwrap(), ["page", "firefox"]);
+        let unknown = names(Level::Default, &["pages"]).unwrap_err();
+        assert!(unknown.to_string().contains("`pages` is not a stage"));
+    }
+
+    #[test]
+    fn only_a_default_run_stops_at_its_first_failure() {
+        let stages: [Stage; 2] = [("one", |_| bail!("first")), ("two", |_| bail!("second"))];
+        let project = Project::find().unwrap();
+        let error = |level| run_stages(&project, level, 7, &stages).unwrap_err().to_string();
+
+        assert_eq!(error(Level::Default), "stage one: first");
+        let full = error(Level::Full);
+        assert!(full.contains("stage two: second") && full.contains("--full --seed 7"), "{full}");
     }
 
     #[test]
     fn only_a_skipped_stage_is_left_out() {
-        let stages = chosen(false, &[], &["native".to_string()]).unwrap();
+        let stages = chosen(Level::Default, &[], &["native".to_string()]).unwrap();
         assert_eq!(stages.len(), STAGES.len() - 1);
         assert!(stages.iter().all(|(name, _)| *name != "native"));
-        assert!(chosen(false, &[], &["natives".to_string()]).is_err());
+        assert!(chosen(Level::Default, &[], &["natives".to_string()]).is_err());
     }
 }

@@ -1,13 +1,18 @@
 //! The stages that run tests in a browser.
 
-use std::{env, thread};
+use std::{env, fs, thread};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
-use super::{FULL_RUN, Run, ignored};
+use super::sweep::Work;
+use super::{Level, Run, listing};
+use crate::compile::TestProgram;
 use crate::install::{self, Tool, local};
-use crate::project::{Variable, run};
+use crate::project::{Project, Variable, run};
 use crate::test_build::{self, Build};
+
+/// The list of the browser tests that CI runs.
+const IN_CI: &str = "tests/browser/ci.txt";
 
 /// The shorter half of the browser tests, which covers using and drawing the labs and the course.
 const SHORTER_HALF: [&str; 10] = [
@@ -23,7 +28,7 @@ const SHORTER_HALF: [&str; 10] = [
     "touch::",
 ];
 
-/// The tests that a full run repeats in Firefox and WebKitGTK.
+/// The tests that the check before a release repeats in Firefox and WebKitGTK.
 const TOUR: [&str; 3] = ["--nocapture", "tour::", "workers::"];
 
 /// The number of browser tests that run concurrently per core. A single test spends half its time waiting for frames.
@@ -32,24 +37,56 @@ const BROWSERS_PER_CORE: usize = 2;
 pub(super) fn wasm(Run { project, .. }: &mut Run) -> Result<()> {
     let driver = local::chromedriver(project)?;
     let built = Build::Wasm.compile(project, &[])?;
-    let (tests, _) = built.tests().next().context("cargo built no tests for wasm")?;
+    let tests = built.tests().next().context("cargo built no tests for wasm")?;
 
     let mut runner = test_build::dist(project)?;
-    runner.arg("test-runner").arg(tests).envs([driver]);
+    runner.arg("test-runner").arg(tests.path).envs([driver]);
     // The default of 20 seconds is too short for a browser on a busy machine.
     run(runner.env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
-pub(super) fn chromium(run: &Run, which: &[&str], tool: Option<Variable>) -> Result<()> {
+/// Runs the tests of CI's list, or under `--full` all that are not ignored.
+pub(super) fn default(run: &mut Run) -> Result<()> {
+    if run.level == Level::Full {
+        return chromium(run, &[], None);
+    }
+
+    let names = in_ci(run.project, &listing::names(&program(run.project)?)?)?;
+    chromium(run, &exactly(&names), None)
+}
+
+/// The names in CI's list. Each must be among the names of `all` tests.
+pub(super) fn in_ci(project: &Project, all: &[String]) -> Result<Vec<String>> {
+    let list = fs::read_to_string(project.root.join(IN_CI)).context(IN_CI)?;
+    let lines = list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let names = Vec::from_iter(lines.map(str::to_owned));
+
+    let unknown = Vec::from_iter(names.iter().filter(|name| !all.contains(name)));
+    ensure!(unknown.is_empty(), "{IN_CI} lists tests that do not exist: {unknown:?}");
+    Ok(names)
+}
+
+fn program(project: &Project) -> Result<TestProgram> {
+    let built = Build::Workspace.compile(project, &["--test", "browser"])?;
+    built.tests().next().context("cargo built no browser tests")
+}
+
+/// The harness's arguments that run these tests and no others.
+fn exactly(names: &[String]) -> Vec<&str> {
+    ["--include-ignored", "--exact"].into_iter().chain(names.iter().map(String::as_str)).collect()
+}
+
+fn chromium(run: &Run, which: &[&str], tool: Option<Variable>) -> Result<()> {
     in_browser(run, which, tool.into_iter().chain([local::chromedriver(run.project)?]))
 }
 
 /// Runs the ignored browser tests that name the current stage.
 pub(super) fn ignored(run: &Run, tool: Option<Variable>) -> Result<()> {
-    let filters = ignored::filters(run.project, run.stage)?;
-    let mut which = vec!["--ignored", "--nocapture"];
-    which.extend(filters.iter().map(String::as_str));
-    chromium(run, &which, tool)
+    let names = listing::of_stage(&program(run.project)?, run.stage)?;
+
+    // Without a name, the harness would run the tests of every stage.
+    ensure!(!names.is_empty(), "no ignored test names the stage {}", run.stage);
+    chromium(run, &[exactly(&names), vec!["--nocapture"]].concat(), tool)
 }
 
 pub(super) fn trunk(run: &mut Run) -> Result<()> {
@@ -82,7 +119,7 @@ fn in_webkit(run: &Run, which: &[&str]) -> Result<()> {
 
 /// Runs the tests that match the filters, or all of them. They build the page if it is out of date.
 fn in_browser(
-    Run { project, is_full, .. }: &Run,
+    Run { project, stage, seed, .. }: &Run,
     which: &[&str],
     variables: impl IntoIterator<Item = Variable>,
 ) -> Result<()> {
@@ -95,7 +132,13 @@ fn in_browser(
 
     let mut cargo = Build::Workspace.cargo(project, "test")?;
     cargo.args(["--test", "browser", "--"]).args(which).env("RUST_TEST_THREADS", threads);
-    cargo.envs(test_build::lent_programs(project)?).envs(is_full.then_some(FULL_RUN));
+    cargo.envs(test_build::lent_programs(project)?);
+    cargo.envs(Work { seed: *seed, budget: 1 }.variables());
+    if *stage == "tour" {
+        // The faults that it looks for are rare, so it takes every repetition.
+        cargo.env("TEST_FULL", "1");
+    }
+
     // Without a driver these tests would be skipped. Setting CI makes that a failure.
     run(cargo.env("CI", "true").envs(variables))
 }

@@ -1,28 +1,36 @@
 //! The stages that run tests without a browser.
 
 use std::process::Command;
-use std::time::UNIX_EPOCH;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
-use super::{FULL_RUN, Run, ignored};
+use super::sweep::{Batch, Work};
+use super::{Level, Run};
+use crate::compile::TestProgram;
 use crate::install::{self, Tool};
 use crate::project::{Project, Variable, is_ci, run};
 use crate::test_build::{self, Build};
 
-/// The folders of the packages that the stages `native`, `real` and `browser` test.
-const WITH_OWN_STAGE: [&str; 5] =
-    ["", "crates/core", "crates/engine", "tests/real", "tests/browser"];
+/// The stages by the folders of the packages that they test. `tools` tests all other packages.
+const STAGES_OF_PACKAGES: [(&str, &str); 6] = [
+    ("", "native"),
+    ("crates/core", "native"),
+    ("crates/engine/unit-tests", "native"),
+    ("tests/real", "real"),
+    ("tests/browser", "browser"),
+    ("tests/bench", "bench"),
+];
 
-/// `cargo test` for a build. A full run replaces the fixed seed of `.cargo/config.toml`, so that
-/// the property tests draw new cases.
+/// The stage that runs a program's tests, unless they are ignored. `bench` is `cargo xtask bench`.
+pub(super) fn stage_of(project: &Project, program: &TestProgram) -> &'static str {
+    let has_it = |(folder, _): &(&str, _)| project.root.join(folder) == program.package;
+    STAGES_OF_PACKAGES.into_iter().find(has_it).map_or("tools", |(_, stage)| stage)
+}
+
+/// `cargo test` for a build, with the seed of the current run.
 fn cargo_test(current: &Run, build: Build) -> Result<Command> {
     let mut cargo = build.cargo(current.project, "test")?;
-    if current.is_full {
-        let seed = UNIX_EPOCH.elapsed()?.as_secs().to_string();
-        println!("The property tests use PROPTEST_RNG_SEED={seed}.");
-        cargo.envs([FULL_RUN]).env("PROPTEST_RNG_SEED", seed);
-    }
+    cargo.arg("--no-fail-fast").envs(Work { seed: current.seed, budget: 1 }.variables());
     Ok(cargo)
 }
 
@@ -33,22 +41,20 @@ pub(super) fn default_members(current: &mut Run) -> Result<()> {
 
 /// The unit tests, the architecture rules and the content.
 pub(super) fn unit(current: &mut Run) -> Result<()> {
-    let targets = ["--lib", "--bins", "--test", "tidy", "--test", "content"];
-    run(cargo_test(current, Build::Default)?.args(targets))
+    run(cargo_test(current, Build::Default)?.args(["--lib", "--bins"]))?;
+    run(cargo_test(current, Build::Default)?.args([
+        "--test",
+        "native",
+        "--",
+        "tidy::",
+        "content::",
+    ]))
 }
 
-/// The tests that a plain `cargo test` ignores, because they take long or need Python.
+/// The examples that a plain `cargo test` ignores, because they take long or need Python.
 pub(super) fn slow(current: &mut Run) -> Result<()> {
     install::tools(&[Tool::Python])?;
-    let filters = ignored::filters(current.project, current.stage)?;
-    run(cargo_test(current, Build::Default)?.args(["--tests", "--", "--ignored"]).args(filters))
-}
-
-/// The searches and the practice problems that take too long without optimization.
-pub(super) fn find(Run { project, stage, .. }: &mut Run) -> Result<()> {
-    let mut cargo = project.cargo();
-    cargo.args(["test", "--release", "--test", "session", "--", "--ignored"]);
-    run(cargo.args(ignored::filters(project, stage)?))
+    Batch::of(current.stage, Work::IN_CI).run(current.project)
 }
 
 /// Tests every package that has no stage of its own, such as xtask and the mdBook plugin. It starts
@@ -57,13 +63,10 @@ pub(super) fn other_packages(Run { project, .. }: &mut Run) -> Result<()> {
     let lent = test_build::lent_programs(project)?;
     let built = Build::Workspace.compile(project, &[])?;
 
-    for (program, manifest) in built.tests() {
-        let folder = manifest.parent().context("a manifest is in no folder")?;
-        if WITH_OWN_STAGE.iter().all(|own| project.root.join(own) != folder) {
-            run(Command::new(program).current_dir(folder).envs(lent.clone()))?;
-        }
-    }
-    Ok(())
+    // A failure must not hide those of the later packages.
+    let own = built.tests().filter(|program| stage_of(project, program) == "tools");
+    let results = Vec::from_iter(own.map(|program| run(program.command().envs(lent.clone()))));
+    results.into_iter().collect()
 }
 
 /// Provides each real server, with any variable that its tests need. The name starts the names of
@@ -80,6 +83,9 @@ pub(super) fn install_servers(project: &Project) -> [(&'static str, Result<Optio
 pub(super) fn real(current: &mut Run) -> Result<()> {
     let mut cargo = cargo_test(current, Build::Workspace)?;
     cargo.args(["--test", "real", "--", "--nocapture"]);
+    if current.level == Level::Full {
+        cargo.arg("--include-ignored");
+    }
 
     for (name, installed) in install_servers(current.project) {
         match installed {
@@ -117,7 +123,7 @@ mod tests {
         let members = packages(&metadata).filter(|it| default.contains(&it["id"]));
         let mut names: Vec<&str> = members.map(|it| it["name"].as_str().unwrap()).collect();
         names.sort_unstable();
-        assert_eq!(names, ["quorarium", "quorarium-core", "quorarium-engine"]);
+        assert_eq!(names, ["engine-unit-tests", "quorarium", "quorarium-core", "quorarium-engine"]);
     }
 
     #[test]
@@ -127,12 +133,16 @@ mod tests {
         let targets: Vec<&Value> =
             packages(&metadata).flat_map(|it| it["targets"].as_array().unwrap()).collect();
 
+        let modules = fs::read_to_string(project.root.join("tests/main.rs")).unwrap();
+
         for entry in fs::read_dir(project.root.join("tests")).unwrap() {
             let path = entry.unwrap().path();
             let source = if path.is_dir() { path.join("main.rs") } else { path };
             if source.is_file() && source.extension().is_some_and(|it| it == "rs") {
                 let is_listed = targets.iter().any(|it| it["src_path"].as_str() == source.to_str());
-                assert!(is_listed, "add {} to Cargo.toml", source.display());
+                let is_module =
+                    modules.contains(&format!("mod {};", source.file_stem().unwrap().display()));
+                assert!(is_listed || is_module, "add {} to tests/main.rs", source.display());
             }
         }
 
