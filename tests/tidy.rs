@@ -280,10 +280,12 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
     let is_checked =
         |source: &Source| layer(LAYERS, &source.path).0 < top && !HOSTS.contains(&&*source.path);
     for source in sources().into_iter().filter(is_checked) {
-        for line in source.code() {
+        // Splitting every line would take seconds, and most files have none of these texts.
+        let suspects = Vec::from_iter(BANNED.iter().filter(|it| source.text.contains(**it)));
+        for line in source.code().filter(|line| suspects.iter().any(|it| line.contains(**it))) {
             let words: BTreeSet<&str> =
                 line.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':')).collect();
-            for banned in BANNED {
+            for &banned in &suspects {
                 let found = words
                     .iter()
                     .any(|word| word == banned || word.split("::").any(|part| part == *banned));

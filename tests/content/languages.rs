@@ -138,6 +138,7 @@ fn a_run_has_the_same_fingerprint_link_variables_and_json_in_every_language() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_section_is_covered_until_more_than_a_tenth_of_it_is_missing() {
     let rows = pseudo_language().rows();
     let nothing = File::read("name = \"x\"\nformat = 2").unwrap().untranslated();
@@ -160,6 +161,7 @@ fn a_section_is_covered_until_more_than_a_tenth_of_it_is_missing() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_section_that_was_complete_in_a_release_stays_covered_when_rows_are_added() {
     let (_, all, keys) = File::read("name = \"x\"\nformat = 2")
         .unwrap()

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_rule_of_every_protocol_has_source_lines() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let folders = rule_source::protocols(root).unwrap();

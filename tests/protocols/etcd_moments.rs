@@ -77,6 +77,7 @@ fn a_lock_holds_where_it_changes_hands() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_step_that_a_rule_of_the_service_describes_has_a_reason() {
     let mut without = BTreeSet::new();
     for preset in PRESETS.iter().filter(|it| it.protocol == "etcd") {

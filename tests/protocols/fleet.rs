@@ -124,6 +124,7 @@ fn a_refusal_says_what_would_do_and_changes_nothing() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_run_that_would_fill_the_memory_is_stopped_and_a_long_one_can_be_saved() {
     let text =
         "cluster multi-raft ranges=600\nset election-timeout 1ms..2ms\nset disk 100s\nrun 20s";
@@ -146,6 +147,7 @@ fn a_goal_that_holds_only_in_the_middle_of_a_statement_is_reached() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn each_preset_comes_to_the_headline_that_it_is_for() {
     let ends = [
         "2,400 Raft groups, quiesced.",

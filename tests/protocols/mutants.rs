@@ -108,6 +108,7 @@ fn the_same_moves_with_the_rule_on_end_safe() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_invariant_is_broken_by_some_mutant() {
     for kind in catalog::loaded() {
         let mutants = mutants(kind);

@@ -19,6 +19,7 @@ fn is_translated(rule: &Rule, name: &str) -> bool {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_name_has_a_value_and_every_fact_is_used() {
     let mut wrong = BTreeSet::new();
     // A step that cites one of several rules hands all of them the same facts: so facts are told apart by their protocol

@@ -241,6 +241,7 @@ fn nothing_breaks_while_all_rules_are_on() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_seed_is_the_same_run_every_time() {
     for kind in catalog::loaded() {
         let runs = |seed| run(kind, seed, None);
@@ -252,6 +253,7 @@ fn a_seed_is_the_same_run_every_time() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_safety_rule_is_missed_when_it_is_off() {
     for (kind, rule) in safety_rules().filter(|(_, rule)| !NOT_MISSED.contains(&rule.id)) {
         let known = FIRST_SEEDS.iter().find(|(id, _)| means(id, kind, rule));
@@ -287,6 +289,7 @@ const TOLD: &[(&str, usize)] = &[
 
 /// What is told leads to the same failure, and no move of it can be left out.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn what_a_seed_finds_is_told_short() {
     for (id, most) in TOLD {
         let (kind, rule) = safety_rules().find(|(_, rule)| rule.id == *id).unwrap();
@@ -315,6 +318,7 @@ const NEEDED_TO_COME_BACK: &[(&str, u32)] = &[
 ];
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn without_a_rule_of_liveness_a_cluster_does_not_come_back() {
     for (id, seed) in NEEDED_TO_COME_BACK {
         let (kind, rule) = rules().find(|(_, rule)| rule.id == *id).unwrap();

@@ -37,6 +37,7 @@ fn preset(name: &str) -> ScenarioText {
 
 /// A link of every preset at every tenth step leads another lab to the same state, and so does one of what was added.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn links_lead_to_the_same_moment() {
     for known in presets::of("raft") {
         let mut lab = lab();

@@ -145,6 +145,7 @@ fn every_protocol_with_a_leader_is_measured() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn elections_take_longer_with_alike_timeouts_loss_and_distance() {
     for (name, quick, slow) in [("08-timeouts", 3, 0), ("09-loss", 0, 3), ("10-distance", 0, 3)] {
         let points = points(&file(&format!("more/{name}")));
@@ -154,6 +155,7 @@ fn elections_take_longer_with_alike_timeouts_loss_and_distance() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_run_opens_as_the_same_history() {
     for name in [
         "1-disk",
@@ -180,6 +182,7 @@ fn a_run_opens_as_the_same_history() {
 
 /// No swarm has a load, since its clients are not recorded.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_load_goes_on_after_faults() {
     for protocol in
         ["raft 3", "raft 5\nset pipeline on\nset window 3\nset batch 2", "multi-paxos 3", "zab 3"]

@@ -142,6 +142,7 @@ fn each_bug_is_caught_by_the_test_for_its_kind() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_wait_that_times_out_ends_at_its_last_change_and_names_what_is_false() {
     let silent = edited(RAFT, r#"answer: s.role === "leader""#, "answer: false");
     let counting = edited(

@@ -59,6 +59,7 @@ fn the_text_has_the_sentences_of_the_lab_and_a_run() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn stated_bounds_are_not_widened() {
     let flags = ["--ask", "leaders-in-one-term", "--json", "--crashes", "0", "--depth", "7"];
     let (code, said, _) = explore("stated", FORGETFUL, &flags);

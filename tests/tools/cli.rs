@@ -31,6 +31,7 @@ fn the_exit_code_is_the_highest_of_all_files() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_scenario_without_an_end_is_stopped() {
     let watched = "never time > 999999s\n".repeat(1_000);
     let long = file("long.scenario", format!("cluster raft 3\n{watched}run 1000000s\n"));

@@ -77,6 +77,7 @@ fn an_error_message_cannot_write_on_the_terminal() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_slow_built_in_function_cannot_hang_the_tests() {
     let ((code, text, _), _) = test("slow", &format!("Array(2**32-1).join('');\n{RAFT}"), &[]);
     assert!(code == Some(3) && text.starts_with("Not finished:"), "{text}");

@@ -45,6 +45,7 @@ fn background(picture: &Pixmap) -> u32 {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_svg_of_figure_8_has_its_colors_outside_a_browser() {
     for theme in ["light", "auto"] {
         let svg = render(&[FIGURE_8, "--at", "50", "--theme", theme]).stdout;
@@ -60,6 +61,7 @@ fn the_svg_of_figure_8_has_its_colors_outside_a_browser() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_multi_raft_still_tells_leaders_from_followers() {
     let picture = png(&["content/scenarios/multi-raft/losing-a-store.scenario"]);
     let colors = colors(&picture, picture.height());
@@ -92,6 +94,7 @@ fn no_still_needs_css_that_only_browsers_have() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_png_has_its_headline_in_both_themes() {
     let fleet = "tests/data/fleet/scenarios/fl01-first-elections.scenario";
     for (file, theme, paper, ink) in [
@@ -107,6 +110,7 @@ fn a_png_has_its_headline_in_both_themes() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_png_warns_about_a_character_that_no_font_has() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("title.scenario");
     // Unicode has not assigned U+0378, and XML forbids U+FFFE.
@@ -120,6 +124,7 @@ fn a_png_warns_about_a_character_that_no_font_has() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn scale_multiplies_the_pixels_of_a_png_and_applies_to_nothing_else() {
     let (one, two) =
         (png(&[FIGURE_8, "--width", "320"]), png(&[FIGURE_8, "--width", "320", "--scale", "2"]));

@@ -283,6 +283,7 @@ fn every_phrase_of_an_action_finds_that_action_first() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn neither_an_action_nor_the_manual_comes_before_a_topic() {
     let (index, all) = (index("en"), documents::all(Downloads::default()));
     let topics = all.iter().filter(|it| matches!(it.kind, Kind::Lesson | Kind::Term));
@@ -316,6 +317,7 @@ fn spanish_questions_find_their_answers() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn three_in_four_questions_in_the_readers_own_words_find_their_answers() {
     let cases = |tag: &str| -> Vec<Case> {
         QUESTIONS.iter().filter(|it| it.0 == tag).map(|it| (it.1, it.2, 3)).collect()

@@ -146,6 +146,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn bytes_give_back_the_lesson() {
     for (path, source) in &COURSE.lessons {
         let lesson = &source.lesson;

@@ -162,6 +162,7 @@ fn the_course_links_to_each_of_the_ten_bugs() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_small_file_cannot_unpack_into_a_huge_lesson() {
     let mut lesson = source(LESSON).lesson;
     let Block::Exercise(exercise) = &mut lesson.parts[0].blocks[1] else { panic!("no exercise") };
@@ -230,6 +231,7 @@ fn graded(arguments: &[&str]) -> (Option<i32>, Vec<(String, String)>) {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn code_is_graded_next_to_other_solutions() {
     let (place, lesson) = (folder("class"), source(LESSON).lesson);
     let exercise = lesson.parts[0].exercise().unwrap();
@@ -268,6 +270,7 @@ fn code_is_graded_next_to_other_solutions() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn code_that_cannot_be_interrupted_is_ended_and_does_not_pass() {
     let good = include_str!("../../data/frozen/code-solution-format1.js");
     let slow = good.replace("node.state = {};", "node.state = {}; Array(2**32-1).join('');");

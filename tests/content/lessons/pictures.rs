@@ -57,6 +57,7 @@ fn a_lost_condition_needs_no_reason() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn resuming_c1_before_c2_has_written_is_explained() {
     let (mut player, mut session) = built_in("zookeeper-fencing", 4);
     let moves = "set fencing on\nresume c1\nrun until resource.writes = [c1]";

@@ -193,6 +193,7 @@ fn a_rewind_keeps_an_action_even_if_the_next_goal_needs_the_first_to_look_lost()
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_rewind_keeps_a_fault_of_a_node_that_the_reader_has_added() {
     let mut attempt = Attempt::at("members-one-by-one/3");
     attempt.play(&attempt.task().solution);
@@ -298,6 +299,7 @@ fn no_solution_passes_through_a_setback() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_fault_that_comes_after_the_rest_of_the_solution_earns_nothing() {
     let is_fault = |line: &&str| {
         ["crash ", "pause ", "cut ", "isolate ", "partition ", "drop "]

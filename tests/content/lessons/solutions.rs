@@ -10,6 +10,7 @@ const HONEST: &str =
     "cluster raft 3\ntimeout A\nsettle\nlesson small/2\nrequest x=1\nsettle\ncrash A\n";
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn only_the_moves_of_a_file_are_believed_and_only_those_that_the_part_allows() {
     let (lessons, handed_in) = (folder("graded"), folder("handed-in"));
     written(&lessons, OTHER.0, OTHER.1);

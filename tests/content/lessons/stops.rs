@@ -176,6 +176,7 @@ fn faults(lesson: &Rc<Lesson>, part: usize) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_course_sets_its_headlines_and_buttons_and_follows_the_paper() {
     let mut wrong = Vec::new();
     for (path, source) in COURSE.all() {

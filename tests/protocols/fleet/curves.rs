@@ -13,6 +13,7 @@ fn assert_binomial(what: &str, count: u32, trials: u32, chance: f64) {
 
 /// P9: nothing for 3 s, then N₀ (1 − u)ˢ with s live replicas.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn leaders_return_on_a_parabola() {
     for (replicas, ranges) in [(3, 10_000), (5, 3_000)] {
         let mut session = run(&format!(
@@ -55,6 +56,7 @@ fn sleeping_ranges_elect_when_they_are_asked() {
 
 /// P11: two lines that rise and two that do not; and the speedometer says the same.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn packing_saves_packets_and_sleeping_saves_work() {
     for ranges in [10, 100, 1_000, 10_000] {
         let mut session = run(&format!(
@@ -105,6 +107,7 @@ fn two_dead_stores_stop_the_ranges_that_they_share() {
 
 /// P13: S / e, where one group stays at 1 / e.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn throughput_grows_with_the_stores() {
     for (stores, ranges, expected) in
         (3..=9).map(|stores| (stores, 300, 1_000 * stores)).chain([(9, 1, 1_000)])

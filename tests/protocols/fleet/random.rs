@@ -41,6 +41,7 @@ fn the_swarm_finds_nothing_while_ranges_split_move_and_merge() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_swarm_finds_rules_that_are_off() {
     for rule in [
         "fleet.check-route",

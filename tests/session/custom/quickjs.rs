@@ -27,6 +27,7 @@ fn state_after(body: &str) -> Value {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_mistake_is_reported_with_its_line() {
     let mut wrong = Vec::new();
     for case in include_str!("../../data/custom/mistakes.txt").split("\n\n").skip(1) {

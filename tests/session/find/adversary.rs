@@ -13,6 +13,7 @@ fn ballots(count: u64) -> Undecided {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_hundred_ballots_decide_nothing_and_both_futures_replay_at_every_step() {
     let run = ballots(100);
     for moment in &run.moments[Undecided::FIRST - 1..] {
@@ -52,6 +53,7 @@ fn a_hundred_ballots_decide_nothing_and_both_futures_replay_at_every_step() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_reader_plays_a_future_holds_on_again_and_picks_any_message() {
     let mut run = ballots(4);
     let step = run.moments.len();

@@ -70,6 +70,7 @@ fn a_normal_run_is_found_however_long_it_is() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn lies_reads_retries_aborts_crashes_and_duplicates_are_moves() {
     assert_all_yes(&[
         ("cluster paxos 3; rule off paxos.distinct-promises", "not safe"),
@@ -107,6 +108,7 @@ fn a_stale_read_is_not_safe() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn an_option_that_only_affects_timing_does_not_change_an_answer() {
     for option in ["pre-vote on", "check-quorum on", "reads lease", "disk 5ms"] {
         let led =
@@ -119,6 +121,7 @@ fn an_option_that_only_affects_timing_does_not_change_an_answer() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn bounds_that_allow_no_election_make_no_entry_safe() {
     let session = open_inline("cluster raft 3; timeout A; settle; isolate A; request x=1");
     let search = ask_within(&session, "safe-to-apply", [4, 0, 0, 0, 0, 0].map(Some), false);
@@ -150,6 +153,7 @@ fn no_run_exceeds_a_stated_bound() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn not_found_has_widened_bounds_the_nearest_attempt_and_the_missing_moves() {
     let search = ask("cluster two-phase-commit 2; isolate P2", "count(status = prepared) = 2");
     let attempt = search.attempts[0].as_ref().unwrap();
@@ -174,12 +178,14 @@ fn a_shortest_run_names_the_moves_that_could_make_a_shorter_one() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn random_runs_alone_never_finish_a_search() {
     let search = ask("cluster quorum-register 3; isolate A; isolate B", "c1.heard = done");
     assert_eq!(search.verdict(0), Verdict::Unfinished);
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn nodes_that_stay_down_neither_restart_nor_make_an_entry_safe() {
     assert!(!ask("cluster register 2", "stale-read~A").verdict(0).is_yes());
     assert!(!ask("cluster raft 3", "split-vote~C").verdict(0).is_yes());

@@ -68,6 +68,7 @@ pub const RAFT: [(Most, [usize; 2]); 3] = [
 ];
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn raft_has_these_states() {
     for (most, counts) in RAFT {
         assert_eq!([Question::default(), one_by_one()].map(|it| count("raft 3", most, it)), counts);

@@ -71,6 +71,7 @@ fn stored_counterexamples_fail() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn an_acknowledged_write_is_lost_after_eleven_steps_and_no_fewer() {
     let case = case("raft.refuse-log");
     let progress = search(&case);
@@ -89,6 +90,7 @@ fn an_acknowledged_write_is_lost_after_eleven_steps_and_no_fewer() {
 
 /// A counterexample is not called minimal while the proof is running, or if the proof cannot detect its failure.
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_shortest_is_claimed_only_when_it_is_proved() {
     let mut search = CounterexampleSearch::new(case("raft.persist-vote"));
     while !search.progress.is_done {

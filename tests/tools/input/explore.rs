@@ -64,6 +64,7 @@ fn a_line_that_cannot_be_evaluated_is_an_error() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_question_gets_an_answer_and_an_exit_code() {
     let ask =
         |flags: &[&str]| quorarium(&[&["explore", &file("asked.scenario", LOGS)], flags].concat());

@@ -36,6 +36,7 @@ fn a_lesson_is_compiled_like_its_clean_twin() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn check_skips_no_lesson_silently() {
     for (name, code, says) in [
         ("tab-in-cluster", 0, "1 lesson, 2 parts"),
@@ -101,6 +102,7 @@ fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_student_of_a_moodle_download_is_graded() {
     let (code, rows) = graded(&format!("{CASES}/submissions"));
     assert!(
@@ -114,6 +116,7 @@ fn every_student_of_a_moodle_download_is_graded() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_hidden_solution_and_a_lesson_with_another_extension_are_listed() {
     let handed_in = folder("hidden");
     for name in [".bob.scenario", "._bob.scenario", ".DS_Store"] {
@@ -129,6 +132,7 @@ fn a_hidden_solution_and_a_lesson_with_another_extension_are_listed() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_file_of_an_archive_gets_a_row_except_litter() {
     let solution = fs::read(format!("{CASES}/solutions/clean.scenario")).unwrap();
     let download = zip(&[
@@ -152,6 +156,7 @@ fn every_file_of_an_archive_gets_a_row_except_litter() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn file_names_in_another_encoding_get_a_warning_or_are_decoded() {
     let solution = fs::read(format!("{CASES}/solutions/clean.scenario")).unwrap();
     // The zip library writes only UTF-8, so the name is replaced afterward with its bytes in code page 866.

@@ -5,6 +5,7 @@ use crate::support::program::{file, quorarium};
 use std::fs;
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_lesson_may_be_as_large_as_its_limit_and_a_flag_raises_that() {
     let lesson = fs::read_to_string(format!("{CASES}/lessons/clean/mine.md")).unwrap();
     let of_size =
@@ -16,6 +17,7 @@ fn a_lesson_may_be_as_large_as_its_limit_and_a_flag_raises_that() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_scenario_past_a_size_limit_does_not_begin() {
     for (rest, says) in [
         ("\n".repeat(99_999), "the limit is 100000 lines"),

@@ -27,6 +27,7 @@ fn calls() -> Vec<Vec<String>> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_closed_pipe_ends_every_command_quietly() {
     for call in calls() {
         let (_, writer) = pipe().unwrap();
@@ -44,6 +45,7 @@ fn a_closed_pipe_ends_every_command_quietly() {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_full_disk_is_an_error_for_every_command() {
     for call in calls() {
         let (code, _, error) =
@@ -56,6 +58,7 @@ fn a_full_disk_is_an_error_for_every_command() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_dash_reads_standard_input() {
     let piped = |command: &str, path: &str| {
         ended(Command::new(PROGRAM).args([command, "-"]).stdin(File::open(path).unwrap()))

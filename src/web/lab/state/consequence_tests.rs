@@ -100,6 +100,7 @@ fn a_write_is_not_lost_while_its_index_is_uncommitted() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn every_protocol_reports_its_losses() {
     let overwrite = |protocol: &str, write: &str| {
         format!(
@@ -154,6 +155,7 @@ fn a_read_is_stale_exactly_if_the_history_is_not_linearizable() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn heartbeats_leave_the_explanation_alone() {
     let runs = [
         "cluster raft 5\nrun 1s\nrequest x=1",
@@ -191,6 +193,7 @@ fn no_section_is_cited_while_a_rule_is_off() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn a_caption_ends_when_the_reader_leaves_the_scenario() {
     for back in [0, 5] {
         let mut lab = preset("raft", "isolated-leader");

@@ -58,6 +58,7 @@ fn address(id: &str) -> &'static str {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn four_in_five_questions_of_each_set_find_their_answer_among_the_first_three() {
     let index = index("en");
     let miss = |Question { text, answers }: &Question| {

@@ -248,6 +248,7 @@ fn the_address_of_a_question_reopens_its_sentence() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn deeper_bounds_belong_to_one_question() {
     let mut lab = lab(LECTURE);
     pick(&mut lab, "ever-leader:S1");

@@ -53,6 +53,7 @@ fn is_deciding(count: &Count) -> bool {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
 fn the_deciding_count_of_every_election_and_request_stays_long_enough() {
     // The plain register decides nothing, and a learner's code has no lab until it is written.
     let counting = PROTOCOLS.iter().filter(|it| it.name != "register");
