@@ -41,7 +41,7 @@ pub(super) fn default_members(current: &mut Run) -> Result<()> {
 
 /// The unit tests, the architecture rules and the content.
 pub(super) fn unit(current: &mut Run) -> Result<()> {
-    run(cargo_test(current, Build::Default)?.args(["--lib", "--bins"]))?;
+    run(cargo_test(current, Build::Default)?.args(["--lib", "--bins", "--test", "engine"]))?;
     run(cargo_test(current, Build::Default)?.args([
         "--test",
         "native",
