@@ -106,7 +106,13 @@ pub fn random(protocol: &str) {
 
 #[test]
 fn the_random_runs_that_reach_rare_cases_make_no_false_claim() {
-    let rare = [("raft", 339), ("two-phase-commit", 235), ("etcd", 1_249), ("etcd", 1_395)];
+    let rare = [
+        ("raft", 339),
+        ("two-phase-commit", 235),
+        ("etcd", 1_249),
+        ("etcd", 1_395),
+        ("zookeeper", 424_318),
+    ];
     for (protocol, seed) in rare {
         assert!(check_random_run(protocol, seed) > 0, "{protocol}, seed {seed}");
     }

@@ -267,12 +267,16 @@ impl Zab {
     /// Handles the finalizeWait timeout: a quorum agreed with this server's vote, and no better
     /// vote has arrived since.
     pub(super) fn finalize_election(&mut self, out: &mut Outbox<Self>) {
+        let own = self.notification();
+
         // Only a server that is looking for a leader calls this, so this only unpacks its state.
-        let Role::Looking(looking) = &self.role else { return };
+        let Role::Looking(looking) = &mut self.role else { return };
 
         // The votes are counted again, because a voter may have reported another leader meanwhile.
-        let voters = agreeing(&looking.votes, &self.notification());
+        // The wait is over either way, so the next quorum has to start the timer again.
+        let voters = agreeing(&looking.votes, &own);
         if voters.len() < Zab::quorum(out) {
+            looking.is_finalizing = false;
             return;
         }
 
