@@ -10,12 +10,15 @@ use quorarium::session::Session;
 use quorarium::session::why_not::Wait;
 
 /// Performs the statements and plays on. Returns true if the wait ends within this many seconds.
+///
+/// The time counts from before the statements, as in the search for remedies. Otherwise a `run` among
+/// them would make every other statement look unnecessary for a wait that ends a little later.
 fn ends(session: &mut Session, statements: &[Statement], wait: &Wait, seconds: u64) -> bool {
+    let deadline = session.now() + Micros::from_millis(seconds * 1_000);
     if !statements.iter().all(|it| session.perform(it).is_ok()) {
         return false;
     }
 
-    let deadline = session.now() + Micros::from_millis(seconds * 1_000);
     let has_changed = |it: &Session| it.record(it.position()).is_none_or(|it| it.changed);
     let is_cheap = matches!(wait, Wait::Leader | Wait::Client(_));
     let mut is_over = wait.is_over(session.world());

@@ -112,6 +112,7 @@ fn the_random_runs_that_reach_rare_cases_make_no_false_claim() {
         ("etcd", 1_249),
         ("etcd", 1_395),
         ("zookeeper", 424_318),
+        ("two-phase-commit-raft", 424_243),
     ];
     for (protocol, seed) in rare {
         assert!(check_random_run(protocol, seed) > 0, "{protocol}, seed {seed}");

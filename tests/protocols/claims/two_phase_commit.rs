@@ -171,7 +171,13 @@ fn stays_durable(question: &Question, nodes: NodeSet, record: &'static str) -> V
 fn has_committed_in_term(world: &World, server: NodeId) -> Verdict {
     let term = world.variable(server, "currentTerm").as_ref().and_then(number);
     let log = world.node_view(server).map(|it| it.log).unwrap_or_default();
-    match log.into_iter().find(|it| it.committed && Some(it.epoch.number) == term) {
+
+    // With a rule off, an entry can replace a committed one, and so lie below `commitIndex` at once.
+    let decided = world.decided();
+    let mut own = log.into_iter().filter(|it| it.committed && Some(it.epoch.number) == term);
+    match own
+        .find(|entry| decided.iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch)))
+    {
         Some(entry) => Verdict::Permanent(Box::new(move |world| {
             world.decided().iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
         })),

@@ -3,6 +3,7 @@
 use super::{does, run};
 use crate::support::sweep;
 use quorarium::fleet::descriptor::RangeId;
+use quorarium::fleet::record::Unrecorded;
 use quorarium::protocol::cluster::NodeId;
 use quorarium::protocol::value::Value;
 use quorarium::render::fleet::Moment;
@@ -60,9 +61,13 @@ fn the_swarm_finds_rules_that_are_off() {
 /// Opens ranges as labs, compares every variable that a lab has of every node, and returns their scenarios.
 fn compare(run: &Run, ranges: impl Iterator<Item = usize>) -> Vec<String> {
     let fleet = run.session.fleet();
-    let opened = ranges.map(RangeId::at).map(|range| {
+    let opened = ranges.map(RangeId::at).filter_map(|range| {
         let what = format!("seed {}, {range}", fleet.setup().seed);
-        let lab = open_range(fleet, range, fleet.now()).expect(&what);
+        let lab = match open_range(fleet, range, fleet.now()) {
+            // A range that has moved often has had more replicas than a lab has nodes.
+            Err(Unrecorded::Unfit(why)) if why.ends_with("the limit is 9 nodes") => return None,
+            lab => lab.expect(&what),
+        };
         for node in 0..lab.facts().names().len() {
             let ours = fleet.variables(range, NodeId(node as u8));
             for name in lab.facts().variable_names() {
@@ -76,7 +81,7 @@ fn compare(run: &Run, ranges: impl Iterator<Item = usize>) -> Vec<String> {
             }
         }
         assert_eq!(lab.facts().global("violated"), Some(Value::None), "{what}");
-        fleet.scenario_of(range, fleet.now()).unwrap()
+        Some(fleet.scenario_of(range, fleet.now()).unwrap())
     });
     opened.collect()
 }
@@ -97,6 +102,15 @@ fn random_ranges_opened_as_labs_equal_the_fleet_in_every_variable() {
             .map(|_| left.swap_remove(dice.below(Source::Choice, left.len() as u32) as usize)),
     );
     assert!(scenarios.iter().filter(|it| it.contains("crash")).count() > count / 4);
+}
+
+#[test]
+fn a_range_with_too_many_replicas_for_a_lab_is_not_opened() {
+    let mut run = Run::new(424_278, None, "").unwrap();
+    run.disturb(80).unwrap();
+
+    let ranges = run.session.fleet().history().present.ranges.len();
+    assert!(compare(&run, 0..ranges).len() < ranges);
 }
 
 /// In a small fleet much more happens to each range.

@@ -241,6 +241,12 @@ fn check_protocol(name: &str) {
     );
 }
 
+#[test]
+fn a_remedy_that_lets_time_pass_has_no_spare_action() {
+    let zab = catalog::loaded().find(|it| it.profile().name == "zab").unwrap();
+    assert!(check_run(zab, 424_347).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
+}
+
 macro_rules! protocols {
     ($($test:ident)*) => {$(
         #[test]

@@ -5,6 +5,7 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
+use quorarium::catalog::words;
 use quorarium::protocol::command::Operation;
 use quorarium::protocol::time::Micros;
 use quorarium::protocol::value::COUNTER_MAX;
@@ -27,6 +28,11 @@ fn plain() -> impl Strategy<Value = Word> {
             !["all", "and", "by", "clock", "as", "to", "until"].contains(&word.as_str())
         })
         .prop_map(Word::new)
+}
+
+/// An alias such as `zk` is read as the standard name, so it would not come back as it was.
+fn protocol() -> impl Strategy<Value = Word> {
+    plain().prop_filter("is an alias", |word| words::protocol(&word.text) == word.text)
 }
 
 /// A message type has no hyphen, which would make it a second link.
@@ -199,7 +205,7 @@ fn cluster() -> impl Strategy<Value = ClusterSpec> {
         names().prop_map(Members::Names),
         roles.prop_map(Members::Roles)
     ];
-    (plain(), members).prop_map(|(protocol, members)| ClusterSpec { protocol, members })
+    (protocol(), members).prop_map(|(protocol, members)| ClusterSpec { protocol, members })
 }
 
 /// Titles and notes take their line as it is.
@@ -294,7 +300,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     let comment = || of("( \\PC{0,10}[^\\s\\pC])?");
     let set_up = vec((of(prop_oneof![set_up(), settings()]), comment()), 0..4);
     let moves = vec((of(moves()), comment()), 0..8);
-    let for_one = (any::<bool>(), plain());
+    let for_one = (any::<bool>(), protocol());
     (runners(), for_one, set_up, moves).prop_map(
         |(runners, (is_for_one, protocol), set_up, moves)| {
             let is_comparison = !runners.iter().any(|it| matches!(it, Statement::Cluster(_)));
