@@ -27,6 +27,14 @@ fn survives(text: &str) {
 }
 
 #[test]
+fn brackets_around_an_equals_sign_are_printed_as_they_were_typed() {
+    for text in ["given A1 promise[d=2].P2\n", "tell A from B Vote term[1=2]\n"] {
+        assert_eq!(parse(text).unwrap().to_string(), text);
+        survives(text);
+    }
+}
+
+#[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn no_bytes_make_it_panic() {
     sweep::each(5_000, |seed| {

@@ -9,7 +9,7 @@ use super::phrase::{
 };
 use super::recovery::DiskStatement;
 use super::section::{Section, SectionKind};
-use super::token::in_quotes;
+use super::token::{has_no_boundary, in_quotes};
 use super::word::{Mode, Switch, Word};
 use crate::protocol::time::Micros;
 pub use crate::sim::history::AnnotationKind;
@@ -409,6 +409,14 @@ impl Statement {
     }
 }
 
+fn write_assignments(f: &mut fmt::Formatter<'_>, pairs: &[(Word, GivenValue)]) -> fmt::Result {
+    pairs.iter().try_for_each(|(name, value)| match value {
+        // In `a[b=c]`, a pair of brackets spans the sign, so quotes around the value would split the name.
+        GivenValue::Word(word) if !has_no_boundary(&name.text) => write!(f, " {name}={word}"),
+        _ => write!(f, " {name}={value}"),
+    })
+}
+
 impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -432,11 +440,11 @@ impl fmt::Display for Statement {
             Statement::Rule(switch, rule) => write!(f, "rule {switch} {rule}"),
             Statement::Given { node, values } => {
                 write!(f, "given {node}")?;
-                values.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
+                write_assignments(f, values)
             }
             Statement::Tell { to, from, kind, fields } => {
                 write!(f, "tell {to} from {from} {kind}")?;
-                fields.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
+                write_assignments(f, fields)
             }
             Statement::Annotation(kind, text) if text.is_empty() => f.write_str(kind.word()),
             Statement::Annotation(kind, text) => write!(f, "{} {text}", kind.word()),
