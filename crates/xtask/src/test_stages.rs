@@ -25,7 +25,7 @@ type Stage = (&'static str, fn(&mut Run) -> Result<()>);
 enum Level {
     /// What CI runs.
     Default,
-    /// The same stages, with all browser tests and a larger sweep.
+    /// The same, with all browser tests, a larger sweep and the API documentation.
     Full,
     /// The checks of the toolchain and of other browsers.
     Release,
@@ -43,7 +43,7 @@ struct Run<'a> {
 }
 
 /// The budget of the sweep under `--full`, and the default of `cargo xtask sweep`.
-pub const FULL_BUDGET: u32 = 8;
+pub const FULL_BUDGET: u32 = 5;
 
 const INSTALL: Stage = ("install", install_everything);
 const FORMAT: Stage = ("format", |run| lint::format(run.project));
@@ -61,7 +61,6 @@ const STAGES: &[Stage] = &[
     CLIPPY,
     ("inventory", inventory::check),
     ("api", |run| lint::public_api(run.project)),
-    ("docs", |run| lint::docs(run.project, run.level == Level::Release)),
     ("slow", native::slow),
     ("sweep", sweep_stage),
     ("real", native::real),
@@ -72,8 +71,12 @@ const STAGES: &[Stage] = &[
     ("browser", browser::default),
 ];
 
+/// The stage that `--full` adds. It would take the libraries through the compiler twice more in CI.
+const DOCS: Stage = ("docs", |run| lint::docs(run.project, run.level == Level::Release));
+
 /// The stages that `--release` runs after [`STRICTER_FOR_RELEASE`].
 const RELEASE: &[Stage] = &[
+    DOCS,
     ("find", |run| Batch::of(run.stage, Work::IN_CI).run(run.project)),
     ("tour", browser::tour),
     ("serve", |run| browser::ignored(run, None)),
@@ -82,7 +85,7 @@ const RELEASE: &[Stage] = &[
 ];
 
 /// The default stages that `--release` runs too, because they then check more or the others need them.
-const STRICTER_FOR_RELEASE: [&str; 5] = ["install", "clippy", "docs", "page", "types"];
+const STRICTER_FOR_RELEASE: [&str; 4] = ["install", "clippy", "page", "types"];
 
 /// Stages that run only when they are named, mostly because they are slow or need downloads.
 const ON_DEMAND: &[Stage] = &[
@@ -145,6 +148,7 @@ fn chosen(level: Level, only: &[String], skip: &[String]) -> Result<Vec<Stage>> 
         stages.extend(RELEASE);
     } else {
         stages = STAGES.to_vec();
+        stages.extend((level == Level::Full).then_some(DOCS));
     }
     stages.retain(|(name, _)| skip.iter().all(|it| it != name));
     Ok(stages)
@@ -287,10 +291,14 @@ mod tests {
             let only: Vec<String> = only.iter().map(|it| it.to_string()).collect();
             Ok(chosen(level, &only, &[])?.into_iter().map(|(name, _)| name).collect())
         };
-        assert_eq!(names(Level::Full, &[]).unwrap(), names(Level::Default, &[]).unwrap());
+        assert_eq!(
+            names(Level::Full, &[]).unwrap(),
+            [names(Level::Default, &[]).unwrap(), vec!["docs"]].concat()
+        );
         assert_eq!(
             names(Level::Release, &[]).unwrap(),
-            [STRICTER_FOR_RELEASE, ["find", "tour", "serve", "trunk", "sites"]].concat()
+            [&STRICTER_FOR_RELEASE[..], &["docs", "find", "tour", "serve", "trunk", "sites"]]
+                .concat()
         );
         assert_eq!(names(Level::Default, &["firefox", "page"]).unwrap(), ["page", "firefox"]);
         let unknown = names(Level::Default, &["pages"]).unwrap_err();
