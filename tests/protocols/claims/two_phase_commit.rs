@@ -172,12 +172,18 @@ fn has_committed_in_term(world: &World, server: NodeId) -> Verdict {
     let term = world.variable(server, "currentTerm").as_ref().and_then(number);
     let log = world.node_view(server).map(|it| it.log).unwrap_or_default();
 
-    // With a rule off, an entry can replace a committed one, and so lie below `commitIndex` at once.
+    // With a rule off, a log can be shorter than its `commitIndex`. A new entry then looks
+    // committed at once, although no other server has acknowledged it.
+    let is_acknowledged = |index| match world.variable(server, "matchIndex") {
+        Some(Value::Map(matched)) => matched.iter().any(|(_, it)| number(it) >= Some(index)),
+        _ => true,
+    };
     let decided = world.decided();
     let mut own = log.into_iter().filter(|it| it.committed && Some(it.epoch.number) == term);
-    match own
-        .find(|entry| decided.iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch)))
-    {
+    match own.find(|entry| {
+        decided.iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
+            || is_acknowledged(entry.index)
+    }) {
         Some(entry) => Verdict::Permanent(Box::new(move |world| {
             world.decided().iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
         })),
