@@ -138,7 +138,7 @@ impl<'f> Checker<'f> {
         let fault = match oracles.iter().find_map(|it| (it.decide)(question)) {
             None => "has no oracle",
             Some(Verdict::False) if is_affirmed => "is false",
-            Some(Verdict::False) => return,
+            Some(Verdict::False | Verdict::Unknown) => return,
             Some(_) if !is_affirmed => "is false",
             Some(_) if PROMISES.contains(&verb) && !question.has_guarantees => "promises too much",
             Some(Verdict::True) if PERMANENT.contains(&verb) && question.has_guarantees => {

@@ -19,6 +19,8 @@ pub struct Oracle {
 pub enum Verdict {
     False,
     True,
+    /// The run has lost its guarantees in a way that lets the state support either answer.
+    Unknown,
     /// It is true, and this must hold from now on, for as long as the run has its guarantees.
     Permanent(Box<dyn Fn(&World) -> bool>),
 }

@@ -53,7 +53,7 @@ fn decide(question: &Question) -> Option<Verdict> {
         ("committed", "") if question.number(0).is_none() && question.word(0) != "removed" => {
             stays_durable(question, question.event.node?.into(), record_of(&question.word(0)))
         }
-        ("committed", "own_term") => has_committed_in_term(world, question.node(0)?),
+        ("committed", "own_term") => has_committed_in_term(question, question.node(0)?),
         ("stored", _) if question.number(1).is_none() => {
             all(&|node| is_durable(world, node, &word))
         }
@@ -168,27 +168,24 @@ fn stays_durable(question: &Question, nodes: NodeSet, record: &'static str) -> V
     if holds(question.world) { Verdict::Permanent(Box::new(holds)) } else { Verdict::False }
 }
 
-fn has_committed_in_term(world: &World, server: NodeId) -> Verdict {
+fn has_committed_in_term(question: &Question, server: NodeId) -> Verdict {
+    let world = question.world;
     let term = world.variable(server, "currentTerm").as_ref().and_then(number);
     let log = world.node_view(server).map(|it| it.log).unwrap_or_default();
-
-    // With a rule off, a log can be shorter than its `commitIndex`. A new entry then looks
-    // committed at once, although no other server has acknowledged it.
-    let is_acknowledged = |index| match world.variable(server, "matchIndex") {
-        Some(Value::Map(matched)) => matched.iter().any(|(_, it)| number(it) >= Some(index)),
-        _ => true,
+    let Some(entry) = log.into_iter().find(|it| it.committed && Some(it.epoch.number) == term)
+    else {
+        return Verdict::False;
     };
-    let decided = world.decided();
-    let mut own = log.into_iter().filter(|it| it.committed && Some(it.epoch.number) == term);
-    match own.find(|entry| {
-        decided.iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
-            || is_acknowledged(entry.index)
-    }) {
-        Some(entry) => Verdict::Permanent(Box::new(move |world| {
-            world.decided().iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
-        })),
-        None => Verdict::False,
+    let is_decided = move |world: &World| {
+        world.decided().iter().any(|it| (it.index, it.epoch) == (entry.index, entry.epoch))
+    };
+
+    // With a rule off, an entry can replace a committed one. It then lies below `commitIndex` whether
+    // or not its leader has committed it.
+    if !question.has_guarantees && !is_decided(world) {
+        return Verdict::Unknown;
     }
+    Verdict::Permanent(Box::new(is_decided))
 }
 
 const VOTED: &str = "propose C1 commit; run until C1.yesVotes = [P1 P2 P3]";
