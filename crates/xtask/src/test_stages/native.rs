@@ -123,7 +123,7 @@ mod tests {
         let members = packages(&metadata).filter(|it| default.contains(&it["id"]));
         let mut names: Vec<&str> = members.map(|it| it["name"].as_str().unwrap()).collect();
         names.sort_unstable();
-        assert_eq!(names, ["engine-unit-tests", "quorarium", "quorarium-core", "quorarium-engine"]);
+        assert_eq!(names, ["engine-unit-tests", "quorarium", "quorarium-core"]);
     }
 
     #[test]
