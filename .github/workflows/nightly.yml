@@ -6,12 +6,22 @@ on:
 permissions:
   contents: read
 jobs:
-  full:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: full, options: '--full' }
+          - { name: searches, options: '--only find' }
+    name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Debian has Chromium, etcd and ZooKeeper as packages, which the tests install.
     container: rust:1.95-bookworm
-    # A full run takes well over four hours on two cores.
-    timeout-minutes: 360
+    # This is at least 1.5 times what docs/performance.md gives for a slow machine with two cores.
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v7
-      - run: .ci/run --full
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.name }}
+      - run: .ci/run ${{ matrix.options }}

@@ -6,23 +6,29 @@ concurrency: test-${{ github.ref }}
 permissions:
   contents: read
 jobs:
+  # Together, these jobs run the stages of .ci/run. Each limit is at least 1.5 times what its stages and their builds take
+  # without a cache on a slow machine with two cores. See docs/performance.md.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: tests and lints, options: '--skip slow,sweep,page,types,browser', minutes: 45 }
+          - { name: sweeps, options: '--only slow,sweep', minutes: 30 }
+          - { name: web app, options: '--only page,types,browser', minutes: 60 }
+    name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Debian has Chromium, etcd and ZooKeeper as packages, which the tests install.
     container: rust:1.95-bookworm
-    timeout-minutes: 60
+    timeout-minutes: ${{ matrix.minutes }}
     steps:
       - uses: actions/checkout@v7
-      - run: .ci/run
-  find:
-    runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v7
-      - run: cargo xtask test --only find
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ strategy.job-index }}
+      - run: .ci/run ${{ matrix.options }}
   pages:
-    needs: [test, find]
+    needs: test
     if: >-
       github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
       && (github.event_name == 'workflow_dispatch'
@@ -41,6 +47,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install 1.95 --profile minimal
+      - uses: Swatinem/rust-cache@v2
       - uses: actions/setup-node@v7
         with:
           node-version: '24'

@@ -109,10 +109,11 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<()> {
     let stages = chosen(level, &only, &options.skip)?;
 
     // The release build fills the time in which the earlier stages leave a core idle.
-    let _release_build = match only.as_slice() {
-        [] => Some(install::wasm_target().and_then(|()| WEB_APP.compile_in_background(project))?),
-        _ => None,
-    };
+    let mut _release_build = None;
+    if stages.iter().any(|(name, _)| *name == "page") {
+        install::wasm_target()?;
+        _release_build = Some(WEB_APP.compile_in_background(project)?);
+    }
     run_stages(project, level, seed, &stages)
 }
 
