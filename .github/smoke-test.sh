@@ -25,6 +25,15 @@ case $OSTYPE in
 esac
 cd quorarium-*
 
+# docs/cli.md names this version. A new call into the C library, or a newer container, can raise it.
+if [[ $OSTYPE == linux* ]]; then
+  glibc=$(objdump -T quorarium mdbook-quorarium | grep -o 'GLIBC_[0-9.]*' | sort -V | tail -n 1)
+  if [[ $glibc != GLIBC_2.35 ]]; then
+    echo "The programs need $glibc. Correct docs/cli.md and this script, or build on an older system." >&2
+    exit 1
+  fi
+fi
+
 ./quorarium --version
 ./quorarium run raft/figure-8
 ./quorarium render raft/figure-8 --format png > figure.png
