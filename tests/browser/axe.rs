@@ -42,7 +42,7 @@ const BLANK: &str = "return [...document.querySelectorAll('button.icon')]
     .filter(button => !button.querySelector('svg')?.getBoundingClientRect().width)
     .map(button => button.getAttribute('aria-label') + ' is blank')";
 
-/// The widths at which something is checked in a theme. A full run checks the most important pages at all of them, and the
+/// The widths at which something is checked in a theme. When it is due, a run checks the most important pages at all of them, and the
 /// others so that every width is seen in one theme.
 fn widths(is_important: bool, scheme: &str) -> &'static [(u32, u32)] {
     match (is_due((is_important, scheme)), is_important, scheme) {

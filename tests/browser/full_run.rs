@@ -1,7 +1,7 @@
 //! `TEST_FULL=1` makes the tests take every lab, size and lesson instead of a sample. That takes hours
 //! for all tests, so use it for a few.
 
-/// True if this run repeats every test in full.
+/// True in a full run, which here means one with that variable.
 pub fn is_full() -> bool {
     std::env::var_os("TEST_FULL").is_some()
 }

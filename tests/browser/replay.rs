@@ -1,7 +1,7 @@
 //! After random presses of the controls that a lab offers, its link opens the same state.
 //!
 //! The presses are made by a script in the page, so that there can be many. `tests/session/replay.rs` makes far more actions
-//! without a browser. Set `REPLAY_SEEDS` to try more seeds.
+//! without a browser.
 
 use quorarium::catalog;
 use quorarium::link::Link;

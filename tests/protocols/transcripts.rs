@@ -10,7 +10,7 @@
 //! states, and only the first step that cites each rule. The final fingerprint still checks the end state.
 //!
 //! - `git diff -I '^    ' tests/data/transcripts` hides changes in wording.
-//! - `UPDATE_GOLDEN=words cargo test --test protocols transcripts` accepts new wording, and still fails if anything else changed.
+//! - `UPDATE_GOLDEN=words cargo test transcripts` accepts new wording, and still fails if anything else changed.
 //! - `UPDATE_GOLDEN=1` accepts every change.
 
 mod json;
@@ -136,7 +136,7 @@ fn every_scenario_goes_as_its_transcript_tells() {
     }
     assert!(
         report.is_empty(),
-        "\n{report}`UPDATE_GOLDEN=words cargo test --test protocols transcripts` accepts new wording, and \
+        "\n{report}`UPDATE_GOLDEN=words cargo test transcripts` accepts new wording, and \
          UPDATE_GOLDEN=1 accepts every change."
     );
 }

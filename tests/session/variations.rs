@@ -37,7 +37,7 @@ struct Variation {
     /// A part of that failure's explanation.
     #[serde(default)]
     says: String,
-    /// True if only a full run tests it.
+    /// True if only a large sweep tests it.
     #[serde(default)]
     slow: bool,
 }
