@@ -162,9 +162,10 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     let is_open = "(document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
             || location.hash.startsWith('#/learn/') && document.querySelector('g.node[data-key]') && document.querySelector('[data-do]'))
         && !document.querySelector('[aria-busy=true], .running')
-        && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries'))
+        && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries')
+            || document.querySelector('.answer h3')?.textContent.includes('impossible'))
         && !document.querySelector('.answer progress')";
-    page.until("the moment", is_open).await?;
+    page.until(&format!("the moment of {}", link["name"]), is_open).await?;
     if let Some(answer) = link["showed"].get("answer") {
         // The sample has the start of the panel's text, which includes the verdict or the first question.
         let is_same = format!(
