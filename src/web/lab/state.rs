@@ -17,6 +17,7 @@ pub mod input;
 // Natively, no page limits the answers or draws them.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod inquiry;
+mod interruption;
 mod lying;
 pub mod playback;
 pub(crate) mod reader;
@@ -218,34 +219,16 @@ impl LabState {
         }
         crash::note_step(self.run.session().position() + 1);
         self.refusal.clear();
-        // One step forward during a replay ends it at once.
-        if self.ends_replay(&action)
-            && self.playback.end_replay(&mut self.run)
-            && action == UiAction::StepBy(1)
-        {
+        let Some(action) = input::resolve(self, action) else { return };
+        if !self.interrupt_replay(&action) {
             return;
         }
-        let Some(action) = input::resolve(self, action) else { return };
         match self.refusal_by_recording(&action) {
             Some(reason) => self.refusal = reason.to_string(),
             None => {
                 self.run.stall_line.note(&action);
                 self.apply_resolved(action);
             }
-        }
-    }
-
-    /// False for the actions with which the reader steers a replay, or asks about what it shows.
-    fn ends_replay(&self, action: &UiAction) -> bool {
-        let options = &self.view_options;
-        // The bars of embeds and slides show Play during a replay, so there the action must play.
-        let has_pause_button = options.can_present && !options.is_presenting;
-        match action {
-            UiAction::Speed(_) | UiAction::Faster(_) | UiAction::Source(_) => false,
-            UiAction::TogglePlay => !has_pause_button && !self.playback.is_touring(),
-            UiAction::Panel(_) | UiAction::WhySelected | UiAction::WhyStep => !has_pause_button,
-            UiAction::Close => options.panel.is_none(),
-            _ => true,
         }
     }
 

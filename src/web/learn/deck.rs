@@ -100,7 +100,7 @@ impl LessonDeck {
         let state = &mut lesson.lab.state;
         if state.playback.is_replaying() {
             // A click during a replay ends it at once.
-            state.apply(UiAction::StepBy(1));
+            state.playback.end_replay(&mut state.run);
             if is_forward {
                 return;
             }

@@ -186,7 +186,7 @@ impl LabLesson {
             }
             // A click during a replay ends it at once.
             LessonCommand::Continue if state.playback.is_replaying() => {
-                state.apply(UiAction::StepBy(1))
+                state.playback.end_replay(&mut state.run);
             }
             command => {
                 let goes_on = command == LessonCommand::Continue;

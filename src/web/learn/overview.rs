@@ -184,7 +184,7 @@ impl Overview {
 
     fn take_over(&mut self) {
         let state = &mut self.lesson.lab.state;
-        state.playback.end_replay(&mut state.run);
+        state.playback.leave_replay(&mut state.run);
         state.playback.clock = state.run.session().now();
         self.glide = None;
         self.has_taken_over = true;

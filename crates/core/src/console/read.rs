@@ -21,6 +21,14 @@ const COMMON: &[Form] = &[
     ("help", "[COMMAND…]"),
 ];
 
+impl Plan {
+    /// True if the statement acts on nodes, as `crash` does.
+    pub fn is_fault(&self) -> bool {
+        let verb = self.statement.split(' ').next().unwrap_or_default();
+        COMMON.contains(&(verb, "NODE…"))
+    }
+}
+
 /// The longest `sleep`, because the page is unresponsive while it runs.
 const SLEEP_MAX: Micros = Micros::from_millis(120_000);
 

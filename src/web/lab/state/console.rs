@@ -51,7 +51,7 @@ struct Typed {
 }
 
 /// The remarks on a client's request, or any other command, such as `help`, with its output. It is not part of the run, so
-/// it is shown only on the branch where it was typed, and from that step on.
+/// it is shown only from the step at which it was typed, on the branches that share that step.
 struct Aside {
     client: NodeId,
     branch: String,

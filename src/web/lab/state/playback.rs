@@ -42,6 +42,9 @@ pub struct Playback {
     /// The steps of the replay in progress at which it slows down to normal speed, and at which it ends.
     replay: Option<(u64, u64)>,
     is_replay_paused: bool,
+    /// The step at which a console command will be over. The steps up to it are not recorded yet, so
+    /// an action in between extends the run and opens no branch.
+    command_end: Option<u64>,
     tour: Option<Tour>,
     /// True if playback has stopped by itself, because no event was due.
     is_idle: bool,
@@ -73,6 +76,7 @@ impl Playback {
             transition: None,
             replay: None,
             is_replay_paused: false,
+            command_end: None,
             tour: None,
             is_idle: false,
             liar: None,
@@ -137,6 +141,15 @@ impl Playback {
         self.replay.is_some()
     }
 
+    pub(super) fn is_replay_paused(&self) -> bool {
+        self.is_replaying() && self.is_replay_paused
+    }
+
+    /// True while a console command plays or is paused.
+    pub(super) fn is_in_command(&self) -> bool {
+        self.command_end.is_some()
+    }
+
     /// The scene on the stage and its time. During a transition, this is the scene before the step.
     pub fn on_stage<'r>(&'r self, run: &'r LabRun) -> (&'r Rc<Scene>, Micros) {
         match &self.transition {
@@ -190,7 +203,8 @@ impl Playback {
 
     fn tempo(&self) -> Tempo {
         let tempo = Tempo::new(if self.hovered.is_some() { Speed::ALL[0] } else { self.speed() }.0);
-        Tempo { skips_heartbeats: tempo.skips_heartbeats || self.is_replaying(), ..tempo }
+        let has_end = self.is_replaying() || self.is_in_command();
+        Tempo { skips_heartbeats: tempo.skips_heartbeats || has_end, ..tempo }
     }
 
     /// Jumps to the run's current state without animation.
@@ -198,6 +212,8 @@ impl Playback {
         // After an action at the displayed time, the messages go on from where they are.
         let is_continued =
             self.clock == run.session().now() && run.step() <= run.session().position();
+        // The action may have changed when a command ends, so from here on the lab plays as usual.
+        self.command_end = None;
         self.show(run);
         self.traffic.follow(run.session());
         // Another branch can have other messages with the same numbers.
@@ -226,9 +242,21 @@ impl Playback {
         self.liar = Some(liar);
     }
 
+    /// Plays a console command from the current step, and pauses at its last one.
+    pub(super) fn play_command(&mut self, run: &mut LabRun, last: u64) {
+        self.tour = None;
+        self.command_end = Some(last);
+        if self.reduced_motion || last <= run.session().position() {
+            self.skip_to_end(run);
+        } else if !self.is_playing {
+            self.toggle(run);
+        }
+    }
+
     /// Shows the run's current step, and leaves the messages as they are.
     fn show(&mut self, run: &mut LabRun) {
         self.transition = None;
+        self.command_end.take_if(|last| *last <= run.session().position());
         self.clock = run.session().now();
         run.refresh(self.is_playing);
         self.narration = run.sentence();
@@ -299,6 +327,7 @@ impl Playback {
     pub fn seek(&mut self, run: &mut LabRun, step: u64) {
         let clock = self.clock;
         let is_back = step + 1 == run.session().position();
+        self.command_end = None;
         run.session_mut().seek(step);
         self.stop_at(run);
         if is_back && !self.reduced_motion {
@@ -342,6 +371,26 @@ impl Playback {
             self.is_playing = is_touring;
         }
         replay.is_some()
+    }
+
+    /// Skips to the end of the replay or of the console command.
+    pub(super) fn skip_to_end(&mut self, run: &mut LabRun) {
+        let Some(last) = self.command_end.take() else {
+            self.end_replay(run);
+            return;
+        };
+
+        while run.session().position() < last && run.session_mut().step() {}
+        run.forget_after(0);
+        self.stop_at(run);
+    }
+
+    /// Ends the replay at the step that is on the screen.
+    pub(crate) fn leave_replay(&mut self, run: &mut LabRun) {
+        if self.replay.take().is_some() {
+            self.follow(run);
+            run.refresh(self.is_playing);
+        }
     }
 
     /// Advances a replay by one frame.
@@ -413,6 +462,7 @@ impl Playback {
 
     fn play(&mut self, run: &mut LabRun, at: f64) {
         let before = run.session().position();
+        let was_in_command = self.is_in_command();
         self.follow(run);
         self.traffic.begin_frame();
         match self.pace.tick(at, self.reduced_motion) {
@@ -426,7 +476,7 @@ impl Playback {
         if let Some(news) = self.captions.follow(run, at).filter(|_| !self.hides_captions) {
             self.narration = news.to_string();
         }
-        if !self.is_running() && self.must_pause(run) {
+        if !self.is_running() && (was_in_command || self.must_pause(run)) {
             self.narration = run.sentence();
         }
     }
@@ -442,8 +492,9 @@ impl Playback {
         }
 
         let can_lie = self.liar.is_some_and(|it| it.message(run.session().world()).is_some());
+        let ends_command = self.command_end.take_if(|it| *it <= run.session().position()).is_some();
         self.is_idle = !has_stepped;
-        self.is_playing = has_stepped && !can_lie && !self.must_pause(run);
+        self.is_playing = has_stepped && !can_lie && !ends_command && !self.must_pause(run);
         self.is_playing
     }
 

@@ -8,7 +8,6 @@ use quorarium_core::console::{Line, LineKind, Plan, Rejection, Terminal, without
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::protocol::value::Value;
-use quorarium_core::session::Session;
 use quorarium_core::sim::event::EventKind;
 use quorarium_core::sim::world::World;
 
@@ -43,8 +42,17 @@ pub(crate) fn terminal(state: &LabState) -> Option<Terminal<'_>> {
 pub(crate) fn lines(state: &LabState, terminal: &Terminal) -> Vec<Line> {
     let mut all = terminal.lines();
     let oldest = all.first().map_or(0, |(position, _)| *position);
+    let history = state.run.session().history();
+    let ancestry = history.ancestry();
+    let is_shared = |aside: &Aside| {
+        ancestry.iter().any(|(branch, shared)| {
+            history.branches()[*branch].name == aside.branch && aside.step <= shared.step
+        })
+    };
+
     for aside in state.console.asides.iter().rev() {
-        if (aside.client, &*aside.branch) == (terminal.node, state.run.shown.branch())
+        if aside.client == terminal.node
+            && is_shared(aside)
             && aside.step <= state.run.step()
             && aside.position >= oldest
         {
@@ -144,7 +152,16 @@ pub(crate) fn recall(state: &mut LabState, is_back: bool) {
 
 /// Runs a line. If the line is rejected, it stays at the prompt with its error.
 fn run(state: &mut LabState, line: String) {
-    state.playback.end_replay(&mut state.run);
+    let is_fault = terminal(state).is_some_and(|it| it.read(&line).is_ok_and(|it| it.is_fault()));
+    let last_tab = state.console.typed.last().map(|it| it.client);
+    // As in a terminal, a command waits for the one before it. A fault or another client does not wait.
+    if !is_fault && last_tab == terminal(state).map(|it| it.node) {
+        state.playback.skip_to_end(&mut state.run);
+    }
+    // During playback the reply arrives by itself, and with manual delivery the reader delivers it.
+    let is_automatic = (!state.playback.is_playing || state.playback.is_in_command())
+        && !state.run.shown.scene.network_manual;
+
     let Some(terminal) = terminal(state).filter(|_| !line.trim().is_empty()) else { return };
     let (selected, from) = (terminal.node, state.run.session().position());
     let counts: Vec<_> =
@@ -171,17 +188,19 @@ fn run(state: &mut LabState, line: String) {
     let position = before + usize::from(is_request);
     state.console.asides.push(Aside { client, branch, step, position, lines });
     state.console.typed.push(Typed { client, line, is_request });
-    // During playback the reply arrives by itself, and with manual delivery the reader delivers it.
-    let is_automatic = !state.playback.is_playing && !state.run.shown.scene.network_manual;
-    if is_automatic && state.run.session().position() > from {
-        let start = state.run.session().position().min(from + 1);
-        let has_reply = await_reply(state.run.session_mut(), client);
-        // A request plays from its beginning. Only the end of a long wait is worth watching.
-        match is_request && has_reply {
-            true => state.playback.replay_last(u64::MAX, &mut state.run, start),
-            false => state.replay_from(start),
-        }
+
+    if !is_automatic || state.run.session().position() <= from {
+        return;
     }
+    let (last, has_reply) = end_of_command(state.run.session().world().clone(), client);
+    if has_reply && (is_request || is_fault) {
+        return state.playback.play_command(&mut state.run, last);
+    }
+
+    // Only the end of a long wait is worth watching.
+    let session = state.run.session_mut();
+    while session.position() < last && session.step() {}
+    state.replay_from(from + 1);
 }
 
 /// Describes the steps after `from` that acted on a disk, because their outcome depends on what the disk held.
@@ -212,22 +231,21 @@ fn perform(state: &mut LabState, statement: String) -> Result<(), Rejection> {
     }
 }
 
-/// Runs until a client has its reply and the cluster has settled, or until an invariant is violated.
-/// Returns false if the client is still waiting.
-fn await_reply(session: &mut Session, client: NodeId) -> bool {
-    let breaches = session.world().breaches().len();
-    let mut run_while = |limit: Micros, goes_on: &dyn Fn(&Session) -> bool| {
-        let end = session.now() + limit;
+/// Runs a copy of the world until a client has its reply and the cluster has settled, or until an
+/// invariant is violated. Returns that step, and false if the client is still waiting there.
+fn end_of_command(mut world: World, client: NodeId) -> (u64, bool) {
+    let breaches = world.breaches().len();
+    let mut run_while = |limit: Micros, goes_on: &dyn Fn(&World) -> bool| {
+        let end = world.now() + limit;
         for _ in 0..STEPS_MAX {
-            let is_due = session.next_due().is_some_and(|due| due <= end);
-            let is_safe = session.world().breaches().len() == breaches;
-            if !(is_due && is_safe && goes_on(session) && session.step()) {
+            let is_due = world.next_due().is_some_and(|due| due <= end);
+            let is_safe = world.breaches().len() == breaches;
+            if !(is_due && is_safe && goes_on(&world) && world.advance(false).is_some()) {
                 break;
             }
         }
     };
-    let is_waiting = |session: &Session| {
-        let world = session.world();
+    let is_waiting = |world: &World| {
         // A recipe has no reply, but it cannot start before the cluster has a leader.
         let waits =
             |it: &Terminal| it.is_waiting() || (it.runs_recipe() && world.leader().is_none());
@@ -236,8 +254,8 @@ fn await_reply(session: &mut Session, client: NodeId) -> bool {
     };
 
     run_while(REPLY_WAIT, &is_waiting);
-    run_while(AFTERMATH_WAIT, &|session| !is_settled(session.world()));
-    !is_waiting(session)
+    run_while(AFTERMATH_WAIT, &|world| !is_settled(world));
+    (world.steps(), !is_waiting(&world))
 }
 
 /// True if no message is in flight, every running member knows of the last commit, and the programs have nothing left to do.

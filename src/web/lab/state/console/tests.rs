@@ -67,7 +67,7 @@ fn the_first_apply_plays_from_its_beginning_and_skips_no_step() {
     assert_eq!(state.run.step(), start + 1);
 
     let mut at = 0.0;
-    while state.playback.is_replaying() {
+    while state.playback.is_playing {
         let step = state.run.step();
         state.tick(at);
         at += 20.0;

@@ -84,7 +84,7 @@ pub fn run(state: &mut LabState, command: Command) {
             return state.playback.start_tour(&mut state.run);
         }
         Command::TakeOver => {
-            state.playback.end_replay(&mut state.run);
+            state.playback.leave_replay(&mut state.run);
             state.reader.left = Some(state.run.place());
             return;
         }
