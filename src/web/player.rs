@@ -8,6 +8,7 @@ mod address_bar;
 mod component;
 pub mod dialogs;
 mod embedded;
+mod focused_button;
 mod handle;
 pub mod header;
 pub mod keys_sheet;

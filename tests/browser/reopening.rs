@@ -37,7 +37,6 @@ fn renaming_a_branch_changes_only_its_name_in_a_typed_story() {
 
         page.act("sheet branches").await?;
         page.press("[data-do$='renaming 1']").await?;
-        page.press("form.one input").await?;
         page.keys(Key::End + "ly").await?;
         page.keys(Key::Enter + "").await?;
 

@@ -83,3 +83,17 @@ fn play_in_a_stalled_lab_highlights_the_cause_and_its_remedy_works() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn the_focus_stays_on_why_when_a_remedy_appears_beside_it() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.lab_of("pbft", "do crash A").await?;
+        page.give_focus(".brief [data-do='panel why']").await?;
+        page.act("play").await?;
+        page.until("the remedy", "document.querySelector('.stall-line [data-do=remedy]')").await?;
+
+        assert!(page.is_true("document.activeElement.textContent == 'Why?'").await?);
+        page.assert_no_console_errors().await
+    });
+}

@@ -2,6 +2,7 @@
 
 use super::address_bar::{AddressBar, Made, Then};
 use super::embedded::{Frame, Reported};
+use super::focused_button::FocusedButton;
 use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
@@ -91,6 +92,7 @@ pub(super) struct Player {
     /// The open sheet, and whether the page was busy, after the previous change.
     before: (Option<Sheet>, bool),
     sheet_opener: Option<String>,
+    focused: Cell<Option<FocusedButton>>,
     needs_measuring: bool,
     /// The request for the next frame, which is canceled when it is dropped.
     next_frame: Option<Box<dyn Any>>,
@@ -131,6 +133,7 @@ impl Component for Player {
             reported: Reported::default(),
             before: (None, false),
             sheet_opener: None,
+            focused: Cell::new(None),
             needs_measuring: true,
             next_frame: None,
             _listeners: if matches!(page.mode, Mode::Still(_)) {
@@ -215,6 +218,7 @@ impl Component for Player {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
+        self.focused.set(FocusedButton::find());
         self.lay_out()
     }
 
@@ -228,6 +232,9 @@ impl Component for Player {
             self.sheet_opener = follow_sheet(self.shown.sheet, self.sheet_opener.take());
         }
         self.page.after_render();
+        if let Some(button) = self.focused.take() {
+            button.follow();
+        }
         // By now the player has received any notice that the last command caused.
         if let Some(frame) = self.frame() {
             (frame.report)(self, is_first);

@@ -12,6 +12,8 @@ pub struct Focus {
     pub follows_keys: bool,
     /// The control that opened the open sheet.
     sheet_from: Option<String>,
+    /// The button that opened the field for a branch's new name.
+    renaming_from: Option<String>,
     /// The target whose panel was opened with the keyboard.
     panel_from: Option<String>,
     /// Whether to focus the panel after the next render.
@@ -60,6 +62,11 @@ impl Focus {
         let sheet = options.sheet.filter(|sheet| !(is_unasked && *sheet == Sheet::Code));
         self.sheet_from = follow_sheet(sheet, self.sheet_from.take());
         self.stay_on_stage(had_sheet && options.sheet.is_none() && browser::has_lost_focus());
+
+        let renaming = state.sharing.branches.renaming;
+        let pen = renaming.map(|branch| format!("[data-do$=\"renaming {branch}\"]"));
+        self.renaming_from = follow_opener(pen, self.renaming_from.take(), &[".sheet .lines input"]);
+
         let panel = match options.panel {
             // The focus stays put if the pointer opened the panel or selected another target.
             Some(_) if !self.enters_panel => return,
