@@ -11,9 +11,11 @@ use super::crash;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
-use js_sys::Object;
+use js_sys::futures::JsFuture;
+use js_sys::{Object, Promise};
 use quorarium_core::live::current_styles;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     CssStyleSheet, Element, Event, EventTarget, HtmlElement, HtmlInputElement, MediaQueryList,
@@ -252,12 +254,24 @@ pub fn toggle_theme() {
     files::store("quorarium-theme", if is_dark { "dark" } else { "light" });
 }
 
+#[wasm_bindgen]
+extern "C" {
+    type Screen;
+
+    #[wasm_bindgen(method, catch, js_name = requestFullscreen)]
+    fn request_fullscreen(this: &Screen) -> Result<Promise, JsValue>;
+}
+
 /// Fills the screen with the page, or ends that.
 pub fn toggle_fullscreen() {
-    match document().fullscreen_element() {
-        Some(_) => document().exit_fullscreen(),
-        // The browser may refuse; the page stays as it is.
-        None => drop(root().map(|root| root.request_fullscreen())),
+    if document().fullscreen_element().is_some() {
+        return document().exit_fullscreen();
+    }
+
+    // A browser that refuses rejects the promise, and the binding in web-sys would leave that unhandled.
+    let Some(root) = root() else { return };
+    if let Ok(request) = root.unchecked_ref::<Screen>().request_fullscreen() {
+        yew::platform::spawn_local(async { drop(JsFuture::from(request).await) });
     }
 }
 

@@ -1,4 +1,4 @@
-//! A run reopens as the reader left it: at the lab's size limit, and after a branch was renamed.
+//! A run reopens as the reader left it: at the lab's size limit, with a renamed branch, and in presenter mode.
 
 use quorarium::link::Link;
 use quorarium::session::capacity::LAB_STEPS_MAX;
@@ -44,6 +44,22 @@ fn renaming_a_branch_changes_only_its_name_in_a_typed_story() {
         page.refresh().await?;
         page.reach_control("#text.rich", "").await?;
         assert_eq!(page.editor_text().await?, text.replace("first", "firstly"));
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_reload_stays_in_presenter_mode_although_no_step_was_taken() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.lab("").await?;
+        page.keys("p").await?;
+        page.until("the address", "location.hash.includes('present=1')").await?;
+
+        page.refresh().await?;
+        page.reach_control("[data-do=present]", "").await?;
+        page.keys(Key::Escape + "").await?;
+        page.until("the address", "!location.hash.includes('present=1')").await?;
         page.assert_no_console_errors().await
     });
 }

@@ -47,6 +47,7 @@ pub(super) struct AddressBar {
     visit: String,
     /// True from a change of the page until the address bar shows it.
     is_behind: bool,
+    was_presenting: bool,
     rest: Option<Timeout>,
     /// The text that was last saved in the browser because it did not fit in the address.
     saved: String,
@@ -72,6 +73,7 @@ impl AddressBar {
             fragment: location::fragment(),
             visit: location::visit_id(),
             is_behind: false,
+            was_presenting: false,
             rest: None,
             saved: String::new(),
         }
@@ -123,6 +125,18 @@ impl Player {
         let (path, mut query) = Query::split(&self.address.fragment);
         query.take(&|parameter| parameter.name() == "present");
         self.remote.page.embedding().map_or(query.address(path), |it| it.address.clone())
+    }
+
+    /// Adds `present=1` to the address bar or removes it, so that a reload stays in the same mode.
+    pub fn follow_presenter_mode(&mut self) {
+        let is_presenting = self.shown.is_presenting;
+        if std::mem::replace(&mut self.address.was_presenting, is_presenting) == is_presenting {
+            return;
+        }
+
+        if Query::split(&self.address.fragment).1.get("present").is_some() != is_presenting {
+            self.write_address(&self.unchanged(), None, None);
+        }
     }
 
     /// Makes the address now. If a run was `replaced`, that run keeps the current entry of the browser's history.

@@ -440,6 +440,7 @@ impl Player {
         in_language_of(&self.remote.page.mode, || self.page.refresh());
         self.resume();
         self.page.shell().iter().for_each(|shell| self.shown.follow(shell));
+        self.follow_presenter_mode();
         let (sheet, is_busy) = (self.shown.sheet, self.page.is_busy());
         let (old_sheet, was_busy) = std::mem::replace(&mut self.before, (sheet, is_busy));
         // The run must not move on behind a sheet that refers to one position.
