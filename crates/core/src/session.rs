@@ -17,6 +17,7 @@ pub mod consequences;
 pub mod cost;
 pub(crate) mod decided;
 mod departure;
+pub(crate) mod divergence;
 mod excerpt;
 pub mod explanation;
 pub mod explore;

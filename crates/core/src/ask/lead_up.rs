@@ -4,6 +4,7 @@ use super::topics::{Entry, declared, led_term, log, snapshot_index};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::capitalised;
+use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::title;
 use crate::protocol::profile::Workload;
 use crate::protocol::questions::{Proposals, Questions};
@@ -11,6 +12,7 @@ use crate::protocol::timers::TimerKind;
 use crate::protocol::value::Value;
 use crate::scenario::parse::{first_word, parse_statement};
 use crate::session::Session;
+use crate::session::divergence;
 use crate::sim::linearize::Verdict;
 use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
 use crate::sim::world::World;
@@ -40,6 +42,7 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
     let known = session.world().breaches().len();
 
     let was_linearizable = stale_read(session).is_none();
+    let had_diverged = different_entries(session.world()).is_some();
 
     let mut clauses = Vec::new();
     let mut has_leases = false;
@@ -66,7 +69,10 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
         let last = session.tell(session.position(), session.position());
         summary.extend(last.iter().map(|it| tr!("In the last step: {says}", says = it.brief().0)));
     }
-    if let Some((invariant, because)) = breach.as_ref().or(stale_read.as_ref()) {
+    // The invariant may have been violated in an earlier step, and for another reason.
+    if let Some(outcome) = different_entries(session.world()).filter(|_| !had_diverged) {
+        summary.push(outcome);
+    } else if let Some((invariant, because)) = breach.as_ref().or(stale_read.as_ref()) {
         summary.push(tr!(
             "This violates {invariant}: {because}",
             invariant = title(invariant),
@@ -82,6 +88,27 @@ pub fn of(session: &mut Session, lines: &[String]) -> String {
         );
     }
     summary.join(" ").trim().into()
+}
+
+/// Says which two nodes have applied different entries at one index, if any have.
+fn different_entries(world: &World) -> Option<String> {
+    if !divergence::is_defined(world) {
+        return None;
+    }
+
+    let [(one, first), (other, second)] = divergence::find(world)?;
+    let invariant = declared(world).replication?.applies_same;
+    let entry =
+        |it: &LogCell| format!("{}:{}", it.number, it.label).trim_end_matches(':').to_string();
+    Some(tr!(
+        "This violates {invariant}: at index {index}, {one} has applied {first}, and {other} has applied {second}.",
+        invariant = title(invariant),
+        index = first.index,
+        one = world.cluster().name(one),
+        first = entry(&first),
+        other = world.cluster().name(other),
+        second = entry(&second)
+    ))
 }
 
 /// The violated property and the reason, if the clients' history is not linearizable.

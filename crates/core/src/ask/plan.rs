@@ -12,6 +12,7 @@ use crate::protocol::questions::{Commit, Proposals, Questions};
 use crate::scenario::condition::{Condition, Literal};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
+use crate::session::divergence::DIVERGED;
 use crate::sim::world::World;
 
 pub struct Plan {
@@ -116,7 +117,7 @@ impl<'a> Planner<'a> {
             (Subject::Node(name), Predicate::WinNext) => format!("nextLeader = {name}"),
             (Subject::Node(name), Predicate::EverLead) => format!("{name}.role = leader"),
             (Subject::Node(name), Predicate::VoteFor(candidate)) => self.vote(name, candidate)?,
-            (Subject::Node(name), _) => format!("{name}.role != leader and {name}.up"),
+            (Subject::Node(name), _) => self.steps_down(name),
             (Subject::AnyNode, _) => "nextLeader != none".into(),
             (Subject::Entry(entry), Predicate::Overwritten) => {
                 let holders = self.topics.holders(entry);
@@ -137,7 +138,7 @@ impl<'a> Planner<'a> {
             }
             (Subject::Proposer, _) => {
                 let Proposals { own, proposed, .. } = protocol.proposals?;
-                format!("count({proposed} != none and {proposed} != {own}) > 0")
+                format!("count({own} != none and {proposed} != none and {proposed} != {own}) > 0")
             }
             (_, Predicate::LeadAtOnce) => "count(role = leader) >= 2".into(),
             (_, Predicate::SplitVote) => {
@@ -159,8 +160,17 @@ impl<'a> Planner<'a> {
             }
             (Subject::TwoValues, _) => violated(protocol.one_value?),
             (_, Predicate::Lost) => violated(protocol.replication?.keeps_committed),
-            _ => violated(protocol.replication?.applies_same),
+            _ if protocol.has_slots() => violated(protocol.replication?.applies_same),
+            // The invariant also fails if a single node loses an entry that it has applied.
+            _ => format!("{} and {DIVERGED} != none", violated(protocol.replication?.applies_same)),
         })
+    }
+
+    /// A leader that crashes and restarts is no longer the leader either, but it has not stepped down.
+    fn steps_down(&self, name: &str) -> String {
+        let rules = self.world.protocol().profile().rules.iter().filter(|it| it.ends_leadership);
+        let cited: Vec<String> = rules.map(|it| format!("cited {}", it.id)).collect();
+        format!("{name}.role != leader and {name}.up and ({})", cited.join(" or "))
     }
 
     /// The condition that an acceptor has replaced a value with another one. If it has none yet,

@@ -1,6 +1,7 @@
 //! The facts of a history that conditions ask for.
 
 use super::InvariantStatus;
+use super::divergence::{self, DIVERGED};
 use super::excerpt::Excerpts;
 use super::resolve::client_of;
 use super::typed_words::Dictionary;
@@ -214,6 +215,10 @@ impl<T: Observed> Facts for T {
 
     fn global(&self, name: &str) -> Option<Value> {
         let world = self.world();
+        if name == DIVERGED && divergence::is_defined(world) {
+            let index = divergence::find(world).map(|[(_, entry), _]| entry.index);
+            return Some(index.map_or(Value::None, |it| Value::Number(it as i64)));
+        }
         if name != NEXT_LEADER {
             return world.global(name);
         }
@@ -244,6 +249,7 @@ impl<T: Observed> Facts for T {
         let known = GLOBALS.iter().filter(|name| self.world().global(name).is_some());
         let mut names: Vec<String> = known.map(|name| name.to_string()).collect();
         names.push(NEXT_LEADER.to_string());
+        names.extend(divergence::is_defined(self.world()).then(|| DIVERGED.to_string()));
         names.extend(self.world().service_globals().iter().map(|(name, _)| name.to_string()));
         names
     }

@@ -13,7 +13,9 @@ impl LabState {
         let has_pause_button = options.can_present && !options.is_presenting;
 
         match action {
-            UiAction::StepBy(1) if !playback.is_replay_paused() => return !playback.end_replay(run),
+            UiAction::StepBy(1) if !playback.is_replay_paused() => {
+                return !playback.end_replay(run);
+            }
             UiAction::End => playback.skip_to_end(run),
             UiAction::TogglePlay if has_pause_button || playback.is_touring() => {}
             UiAction::Close if options.panel.is_some() || options.sheet.is_some() => {}

@@ -65,7 +65,8 @@ impl Focus {
 
         let renaming = state.sharing.branches.renaming;
         let pen = renaming.map(|branch| format!("[data-do$=\"renaming {branch}\"]"));
-        self.renaming_from = follow_opener(pen, self.renaming_from.take(), &[".sheet .lines input"]);
+        self.renaming_from =
+            follow_opener(pen, self.renaming_from.take(), &[".sheet .lines input"]);
 
         let panel = match options.panel {
             // The focus stays put if the pointer opened the panel or selected another target.

@@ -5,6 +5,7 @@ use crate::scenario::condition::{Condition, Expr, Operator, Path};
 use crate::scenario::evaluate::Quantifier;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
+use crate::session::divergence::DIVERGED;
 use crate::sim::explore::Footprint;
 use crate::sim::swarm::Failure;
 use crate::sim::world::World;
@@ -21,6 +22,9 @@ pub fn of(session: &Session, conditions: &[Condition]) -> Option<Footprint> {
         if let Expr::Path(path) = term? {
             names.extend(path.tail.iter().chain([&path.head]).map(|it| it.name.clone()));
         }
+    }
+    if names.iter().any(|name| name == DIVERGED) {
+        names.extend(session.facts().variable_names());
     }
     // What these need of single nodes is a new acceptance.
     let is_about_choice = names.iter().any(|name| name == "chosen")
@@ -135,7 +139,7 @@ impl FootprintFinder<'_> {
             Some(Quantifier::Majority) => None,
             // Leaving out steps of other nodes cannot change who is elected first.
             None if head == NEXT_LEADER => Some(1),
-            None if self.world.global(head).is_some() => None,
+            None if head == DIVERGED || self.world.global(head).is_some() => None,
             None if has_tail && self.world.cluster().names().contains(head) => Some(1),
             None if self.is_counting && self.variables.contains(head) => Some(0),
             None => path.bare_name().map(|_| 0),

@@ -8,6 +8,7 @@ use crate::scenario::evaluate::Quantifier;
 use crate::scenario::statement::LEADER;
 use crate::scenario::vocabulary::{NEXT_LEADER, has_own_words};
 use crate::session::Session;
+use crate::session::divergence::DIVERGED;
 use crate::session::explore::Goals;
 use crate::sim::explore::{Need, NodeTest};
 use crate::sim::world::World;
@@ -64,6 +65,7 @@ fn source(world: &World, term: &Expr) -> Option<Source> {
         LEADER => Source::Leader,
         NEXT_LEADER => Source::NextLeader,
         _ if path.bare_name().is_none() => owner().unwrap_or(Source::Other),
+        DIVERGED => Source::Other,
         _ if head == "chosen" || footprint::OF_INVARIANTS.contains(&head) => Source::History,
         _ => world.global(head).map(|_| Source::Other)?,
     })

@@ -13,6 +13,7 @@ use crate::scenario::statement::{KUBECTL, LEADER};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::scenario::vocabulary::meant_variable;
 use crate::scenario::word::did_you_mean;
+use crate::session::divergence::DIVERGED;
 use crate::session::resolve::client_of;
 
 /// The values of a variable, other than `none`.
@@ -250,7 +251,9 @@ impl Linter<'_> {
     pub(super) fn check_client(&self, client: &str) -> Result<(), String> {
         let clients = &self.inputs.clients;
         // The load of Multi-Raft has clients of its own.
-        if clients.contains(client) || (self.is_fleet() && self.inputs.has_other_commands) {
+        if clients.contains(&client.to_ascii_lowercase())
+            || (self.is_fleet() && self.inputs.has_other_commands)
+        {
             return Ok(());
         }
         Err(match clients.first() {
@@ -319,7 +322,7 @@ impl Linter<'_> {
                 Shape::ServiceReply
             }
             "heard" => Shape::Any,
-            "throughput" => Shape::Number,
+            "throughput" | DIVERGED => Shape::Number,
             "latency" => Shape::Duration,
             _ => self.declared(owner, name).or_else(|| self.of_domain(name)).unwrap_or_else(|| {
                 match self.sample(owner, name) {

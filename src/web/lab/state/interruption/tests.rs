@@ -54,16 +54,22 @@ fn a_crash_in_the_middle_of_a_put_comes_before_the_commit() {
 
         assert_eq!(lab.run.step(), step + 1);
         assert_eq!(lab.run.session().record(step + 1).unwrap().kind, EventKind::Crash);
-        assert!(!lab.run.session().records().concat()[step as usize - 2..].iter().any(|it| it.committed));
+        assert!(
+            !lab.run.session().records().concat()[step as usize - 2..]
+                .iter()
+                .any(|it| it.committed)
+        );
         assert_eq!(lab.run.shown.branches.len(), 1);
     }
 }
 
 #[test]
 fn steps_and_clicks_in_the_middle_of_a_put_start_from_the_screen() {
-    for (action, moved) in
-        [(UiAction::StepBy(-1), -1), (UiAction::StepBy(1), 1), (UiAction::Press(Target::Node(1)), 0)]
-    {
+    for (action, moved) in [
+        (UiAction::StepBy(-1), -1),
+        (UiAction::StepBy(1), 1),
+        (UiAction::Press(Target::Node(1)), 0),
+    ] {
         let mut lab = paused_in_a_put();
         let step = lab.run.step();
         lab.apply(action.clone());
@@ -106,7 +112,10 @@ fn a_crash_during_a_replay_keeps_the_console_lines_and_the_old_future() {
 fn start_playing(lab: &mut LabState, seed: usize) {
     let lines = commands::terminal(lab).map(|it| it.suggestions()).unwrap_or_default();
     if !lines.is_empty() {
-        return enter(lab, if seed.is_multiple_of(5) { "sleep 1" } else { &lines[seed % lines.len()] });
+        return enter(
+            lab,
+            if seed.is_multiple_of(5) { "sleep 1" } else { &lines[seed % lines.len()] },
+        );
     }
 
     if let Ok(write) = suggestions(lab, false).swap_remove(0).action {
@@ -118,7 +127,7 @@ fn start_playing(lab: &mut LabState, seed: usize) {
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn in_every_lab_a_fault_is_the_next_step_after_the_one_on_the_screen() {
-    let protocols = entries().map(|it| it.name()).filter(|it| !is_custom(it));
+    let protocols = entries().map(|it| it.name).filter(|it| !is_custom(it));
     let mut scenarios: Vec<String> = protocols.map(|it| fresh_text(it, 7, &[])).collect();
     scenarios.extend(READY_LABS.iter().map(|it| it.scenario.to_string()));
 
@@ -126,7 +135,7 @@ fn in_every_lab_a_fault_is_the_next_step_after_the_one_on_the_screen() {
         let seed = seed as usize;
         for scenario in &scenarios {
             let mut lab = lab(scenario);
-            if seed % 4 > 0 {
+            if !seed.is_multiple_of(4) {
                 lab.apply(UiAction::Statement("run 400ms".to_string()));
             }
             start_playing(&mut lab, seed);
