@@ -229,7 +229,9 @@ impl Question {
             Predicate::EverLead => tr!("ever become leader"),
             Predicate::VoteFor(name) => return tr!("vote for {name} in the next election", name),
             Predicate::StepDown => tr!("step down"),
-            Predicate::LeadSameTerm if has_epochs => tr!("be leader in the same epoch"),
+            Predicate::LeadSameTerm if has_epochs => {
+                tr!("be leader in the same epoch after discovery")
+            }
             Predicate::LeadSameTerm => tr!("be leader in the same term"),
             Predicate::LeadAtOnce => tr!("be leader at the same time"),
             Predicate::SplitVote => tr!("split the vote"),

@@ -114,6 +114,28 @@ impl Outcome {
         meaning: msg!("A read counts as stale if it makes the history not linearizable."),
     };
 
+    /// The question whether replicas differ, with the condition that they do.
+    pub const fn replicas_differ(condition: &'static str) -> Outcome {
+        Outcome {
+            id: "replicas-differ",
+            sentence: msg!("Can two replicas store different values?"),
+            condition,
+            meaning: msg!("A replica that has no value yet differs from one that has a value."),
+        }
+    }
+
+    /// The question whether a running replica loses its newest value, with the condition that one has.
+    pub const fn goes_back(condition: &'static str) -> Outcome {
+        Outcome {
+            id: "go-back",
+            sentence: msg!("Can a replica go back to an older value without crashing?"),
+            condition,
+            meaning: msg!(
+                "A crash does not count, although it can lose a value that is not on disk yet."
+            ),
+        }
+    }
+
     /// A question whose sentence needs no explanation.
     pub const fn new(id: &'static str, sentence: &'static str, condition: &'static str) -> Outcome {
         Outcome { id, sentence, condition, meaning: "" }

@@ -236,6 +236,7 @@ pub(super) fn meaning(question: &Question, topics: &Topics, stated: Stated) -> S
         return tr!("The value {name} stands for any value that has not been proposed yet.", name);
     }
     let is_led = topics.leaders.iter().any(|it| !question.down.contains(it));
+    let has_discovery = topics.protocol.synchronization().is_some();
     let meaning = match (&question.subject, &question.predicate) {
         (_, Predicate::WinNext | Predicate::VoteFor(_))
             if is_led && topics.protocol.vote().is_some() =>
@@ -251,8 +252,23 @@ pub(super) fn meaning(question: &Question, topics: &Topics, stated: Stated) -> S
         (_, Predicate::SafeToApply) => tr!(
             "An entry is safe to apply only if every future leader has it, so the search tries to elect a leader without it."
         ),
-        (Subject::Entry(_) | Subject::WhichEntries, Predicate::Lost) => {
+        (Subject::CommittedEntry, _) if topics.protocol.has_slots() => {
+            tr!("A chosen command is lost if another command is chosen for its slot.")
+        }
+        (_, Predicate::Lost) => {
             tr!("An entry is lost if a leader does not have it, because that leader overwrites it.")
+        }
+        (_, Predicate::Overwritten) => {
+            tr!("It is enough that one node which has the entry replaces it or loses it.")
+        }
+        (_, Predicate::LeadSameTerm) if has_discovery => tr!(
+            "Two prospective leaders can pick the same epoch. Only a leader whose epoch a quorum has promised counts here, as every established leader does."
+        ),
+        (_, Predicate::LeadAtOnce) if has_discovery => tr!(
+            "This includes a prospective leader that is not established yet, and a stale leader that has not yet heard of its successor."
+        ),
+        (_, Predicate::WinNext | Predicate::EverLead) if has_discovery => {
+            tr!("A prospective leader counts, even if it is never established.")
         }
         (_, Predicate::LeadAtOnce) => {
             tr!("This includes a stale leader that has not yet heard of its successor.")

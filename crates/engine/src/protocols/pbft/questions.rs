@@ -21,7 +21,7 @@ pub(super) const QUESTIONS: Questions = Questions {
         ),
         Outcome::new(
             "execute-different",
-            msg!("Can honest replicas execute requests in different orders?"),
+            msg!("Can honest replicas execute requests in different orders, or one request twice?"),
             "not holds(\"SafetyInv\")",
         ),
     ],

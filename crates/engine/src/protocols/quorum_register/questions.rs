@@ -6,21 +6,13 @@ use crate::translation::msg;
 pub(super) const QUESTIONS: Questions = Questions {
     outcomes: &[
         Outcome::STALE_READ,
-        Outcome::new(
-            "replicas-differ",
-            msg!("Can two replicas store different values?"),
-            "count(stored != {node}.stored) > 0",
-        ),
+        Outcome::replicas_differ("count(stored != {node}.stored) > 0"),
         Outcome::new(
             "write-back",
             msg!("Can a read write a value back?"),
             "cited quorum-register.write-back",
         ),
-        Outcome::new(
-            "go-back",
-            msg!("Can a replica go back to an older value?"),
-            "not holds(\"Timestamp Monotonicity\")",
-        ),
+        Outcome::goes_back("not holds(\"Timestamp Monotonicity\")"),
     ],
     grid: Some(super::given::GRID),
     ..Questions::INVARIANTS_ONLY

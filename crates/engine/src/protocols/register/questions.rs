@@ -6,21 +6,13 @@ use crate::translation::msg;
 pub(super) const QUESTIONS: Questions = Questions {
     outcomes: &[
         Outcome::STALE_READ,
-        Outcome::new(
-            "replicas-differ",
-            msg!("Can two replicas store different values?"),
-            "count(register != {node}.register) > 0",
-        ),
+        Outcome::replicas_differ("count(register != {node}.register) > 0"),
         Outcome::new(
             "ignore-write",
             msg!("Can a replica ignore a write that it receives?"),
             "cited register.ignore-older",
         ),
-        Outcome::new(
-            "go-back",
-            msg!("Can a replica go back to an older value?"),
-            "not holds(\"Newest Write Kept\")",
-        ),
+        Outcome::goes_back("not holds(\"Newest Write Kept\")"),
     ],
     ..Questions::INVARIANTS_ONLY
 };
