@@ -192,14 +192,13 @@ impl Search {
             Some(Some(run)) if run.steps == 0 => {
                 tr!("The condition holds at step {step}.", step = self.from.at.step)
             }
-            Some(Some(run)) if run.is_shortest => {
-                let claim = tr!("No shorter run within the bounds reaches this state.");
-                let moves = LeftOut::only_sampled(&self.start.prepared, self.task.stated);
-                if moves.is_empty() {
-                    return claim.into();
-                }
-                format!("{claim} {}", tr!("The bounds exclude {moves}.", moves = and_list(moves)))
-            }
+            // The condition is false at the start, so no run can be shorter.
+            Some(Some(run)) if run.steps == 1 => String::new(),
+            Some(Some(run)) if run.is_shortest => tr!(
+                "No shorter run within the bounds reaches this state. The bounds exclude {moves}. They allow {counts}.",
+                moves = LeftOut::by_search(&self.start.prepared, self.bounds()),
+                counts = self.bounds().allowed_moves(self.workload())
+            ),
             Some(Some(_)) => tr!(
                 "There may be a shorter run, because the search could not rule all of them out."
             )

@@ -6,6 +6,7 @@ use crate::protocol::profile::Workload;
 use crate::protocol::value::Value;
 use crate::sim::explore::VALUES;
 use crate::sim::world::{Host, World};
+use crate::wording::and_list;
 
 /// The largest value of each bound, in the order of [`Bounds::values`].
 pub const MOST: [u8; 6] = [40, 9, 9, 9, 9, 9];
@@ -90,6 +91,13 @@ impl Bounds {
         // Duplicates multiply the states most, so they come last.
         values[5] = self.duplicates.max(u8::from(self.crashes > 0 && self.heartbeats > 0));
         Bounds::of(values)
+    }
+
+    /// The moves that a run of any length may have, as a list in words.
+    pub(crate) fn allowed_moves(self, workload: Workload) -> String {
+        let kinds = self.values().into_iter().zip(kinds(workload)).skip(1);
+        let allowed = kinds.filter(|(count, _)| *count > 0).map(|(count, it)| it.counted(count));
+        and_list([tr!("any deliveries").to_string()].into_iter().chain(allowed))
     }
 
     /// The bounds as one or two sentences.

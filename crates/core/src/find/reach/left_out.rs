@@ -22,11 +22,12 @@ impl LeftOut {
         let cluster = world.cluster();
         let profile = world.protocol().profile();
         let can_lie = world.protocol().tolerated_liars(cluster).is_some();
+        let has_proposers = matches!(profile.workload, Workload::Proposals(_));
 
         // Each row says whether the lab has the move, and whether random runs make it.
         let moves = [
             (tr!("lies"), can_lie, !cluster.byzantine().is_empty()),
-            (tr!("reads"), !matches!(profile.workload, Workload::Proposals(_)), has_requests),
+            (tr!("reads"), !has_proposers, has_requests),
             (tr!("client retries"), profile.workload == Workload::Requests, true),
             (tr!("a participant's own abort"), !world.coordinators().is_empty(), has_requests),
             (tr!("message loss"), world.keeps_order(), true),
@@ -36,6 +37,7 @@ impl LeftOut {
                 cluster.nodes().any(|it| world.host(it).paused),
                 false,
             ),
+            (tr!("proposals with a chosen number"), has_proposers, false),
             (tr!("lost disks"), true, false),
             (tr!("membership changes"), profile.is_administered, false),
             (tr!("leadership transfers"), profile.is_administered, false),
@@ -59,14 +61,21 @@ impl LeftOut {
         and_list(sampled.iter().chain(&untried))
     }
 
-    /// The moves that only the random runs of an answer make, whatever its bounds.
-    pub(crate) fn only_sampled(world: &World, stated: Stated) -> Vec<&'static str> {
-        let [_, _, _, requests, ..] = stated;
-        LeftOut::of(world, requests != Some(0)).sampled
+    /// Every move that a search within some bounds leaves out, as a list in words.
+    pub(crate) fn by_search(world: &World, bounds: Bounds) -> String {
+        let LeftOut { sampled, untried } = LeftOut::with_bounds(world, bounds, Stated::default());
+        let other_requests = match world.protocol().profile().workload {
+            Workload::Requests if bounds.requests > 0 => Some(tr!("other writes")),
+            Workload::Proposals(_) if bounds.requests > 0 => Some(tr!("other values")),
+            _ => None,
+        };
+
+        let operator = [tr!("new cuts or pauses"), tr!("changes to the settings")];
+        and_list(sampled.into_iter().chain(other_requests).chain(untried).chain(operator))
     }
 
-    /// The moves that an answer leaves out, in sentences. `searched` has the bounds of its search, if there was one.
-    pub(crate) fn by_answer(world: &World, searched: Option<Bounds>, stated: Stated) -> String {
+    /// Adds the kinds of step of which the bounds allow none. Random runs make those that are not stated.
+    fn with_bounds(world: &World, bounds: Bounds, stated: Stated) -> LeftOut {
         let [_, _, _, requests, ..] = stated;
         let mut left_out = LeftOut::of(world, requests != Some(0));
 
@@ -74,12 +83,18 @@ impl LeftOut {
         let has_heartbeats =
             (0..protocol.timer_count()).any(|it| world.timer_kind(it) == TimerKind::Heartbeat);
         let exists = [false, true, has_heartbeats, true, true, !world.keeps_order()];
-        let bounds = searched.unwrap_or_default().with(stated).values();
+        let bounds = bounds.with(stated).values();
         for (index, kind) in kinds(protocol.profile().workload).iter().enumerate().rev() {
             if exists[index] && bounds[index] == 0 {
                 left_out.list(stated[index].is_none()).insert(0, kind.many);
             }
         }
+        left_out
+    }
+
+    /// The moves that an answer leaves out, in sentences. `searched` has the bounds of its search, if there was one.
+    pub(crate) fn by_answer(world: &World, searched: Option<Bounds>, stated: Stated) -> String {
+        let left_out = LeftOut::with_bounds(world, searched.unwrap_or_default(), stated);
 
         let untried = tr!("Not tried: {moves}.", moves = and_list(left_out.untried));
         if searched.is_none() || left_out.sampled.is_empty() {
