@@ -18,6 +18,8 @@ pub mod cost;
 pub(crate) mod decided;
 mod departure;
 pub(crate) mod divergence;
+#[doc(hidden)]
+pub mod dormant_rules;
 mod excerpt;
 pub mod explanation;
 pub mod explore;

@@ -7,6 +7,7 @@
 //! A lab must not call this module directly, so that its first download does not include it.
 
 mod conditions;
+mod dormant;
 mod given;
 pub(crate) mod inputs;
 mod lies;
@@ -28,6 +29,7 @@ use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::unquoted;
 use crate::services::dialect::Dialect;
 use crate::{catalog, custom};
+use dormant::Dormant;
 use inputs::Inputs;
 use overlaps::Overlaps;
 use serde::Serialize;
@@ -148,6 +150,7 @@ pub(crate) fn in_order(warnings: impl Iterator<Item = Diagnostic>) -> Vec<Diagno
 pub(crate) struct Review {
     requests: Requests,
     overlaps: Overlaps,
+    dormant: Dormant,
     /// The last line that has run.
     line: u32,
     /// The variables that a learner's code has had.
@@ -163,6 +166,7 @@ impl Review {
     pub fn observe(&mut self, line: u32, statement: &Statement, session: &Session) {
         self.requests.observe(line, statement, session);
         self.overlaps.observe(line, statement, session);
+        self.dormant.observe(session);
         let subject = statement.annotation(AnnotationKind::About);
         let problem = subject.and_then(|text| session.subject_problem(text));
         self.subjects.extend(problem.map(|it| warning(it).on_line(line)));
@@ -209,7 +213,9 @@ impl Review {
         if let Some(first) = errors.first_mut() {
             *first = self.requests.explain(first.clone(), session);
         }
-        session.with_start_warning(self.warnings(text, session.facts(), session.protocol(), errors))
+        let found = self.warnings(text, session.facts(), session.protocol(), errors);
+        let dormant = self.dormant.warnings(text, session);
+        session.with_start_warning(in_order(found.into_iter().chain(dormant)))
     }
 
     fn warnings(

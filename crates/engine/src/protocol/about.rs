@@ -3,6 +3,8 @@
 //! These texts are not fields of the rules, options and invariants that they describe, because a
 //! page that read them there would download the protocol's code as well.
 
+use crate::translation::msg;
+
 /// A protocol's titles, keywords and search setups. `..About::NOTHING` fills in the rest.
 ///
 /// A protocol need not repeat the rows of another one whose rules, options or invariants it shares.
@@ -130,6 +132,51 @@ pub struct RuleRow {
     pub has_operator: bool,
     /// True if the search looks for the worst case, in which an acknowledged write is lost.
     pub loses_a_write: bool,
+    /// What a run needs besides the default settings and faults before the rule makes a difference.
+    pub needs: &'static [Need],
+}
+
+/// A setting or an action without which it makes no difference that a rule is off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Need {
+    /// The end of the sentence "This rule matters only …", marked with `msg!`.
+    pub when: &'static str,
+    /// The option and the value to offer, unless it takes an action instead.
+    pub setting: Option<(&'static str, &'static str)>,
+    /// The options of which any value but the default is enough.
+    pub or_changed: &'static [&'static str],
+    /// The rules that show that a run has met the need without a setting.
+    pub or_cited: &'static [&'static str],
+}
+
+impl Need {
+    /// The need of a rule that is about an fsync in progress.
+    pub const SLOW_DISK: Need = Need::setting(msg!("if an fsync takes time"), "disk", "10ms");
+
+    /// The need of a rule that is about a leader's own fsync.
+    pub const PARALLEL_DISK: Need =
+        Need::setting(msg!("if the leader replicates during its own fsync"), "parallel-disk", "on");
+
+    /// A need that an option meets with this value.
+    pub const fn setting(when: &'static str, option: &'static str, value: &'static str) -> Need {
+        Need { setting: Some((option, value)), ..Need::action(when) }
+    }
+
+    /// A need that no option meets.
+    pub const fn action(when: &'static str) -> Need {
+        Need { when, setting: None, or_changed: &[], or_cited: &[] }
+    }
+
+    /// Sets [`Need::or_changed`].
+    pub const fn or_changed(self, or_changed: &'static [&'static str]) -> Need {
+        Need { or_changed, ..self }
+    }
+
+    /// Sets [`Need::or_cited`].
+    pub const fn or_cited(self, or_cited: &'static [&'static str]) -> Need {
+        Need { or_cited, ..self }
+    }
 }
 
 /// The row of a rule that Find a bug offers, with the position of the right guess.
@@ -149,6 +196,7 @@ pub const fn other_rule(rule: &'static str, title: &'static str) -> RuleRow {
         nodes: 3,
         has_operator: false,
         loses_a_write: false,
+        needs: &[],
     }
 }
 
@@ -161,6 +209,11 @@ impl RuleRow {
     /// Sets options in every run of the search.
     pub const fn set(self, options: &'static [(&'static str, &'static str)]) -> RuleRow {
         RuleRow { options, ..self }
+    }
+
+    /// Says what a run needs before the rule makes a difference.
+    pub const fn needs(self, needs: &'static [Need]) -> RuleRow {
+        RuleRow { needs, ..self }
     }
 
     /// Searches a cluster of this size.

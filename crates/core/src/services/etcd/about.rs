@@ -1,7 +1,7 @@
 //! What the other pages and the searches say about etcd and Kubernetes.
 
 use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 
 pub(super) const ABOUT: About = About {
     rules: RULES,
@@ -30,20 +30,29 @@ pub(super) const ABOUT: About = About {
 
 const WORDS: Words = Words { built_on: &["raft"], ..Words::MAJORITY };
 
+const KUBERNETES: Need = Need::action(msg!("in a Kubernetes cluster"));
+
 const RULES: &[RuleRow] = &[
     safety_rule("etcd.compare-when-applied", "Evaluate comparisons when the entry is applied", 0),
     safety_rule("etcd.confirm-reads", "Confirm leadership before serving a read", 1),
     safety_rule("etcd.one-revision", "Create only one revision per command", 1),
     safety_rule("etcd.keep-create", "A put preserves the create revision", 1),
-    safety_rule("etcd.leave-lease", "A put without a lease detaches the old lease", 2),
+    safety_rule("etcd.leave-lease", "A put without a lease detaches the old lease", 2)
+        .needs(&[Need::action(msg!("if a client writes a key that has a lease"))]),
     safety_rule("etcd.refuse-compacted", "Cancel a watch that needs compacted history", 1),
     safety_rule("etcd.expire-through-log", "Expire leases through the log", 2),
     safety_rule("etcd.extend-leases", "A new leader extends all leases", 1),
-    safety_rule("kubernetes.answer-after-commit", "Reply only after etcd commits the write", 2),
-    safety_rule("kubernetes.compare-version", "Check the resourceVersion on a write", 0),
-    safety_rule("kubernetes.bind-once", "Bind a pod only once", 0),
-    safety_rule("kubernetes.resume-from-last", "Resume a watch from the last revision seen", 0),
-    other_rule("kubernetes.expect-own-creates", msg!("Count pods that are still being created")),
-    other_rule("kubernetes.judge-by-own-clock", msg!("Time a Lease with the local clock")),
-    other_rule("kubernetes.stop-unless-renewed", msg!("Stop leading if the Lease is not renewed")),
+    safety_rule("kubernetes.answer-after-commit", "Reply only after etcd commits the write", 2)
+        .needs(&[KUBERNETES]),
+    safety_rule("kubernetes.compare-version", "Check the resourceVersion on a write", 0)
+        .needs(&[KUBERNETES]),
+    safety_rule("kubernetes.bind-once", "Bind a pod only once", 0).needs(&[KUBERNETES]),
+    safety_rule("kubernetes.resume-from-last", "Resume a watch from the last revision seen", 0)
+        .needs(&[KUBERNETES]),
+    other_rule("kubernetes.expect-own-creates", msg!("Count pods that are still being created"))
+        .needs(&[KUBERNETES]),
+    other_rule("kubernetes.judge-by-own-clock", msg!("Time a Lease with the local clock"))
+        .needs(&[KUBERNETES]),
+    other_rule("kubernetes.stop-unless-renewed", msg!("Stop leading if the Lease is not renewed"))
+        .needs(&[KUBERNETES]),
 ];

@@ -2,7 +2,7 @@
 //! etcd shares some of these rules and options.
 
 use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 
 pub(super) const ABOUT: About = About {
     keywords: "Locks, fencing, service discovery",
@@ -29,6 +29,9 @@ pub(super) const ABOUT: About = About {
 
 const WORDS: Words = Words { aliases: &["zk"], built_on: &["zab"], ..Words::MAJORITY };
 
+const RECIPE: Need = Need::action(msg!("if a client runs the recipe that uses it"));
+const FENCING: Need = Need::setting(msg!("with fencing"), "fencing", "on");
+
 const RULES: &[RuleRow] = &[
     safety_rule("zookeeper.prepare-on-proposed", "Check writes against pending proposals too", 1),
     safety_rule(
@@ -42,17 +45,28 @@ const RULES: &[RuleRow] = &[
     safety_rule("zookeeper.extend-sessions", "A new leader extends all sessions", 0),
     safety_rule("zookeeper.refuse-behind", "Reject a client that has seen a later zxid", 1)
         .set(&[("sync-limit", "3s")]),
-    safety_rule("recipe.look-before-taking", "Check the queue again before taking the lock", 0),
-    safety_rule("recipe.stop-when-disconnected", "Stop using the lock when disconnected", 1),
+    safety_rule("recipe.look-before-taking", "Check the queue again before taking the lock", 0)
+        .needs(&[RECIPE]),
+    safety_rule("recipe.stop-when-disconnected", "Stop using the lock when disconnected", 1)
+        .needs(&[RECIPE]),
     safety_rule("recipe.fence", "Reject stale fencing tokens", 1)
-        .set(&[("fencing", "on"), ("work", "2s")]),
-    safety_rule("recipe.find-own-node", "Look for your own znode before creating another", 2),
-    safety_rule("recipe.ask-again", "Do not wait for a znode that is already deleted", 2),
-    safety_rule("recipe.earlier-writers", "A reader waits only for earlier writers", 0),
-    other_rule("recipe.watch-next-lower", msg!("Watch only the previous client in the queue")),
-    other_rule("recipe.check-epoch", msg!("Check the controller epoch on every write")),
-    other_rule("recipe.register-again", msg!("Register again after the session expires")),
-    other_rule("recipe.watch-again", msg!("Set the watch again after it fires")),
-    other_rule("recipe.pass-when-gone", msg!("Pass a barrier only once it is gone")),
-    other_rule("recipe.take-by-deleting", msg!("Take an item only by deleting it")),
+        .set(&[("fencing", "on"), ("work", "2s")])
+        .needs(&[FENCING, RECIPE]),
+    safety_rule("recipe.find-own-node", "Look for your own znode before creating another", 2)
+        .needs(&[RECIPE]),
+    safety_rule("recipe.ask-again", "Do not wait for a znode that is already deleted", 2)
+        .needs(&[RECIPE]),
+    safety_rule("recipe.earlier-writers", "A reader waits only for earlier writers", 0)
+        .needs(&[RECIPE]),
+    other_rule("recipe.watch-next-lower", msg!("Watch only the previous client in the queue"))
+        .needs(&[RECIPE]),
+    other_rule("recipe.check-epoch", msg!("Check the controller epoch on every write"))
+        .needs(&[RECIPE]),
+    other_rule("recipe.register-again", msg!("Register again after the session expires"))
+        .needs(&[RECIPE]),
+    other_rule("recipe.watch-again", msg!("Set the watch again after it fires")).needs(&[RECIPE]),
+    other_rule("recipe.pass-when-gone", msg!("Pass a barrier only once it is gone"))
+        .needs(&[RECIPE]),
+    other_rule("recipe.take-by-deleting", msg!("Take an item only by deleting it"))
+        .needs(&[RECIPE]),
 ];

@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about Multi-Paxos.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -64,7 +64,8 @@ const RULES: &[RuleRow] = &[
     )
     .nodes(5),
     safety_rule("multi-paxos.fresh-ballot", "Never reuse a ballot", 0)
-        .set(&[("disk", "10ms"), ("parallel-disk", "on")]),
+        .set(&[("disk", "10ms"), ("parallel-disk", "on")])
+        .needs(&[Need::SLOW_DISK, Need::PARALLEL_DISK]),
     safety_rule(
         "multi-paxos.commit-same-ballot",
         "Learn from a Commit only if the ballots match",
@@ -74,7 +75,8 @@ const RULES: &[RuleRow] = &[
     safety_rule("multi-paxos.persist-promise", "Persist the promise", 0),
     safety_rule("multi-paxos.persist-accept", "Persist accepted values", 0),
     safety_rule("multi-paxos.sync-before-reply", "Wait for fsync before replying", 0)
-        .set(&[("disk", "10ms")]),
+        .set(&[("disk", "10ms")])
+        .needs(&[Need::SLOW_DISK]),
     safety_rule("multi-paxos.sessions", "Execute a retried command only once", 1),
     other_rule("multi-paxos.fill-gaps", msg!("Fill gaps with no-ops")),
     other_rule("multi-paxos.send-again", msg!("Resend values that a follower lacks")),

@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about Basic Paxos.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -71,6 +71,7 @@ const RULES: &[RuleRow] = &[
     safety_rule("paxos.persist-promise", "Persist the promise", 0),
     safety_rule("paxos.persist-accepted", "Persist the accepted proposal", 0),
     safety_rule("paxos.sync-before-reply", "Wait for fsync before replying", 0)
-        .set(&[("disk", "10ms")]),
+        .set(&[("disk", "10ms")])
+        .needs(&[Need::SLOW_DISK]),
     other_rule("paxos.accept-promised", msg!("Accept the proposal that was promised")),
 ];

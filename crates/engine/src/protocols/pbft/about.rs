@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about PBFT.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -40,18 +40,29 @@ const WORDS: Words = Words {
 
 const LIE: &str = "write `byzantine primary`, and then `change` its messages";
 
+const LIAR: Need = Need::action(msg!("if a replica lies"));
+const ODD_SIZE: Need = Need::action(msg!("if the number of replicas is not 3f + 1"));
+
 const RULES: &[RuleRow] = &[
     safety_rule("pbft.prepare-quorum", "Wait for enough Prepares", 1).nodes(4),
     safety_rule("pbft.commit-phase", "Commit before executing", 0).nodes(4),
-    safety_rule("pbft.check-new-view", "Check the new primary's PrePrepares", 2).nodes(4),
-    safety_rule("pbft.one-pre-prepare", "Accept one PrePrepare per sequence number", 0).nodes(4),
-    safety_rule("pbft.matching-votes", "Count only matching votes", 2).nodes(4),
+    safety_rule("pbft.check-new-view", "Check the new primary's PrePrepares", 2)
+        .nodes(4)
+        .needs(&[LIAR]),
+    safety_rule("pbft.one-pre-prepare", "Accept one PrePrepare per sequence number", 0)
+        .nodes(4)
+        .needs(&[LIAR]),
+    safety_rule("pbft.matching-votes", "Count only matching votes", 2).nodes(4).needs(&[LIAR]),
     safety_rule("pbft.commit-quorum", "Wait for a quorum of Commits", 1).nodes(4),
     safety_rule("pbft.matching-replies", "Wait for f + 1 matching replies", 1).nodes(4),
-    safety_rule("pbft.exactly-once", "Execute a request only once", 2).nodes(4),
+    safety_rule("pbft.exactly-once", "Execute a request only once", 2).nodes(4).needs(&[LIAR]),
     safety_rule("pbft.report-prepared", "Report prepared requests in a ViewChange", 1).nodes(4),
     safety_rule("pbft.view-change-quorum", "Wait for a quorum of ViewChanges", 0).nodes(4),
-    safety_rule("pbft.check-certificates", "Check the signatures of a certificate", 2).nodes(4),
+    safety_rule("pbft.check-certificates", "Check the signatures of a certificate", 2)
+        .nodes(4)
+        .needs(&[LIAR]),
     safety_rule("pbft.highest-view", "Keep the request from the highest view", 0).nodes(4),
-    safety_rule("pbft.quorum-size", "Grow the quorums with the cluster", 1).nodes(5),
+    safety_rule("pbft.quorum-size", "Grow the quorums with the cluster", 1)
+        .nodes(5)
+        .needs(&[ODD_SIZE]),
 ];

@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about the quorum register.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -23,5 +23,6 @@ const RULES: &[RuleRow] = &[
     safety_rule("quorum-register.query-before-write", "Query a quorum before a write", 0),
     safety_rule("quorum-register.keep-newer", "Keep the value with the later timestamp", 1),
     safety_rule("quorum-register.persist-before-ack", "Persist a value before acknowledging it", 0)
-        .set(&[("disk", "10ms")]),
+        .set(&[("disk", "10ms")])
+        .needs(&[Need::SLOW_DISK]),
 ];

@@ -1,6 +1,6 @@
 //! What the other pages and the searches say about ZAB.
 
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
 use crate::translation::msg;
 
 pub(super) const ABOUT: About = About {
@@ -49,8 +49,18 @@ const WORDS: Words = Words {
 /// An oracle names the leader, so that a search spends no steps on Fast Leader Election.
 const ORACLE: &[(&str, &str)] = &[("election", "oracle")];
 
+const ANY_LEADER: Need = Need::setting(
+    msg!("if the elected server lacks the most recent history"),
+    "election",
+    "oracle",
+);
+const ZOOKEEPER: Need =
+    Need::setting(msg!("in ZooKeeper's variant of the protocol"), "mode", "zookeeper");
+
 const RULES: &[RuleRow] = &[
-    safety_rule("zab.adopt-history", "Adopt the most recent history", 1).set(ORACLE),
+    safety_rule("zab.adopt-history", "Adopt the most recent history", 1)
+        .set(ORACLE)
+        .needs(&[ANY_LEADER]),
     safety_rule("zab.epoch-before-zxid", "A later epoch beats a higher zxid", 0).set(ORACLE),
     safety_rule("zab.majority", "A quorum must be a majority", 1).set(ORACLE),
     safety_rule("zab.promise-once", "Promise each epoch only once", 0).set(ORACLE),
@@ -68,14 +78,18 @@ const RULES: &[RuleRow] = &[
         .set(ORACLE),
     safety_rule("zab.fifo", "Deliver messages in FIFO order", 1).set(ORACLE),
     safety_rule("zab.reload", "Use the log on disk in an election", 0)
-        .set(&[("election", "oracle"), ("mode", "zookeeper")]),
+        .set(&[("election", "oracle"), ("mode", "zookeeper")])
+        .needs(&[ZOOKEEPER]),
     safety_rule("zab.persist-accepted-epoch", "Persist acceptedEpoch", 1).set(ORACLE),
     safety_rule("zab.log-before-ack", "Persist a proposal before acknowledging it", 2)
-        .set(&[("election", "oracle"), ("disk", "10ms")]),
+        .set(&[("election", "oracle"), ("disk", "10ms")])
+        .needs(&[Need::SLOW_DISK]),
     safety_rule("zab.persist-before-ack-leader", "Persist the history before acknowledging it", 0)
-        .set(&[("election", "oracle"), ("disk", "10ms"), ("mode", "zookeeper")]),
+        .set(&[("election", "oracle"), ("disk", "10ms"), ("mode", "zookeeper")])
+        .needs(&[Need::SLOW_DISK]),
     safety_rule("zab.history-before-epoch", "Persist the history before currentEpoch", 1)
-        .set(&[("election", "oracle"), ("disk", "10ms")]),
+        .set(&[("election", "oracle"), ("disk", "10ms")])
+        .needs(&[Need::SLOW_DISK]),
     safety_rule("zab.refuse-behind", "Reject a client that has seen a later zxid", 1).set(ORACLE),
     safety_rule("zab.sessions", "Apply a retried command only once", 2).set(ORACLE),
     other_rule("zab.lead-if-followed", msg!("Become leader when a quorum already follows")),

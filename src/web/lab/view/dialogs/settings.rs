@@ -3,6 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::topics::options::{NETWORK, TIMERS};
 use crate::web::topics::{self, Topic};
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
@@ -10,6 +11,7 @@ use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::protocol::invariant;
 use quorarium_core::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use quorarium_core::protocol::rule::{Rule, Switch};
+use quorarium_core::session::dormant_rules::DormantRule;
 use quorarium_core::session::sources::source_name;
 use yew::prelude::*;
 
@@ -112,7 +114,11 @@ fn rules(state: &LabState) -> Html {
         let count = rules.iter().filter(|(it, _)| !is_on(it)).count();
         let status =
             html! { if count > 0 { <span class="off">{ tr!("{count} off", count) }</span> } };
-        let body = rules.iter().map(|(it, name)| rule(it, name, is_on(it))).collect();
+        let row = |(it, name): &(&'static Rule, &'static str)| {
+            let dormant = DormantRule::of(it, state.run.session().world()).filter(|_| !is_on(it));
+            html! { <>{ rule(it, name, is_on(it)) }{ dormant.map(|it| needs(state, &it)) }</> }
+        };
+        let body = rules.iter().map(row).collect();
         let size = if rules.len() == 1 {
             tr!("1 rule").to_string()
         } else {
@@ -122,6 +128,22 @@ fn rules(state: &LabState) -> Html {
     };
     let rules: Vec<_> = all.iter().map(|(rule, _)| *rule).collect();
     topics::rules::group(&rules).into_iter().map(topic).collect()
+}
+
+/// Says what a rule that is off still needs, and offers those settings.
+fn needs(state: &LabState, dormant: &DormantRule) -> Html {
+    let offer = |(option, value): (&'static str, &'static str)| {
+        let option_title = topics::options::name(state.run.session().protocol(), option);
+        let label = tr!("Set “{option_title}” to {value}", option_title, value);
+        button("btn", &label, format!("do set {option} {value}"))
+    };
+
+    html! {
+        <p class="needs" role="status">
+            <span>{ tr!("This rule matters only {when}.", when = dormant.when()) }</span>
+            { for dormant.needs.iter().filter_map(|it| it.setting).map(offer) }
+        </p>
+    }
 }
 
 fn manual(what: &'static str, says: &'static str, is_manual: bool) -> Html {
