@@ -16,6 +16,7 @@ mod lead_up;
 pub mod plan;
 pub mod proof;
 pub mod question;
+pub mod related;
 pub mod roll_call;
 pub mod search;
 #[cfg(test)]

@@ -147,6 +147,12 @@ impl Case {
         all
     }
 
+    /// The URL fragment of its page.
+    #[doc(hidden)]
+    pub fn address(&self) -> String {
+        format!("#/find/{}?rule={}", self.protocol.profile().name, self.rule.id)
+    }
+
     /// A stored counterexample, for a failure that takes too long to find.
     pub fn stored(&self) -> Option<&'static str> {
         stored::counterexample(self.protocol.profile().name, self.rule.id)

@@ -5,8 +5,9 @@ mod json;
 use super::{Arguments, Most};
 use crate::cli::Failure;
 use crate::cli::output::{is_closed, progress, say};
-use quorarium_core::ask::draft::Draft;
+use quorarium_core::ask::draft::{Draft, is_prose};
 use quorarium_core::ask::question::Question;
+use quorarium_core::ask::related::Related;
 use quorarium_core::ask::search::{Row, Search, Verdict};
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::find::inquiry::{Inquiry, Task};
@@ -72,12 +73,18 @@ fn read_condition(text: &str, session: &Session, topics: &Topics) -> Result<Cond
     session.read_goal(text).map_err(|error| {
         // A name is one word, which a subject or the nodes that stay down may follow.
         let word = text.split([':', '~']).next().unwrap_or_default();
-        if !word.chars().all(|it| it.is_ascii_alphabetic() || "-_".contains(it)) {
+        let is_name = word.chars().all(|it| it.is_ascii_alphabetic() || "-_".contains(it));
+        let is_sentence = is_prose(text) && text.trim().contains(' ');
+        if !is_name && !is_sentence {
             return Failure::invalid(format!("cannot ask `{text}`: {}", error.message));
         }
 
         // Without a hyphen, the word may also be a misspelled global, such as `safe`.
-        let why = if word.contains('-') { "this state has no such question" } else { &error.message };
+        let why = match () {
+            () if is_sentence => "--ask takes no sentences",
+            () if word.contains('-') => "this state has no such question",
+            () => &error.message,
+        };
         let line = |it: &Question| format!("\n  {:<28}  {}", it.id(topics), it.sentence(topics));
         let list: String = Question::all(topics).iter().map(line).collect();
         Failure::invalid(format!(
@@ -101,6 +108,7 @@ fn print_answer(search: &Search) {
             lines.push(proof.assumes.clone());
         }
     }
+    lines.extend(leads(search));
     lines.extend([search.meaning.clone(), search.explanation(), search.left_out(), search.scope()]);
 
     say(match search.question {
@@ -110,6 +118,30 @@ fn print_answer(search: &Search) {
     for line in lines.iter().filter(|it| !it.is_empty()) {
         say(format!("  {}", line.trim_end()));
     }
+}
+
+/// Where to look next after a search without a verdict.
+fn leads(search: &Search) -> Vec<String> {
+    let mut lines = Vec::new();
+    for dormant in search.dormant_rules() {
+        let advice = dormant.advice().map(|it| format!("{it}, and ask again."));
+        lines.push(format!("{} {}", dormant.sentence(), advice.unwrap_or_default()));
+    }
+
+    for case in search.known_bugs() {
+        lines.push(format!(
+            "Find a bug has a counterexample without {}, at {}: {}.",
+            case.rule.id,
+            case.address(),
+            case.description()
+        ));
+    }
+
+    for Related { id, sentence, answer, reason, .. } in &search.related {
+        let answer = answer.map(|it| format!("{it}. {reason}")).unwrap_or_default();
+        lines.push(format!("About the same variables (--ask '{id}'): {sentence} {answer}"));
+    }
+    lines
 }
 
 /// What happens in the run for a condition, or else why there is no such run.

@@ -185,7 +185,7 @@ fn is_condition(text: &str) -> bool {
 }
 
 /// True if a text is not a condition, and does not look like an attempt at one.
-fn is_prose(text: &str) -> bool {
+pub fn is_prose(text: &str) -> bool {
     !is_condition(text) && !text.contains(['=', '<', '>', '[', '"']) && !text.contains("count(")
 }
 

@@ -10,7 +10,9 @@ use super::draft::Draft;
 use super::plan::Plan;
 use super::proof::{self, Proof};
 use super::question::{Predicate, Question, Subject};
+use super::related::{self, Related};
 use super::topics::Topics;
+use crate::find::Case;
 use crate::find::inquiry::{EFFORT_MAX, Task};
 use crate::find::reach::bounds::Stated;
 use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
@@ -18,6 +20,7 @@ use crate::language::tr;
 use crate::link;
 use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
+use crate::session::dormant_rules::DormantRule;
 use start::Start;
 
 pub struct Search {
@@ -47,6 +50,8 @@ pub struct Search {
     pub lead_ups: Vec<Option<String>>,
     /// For each other condition, the nearest failed attempt. A row of a list has only one.
     pub attempts: Vec<Option<Attempt>>,
+    /// For a typed condition without a verdict, the listed questions about the same variables.
+    pub related: Vec<Related>,
     pub is_running: bool,
 }
 
@@ -136,6 +141,7 @@ impl Search {
             from: BranchPoint::of(session),
             start,
             report: Report::default(),
+            related: Vec::new(),
             is_running: true,
         };
         let ending = search.task.query.conditions.is_empty().then_some(Ending::Found);
@@ -191,6 +197,9 @@ impl Search {
             self.attempts[condition] =
                 attempt.map(|it| Attempt { schedule: self.start.before(it.schedule), ..it });
         }
+        if self.question.is_none() && self.has_verdict(Verdict::is_inconclusive) {
+            self.related = related::of(&self.id, &session);
+        }
     }
 
     fn attempt(&self, session: &Session, goal: usize) -> Option<Attempt> {
@@ -230,6 +239,26 @@ impl Search {
     /// True if any condition has some kind of verdict.
     pub fn has_verdict(&self, is_wanted: impl Fn(Verdict) -> bool) -> bool {
         !self.with_verdict(is_wanted).is_empty()
+    }
+
+    /// If there is no verdict, the rules that are off but that this search could not use.
+    pub fn dormant_rules(&self) -> Vec<DormantRule> {
+        match self.has_verdict(Verdict::is_inconclusive) {
+            true => DormantRule::all(&self.start.asked_in),
+            false => Vec::new(),
+        }
+    }
+
+    /// If there is no verdict, the rules that are off and for which Find a bug has a counterexample.
+    pub fn known_bugs(&self) -> Vec<Case> {
+        let world = &self.start.asked_in;
+        if world.rules_off().is_empty() || !self.has_verdict(Verdict::is_inconclusive) {
+            return Vec::new();
+        }
+
+        let mut cases = Case::all(world.protocol());
+        cases.retain(|case| world.rules_off().contains(&case.rule));
+        cases
     }
 
     /// The run of a Yes, or else of the nearest failed attempt.

@@ -29,6 +29,8 @@ pub struct Questions {
     pub one_value: Option<&'static str>,
     /// The questions that only this protocol has, in the order in which its lab lists them.
     pub outcomes: &'static [Outcome],
+    /// Each invariant that a typed condition may restate, with the variables that it is about.
+    pub invariant_variables: &'static [(&'static str, &'static [&'static str])],
     /// The grid for a starting state. Without one, the reader types `given` lines.
     pub grid: Option<Grid>,
 }
@@ -45,6 +47,7 @@ impl Questions {
         proposals: None,
         one_value: None,
         outcomes: &[],
+        invariant_variables: &[],
         grid: None,
     };
 

@@ -2,6 +2,7 @@
 
 use super::scenario_with;
 use quorarium_core::ask::search::{Search, Verdict};
+use quorarium_core::find::Case;
 use quorarium_core::session::Session;
 use serde_json::{Value, json};
 
@@ -16,6 +17,13 @@ pub fn of(search: &Search, session: &Session) -> Value {
         "states": search.report.states,
         "runs": search.report.runs,
         "omits": Some(search.left_out()).filter(|it| !it.is_empty()),
+        "needs": Vec::from_iter(search.dormant_rules().iter().map(|it| {
+            json!({ "rule": it.rule.id, "says": it.sentence(), "statements": it.statements() })
+        })),
+        "counterexamples": Vec::from_iter(search.known_bugs().iter().map(Case::address)),
+        "related": Vec::from_iter(search.related.iter().map(|it| {
+            json!({ "ask": it.id, "question": it.sentence, "says": it.answer })
+        })),
         "answers": Vec::from_iter(answers),
     })
 }

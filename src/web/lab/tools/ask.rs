@@ -5,6 +5,7 @@ mod grid;
 mod grounds;
 pub(crate) mod history;
 pub(crate) mod job;
+mod leads;
 mod list;
 pub(crate) mod panel;
 mod saving;

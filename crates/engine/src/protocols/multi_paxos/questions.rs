@@ -38,5 +38,12 @@ pub(super) const QUESTIONS: Questions = Questions {
         sample_line: "S1: 1:X 2:Y",
         example: "1: 1:x=1 1:y=1\n2: 1:x=1 promised=2\n3: promised=2",
     }),
+    invariant_variables: &[
+        ("Agreement", &["decided", "committed"]),
+        ("Promise Monotonic", &["promised", "log"]),
+        ("One Value a Ballot and Slot", &["log"]),
+        ("Executed Prefix", &["executed", "state"]),
+        ("No Gap Executed", &["executed", "decided"]),
+    ],
     ..Questions::INVARIANTS_ONLY
 };

@@ -26,5 +26,13 @@ pub(super) const QUESTIONS: Questions = Questions {
         sample_line: "S1: promised=12",
         example: "1: promised=12 accepted=10:X\n2: promised=12 accepted=11:Y\n3: promised=11",
     }),
+    invariant_variables: &[
+        ("Agreement", &["learned", "chosen"]),
+        ("Stability", &["chosen"]),
+        ("Validity", &["chosen", "own"]),
+        ("Promise Monotonic", &["promised", "accepted"]),
+        ("One Value a Ballot", &["n", "value", "accepted"]),
+        ("P2b", &["chosen", "value", "accepted"]),
+    ],
     ..Questions::INVARIANTS_ONLY
 };

@@ -25,5 +25,10 @@ pub(super) const QUESTIONS: Questions = Questions {
             "not holds(\"SafetyInv\")",
         ),
     ],
+    invariant_variables: &[
+        ("SafetyInv", &["executed", "state", "committed"]),
+        ("CommittedInv", &["committedLocal", "prepared"]),
+        ("Prepare Uniqueness", &["prepared"]),
+    ],
     ..Questions::INVARIANTS_ONLY
 };

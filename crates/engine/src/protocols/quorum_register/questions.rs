@@ -15,5 +15,6 @@ pub(super) const QUESTIONS: Questions = Questions {
         Outcome::goes_back("not holds(\"Timestamp Monotonicity\")"),
     ],
     grid: Some(super::given::GRID),
+    invariant_variables: &[("Timestamp Monotonicity", &["timestamp", "stored"])],
     ..Questions::INVARIANTS_ONLY
 };

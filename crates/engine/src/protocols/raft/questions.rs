@@ -43,5 +43,17 @@ pub(super) const QUESTIONS: Questions = Questions {
         sample_line: "S1: 5 6 7",
         example: "1: 1 2 3\n2: 1 2\n3: 1 currentTerm=3 votedFor=S1",
     }),
+    invariant_variables: &[
+        ("Election Safety", &["role", "currentTerm"]),
+        ("Log Matching", &["log"]),
+        ("Leader Completeness", &["committed", "log", "commitIndex"]),
+        ("State Machine Safety", &["lastApplied", "log", "state"]),
+        ("Commit Within Log", &["commitIndex", "log"]),
+        ("Commit Never Falls", &["commitIndex"]),
+        ("Terms Never Fall", &["currentTerm"]),
+        ("One Vote a Term", &["votedFor", "currentTerm"]),
+        ("Match Is Durable", &["matchIndex", "log"]),
+        ("Next Above Match", &["nextIndex", "matchIndex"]),
+    ],
     ..Questions::INVARIANTS_ONLY
 };

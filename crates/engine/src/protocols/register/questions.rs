@@ -14,5 +14,6 @@ pub(super) const QUESTIONS: Questions = Questions {
         ),
         Outcome::goes_back("not holds(\"Newest Write Kept\")"),
     ],
+    invariant_variables: &[("Newest Write Kept", &["register", "state"])],
     ..Questions::INVARIANTS_ONLY
 };

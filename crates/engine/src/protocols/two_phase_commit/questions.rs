@@ -6,8 +6,15 @@ use crate::translation::msg;
 pub(super) const QUESTIONS: Questions = Questions {
     outcomes: &[BLOCKED, COMMITS, ABORTS_ALONE, ABORTS_AFTER_YES, DISAGREE, LACKS_A_VOTE],
     grid: Some(super::given::GRID),
+    invariant_variables: INVARIANT_VARIABLES,
     ..Questions::INVARIANTS_ONLY
 };
+
+pub const INVARIANT_VARIABLES: &[(&str, &[&str])] = &[
+    ("Atomicity", &["status", "decision"]),
+    ("Decision Stability", &["decision", "records"]),
+    ("Commit Validity", &["status", "decision", "vote", "yesVotes", "noVotes"]),
+];
 
 pub const BLOCKED: Outcome = Outcome {
     id: "be-blocked",

@@ -4,7 +4,7 @@ use crate::protocol::Protocol;
 use crate::protocol::questions::{Outcome, Questions};
 use crate::protocols::raft::Raft;
 use crate::protocols::two_phase_commit::questions::{
-    ABORTS_AFTER_YES, ABORTS_ALONE, BLOCKED, COMMITS, DISAGREE, LACKS_A_VOTE,
+    ABORTS_AFTER_YES, ABORTS_ALONE, BLOCKED, COMMITS, DISAGREE, INVARIANT_VARIABLES, LACKS_A_VOTE,
 };
 use crate::translation::msg;
 
@@ -23,5 +23,6 @@ pub(super) const QUESTIONS: Questions = Questions {
             "count(role = leader) >= 2",
         ),
     ],
+    invariant_variables: INVARIANT_VARIABLES,
     ..Raft::QUESTIONS.for_layer_above()
 };

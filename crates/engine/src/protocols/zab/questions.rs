@@ -48,5 +48,12 @@ pub(super) const QUESTIONS: Questions = Questions {
         example: "1: lastZxid=1.3\n2: lastZxid=1.2\n3: lastZxid=1.1",
     }),
     outcomes: &[Outcome::STALE_READ],
+    invariant_variables: &[
+        ("Agreement", &["lastCommitted", "history", "state"]),
+        ("One Leader an Epoch", &["role", "currentEpoch", "acceptedEpoch"]),
+        ("Initial History Complete", &["committed", "history"]),
+        ("One Transaction a Zxid", &["history", "lastZxid"]),
+        ("Epochs Never Fall", &["currentEpoch", "acceptedEpoch"]),
+    ],
     ..Questions::INVARIANTS_ONLY
 };

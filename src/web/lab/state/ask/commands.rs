@@ -1,6 +1,7 @@
 //! The commands of the panel: changing the question, starting and stopping its search, and keeping it in the address.
 
 use crate::web::action::Commands;
+use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::lab::state::LabState;
 use quorarium_core::ask::draft::Draft;
@@ -12,6 +13,7 @@ use quorarium_core::assist::values::Values;
 use quorarium_core::find::reach::{Bounds, Report};
 use quorarium_core::link;
 use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::dormant_rules::DormantRule;
 use std::rc::Rc;
 
 commands! {
@@ -29,6 +31,8 @@ commands! {
         /// Asks the question with this name.
         Ask(id: String) = "ask",
         Search = "search",
+        /// Changes the settings so that the rules that are off matter, and searches again.
+        MeetNeeds = "needs",
         Stop = "stop",
         /// Shows or hides the fields of the bounds.
         EditBounds = "bounds",
@@ -107,6 +111,7 @@ impl LabState {
                 self.ask_draft();
             }
             Command::Search => self.ask_draft(),
+            Command::MeetNeeds => self.meet_needs(),
             Command::Stop => ask.stop(),
             Command::EditBounds => ask.edits_bounds ^= true,
             Command::SetBound(index, value) => {
@@ -214,6 +219,23 @@ impl LabState {
         ask.count += 1;
         ask.shown = None;
         Ok(())
+    }
+
+    /// Applies the settings that the rules which are off need, and asks again from there.
+    fn meet_needs(&mut self) {
+        let Some(search) = &self.ask.search else { return };
+        let lines: Vec<String> =
+            search.dormant_rules().iter().flat_map(DormantRule::statements).collect();
+        if !self.go(&search.place()) {
+            return;
+        }
+
+        for line in lines {
+            self.apply(UiAction::Statement(line));
+        }
+        self.ask.starts_here = true;
+        self.ask.search = None;
+        self.ask_draft();
     }
 
     /// Repeats the search from the same state.

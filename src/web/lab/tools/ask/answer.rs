@@ -1,6 +1,6 @@
 //! Draws the answer of a search: its verdict, its reason, and the run of a Yes or of the nearest failed attempt.
 
-use super::list;
+use super::{leads, list};
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::ask::commands::Command;
 use crate::web::lab::state::ask::showing::Shown;
@@ -40,6 +40,7 @@ pub fn view(state: &LabState, search: &Search, warning: Option<&'static str>) ->
                 { reason(search, 0) }
                 { votes(state, search, 0) }
             }
+            { leads::view(search) }
             <p class="left-out">{ search.left_out() }</p>
             <div class="next-steps">
                 if !is_list { { run_button("btn pri", search, 0, shown.is_some()) } }
