@@ -6,6 +6,7 @@
 //! rules are on, and an adversary prevents progress instead.
 
 pub mod counterexample;
+mod guesses;
 #[doc(hidden)]
 pub mod inquiry;
 pub(crate) mod random_runs;
@@ -17,6 +18,7 @@ mod stored;
 pub mod undecided;
 
 pub use crate::deprecated::find::*;
+pub use guesses::Credit;
 
 use crate::catalog::{self, about, find_protocol, own_rules};
 use crate::protocol::about::{RuleRow, safety_rule};
@@ -123,28 +125,6 @@ impl Case {
             failure => describe_violation(self.protocol.profile().name, failure.theorem())
                 .unwrap_or(invariant::title(failure.theorem())),
         }
-    }
-
-    /// The answers that the reader can guess from: the real failure, and violations of two other invariants. Their order
-    /// depends only on the rule.
-    pub fn guesses(&self) -> Vec<&'static str> {
-        let others = Case::all(self.protocol)
-            .into_iter()
-            .filter(|it| it.failure.theorem() != self.failure.theorem());
-        let others: Vec<&str> = others.map(|it| it.description()).collect();
-        // The two ends of the list are the least alike.
-        let mut all: Vec<&str> = others
-            .first()
-            .into_iter()
-            .chain(others.iter().rfind(|it| **it != others[0]))
-            .copied()
-            .collect();
-        if all.is_empty() {
-            all.push("Nothing: the rule is only an optimization");
-        }
-        let position = about::rule(self.rule.id).map_or(0, |row| row.position);
-        all.insert(position % (all.len() + 1), self.description());
-        all
     }
 
     /// The URL fragment of its page.

@@ -12,7 +12,7 @@ use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use quorarium_core::find::counterexample::Counterexample;
-use quorarium_core::find::{Case, describe_violation, still};
+use quorarium_core::find::{Case, Credit, still};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Link, Query, View};
 use quorarium_core::protocol::invariant;
@@ -44,6 +44,8 @@ pub struct OneRule {
     /// The shortest counterexample so far, and its scenario.
     found: Option<Counterexample>,
     scenario: Option<String>,
+    /// What that counterexample says about each guess.
+    credits: Vec<Credit>,
     step: u64,
     /// The step that the address or the reader has chosen, which a shorter counterexample keeps if it can.
     chosen_step: Option<u64>,
@@ -66,6 +68,7 @@ impl OneRule {
             searching: None,
             found: None,
             scenario: None,
+            credits: Vec::new(),
             step: 0,
             chosen_step: link.step.filter(|step| *step > 0),
             pace: Pace::new(),
@@ -145,23 +148,20 @@ impl OneRule {
     }
 
     fn choices(&self) -> Html {
-        let violated = self
-            .found
-            .as_ref()
-            .and_then(|found| found.off.last())
-            .map_or(&[][..], |it| &it.scene.broken);
         let choice = |(index, failure): (usize, &'static str)| {
-            let (is_guessed, happens) = (
-                self.guess == Some(index),
-                self.found.is_some() && failure == self.case.description(),
-            );
+            let credit = self.credits.get(index);
+            let is_guessed = self.guess == Some(index);
+            let praise = match credit {
+                Some(Credit::Intended) => Some(tr!("this happens")),
+                Some(Credit::Happens) => Some(tr!("this happens too")),
+                Some(Credit::Follows) => Some(tr!("this happens too if the run goes on")),
+                _ => None,
+            };
             html! {
-                <button type="button" class={classes!("choice", happens.then_some("happens"))} aria-pressed={is_guessed.to_string()} data-do={Command::Guess(index)}>
+                <button type="button" class={classes!("choice", (credit == Some(&Credit::Intended)).then_some("happens"))} aria-pressed={is_guessed.to_string()} data-do={Command::Guess(index)}>
                     <span>{ lookup(failure) }</span>
-                    if happens {
-                        <small>{ icon(icon::TICK) }{ tr!("this happens") }</small>
-                    } else if violated.iter().any(|it| describe_violation(self.protocol(), it) == Some(failure)) {
-                        <small>{ icon(icon::TICK) }{ tr!("this happens too") }</small>
+                    if let Some(praise) = praise {
+                        <small>{ icon(icon::TICK) }{ praise }</small>
                     } else if is_guessed {
                         <small>{ if self.found.is_some() { tr!("your guess, not seen in this run") } else { tr!("your guess") } }</small>
                     }
@@ -403,6 +403,7 @@ impl Playable for OneRule {
         if latest != self.scenario.as_ref() {
             self.scenario = latest.cloned();
             self.found = latest.and_then(|text| Counterexample::new(&self.case, text).ok());
+            self.credits = latest.map(|text| self.case.credits(text)).unwrap_or_default();
             let first = self.found.as_ref().map_or(0, |found| found.parts);
             self.step = self.chosen_step.map_or(first, |step| step.min(self.last()));
             self.is_playing = false;

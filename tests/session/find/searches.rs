@@ -3,7 +3,7 @@
 use quorarium::catalog::{self, find_protocol};
 use quorarium::find::counterexample::Counterexample;
 use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
-use quorarium::find::{Case, describe_violation};
+use quorarium::find::{Case, Credit, describe_violation};
 use quorarium::protocol::rule::Switch;
 use quorarium::session::open::open_scenario;
 use std::fs;
@@ -135,4 +135,16 @@ fn every_counterexample_is_found_or_stored() {
 fn figure_8_takes_twenty_steps() {
     let progress = search(&case("raft.commit-current-term"));
     assert_eq!(progress.lengths.last(), Some(&20), "{}", progress.scenario.unwrap());
+}
+
+#[test]
+fn a_guess_is_credited_if_the_run_is_about_to_show_it() {
+    let case = case("zab.adopt-history");
+    let scenario = search(&case).scenario.unwrap();
+    let credits: Vec<_> = case.guesses().into_iter().zip(case.credits(&scenario)).collect();
+
+    assert!(credits.contains(&("A delivered transaction is lost", Credit::Intended)));
+    let broadcast = ("A leader broadcasts from an incomplete history", Credit::Follows);
+    assert!(credits.contains(&broadcast), "{credits:?}");
+    assert!(credits.iter().any(|(_, credit)| *credit == Credit::NotSeen), "{credits:?}");
 }
