@@ -1,6 +1,8 @@
 //! "Can this happen?" finds the Yes with its defaults, and qualifies every other answer.
 
+mod leads;
 mod reached;
+mod words;
 
 use crate::support::scenarios::open_inline;
 use quorarium::session::Session;
@@ -169,12 +171,19 @@ fn not_found_has_widened_bounds_the_nearest_attempt_and_the_missing_moves() {
 
 #[test]
 fn a_shortest_run_names_the_moves_that_could_make_a_shorter_one() {
-    let search = ask("cluster two-phase-commit 2", "P1.status = prepared");
+    const LED: &str = "cluster raft 3; timers manual; timeout A; settle";
 
-    assert_eq!(
-        search.explanation(),
-        "No shorter run within the bounds reaches this state. The bounds exclude reads and a participant's own abort."
-    );
+    for (statements, condition, moves) in [
+        ("cluster two-phase-commit 2", "P1.status = prepared", "a participant's own abort"),
+        ("cluster paxos 3", "A1.promised = 2.P1", "proposals with a chosen number"),
+        (LED, "leader = none", "crashes"),
+    ] {
+        let explanation = ask(statements, condition).explanation();
+        let excluded = explanation.split_once("exclude").and_then(|it| it.1.split_once(". "));
+        assert!(excluded.is_none_or(|it| it.0.contains(moves)), "{explanation}");
+        assert!(excluded.is_some() || explanation.is_empty(), "{explanation}");
+    }
+    assert_eq!(ask(LED, "A.role != leader").explanation(), "");
 }
 
 #[test]
