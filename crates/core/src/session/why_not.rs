@@ -5,6 +5,7 @@
 
 mod answer;
 mod cause;
+mod churn;
 mod client;
 mod fate;
 mod fix;
@@ -108,7 +109,7 @@ impl Session {
             Trial::Lasts => {
                 why.outlook = Outlook::Stalled;
                 why.remedies = remedy::find(world, &wait);
-                why.forecast = why.unless_said(cause::of(world, &wait, &why.remedies));
+                why.forecast = why.unless_said(cause::of(self.history(), &wait, &why.remedies));
             }
             Trial::Unknown => {
                 why.outlook = Outlook::Unknown;

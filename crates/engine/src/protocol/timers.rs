@@ -12,24 +12,36 @@ pub struct TimerSpec {
     pub kind: TimerKind,
     /// What firing it does, in English, if "Trigger NAME timeout" does not say so.
     pub label: Option<&'static str>,
+    /// The option that sets its length, if Why? should compare that with other times.
+    pub option: Option<&'static str>,
+    /// True if a follower gives up on its leader when it fires.
+    pub watches_leader: bool,
 }
 
 impl TimerSpec {
     /// The usual election timer.
-    pub const ELECTION: TimerSpec = TimerSpec::new("election", TimerKind::Election);
+    pub const ELECTION: TimerSpec =
+        TimerSpec::new("election", TimerKind::Election).watching_leader("election-timeout");
 
     /// The usual heartbeat timer.
-    pub const HEARTBEAT: TimerSpec =
-        TimerSpec::new("heartbeat", TimerKind::Heartbeat).labeled(msg!("Send heartbeat"));
+    pub const HEARTBEAT: TimerSpec = TimerSpec {
+        option: Some("heartbeat"),
+        ..TimerSpec::new("heartbeat", TimerKind::Heartbeat).labeled(msg!("Send heartbeat"))
+    };
 
     /// A timer of this kind.
     pub const fn new(name: &'static str, kind: TimerKind) -> TimerSpec {
-        TimerSpec { name, kind, label: None }
+        TimerSpec { name, kind, label: None, option: None, watches_leader: false }
     }
 
     /// A timer of the kind [`TimerKind::Timeout`].
     pub const fn timeout(name: &'static str) -> TimerSpec {
         TimerSpec::new(name, TimerKind::Timeout)
+    }
+
+    /// The same timer as the one with which a follower waits for its leader, for as long as an option says.
+    pub const fn watching_leader(self, option: &'static str) -> TimerSpec {
+        TimerSpec { option: Some(option), watches_leader: true, ..self }
     }
 
     /// The same timer with a label for its button.

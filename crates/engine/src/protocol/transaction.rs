@@ -78,3 +78,11 @@ pub struct ParticipantView {
     /// The clients whose reads are waiting for the lock.
     pub readers: Vec<ClientId>,
 }
+
+impl TransactionView {
+    /// True for a coordinator that has forgotten the transaction, and so takes it to have aborted.
+    #[doc(hidden)]
+    pub fn has_presumed_abort(&self) -> bool {
+        self.request == Some(RequestStatus::Forgotten)
+    }
+}

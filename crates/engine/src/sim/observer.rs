@@ -9,6 +9,7 @@ use crate::protocol::command::{Command, Origin};
 use crate::protocol::consequence::LostEntry;
 use crate::protocol::list::ListItem;
 use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::time::Micros;
 use crate::sim::consequences::Consequences;
 use crate::sim::routine::Routine;
 use crate::sim::zookeeper_guarantees;
@@ -36,8 +37,8 @@ pub struct Observer {
     begun: LiteMap<u64, SharedVec<Origin>>,
     /// True if a node delivered a different command than it or another node had delivered at the same position.
     disagreed: bool,
-    /// The step and the winner of each election.
-    pub(super) elections: SharedVec<(u64, NodeId)>,
+    /// The step, the time and the winner of each election.
+    pub(super) elections: SharedVec<(u64, Micros, NodeId)>,
     pub(super) consequences: Consequences,
     pub(super) routine: Routine,
 }
@@ -143,7 +144,13 @@ impl Observer {
     /// The first node that was elected after a step.
     #[doc(hidden)]
     pub fn next_leader(&self, step: u64) -> Option<NodeId> {
-        self.elections.iter().find(|(elected_in, _)| *elected_in > step).map(|(_, node)| *node)
+        self.elections.iter().find(|(elected_in, ..)| *elected_in > step).map(|(.., node)| *node)
+    }
+
+    /// The number of elections that were won at or after a time.
+    #[doc(hidden)]
+    pub fn elections_since(&self, time: Micros) -> usize {
+        self.elections.iter().rev().take_while(|(_, at, _)| *at >= time).count()
     }
 
     /// The number of committed commands.

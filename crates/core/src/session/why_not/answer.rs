@@ -5,13 +5,13 @@ use super::fate::Fate;
 use super::fix::best_connected;
 use super::roll_call::RollCall;
 use super::wait::{Wait, cell_at, committed_at, has_entry, reachable};
-use super::{Outlook, WhyNot, client};
+use super::{Outlook, WhyNot, churn, client};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{CallId, written};
 use crate::protocol::headline::{CountKind, in_words};
 use crate::protocol::inspect::LogCell;
-use crate::protocol::waiting::Round;
+use crate::protocol::waiting::{Round, Task};
 use crate::sim::history::History;
 use crate::sim::world::World;
 
@@ -20,11 +20,12 @@ pub(super) fn of(history: &History, wait: &Wait) -> WhyNot {
     let world = history.world();
     let why = match (wait, wait.round(world)) {
         (Wait::Entry(cell), _) if wait.is_over(world) => plain(wait, replaced(world, cell), None),
+        (Wait::StableLeader, _) => plain(wait, churn::answer(world), None),
         (Wait::Client(call), round) => of_client(history, *call, round),
         (Wait::Leader, round) if round.is_none() || !can_elect(world) => without_leader(history),
         (_, Some(round)) => of_round(history, world, wait, &round),
         (Wait::Entry(cell), None) => stranded(history, cell),
-        (Wait::Task(task, _), None) => blocked(history, wait, task.says()),
+        (Wait::Task(task, _), None) => blocked(history, wait, of_task(world, task)),
         (_, None) => without_leader(history),
     };
     WhyNot { wait: wait.clone(), ..why }
@@ -55,6 +56,24 @@ pub(super) fn lost_election(history: &History, node: NodeId) -> Option<WhyNot> {
     why.answer = vec![says, tr!("This is how things stood just before.").to_string()];
     why.roll_call.iter_mut().for_each(|it| it.knows = None);
     Some(why)
+}
+
+/// A holder that is down or paused cannot release its lock, which is then the reason for the wait.
+fn of_task(world: &World, task: &Task) -> String {
+    let holder = task.holder.and_then(|(client, _)| world.cluster().client(client));
+    let Some(holder) = holder.filter(|it| !world.host(*it).is_awake()) else { return task.says() };
+
+    let node = world.cluster().name(holder);
+    match world.host(holder).paused {
+        true => tr!(
+            "{node} holds the lock, but is paused. The lock is released when its session expires.",
+            node
+        ),
+        false => tr!(
+            "{node} holds the lock, but has crashed. The lock is released when its session expires.",
+            node
+        ),
+    }
 }
 
 fn plain(wait: &Wait, says: String, roll_call: Option<RollCall>) -> WhyNot {
@@ -176,7 +195,7 @@ fn stranded(history: &History, cell: &LogCell) -> WhyNot {
 fn of_client(history: &History, call: CallId, round: Option<Round>) -> WhyNot {
     let world = history.world();
     let wait = &Wait::Client(call);
-    let fate = client::fate(world, call);
+    let fate = client::fate(history, call);
     let why = match round {
         _ if !world.cluster().has_programs() && client::is_committed(world, call) => {
             plain(wait, fate, None)

@@ -1,33 +1,42 @@
 //! Words the cause of a stall. A kind of fault is named only if undoing it is part of a remedy.
 
-use super::client;
 use super::fix::isolated;
 use super::remedy::Remedy;
 use super::wait::Wait;
+use super::{churn, client};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::options::{OptionKind, OptionValue};
+use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::timers::TimerKind;
 use crate::sim::action::Action;
+use crate::sim::event::EventKind;
+use crate::sim::history::History;
 use crate::sim::local::Local;
-use crate::sim::network::LATENCY;
+use crate::sim::network::{DISK, LATENCY, LOSS};
 use crate::sim::world::World;
 use crate::wording::and_list;
 
 /// The cause in sentences, each of which appears once.
-pub(super) fn of(world: &World, wait: &Wait, remedies: &[Remedy]) -> Vec<String> {
+pub(super) fn of(history: &History, wait: &Wait, remedies: &[Remedy]) -> Vec<String> {
+    let world = history.world();
     let Some((first, others)) = remedies.split_first() else {
-        return without_remedy(world, wait);
+        return lost_disks(history).into_iter().chain(without_remedy(history, wait)).collect();
     };
+    if *wait == Wait::StableLeader {
+        return churn::cause(world, &first.actions);
+    }
 
     // A request that is only an alternative to a repair is a way around the fault, not its cause.
     let repairs = others.iter().flat_map(|it| &it.actions).filter_map(|it| fault(world, it));
     let own = first.actions.iter().flat_map(|it| match fault(world, it) {
         Some(fault) => vec![fault],
-        None => missing_request(world, wait, it),
+        None => missing_request(history, wait, it),
     });
 
-    let mut sentences = Vec::new();
+    // A client's retry is usual after any fault, but a cluster that needs another request has forgotten something.
+    let is_request = |it: &Action| matches!(it, Action::Propose { .. } | Action::Request { .. });
+    let needs_request = first.actions.iter().any(is_request);
+    let mut sentences = Vec::from_iter(lost_disks(history).filter(|_| needs_request));
     for sentence in own.chain(repairs).chain(large_quorums(world, first)) {
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
@@ -47,11 +56,52 @@ fn large_quorums(world: &World, remedy: &Remedy) -> Vec<String> {
         world.settings().iter().filter(|(it, _)| lacks_nodes && it.kind == OptionKind::Quorum);
     let large =
         sizes.filter(|(_, size)| size.to_string().parse().is_ok_and(|it: usize| it > majority));
-    large.map(|(option, value)| setting(option.name, value)).collect()
+    let says = |(option, value): (&OptionSpec, &OptionValue)| {
+        let option = option.name;
+        tr!("The option {option} is set to {value}, so a majority is not enough.", option, value)
+    };
+    large.map(says).collect()
 }
 
-fn setting(option: &str, value: &OptionValue) -> String {
-    tr!("The option {option} is set to {value}.", option, value)
+/// Says how an option gets in the way.
+fn setting(world: &World, name: &str) -> Option<String> {
+    let (option, value) = world.settings().iter().find(|(it, _)| it.name == name)?;
+
+    Some(match slow_round_trip(world) {
+        _ if name == DISK.name => tr!("Each fsync takes {value}.", value = churn::in_prose(value)),
+        _ if name == LOSS.name => tr!("The network loses {value} of the messages.", value),
+        Some(says) => says,
+        None if name == LATENCY.name => {
+            tr!("Each message takes {value}.", value = churn::in_prose(value))
+        }
+        None => tr!(
+            "The option {option} is set to {value} instead of {default}, and a round trip takes up to {round_trip}.",
+            option = name,
+            value,
+            default = option.default,
+            round_trip = churn::round_trip(world).in_prose()
+        ),
+    })
+}
+
+fn slow_disk(world: &World, node: NodeId) -> String {
+    let running = world.host(node).disk.syncing.as_ref().map(|it| it.due - it.began);
+    let time = running.unwrap_or(world.sync_time(node)).in_prose();
+    tr!("{node}'s disk is slow: an fsync takes {time}.", node = world.cluster().name(node), time)
+}
+
+/// Names the nodes that have lost data from their disks. No action undoes that, so no remedy shows it.
+fn lost_disks(history: &History) -> Option<String> {
+    let world = history.world();
+    let records = (1..=world.steps()).filter_map(|step| history.record(step));
+    let losses = records.filter(|it| matches!(it.kind, EventKind::Wipe | EventKind::Corrupt));
+    let nodes: NodeSet = losses.map(|it| NodeId(it.node)).collect();
+
+    match nodes.len() {
+        0 => None,
+        1 => Some(tr!("{node} has lost data from its disk.", node = names(world, nodes))),
+        _ => Some(tr!("{nodes} have lost data from their disks.", nodes = names(world, nodes))),
+    }
 }
 
 /// Says so if no vote can return before its candidate has timed out again.
@@ -69,7 +119,8 @@ fn slow_round_trip(world: &World) -> Option<String> {
     })
 }
 
-fn without_remedy(world: &World, wait: &Wait) -> Vec<String> {
+fn without_remedy(history: &History, wait: &Wait) -> Vec<String> {
+    let world = history.world();
     let unknown = tr!("No restart, repair or request was found that ends this wait.");
     let Wait::Client(call) = wait else { return vec![unknown.to_string()] };
 
@@ -77,7 +128,7 @@ fn without_remedy(world: &World, wait: &Wait) -> Vec<String> {
         true => unknown,
         false => tr!("A retry is unsafe, so read the key to see whether the write took effect."),
     };
-    vec![client::fate(world, *call), advice.to_string()]
+    vec![client::fate(history, *call), advice.to_string()]
 }
 
 pub(super) fn names(world: &World, nodes: NodeSet) -> String {
@@ -85,7 +136,7 @@ pub(super) fn names(world: &World, nodes: NodeSet) -> String {
 }
 
 /// The fault or the setting that an action undoes.
-fn fault(world: &World, action: &Action) -> Option<String> {
+pub(super) fn fault(world: &World, action: &Action) -> Option<String> {
     let name = |node: &NodeId| world.cluster().name(*node);
     Some(match action {
         Action::Restart(node) | Action::Resume(node) => stopped(world, *node),
@@ -98,22 +149,23 @@ fn fault(world: &World, action: &Action) -> Option<String> {
         Action::Fire(_, timer) if world.timer_kind(*timer) == TimerKind::Election => {
             tr!("Timers are manual, so no new election starts.").to_string()
         }
+        Action::Fire(node, timer) if world.timer_kind(*timer) == TimerKind::Heartbeat => {
+            tr!(
+                "Timers are manual, so {node} sends no heartbeat and resends nothing.",
+                node = name(node)
+            )
+        }
         Action::Fire(..) | Action::TimersManual(_) => {
             tr!("Timers are manual, so no node times out or resends.").to_string()
         }
-        Action::Set { option, .. } => {
-            let (_, value) = world.settings().iter().find(|(it, _)| it.name == option)?;
-            slow_round_trip(world).unwrap_or_else(|| setting(option, value))
-        }
+        Action::Set { option, .. } => setting(world, option)?,
         Action::SetLocal(Local::Loss(from, to, _)) => {
             tr!("The link from {from} to {to} loses messages.", from = name(from), to = name(to))
         }
         Action::SetLocal(Local::Latency(from, to, _)) => {
             tr!("The link from {from} to {to} is too slow.", from = name(from), to = name(to))
         }
-        Action::SetLocal(Local::Disk(node, _)) => {
-            tr!("{node}'s disk is too slow.", node = name(node))
-        }
+        Action::SetLocal(Local::Disk(node, _)) | Action::Sync(node) => slow_disk(world, *node),
         Action::Rule(rule, _) => tr!("The rule {rule} is off.", rule = rule.id),
         _ => return None,
     })
@@ -174,10 +226,11 @@ fn cut(world: &World) -> String {
 }
 
 /// The reason why the cluster needs this request from the reader.
-fn missing_request(world: &World, wait: &Wait, action: &Action) -> Vec<String> {
+fn missing_request(history: &History, wait: &Wait, action: &Action) -> Vec<String> {
+    let world = history.world();
     let says = match (action, wait) {
         (Action::Retry { client, .. }, Wait::Client(call)) => {
-            let fate = client::fate(world, *call);
+            let fate = client::fate(history, *call);
             return match world.clients().get(*client).and_then(|it| it.retry) {
                 Some(_) => vec![fate],
                 None => vec![fate, tr!("{client} does not retry by itself.", client)],
@@ -190,7 +243,16 @@ fn missing_request(world: &World, wait: &Wait, action: &Action) -> Vec<String> {
         },
         (Action::Elect { .. }, _) => tr!("An oracle picks the leader, so no election starts."),
         (Action::Propose { proposer, .. }, _) if world.coordinators().contains(*proposer) => {
-            tr!("The coordinator waits for a request to commit.")
+            let view = world.node_view(*proposer).and_then(|it| it.transaction);
+            match view.is_some_and(|it| it.has_presumed_abort()) {
+                true => tr!(
+                    "The coordinator has no record of the transaction and presumes that it has aborted, so it can never commit."
+                ),
+                false if lost_disks(history).is_some() => {
+                    tr!("The coordinator knows no decision, and waits for a request to commit.")
+                }
+                false => tr!("The coordinator waits for a request to commit."),
+            }
         }
         (Action::Propose { proposer, .. }, _) => return idle_proposers(world, wait, *proposer),
         _ => return Vec::new(),

@@ -8,8 +8,13 @@ use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, in_sentence};
 use crate::protocol::inspect::LogCell;
 use crate::sim::client::Client;
+use crate::sim::history::History;
 use crate::sim::network::{Body, Endpoint};
+use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
+
+/// How many steps after it was sent the arrival of a request is looked for.
+const RECEPTION_STEPS: u64 = 50;
 
 /// False if the protocol forbids a retry of the client's last request.
 pub(super) fn can_retry(world: &World, client: ClientId) -> bool {
@@ -18,7 +23,8 @@ pub(super) fn can_retry(world: &World, client: ClientId) -> bool {
 }
 
 /// One sentence that says whether a call is pending, committed but unconfirmed, or lost.
-pub(super) fn fate(world: &World, call: CallId) -> String {
+pub(super) fn fate(history: &History, call: CallId) -> String {
+    let world = history.world();
     let Some(state) = world.clients().get(call.client) else { return String::new() };
     let client = call.client;
     let command = &in_sentence(&state.operation.brief());
@@ -58,7 +64,7 @@ pub(super) fn fate(world: &World, call: CallId) -> String {
             false => tr!("{client}'s request is pending at {node}.", client, node),
         };
     }
-    in_flight(world, call).unwrap_or_else(|| unattended(world, call, state, command))
+    in_flight(world, call).unwrap_or_else(|| unattended(history, call, state, command))
 }
 
 pub(super) fn is_committed(world: &World, call: CallId) -> bool {
@@ -84,7 +90,8 @@ fn in_flight(world: &World, CallId { client, sequence: own }: CallId) -> Option<
 }
 
 /// The fate of a call for which no node is collecting replies.
-fn unattended(world: &World, call: CallId, state: &Client, command: &str) -> String {
+fn unattended(history: &History, call: CallId, state: &Client, command: &str) -> String {
+    let world = history.world();
     let client = call.client;
     if world.consequences().lost_in(call).is_some_and(|step| step >= state.sent_in) {
         return tr!("{command} was overwritten, so {client}'s write is lost.", command, client);
@@ -105,6 +112,10 @@ fn unattended(world: &World, call: CallId, state: &Client, command: &str) -> Str
         );
     }
 
+    if let Some(reason) = reception(history, call, state) {
+        return reason;
+    }
+
     let host = world.host(state.target);
     let node = world.cluster().name(state.target);
     match &host.process {
@@ -114,6 +125,21 @@ fn unattended(world: &World, call: CallId, state: &Client, command: &str) -> Str
         }
         _ => tr!("{client} sent {command} to {node}, and has no result.", client, command, node),
     }
+}
+
+/// What the node said when the request reached it, if it neither stored nor passed on the request.
+fn reception(history: &History, call: CallId, state: &Client) -> Option<String> {
+    let last = history.world().steps().min(state.sent_in + RECEPTION_STEPS);
+    let is_arrival = |line: &TraceLine| match &line.event.message {
+        Some(message) => message.from == Endpoint::Client(call.client),
+        None => line.event.step == state.sent_in,
+    };
+    let line = history.trace(state.sent_in, last).into_iter().rfind(is_arrival)?;
+
+    let is_ignored = !line.event.changed && line.sentences.iter().any(|it| it.rule.is_some());
+    let (says, why, _) = line.brief();
+    (is_ignored && !why.is_empty())
+        .then(|| tr!("In step {step}: {says} {why}", step = line.event.step, says, why))
 }
 
 /// The nodes that have the command as an uncommitted entry.

@@ -1,5 +1,6 @@
 //! The single actions that a remedy can be made of, and the labels of their buttons.
 
+use super::churn::{self, USUAL_CLOCK};
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader, reachable};
 use crate::language::{lookup, tr};
@@ -7,7 +8,8 @@ use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::Operation;
 use crate::protocol::options::{OptionKind, OptionSpec};
 use crate::protocol::profile::Workload;
-use crate::protocol::time::Micros;
+use crate::protocol::time::{Micros, display_range};
+use crate::protocol::timers::TimerKind;
 use crate::protocol::transaction::COMMIT;
 use crate::sim::action::Action;
 use crate::sim::local::Local;
@@ -16,6 +18,9 @@ use crate::sim::world::World;
 
 /// The values that the proposers are given, in their order.
 const VALUES: [&str; 3] = ["X", "Y", "Z"];
+
+/// An fsync that ends within this time is simply waited for.
+const SLOW_FSYNC: Micros = Micros::from_millis(1_000);
 
 /// An action, or a plan for one whose node depends on the actions before it.
 #[derive(Clone, Debug, PartialEq)]
@@ -88,12 +93,21 @@ pub(super) fn repairs(world: &World) -> Vec<Fix> {
         world.timers_manual().then_some(Action::TimersManual(false)),
     ];
     let heal = Action::Heal(world.links().cuts().collect());
-    possible(world, modes.into_iter().flatten().chain(nodes).chain([heal]))
+
+    let is_slow = |node: &NodeId| {
+        world.host(*node).disk.syncing.as_ref().is_some_and(|it| it.due > world.now() + SLOW_FSYNC)
+    };
+    let syncs = world.cluster().nodes().filter(is_slow).map(Action::Sync);
+    possible(world, modes.into_iter().flatten().chain(nodes).chain([heal]).chain(syncs))
 }
 
 /// The requests that give the cluster something to do about a wait.
 pub(super) fn requests(world: &World, wait: &Wait) -> Vec<Fix> {
     let mut all = Vec::new();
+    // A request could end a series of elections only by luck.
+    if *wait == Wait::StableLeader {
+        return all;
+    }
     if world.protocol().has_oracle(world.settings()) {
         all.push(Fix::Elect);
     }
@@ -143,10 +157,32 @@ pub(super) fn resets(world: &World) -> Vec<Fix> {
         Local::Loss(from, to, _) => Some(Local::Loss(from, to, 0)),
         Local::Latency(from, to, _) => Some(Local::Latency(from, to, defaults.range(&LATENCY))),
         Local::Disk(node, _) => Some(Local::Disk(node, Micros::ZERO)),
-        Local::Region(..) | Local::ElectionTimeout(..) => None,
+        Local::ElectionTimeout(node, _) => {
+            let (_, usual) = churn::timeout_option(world.protocol().profile(), &defaults)?;
+            Some(Local::ElectionTimeout(node, usual))
+        }
+        Local::Region(..) => None,
     });
+    let fast = world.cluster().nodes().filter(|it| world.host(*it).clock != USUAL_CLOCK);
+    let clocks = fast.map(|node| Action::Clock(node, USUAL_CLOCK));
     let rules = world.rules_off().iter().map(|rule| Action::Rule(rule, true));
-    possible(world, options.chain(locals.map(Action::SetLocal)).chain(rules))
+    possible(world, options.chain(locals.map(Action::SetLocal)).chain(clocks).chain(rules))
+}
+
+/// The action that gives the followers time for several round trips. No reset helps if the nodes are far apart.
+pub(super) fn longer_timeouts(world: &World, wait: &Wait) -> Vec<Fix> {
+    let option = churn::timeout_option(world.protocol().profile(), world.settings());
+    let Some((option, _)) = option.filter(|_| *wait == Wait::StableLeader) else {
+        return Vec::new();
+    };
+
+    let least = Micros::from_millis((churn::round_trip(world).0 / 1_000 / 100 + 1) * 400);
+    let value = match option.kind {
+        OptionKind::Range { .. } => display_range(&(least..=least + least)),
+        _ => least.to_string(),
+    };
+    let longer = Action::Set { option: option.name.to_string(), value };
+    [resets(world), possible(world, [longer].into_iter())].concat()
 }
 
 /// The timers that the reader can trigger.
@@ -176,12 +212,16 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
     Some(match action {
         Action::Restart(node) => tr!("restart {node}", node = name(node)),
         Action::Resume(node) => tr!("resume {node}", node = name(node)),
+        Action::Sync(node) => tr!("finish {node}'s fsync", node = name(node)),
         Action::Heal(_) => match isolated(world) {
             Some(node) => tr!("reconnect {node}", node = name(&node)),
             None => tr!("heal the network").to_string(),
         },
         Action::NetworkManual(_) => tr!("deliver automatically").to_string(),
         Action::TimersManual(_) => tr!("let the timers run").to_string(),
+        Action::Fire(node, timer) if world.timer_kind(*timer) == TimerKind::Heartbeat => {
+            tr!("send a heartbeat from {node}", node = name(node))
+        }
         Action::Fire(node, timer) => {
             let timer = lookup(world.protocol().timer(*timer).name);
             tr!("trigger {node}'s {timer} timeout", node = name(node), timer)
@@ -203,6 +243,10 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
             tr!("repair the link from {from} to {to}", from = name(from), to = name(to))
         }
         Action::SetLocal(Local::Disk(node, _)) => tr!("speed up {node}'s disk", node = name(node)),
+        Action::SetLocal(Local::ElectionTimeout(node, _)) => {
+            tr!("give {node} the usual election timeout", node = name(node))
+        }
+        Action::Clock(node, _) => tr!("correct {node}'s clock", node = name(node)),
         Action::Rule(rule, _) => tr!("turn {rule} on", rule = rule.id),
         _ => return None,
     })

@@ -41,27 +41,15 @@ impl Remedy {
     }
 }
 
-/// The remedies for a wait that does not end by itself.
+/// The remedies for a wait that does not end by itself. One that ends it by losing the write is
+/// offered only if none commits the write.
 pub(super) fn find(world: &World, wait: &Wait) -> Vec<Remedy> {
-    let search = Search { world, wait, settling: Micros::ZERO };
-    let repairs = fix::repairs(world);
-    let requests = fix::requests(world, wait);
-
-    // If a rule is in the way, the request that satisfies it teaches more than a repair.
-    let is_ruled = wait.round(world).is_some_and(|it| it.obstacle.is_some());
-    let order = if is_ruled { [&requests, &repairs] } else { [&repairs, &requests] };
-    let singles = order.into_iter().flatten().filter_map(|it| search.attempt(vec![it.clone()]));
-    let mut found: Vec<Success> = singles.take(OFFERED).collect();
-
-    if found.is_empty() {
-        found.extend(search.combination(&repairs, &requests));
+    let search = Search { world, wait, settling: Micros::ZERO, accepts_loss: false };
+    let found = search.remedies();
+    if !found.is_empty() || !wait.can_fail(world) {
+        return found;
     }
-    if found.is_empty()
-        && let resets @ [_, ..] = &fix::resets(world)[..]
-    {
-        found.extend(search.combination(&[resets, &repairs].concat(), &requests));
-    }
-    found.into_iter().map(|it| search.remedy(search.with_one_timeout(it))).collect()
+    Search { accepts_loss: true, ..search }.remedies()
 }
 
 #[derive(Clone, Copy)]
@@ -70,6 +58,8 @@ struct Search<'a> {
     wait: &'a Wait,
     /// The time that passes before the first request.
     settling: Micros,
+    /// True if it is enough that the wait ends, even without what was waited for.
+    accepts_loss: bool,
 }
 
 /// An attempt that has ended the wait.
@@ -80,6 +70,33 @@ struct Success {
 }
 
 impl Search<'_> {
+    fn remedies(self) -> Vec<Remedy> {
+        let Search { world, wait, .. } = self;
+        let repairs = fix::repairs(world);
+        let requests = fix::requests(world, wait);
+        let alone = |fix: &Fix| self.attempt(vec![fix.clone()]);
+
+        // If a rule is in the way, the request that satisfies it teaches more than a repair.
+        let is_ruled = wait.round(world).is_some_and(|it| it.obstacle.is_some());
+        let order = if is_ruled { [&requests, &repairs] } else { [&repairs, &requests] };
+        let mut found: Vec<Success> =
+            order.into_iter().flatten().filter_map(alone).take(OFFERED).collect();
+
+        // If all timers run, the wrong one may fire first.
+        if found.is_empty() && world.timers_manual() {
+            found.extend(fix::timeouts(world).iter().find_map(alone));
+        }
+        if found.is_empty() {
+            found.extend(self.combination(&repairs, &requests));
+        }
+        for settings in [fix::resets(world), fix::longer_timeouts(world, wait)] {
+            if found.is_empty() && !settings.is_empty() {
+                found.extend(self.combination(&[&settings[..], &repairs].concat(), &requests));
+            }
+        }
+        found.into_iter().map(|it| self.remedy(self.with_one_timeout(it))).collect()
+    }
+
     fn combination(self, repairs: &[Fix], requests: &[Fix]) -> Option<Success> {
         let with = |requests: &[Fix]| [repairs, requests].concat();
         let mut plans = vec![with(&[])];
@@ -145,6 +162,9 @@ impl Search<'_> {
     fn verify(self, fixes: Vec<Fix>, actions: Vec<Action>) -> Option<Success> {
         fixes.first()?;
         let Trial::Ends(end) = trial::run(self.world, &actions, self.wait) else { return None };
+        if !self.accepts_loss && !self.wait.has_succeeded(&end) {
+            return None;
+        }
         Some(Success { fixes, actions, outcome: self.wait.outcome(&end) })
     }
 

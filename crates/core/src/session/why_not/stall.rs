@@ -11,6 +11,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::session::Session;
 use crate::sim::action::Action;
+use crate::sim::history::History;
 use crate::sim::world::World;
 
 /// While messages are in flight, a stall is reported only this long after the reader's action.
@@ -68,7 +69,7 @@ impl StallWatch {
         }
 
         if self.step.replace(world.steps()) != Some(world.steps()) && self.is_due(world) {
-            self.check(world);
+            self.check(history);
         }
         self.stall.as_ref()
     }
@@ -86,10 +87,14 @@ impl StallWatch {
         (is_news && is_time) || world.next_due().is_none()
     }
 
-    fn check(&mut self, world: &World) {
+    fn check(&mut self, history: &History) {
+        let world = history.world();
         self.notable = Some(world.last_notable_step());
-        self.found
-            .take_if(|it| it.leader != world.leader() || !Wait::all(world).contains(&it.wait));
+        self.found.take_if(|it| match it.wait {
+            // Each new leader is only a further sign of this stall.
+            Wait::StableLeader => it.wait.is_over(world),
+            _ => it.leader != world.leader() || !Wait::all(world).contains(&it.wait),
+        });
         if self.found.is_none() {
             self.found = self.search(world);
         }
@@ -103,7 +108,7 @@ impl StallWatch {
                 Wait::Client(call) => Subject::Client(call.client),
                 _ => Subject::Cluster,
             };
-            let cause = cause::of(world, wait, remedies).join(" ");
+            let cause = cause::of(history, wait, remedies).join(" ");
             Some(Stall { cause, remedy: remedies.first().map(Remedy::label), subject })
         });
     }

@@ -55,7 +55,7 @@ pub(super) fn run(world: &World, actions: &[Action], wait: &Wait) -> Trial {
 fn can_end(wait: &Wait, world: &World, event: &Event) -> bool {
     let has_effect = event.changed || event.kind == EventKind::Sync;
     match wait {
-        Wait::Client(_) | Wait::Leader => true,
+        Wait::Client(_) | Wait::Leader | Wait::StableLeader => true,
         Wait::Entry(_) | Wait::Candidate(_) => has_effect,
         Wait::Task(..) => has_effect && world.last_notable_step() == event.step,
     }

@@ -1,14 +1,15 @@
 //! The things that can be waited for: which of them are pending, and when each is over.
 
-use super::Subject;
 use super::answer::can_elect;
 use super::trial::{self, Trial};
+use super::{Subject, churn};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Reply};
 use crate::protocol::inspect::LogCell;
 use crate::protocol::waiting::{Focus, Purpose, Round, Task};
 use crate::protocol::window::Window;
+use crate::services::dialect::Dialect;
 use crate::session::decided::is_same_entry;
 use crate::sim::world::World;
 
@@ -26,13 +27,16 @@ pub enum Wait {
     Task(Task, Option<NodeId>),
     /// This call has no result.
     Client(CallId),
+    /// The leader keeps changing.
+    StableLeader,
 }
 
 impl Wait {
     /// The waits that a healthy cluster would end. One that can block another comes before it.
     pub(super) fn all(world: &World) -> Vec<Wait> {
         let clients = world.clients().iter().filter_map(|(id, _)| Wait::of_client(world, id));
-        Wait::of_cluster(world).chain(clients).collect()
+        let churn = churn::goes_on(world).then_some(Wait::StableLeader);
+        churn.into_iter().chain(Wait::of_cluster(world)).chain(clients).collect()
     }
 
     fn of_cluster(world: &World) -> impl Iterator<Item = Wait> {
@@ -67,6 +71,12 @@ impl Wait {
     }
 
     fn of_headline(world: &World) -> Option<Wait> {
+        // The reason for the latest election is then the same as for all the others.
+        let has_harm = !world.breaches().is_empty() || world.headline_consequence().is_some();
+        if !has_harm && churn::goes_on(world) {
+            return Some(Wait::StableLeader);
+        }
+
         // If no node can take over, the missing quorum also explains why the leader has stepped down.
         if world.key_moment().is_some_and(|it| it.rule.ends_leadership)
             && lacks_leader(world)
@@ -75,8 +85,7 @@ impl Wait {
             return Some(Wait::Leader);
         }
 
-        let is_news = world.key_moment().is_some() || world.headline_consequence().is_some();
-        if is_news || !world.breaches().is_empty() {
+        if has_harm || world.key_moment().is_some() {
             return None;
         }
 
@@ -160,11 +169,38 @@ impl Wait {
                 committed_at(world, cell.index).is_some() || !is_in_some_log(world, cell)
             }
             Wait::Leader => !lacks_leader(world),
+            Wait::StableLeader => churn::has_ended(world),
             Wait::Candidate(_) => !lacks_leader(world) && self.round(world).is_none(),
             Wait::Task(task, _) => world.task() != Some(*task),
             Wait::Client(call) => {
                 world.clients().get(call.client).is_some_and(|it| it.heard.is_some())
             }
+        }
+    }
+
+    /// True if the wait can also end without what it is for.
+    pub(super) fn can_fail(&self, world: &World) -> bool {
+        matches!(self, Wait::Entry(_))
+            || (matches!(self, Wait::Client(_)) && world.cluster().has_programs())
+    }
+
+    /// False if the wait has ended with the loss of its command, or with an error.
+    pub fn has_succeeded(&self, end: &World) -> bool {
+        match self {
+            Wait::Entry(cell) => {
+                committed_at(end, cell.index).is_some_and(|it| it.label == cell.label)
+            }
+            Wait::Client(call) => {
+                match end.clients().get(call.client).and_then(|it| it.heard.as_ref()) {
+                    Some(Reply::Service(reply)) => {
+                        let dialect = Dialect::of(end.protocol().profile().name);
+                        dialect
+                            .is_none_or(|it| !(it.errors)().iter().any(|error| **error == **reply))
+                    }
+                    reply => reply.is_some(),
+                }
+            }
+            _ => self.is_over(end),
         }
     }
 
@@ -203,6 +239,10 @@ impl Wait {
             Wait::Leader | Wait::Candidate(_) => {
                 let leader = working_leader(end).map_or("", |it| end.cluster().name(it));
                 tr!("{leader} then leads, and can reach a quorum.", leader)
+            }
+            Wait::StableLeader => {
+                let leader = working_leader(end).map_or("", |it| end.cluster().name(it));
+                tr!("{leader} then leads, and stays the leader.", leader)
             }
             Wait::Task(task, _) => lookup(task.done).to_string(),
             Wait::Client(CallId { client, .. }) => {

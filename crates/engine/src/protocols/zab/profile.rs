@@ -60,9 +60,11 @@ pub(super) const PROFILE: Profile = Profile {
         ..Leadership::LEADER
     }),
     timers: &[
-        TimerSpec::ELECTION,
+        TimerSpec::new("election", TimerKind::Election),
         TimerSpec::HEARTBEAT,
-        TimerSpec::new("connection", TimerKind::KeepAlive).labeled(msg!("Time out connection")),
+        TimerSpec::new("connection", TimerKind::KeepAlive)
+            .labeled(msg!("Time out connection"))
+            .watching_leader(SYNC_LIMIT.name),
         TimerSpec::timeout("finalize").labeled(msg!("Finalize election")),
     ],
     variables: Some(Variables {

@@ -22,7 +22,7 @@ impl World {
                 self.observer.routine.stands_out = true;
                 let is_elected = |status| self.protocol.profile().is_elected(status);
                 if status.is_some_and(is_elected) && !host.status.is_some_and(is_elected) {
-                    self.observer.elections.push((self.steps, node));
+                    self.observer.elections.push((self.steps, self.now, node));
                 }
             }
             host.status = status;

@@ -1,0 +1,209 @@
+//! Explains a cluster whose leader keeps changing. Each election succeeds, so no other wait lasts.
+
+use super::answer::leader_role;
+use super::cause::fault;
+use super::wait::lacks_leader;
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::options::{OptionSpec, OptionValue, Settings};
+use crate::protocol::profile::Profile;
+use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
+use crate::sim::action::Action;
+use crate::sim::local::Local;
+use crate::sim::network::{DISK, Endpoint, LATENCY, LOSS};
+use crate::sim::world::World;
+use std::ops::RangeInclusive;
+
+/// The speed of a correct clock, in thousandths.
+pub(super) const USUAL_CLOCK: u32 = 1_000;
+
+/// The leader keeps changing if there were this many elections in the recent past, and as many follow.
+const ELECTIONS: usize = 3;
+const RECENT: Micros = Micros::from_millis(2_000);
+
+/// A leader that lasts this long is stable.
+const CALM: Micros = Micros::from_millis(5_000);
+
+/// The most steps that are taken to see whether more elections follow.
+const STEPS_MAX: usize = 10_000;
+
+fn elections_within(world: &World, time: Micros) -> usize {
+    world.observer().elections_since(world.now().saturating_sub(time))
+}
+
+/// True if the leader keeps changing without any further action. The reader may also have crashed one leader after another.
+pub(super) fn goes_on(world: &World) -> bool {
+    if elections_within(world, RECENT) < ELECTIONS {
+        return false;
+    }
+
+    let mut ahead = world.unwatched();
+    let start = world.now() + Micros(1);
+    for _ in 0..STEPS_MAX {
+        if ahead.advance(false).is_none() || ahead.now() > start + CALM {
+            return false;
+        }
+        if ahead.observer().elections_since(start) >= ELECTIONS {
+            return true;
+        }
+    }
+    false
+}
+
+pub(super) fn has_ended(world: &World) -> bool {
+    elections_within(world, CALM) == 0 && !lacks_leader(world)
+}
+
+pub(super) fn answer(world: &World) -> String {
+    tr!(
+        "No {role} lasts: there were {count} elections in the last {time}.",
+        role = leader_role(world),
+        count = elections_within(world, RECENT),
+        time = RECENT.in_prose()
+    )
+}
+
+/// Says why the followers time out, given the actions that have ended it.
+pub(super) fn cause(world: &World, remedy: &[Action]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for sentence in remedy.iter().filter_map(|it| conflict(world, it).or_else(|| fault(world, it)))
+    {
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+
+    // A node that is paused or down starts no election, whatever it hears.
+    if !remedy.is_empty() && remedy.iter().all(|it| matches!(it, Action::Heal(_))) {
+        let role = leader_role(world);
+        sentences
+            .push(tr!("A node that cannot hear from the {role} times out, and deposes it.", role));
+    }
+    sentences
+}
+
+/// The two numbers that conflict, if an action changes one of them.
+fn conflict(world: &World, action: &Action) -> Option<String> {
+    let (timeout_option, usual) = timeout_option(world.protocol().profile(), world.settings())?;
+    let name = |node: &NodeId| world.cluster().name(*node);
+
+    let (delay, follower) = match action {
+        Action::Set { option, .. } if option == LOSS.name => (fault(world, action)?, None),
+        Action::Set { option, .. } if option == timeout_option.name => (longest_delay(world), None),
+        Action::Set { option, .. } => {
+            let (_, _, says) = delays(world).into_iter().find(|(name, ..)| name == option)?;
+            (says, None)
+        }
+        Action::SetLocal(Local::Latency(from, to, _)) => {
+            let time = range_in_prose(&world.latency(Endpoint::Node(*from), Endpoint::Node(*to)));
+            (
+                tr!(
+                    "A message from {from} to {to} takes {time}.",
+                    from = name(from),
+                    to = name(to),
+                    time
+                ),
+                None,
+            )
+        }
+        Action::SetLocal(Local::Disk(..) | Local::Loss(..)) => (fault(world, action)?, None),
+        Action::SetLocal(Local::ElectionTimeout(node, _)) | Action::Clock(node, _) => {
+            (longest_delay(world), Some(*node))
+        }
+        _ => return None,
+    };
+
+    let Some(node) = follower else {
+        let timeout = range_in_prose(&usual);
+        return Some(tr!("{delay} But a follower times out after {timeout}.", delay, timeout));
+    };
+    let own = world.locals().election_timeout(node).unwrap_or(&usual);
+    let on_its_clock =
+        |time: &Micros| Micros(time.0 * u64::from(USUAL_CLOCK) / u64::from(world.host(node).clock));
+    let timeout = range_in_prose(&(on_its_clock(own.start())..=on_its_clock(own.end())));
+    Some(match world.host(node).clock {
+        USUAL_CLOCK => {
+            tr!("{delay} But {node} times out after {timeout}.", delay, node = name(&node), timeout)
+        }
+        ..USUAL_CLOCK => tr!(
+            "{node}'s clock is slow, so its heartbeats are late. A follower times out after {timeout}.",
+            node = name(&node),
+            timeout = range_in_prose(&usual)
+        ),
+        _ => tr!(
+            "{delay} But {node}'s clock is fast, so it times out after {timeout}.",
+            delay,
+            node = name(&node),
+            timeout
+        ),
+    })
+}
+
+/// What keeps a follower waiting, each with its option, its length and its sentence.
+fn delays(world: &World) -> Vec<(&'static str, Micros, String)> {
+    let trip = round_trip(world);
+    let fsync = world.voters().iter().map(|it| world.sync_time(it)).max().unwrap_or_default();
+    let mut all = vec![
+        (LATENCY.name, trip, tr!("A round trip takes up to {time}.", time = trip.in_prose())),
+        (DISK.name, fsync, tr!("An fsync takes {time}.", time = fsync.in_prose())),
+    ];
+
+    let timers = world.protocol().profile().timers.iter();
+    let heartbeat = timers.filter(|it| it.kind == TimerKind::Heartbeat).find_map(|it| it.option);
+    if let Some((option, interval)) = heartbeat.and_then(|it| lengths(world.settings(), it)) {
+        let says = tr!(
+            "The {role} sends a heartbeat every {time}.",
+            role = leader_role(world),
+            time = interval.end().in_prose()
+        );
+        all.push((option.name, *interval.end(), says));
+    }
+    all
+}
+
+fn longest_delay(world: &World) -> String {
+    delays(world).into_iter().max_by_key(|(_, time, _)| *time).map(|it| it.2).unwrap_or_default()
+}
+
+/// The longest time that a message and its reply can take between two voters.
+pub(super) fn round_trip(world: &World) -> Micros {
+    let one_way = |from, to| *world.latency(Endpoint::Node(from), Endpoint::Node(to)).end();
+    let voters = world.voters();
+    let pairs =
+        voters.iter().flat_map(|from| (voters - from.into()).iter().map(move |to| (from, to)));
+    pairs.map(|(from, to)| one_way(from, to) + one_way(to, from)).max().unwrap_or_default()
+}
+
+/// The option that says how long a follower waits for its leader, with its value.
+pub(super) fn timeout_option(
+    profile: &Profile,
+    settings: &Settings,
+) -> Option<(&'static OptionSpec, RangeInclusive<Micros>)> {
+    lengths(settings, profile.timers.iter().find(|it| it.watches_leader)?.option?)
+}
+
+fn lengths(
+    settings: &Settings,
+    name: &str,
+) -> Option<(&'static OptionSpec, RangeInclusive<Micros>)> {
+    match settings.iter().find(|(it, _)| it.name == name)? {
+        (option, OptionValue::Range(range)) => Some((option, range.clone())),
+        (option, OptionValue::Length(Some(length))) => Some((option, *length..=*length)),
+        _ => None,
+    }
+}
+
+/// An option's value as a sentence gives it.
+pub(super) fn in_prose(value: &OptionValue) -> String {
+    match value {
+        OptionValue::Range(range) => range_in_prose(range),
+        OptionValue::Length(Some(length)) => length.in_prose(),
+        other => other.to_string(),
+    }
+}
+
+fn range_in_prose(range: &RangeInclusive<Micros>) -> String {
+    let (least, most) = (range.start().in_prose(), range.end().in_prose());
+    if least == most { least } else { tr!("{least} to {most}", least, most) }
+}
