@@ -1,5 +1,6 @@
 //! The explanations of waits: in known stuck states, and in random ones for every protocol.
 
+mod advice;
 mod fates;
 mod random;
 mod stuck;
@@ -20,7 +21,7 @@ fn ends(session: &mut Session, statements: &[Statement], wait: &Wait, seconds: u
     }
 
     let has_changed = |it: &Session| it.record(it.position()).is_none_or(|it| it.changed);
-    let is_cheap = matches!(wait, Wait::Leader | Wait::Client(_));
+    let is_cheap = matches!(wait, Wait::Leader | Wait::StableLeader | Wait::Client(_));
     let mut is_over = wait.is_over(session.world());
     while !is_over && session.next_due().is_some_and(|due| due <= deadline) && session.step() {
         is_over = (is_cheap || has_changed(session)) && wait.is_over(session.world());

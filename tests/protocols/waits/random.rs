@@ -74,11 +74,18 @@ fn check_remedies(point: &Point, why: &WhyNot) -> Result<(), String> {
     }
 
     let Some(remedy) = why.remedies.first() else { return Ok(()) };
+    // An action is also necessary if the wait would end with the loss of the write without it.
+    let outcome = |statements: &[Statement], seconds| {
+        let mut session = point.session();
+        ends(&mut session, statements, &why.wait, seconds)
+            .then(|| why.wait.has_succeeded(session.world()))
+    };
+    let whole = outcome(&remedy.statements, SECONDS_MAX);
+    let is_enough = |rest: &[Statement]| outcome(rest, 10) >= whole;
     for spare in 0..remedy.statements.len() {
         let mut rest = remedy.statements.clone();
         let omitted = rest.remove(spare);
-        if !matches!(omitted, Statement::Run(_)) && ends(&mut point.session(), &rest, &why.wait, 10)
-        {
+        if !matches!(omitted, Statement::Run(_)) && is_enough(&rest) {
             return Err(format!("`{omitted}` is not necessary"));
         }
     }

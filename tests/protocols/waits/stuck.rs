@@ -4,13 +4,13 @@ use super::{ends, fates};
 use crate::support::scenarios::open_inline;
 use quorarium::protocol::cluster::ClientId;
 use quorarium::session::Session;
-use quorarium::session::why_not::{Outlook, StallWatch, Subject, WhyNot};
+use quorarium::session::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
 
 const RAFT: &str = "cluster raft 5; timeout B; run 20ms";
 
 /// Each scenario with a part of its cause, and the start of its remedy. `RAFT` stands for a cluster that B leads.
 #[rustfmt::skip]
-const STUCK: [(&str, &str, &str); 19] = [
+const STUCK: [(&str, &str, &str); 26] = [
     ("RAFT; partition A B | C D E; request x=1 to B", "c1 does not retry by itself.", "Retry c1's request"),
     ("RAFT; crash A; crash B; crash C", "A, B and C are down.", "Restart A"),
     ("cluster raft 5; set no-op off; timeout B; run 20ms; request x=1; run until all.log.length = 1; crash B", "an entry from an earlier term", "Write at"),
@@ -28,8 +28,15 @@ const STUCK: [(&str, &str, &str); 19] = [
     ("cluster two-phase-commit 3; cut P1 -> C1; propose C1 commit", "Messages from P1 to C1 are lost.", "Heal the network"),
     ("cluster etcd 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
     ("cluster zookeeper 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
-    ("cluster raft 5; set commit-quorum 5; timeout B; run 20ms; crash A; request x=1", "commit-quorum is set to 5.", "Restart A"),
+    ("cluster raft 5; set commit-quorum 5; timeout B; run 20ms; crash A; request x=1", "commit-quorum is set to 5, so a majority is not enough.", "Restart A"),
     ("cluster raft 5; set latency 400ms", "A round trip takes longer than the election timeout", "Set latency"),
+    ("cluster raft 3; timers manual; timeout A; settle; request x=1; drop all", "A sends no heartbeat and resends nothing.", "Send a heartbeat from A"),
+    ("cluster raft 3; timeout A; run 20ms; set disk B 20s; set disk C 20s; request x=1", "B's disk is slow: an fsync takes 20 s.", "Finish B's fsync"),
+    ("cluster raft 3; timeout A; run 20ms; crash C; transfer to C; request x=1", "A is transferring leadership to C.", "Retry c1's request"),
+    ("cluster two-phase-commit 2; set presumed-abort on; crash C1; restart C1", "so it can never commit.", "Ask C1"),
+    ("cluster two-phase-commit 3; propose C1 commit; run until count(status = prepared) = 3; wipe C1", "C1 has lost data from its disk.", "Ask C1"),
+    ("cluster raft 5; set heartbeat 400ms; run 2s", "every 400 ms. But a follower times out after 150 ms to 300 ms.", "Set heartbeat to 50ms"),
+    ("cluster raft 3; set no-op off; timeout A; run 20ms; cut A-B; run 2s", "The link between A and B is cut.", "Heal the network"),
 ];
 
 /// An entry that three followers have missed, each for another reason.
@@ -150,7 +157,7 @@ fn an_answer_does_not_mistake_one_wait_for_another() {
         (
             "cluster pbft 4; pause C; isolate D; request x=1; run 2s",
             Subject::Cluster,
-            "but c1 retries until it has a result",
+            "The entry is then committed.",
         ),
         (
             "cluster etcd 3; timeout A; run 20ms; pause B; crash C; run until leader = none",
@@ -216,4 +223,28 @@ fn an_answer_uses_the_word_that_its_protocol_has_for_the_leader() {
     let session = open("cluster pbft 4; crash A; crash B; run 1s");
     let why = session.why_not(Subject::Cluster).unwrap().to_string();
     assert!(why.contains("A new primary needs") && !why.contains("leader"), "{why}");
+}
+
+#[test]
+fn a_holder_that_cannot_release_its_lock_is_named() {
+    for service in ["etcd", "zookeeper"] {
+        for (fault, words) in [("crash", "has crashed"), ("pause", "is paused")] {
+            let session = open(&format!(
+                "cluster {service} 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m; run 100ms; {fault} c1"
+            ));
+            let why = session.why_not(Subject::Cluster).unwrap();
+            assert!(
+                why.answer[0].starts_with(&format!("c1 holds the lock, but {words}.")),
+                "{why}"
+            );
+        }
+    }
+}
+
+#[test]
+fn leaders_that_the_reader_has_crashed_do_not_keep_changing() {
+    let failover = "crash leader; run until leader != none";
+    let session =
+        open(&format!("cluster raft 7; timeout A; settle; {failover}; {failover}; {failover}"));
+    assert!(session.why_not(Subject::Cluster).is_none_or(|it| it.wait != Wait::StableLeader));
 }
