@@ -110,7 +110,13 @@ impl Cluster {
 
     pub fn add(&mut self, name: Name, is_learner: bool, asked: &str) -> Value {
         let body = json!({"peerURLs": [self.members[name].peer_url], "isLearner": is_learner});
-        let answer = self.call(asked, "cluster/member/add", &body);
+        // etcd derives a member's ID from its URL and the current second, and never reuses the ID of a removed member. So a
+        // server that is added again within a second is "not found".
+        let mut answer = Value::Null;
+        wait_until("a new member gets an unused ID", || {
+            answer = self.call(asked, "cluster/member/add", &body);
+            outcome(&answer) != "member not found"
+        });
         self.list(asked);
         answer
     }
