@@ -5,7 +5,7 @@ use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
 use super::{Failure, exit_code, fleet, history, waiting};
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::scenario::parse::{first_word, is_history};
+use quorarium_core::scenario::parse::{first_word, is_history, skipped_lines};
 use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
 use quorarium_core::session::json::{self, Step};
@@ -35,7 +35,13 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
     let (input, wants_json, strict) =
         (Input::scenario(file, limits)?, arguments.json, arguments.strict);
     if is_history(&input.text) {
-        return history::judge(&input, wants_json);
+        return history::judge(&input, wants_json, strict);
+    }
+    for line in skipped_lines(&input.text) {
+        warn(format!(
+            "{}:{line}: note: this line is skipped, because it is a heading or a border",
+            input.name
+        ));
     }
 
     if fleet::is_fleet(&input.text) {
@@ -67,7 +73,7 @@ pub fn check(
         return Ok(0);
     }
     if is_history(&input.text) {
-        return history::judge(&input, false);
+        return history::judge(&input, false, strict);
     }
 
     check_story(&input, limits, strict)?;

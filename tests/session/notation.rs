@@ -1,5 +1,7 @@
 //! The notation of exercises: what is printed in a quiz can be typed, and gives the published answer.
 
+mod assumptions;
+mod copying;
 mod impossible_states;
 mod possible_logs;
 mod random_runs;

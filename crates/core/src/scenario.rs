@@ -73,6 +73,7 @@ pub(crate) mod grammar;
 mod notation;
 pub mod number;
 pub mod parse;
+pub(crate) mod pasted;
 pub mod phrase;
 pub mod recovery;
 pub mod section;

@@ -105,6 +105,24 @@ pub(crate) fn plain_stroke(letter: char) -> char {
     }
 }
 
+/// The ordinary letter or digit for one that a formula or a full-width font has, such as `x` for `𝑥`.
+pub(crate) fn plain_letter(letter: char) -> char {
+    let code = u32::from(letter);
+    let nth = |first: u8, offset: u32| char::from(first + offset as u8);
+    match letter {
+        // Each mathematical style has the 26 capitals, and then the 26 small letters.
+        '𝐀'..='𝚣' => match (code - u32::from('𝐀')) % 52 {
+            capital @ 0..26 => nth(b'A', capital),
+            small => nth(b'a', small - 26),
+        },
+        'ℎ' => 'h',
+        '𝟎'..='𝟿' => nth(b'0', (code - u32::from('𝟎')) % 10),
+        '₀'..='₉' => nth(b'0', code - u32::from('₀')),
+        '０'..='９' | 'Ａ'..='Ｚ' | 'ａ'..='ｚ' => nth(b'0', code - u32::from('０')),
+        _ => letter,
+    }
+}
+
 /// The marks that can close a quotation that begins with this typographic mark. Empty for any other character.
 pub fn closing_quotes(opening: char) -> &'static [char] {
     match opening {

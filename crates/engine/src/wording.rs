@@ -18,6 +18,17 @@ fn join(mut items: Vec<String>) -> String {
     }
 }
 
+/// Joins alternatives in the same way: "A, B or C".
+#[doc(hidden)]
+pub fn or_list(items: &[String]) -> String {
+    match items {
+        [others @ .., last] if !others.is_empty() => {
+            tr!("{others} or {last}", others = others.join(", "), last)
+        }
+        _ => items.concat(),
+    }
+}
+
 /// A count followed by a regular English noun: "1 lesson", "2 lessons".
 pub fn plural(count: impl Display, noun: &str) -> String {
     let count = count.to_string();

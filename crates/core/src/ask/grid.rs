@@ -108,6 +108,10 @@ pub struct Grid {
     pub problem: Option<Problem>,
     /// The pasted lines that could not be read.
     pub unread: Vec<String>,
+    /// The pasted lines that were taken for a heading or a border.
+    pub skipped: Vec<String>,
+    /// The first number of a skipped row of indexes, unless that is 1.
+    pub first_index: Option<u64>,
     /// True if the reader began the current row by typing its name, and will probably begin the next one so too.
     types_names: bool,
 }

@@ -3,16 +3,19 @@
 
 mod answer;
 mod document;
+mod judgment;
+mod layout;
 mod operation;
 mod row;
+mod search;
+mod surroundings;
 #[cfg(test)]
 mod tests;
 mod timing;
 
-pub use answer::{Answer, NamedCall};
+pub use answer::{Answer, NamedCall, PossibleValues};
 
-use crate::scenario::diagnostic::Diagnostic;
-use crate::sim::linearize::Finding;
+use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::text::normalize;
 use document::Document;
 use row::Ruler;
@@ -29,52 +32,76 @@ const TABS: &str =
     "the verdict depends on how wide a tab is: align the bars with spaces, as in `c1:   |--Wx1--|`";
 const DASHES: &str = "the verdict depends on whether a long dash (—) stands for one hyphen or two: draw the bars with hyphens, as in `c1: |--Wx1--|`";
 
-/// The characters that their author may have seen at another width, each with such a width and with the error for it.
-const OTHER_RULERS: [(char, Ruler, &str); 3] = [
-    ('\t', Ruler { tab: 4, ..Ruler::USUAL }, TABS),
-    ('\t', Ruler { tab: 2, ..Ruler::USUAL }, TABS),
-    ('—', Ruler { long_dash: 2, ..Ruler::USUAL }, DASHES),
+const SHORT_DASHES: &str = "the verdict depends on whether a dash (–) stands for one hyphen or two, and copying may have merged them: compare the bars with the original";
+const LONGER_DASHES: &str = "the verdict depends on whether a long dash (—) stands for three hyphens, and copying may have merged them: compare the bars with the original";
+const SOFT_HYPHENS: &str = "this line has invisible soft hyphens, and the verdict changes if they were hyphens before it was copied: type the bars again";
+
+/// The characters that their author may have seen at another width, each with such a width and with what to say if the
+/// verdict depends on it.
+const OTHER_RULERS: [(char, Ruler, &str, ErrorKind); 6] = [
+    ('\t', Ruler { tab: 4, ..Ruler::USUAL }, TABS, ErrorKind::Invalid),
+    ('\t', Ruler { tab: 2, ..Ruler::USUAL }, TABS, ErrorKind::Invalid),
+    ('—', Ruler { long_dash: 2, ..Ruler::USUAL }, DASHES, ErrorKind::Invalid),
+    ('–', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, SHORT_DASHES, ErrorKind::Warning),
+    ('—', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, LONGER_DASHES, ErrorKind::Warning),
+    ('\u{ad}', Ruler { soft_hyphen: 1, ..Ruler::USUAL }, SOFT_HYPHENS, ErrorKind::Warning),
 ];
 
-/// Reads and judges a history. A text that can be read in two ways is an error only if their verdicts differ.
+/// Reads and judges a history. A text that can be read in two ways is reported only if their verdicts differ.
 pub fn check(text: &str) -> Result<Answer, Diagnostic> {
     let text = normalize(text);
-    let answer = judge(&Document::read(&text, Ruler::USUAL)?)?;
+    let document = Document::read(&text, Ruler::USUAL)?;
+    let verdict = judge(&document);
+    let mut warning = layout::warning(&document, &text);
 
-    for (letter, ruler, message) in OTHER_RULERS {
+    for (letter, ruler, message, kind) in OTHER_RULERS {
         let mut rows =
-            (1..).zip(text.lines()).filter(|row| answer.calls.iter().any(|it| it.line == row.0));
+            (1..).zip(text.lines()).filter(|row| document.calls.iter().any(|it| it.line == row.0));
         let Some((line, _)) = rows.find(|(_, row)| row.contains(letter)) else { continue };
 
         let other = Document::read(&text, ruler).and_then(|it| judge(&it));
-        if !other.is_ok_and(|it| it.linearizable == answer.linearizable) {
-            return Err(Diagnostic::of_line(line, message));
+        let problem = Diagnostic::of_line(line, message);
+        match (&verdict, other) {
+            (Ok(answer), Ok(other)) if other.agrees_with(answer) => {}
+            (Err(_), Err(_)) => {}
+            (Ok(_), _) if kind == ErrorKind::Invalid => return Err(problem),
+            _ => warning = warning.or(Some(problem.into_warning())),
         }
     }
-    Ok(answer)
+
+    // Bars that touch are often the result of damage, so the error names both.
+    match (verdict, warning) {
+        (Err(error), Some(warning)) => Err(Diagnostic {
+            message: format!("{}. Also, {}", error.message, warning.message),
+            ..error
+        }),
+        (verdict, warning) => {
+            let mut answer = verdict?;
+            answer.warnings.extend(warning);
+            Ok(answer)
+        }
+    }
 }
 
 /// Courses disagree on whether calls that touch are concurrent, so an order or a conflict must hold either way.
 fn judge(document: &Document) -> Result<Answer, Diagnostic> {
-    let strict = timing::history(document, Ties::Sequential);
-    let finding = strict.judge();
-    if matches!(finding, Finding::Order(_)) {
-        return Ok(Answer::new(document, strict, &finding));
+    let strict = Answer::new(document, Ties::Sequential);
+    if strict.linearizable == Some(true) && strict.possible.is_empty() {
+        return Ok(strict);
     }
 
-    let answer = Answer::new(document, strict, &finding);
     let all: Vec<usize> = (0..document.calls.len()).collect();
-    let tie = timing::tie(document, &answer.conflict).or_else(|| timing::tie(document, &all));
-    let Some((first, second)) = tie else { return Ok(answer) };
+    let tie = timing::tie(document, &strict.conflict).or_else(|| timing::tie(document, &all));
+    let Some((first, second)) = tie else { return Ok(strict) };
 
-    let lenient = timing::history(document, Ties::Concurrent);
-    match lenient.judge() {
-        Finding::Order(_) if answer.linearizable.is_none() => Ok(answer),
-        Finding::Order(_) => Err(document.calls[second].error(format!(
+    let lenient = Answer::new(document, Ties::Concurrent);
+    match lenient.linearizable {
+        Some(true) if strict.linearizable.is_none() || lenient.agrees_with(&strict) => Ok(strict),
+        Some(true) => Err(document.calls[second].error(format!(
             "{} begins exactly where {} ends, and the verdict depends on whether such calls overlap: move one end, as in `0 5` and `6 9` for a gap, or `0 5` and `4 9` for an overlap",
-            lenient.name(second),
-            lenient.name(first)
+            lenient.calls[second].name,
+            lenient.calls[first].name
         ))),
-        finding => Ok(Answer::new(document, lenient, &finding)),
+        _ => Ok(lenient),
     }
 }

@@ -3,6 +3,7 @@
 pub use crate::deprecated::scenario::parse::*;
 
 use super::grammar;
+use super::pasted;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
 use super::subject::Subject;
@@ -33,7 +34,17 @@ const IN_A_HISTORY: &str = "this line belongs to a history, which has no cluster
 pub fn is_history(text: &str) -> bool {
     let text = normalize(text);
     let is_set_up = |line: &str| matches!(&*first_word(line).0, "cluster" | "compare" | "+++");
-    !text.lines().any(is_set_up) && text.lines().any(spelling::history::is_line)
+    let is_call = |line: &str| {
+        !grammar::is_statement(&first_word(line).0)
+            && [line, &pasted::bare(line)].into_iter().any(spelling::history::is_line)
+    };
+    !text.lines().any(is_set_up) && text.lines().any(is_call)
+}
+
+/// The numbers of the lines that [`parse`] reads as the heading or the borders of a table of logs.
+#[doc(hidden)]
+pub fn skipped_lines(text: &str) -> Vec<u32> {
+    pasted::around_given(section::split(&normalize(text)).0).iter().map(|it| it.line).collect()
 }
 
 /// Reads a whole scenario. The errors are those of the bad lines, in order, and never none.
@@ -48,13 +59,22 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
     let mut scenario = Scenario { lines: Vec::new(), section: section::read(&text) };
     let mut order = Order::default();
     let (mut errors, mut bad_lines, mut unknown_lines) = (Vec::new(), 0, 0);
+    let skipped = skipped_lines(&text);
     for (number, text) in (1..).zip(section::split(&text).0.lines()) {
         if scenario.lines.len() + bad_lines >= LINES_MAX {
             let message = format!("the scenario is too long: the limit is {LINES_MAX} lines");
             errors.push(Diagnostic::invalid(message).on_line(number));
             break;
         }
-        let read = lines(number, text).and_then(|lines| {
+        if skipped.binary_search(&number).is_ok() {
+            scenario.lines.push(Line {
+                number,
+                statement: None,
+                comment: Some(format!(" {text}")),
+            });
+            continue;
+        }
+        let read = pasted_lines(number, text).and_then(|lines| {
             lines.iter().try_for_each(|line| order.admit(line, text)).map(|()| lines)
         });
         match read {
@@ -104,6 +124,23 @@ pub fn first_word(line: &str) -> (String, &str) {
     let line = line.trim_start_matches(|c: char| c.is_whitespace() || is_invisible(c));
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     (spelling::lowercase(word), rest.trim())
+}
+
+/// Like [`lines`], and also reads a log that is an item of a list or a row of a table.
+fn pasted_lines(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
+    // `S1: | 1 | 2 |` would be read as a log with strokes for entries, and a mathematical digit as a command.
+    let is_boxed = text.trim_end().ends_with(['|', '│']);
+    let read = lines(number, text);
+    if read.is_ok() && !is_boxed && !text.contains(|it| it >= '𝐀') {
+        return read;
+    }
+
+    let bare = pasted::bare(text);
+    if !grammar::is_statement(&first_word(text).0) && pasted::is_given(&bare) {
+        lines(number, &bare)
+    } else {
+        read
+    }
 }
 
 /// A line of text as one [`Line`] for each statement that it stands for.

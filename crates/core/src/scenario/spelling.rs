@@ -7,7 +7,7 @@
 pub(crate) mod command;
 pub(super) mod condition;
 pub(crate) mod given;
-pub(super) mod history;
+pub(crate) mod history;
 mod links;
 mod lists;
 pub(crate) mod quantity;

@@ -45,6 +45,8 @@ pub struct ClientHistory {
     stale_reads: Option<&'static str>,
     /// The clients' names by their numbers, if the history was typed.
     names: Vec<String>,
+    /// The request and the result of each typed call that is recorded as a write, but is not one.
+    typed_words: Vec<Option<(String, Option<String>)>>,
 }
 
 /// A set of keys.
@@ -75,8 +77,12 @@ impl ClientHistory {
     }
 
     /// The same for a typed history, whose clients have these names.
-    pub(crate) fn with_names(calls: Vec<CallRecord>, names: Vec<String>) -> ClientHistory {
-        ClientHistory { names, ..ClientHistory::new(calls) }
+    pub(crate) fn typed(
+        calls: Vec<CallRecord>,
+        names: Vec<String>,
+        typed_words: Vec<Option<(String, Option<String>)>>,
+    ) -> ClientHistory {
+        ClientHistory { names, typed_words, ..ClientHistory::new(calls) }
     }
 
     /// The history of a run, up to its present step.
@@ -148,6 +154,10 @@ impl ClientHistory {
 
     /// The request as people write it, and the result that its client received, unless that is only an acknowledgment.
     pub(crate) fn words(&self, call: usize) -> (String, Option<String>) {
+        if let Some(Some(words)) = self.typed_words.get(call) {
+            return words.clone();
+        }
+
         let is_closed = self.is_checked(call) && self.end(call).is_some();
         let CallRecord { operation, answered, .. } =
             if is_closed { &self.checked[call] } else { &self.calls[call] };
@@ -184,8 +194,14 @@ impl ClientHistory {
 
     /// Adds an ordinal to a call's label if its client has made the same call with the same result more than once.
     pub(crate) fn numbered(&self, at: usize, call: String) -> String {
-        let identity =
-            |it: usize| (self.checked[it].client, &self.checked[it].operation, self.value(it));
+        let identity = |it: usize| {
+            (
+                self.checked[it].client,
+                &self.checked[it].operation,
+                self.value(it),
+                self.typed_words.get(it),
+            )
+        };
         let is_alike = |other: &usize| identity(*other) == identity(at);
 
         match (0..=at).filter(is_alike).count() {

@@ -26,7 +26,7 @@ use crate::scenario::evaluate::{Facts, has_variable};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{CheckVerb, MULTI_RAFT};
 use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
-use crate::scenario::unquoted;
+use crate::scenario::{pasted, section, unquoted};
 use crate::services::dialect::Dialect;
 use crate::{catalog, custom};
 use dormant::Dormant;
@@ -109,9 +109,11 @@ impl<'a> Linter<'a> {
     pub fn text(&self, text: &str, scenario: &Scenario) -> Vec<Diagnostic> {
         let found =
             scenario.statements().filter_map(|(line, it)| Some(self.statement(it)?.on_line(line)));
+        let shifted = pasted::around_given(section::split(text).0).into_iter();
         in_order(
             unquoted::warnings(text, self.has_service())
                 .into_iter()
+                .chain(shifted.filter_map(|it| Some(warning(it.warning()?).on_line(it.line))))
                 .chain(found.take(WARNINGS_MAX)),
         )
     }

@@ -5,6 +5,7 @@ use crate::ask::topics::{declared, join_pairs};
 use crate::catalog::words::is_role;
 use crate::protocol::given::timestamp_key;
 use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::pasted::{self, Skipped};
 use crate::scenario::phrase::{GivenValue, NodeVerb};
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::{Word, check_name};
@@ -94,10 +95,14 @@ impl Grid {
             return None;
         }
         self.unread.clear();
+        self.skipped.clear();
         if self.is_blank() && self.adopt(text) {
+            let lines: Vec<&str> = text.lines().collect();
+            self.note_skipped(&lines, &pasted::around_given(text));
             return Some(self.first_cell(0));
         }
         let (was_blank, mut named) = (self.is_blank(), Vec::new());
+        let lines = self.without_surroundings(&lines);
         let all: Vec<_> = lines.iter().map(|line| read(&join_pairs(line, sign))).collect();
         let names: Vec<&str> = all.iter().flatten().flatten().filter_map(node_of).collect();
         let mut next = first;
@@ -127,6 +132,33 @@ impl Grid {
             self.remove_spare_rows();
         }
         Some(self.first_cell(first.min(self.rows.len() - 1)))
+    }
+
+    /// Pasted lines without their list markers, their table borders and their heading.
+    fn without_surroundings(&mut self, lines: &[&str]) -> Vec<String> {
+        let sign = self.layout.pair_sign;
+        let is_named = |line: &str| {
+            read(&join_pairs(line.trim(), sign))
+                .is_some_and(|it| it.iter().all(|it| node_of(it).is_some()))
+        };
+        let skipped = pasted::around_logs(&lines.join("\n"), &is_named);
+        self.note_skipped(lines, &skipped);
+
+        let kept = (1..).zip(lines).filter(|(line, _)| skipped.iter().all(|it| it.line != *line));
+        let bare = |(_, line): (u32, &&str)| match pasted::bare(line) {
+            bare if is_named(&bare) => bare.trim().to_string(),
+            _ => line.to_string(),
+        };
+        kept.map(bare).collect()
+    }
+
+    fn note_skipped(&mut self, lines: &[&str], skipped: &[Skipped]) {
+        self.skipped = skipped
+            .iter()
+            .filter_map(|it| lines.get(it.line as usize - 1))
+            .map(|it| it.trim().to_string())
+            .collect();
+        self.first_index = skipped.iter().find_map(|it| it.first_index).filter(|it| *it != 1);
     }
 
     /// The row of a pasted node: its own, or else a blank one that no other pasted line names, or else a new one.

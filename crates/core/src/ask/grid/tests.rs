@@ -227,3 +227,22 @@ fn each_timestamp_stays_with_its_key() {
     assert!(grid.open().is_none());
     assert_eq!(grid.problem.unwrap().row, Some(2));
 }
+
+#[test]
+fn a_row_of_indexes_is_a_heading_only_above_named_rows() {
+    let logs = "cluster raft S1 S2; given S1 log=[3]; given S2 log=[3 3 4]";
+    for (pasted, skipped) in [
+        ("     1 2 3\nS1: 3\nS2: 3 3 4", 1),
+        ("\t1\t2\t3\nS1\t3\nS2\t3\t3\t4", 1),
+        ("Logs:\nindex: 1 2 3\n- S1: 3\n- S2: 3 3 4", 2),
+        ("| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 3 | | |\n| S2 | 3 | 3 | 4 |", 2),
+    ] {
+        let mut grid = grid("cluster raft 2");
+        grid.paste((0, Column::Name), pasted);
+        assert_eq!((&*text(&mut grid), grid.skipped.len(), grid.unread.len()), (logs, skipped, 0));
+    }
+
+    let mut grid = grid("cluster raft 2");
+    grid.paste((0, Column::Name), "1 2 3\n1 2");
+    assert_eq!(text(&mut grid), "cluster raft A B; given A log=[1 2 3]; given B log=[1 2]");
+}

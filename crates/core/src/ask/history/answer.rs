@@ -1,12 +1,15 @@
 //! The answer about a typed history, as data, as text and as a picture.
 
 use super::document::Document;
+use super::judgment::Judgment;
+use super::operation::Verb;
 use super::row::{Call, Notation, printed};
+use super::timing::{self, Ties};
 use crate::language::tr;
 use crate::render::client_history::{Account, Drawn, draw_all};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::client_history::ClientHistory;
-use crate::sim::linearize::Finding;
+use crate::wording::and_list;
 use serde::Serialize;
 use std::fmt;
 
@@ -25,6 +28,13 @@ pub struct Answer {
     pub conflict: Vec<usize>,
     /// The sentences that explain the verdict.
     pub explanation: Vec<String>,
+    /// The answer to each `Rx?`.
+    pub possible: Vec<PossibleValues>,
+    /// The lines that were taken for headings, questions, time axes or borders.
+    pub skipped: Vec<u32>,
+    /// The signs that copying has changed the text.
+    #[serde(skip)]
+    pub warnings: Vec<Diagnostic>,
     #[serde(skip)]
     expectations: Vec<(u32, bool)>,
     #[serde(skip)]
@@ -43,26 +53,27 @@ pub struct NamedCall {
     pub place: String,
 }
 
+/// The values that a read returns in some valid order.
+#[derive(Serialize)]
+#[non_exhaustive]
+pub struct PossibleValues {
+    /// The read's position in `calls`.
+    pub call: usize,
+    /// The values. `None` stands for a key without a value.
+    pub values: Vec<Option<String>>,
+}
+
 impl Answer {
-    pub(super) fn new(document: &Document, history: ClientHistory, finding: &Finding) -> Answer {
-        let account = Account::new(&history, Some(finding));
+    pub(super) fn new(document: &Document, ties: Ties) -> Answer {
+        let history = timing::history(document, ties);
+        let Judgment { linearizable, verdict, account, possible } =
+            Judgment::new(&document.calls, &history);
         let named = |(at, call): (usize, &Call)| NamedCall {
             name: history.name(at),
             line: call.line,
             place: place(call),
         };
         let calls: Vec<NamedCall> = document.calls.iter().enumerate().map(named).collect();
-
-        let (linearizable, verdict) = match finding {
-            Finding::Order(_) => {
-                let verdict = tr!(
-                    "Linearizable: the order below respects real time, and every read returns the latest write."
-                );
-                (Some(true), verdict.to_string())
-            }
-            Finding::Unexplained(_) => (Some(false), account.verdict.clone()),
-            Finding::Undecided => (None, account.verdict.clone()),
-        };
         let conflicts = |call: &usize| {
             account.lacks_reason
                 || account.culprit == Some(*call)
@@ -74,6 +85,15 @@ impl Answer {
         if linearizable == Some(true) && account.order.len() < calls.len() {
             explanation.push(tr!("A call without a reply need not take effect, so it is left out unless a read saw its value.").to_string());
         }
+        let skipped: Vec<String> = document.skipped.iter().map(u32::to_string).collect();
+        explanation.extend(match &skipped[..] {
+            [] => None,
+            [line] => Some(tr!("Line {line} was skipped, because it has no call.", line)),
+            lines => Some(tr!(
+                "Lines {lines} were skipped, because they have no calls.",
+                lines = and_list(lines)
+            )),
+        });
 
         Answer {
             linearizable,
@@ -82,10 +102,25 @@ impl Answer {
             conflict: (0..calls.len()).filter(conflicts).collect(),
             calls,
             explanation,
+            possible,
+            skipped: document.skipped.clone(),
+            warnings: Vec::new(),
             expectations: document.expectations.clone(),
             history,
             account,
         }
+    }
+
+    /// True if another reading of the same text has the same verdict, and the same values for each `Rx?`.
+    pub(super) fn agrees_with(&self, other: &Answer) -> bool {
+        let is_shared = |own: &PossibleValues| {
+            let name = &self.calls[own.call].name;
+            other
+                .possible
+                .iter()
+                .any(|it| other.calls[it.call].name == *name && it.values == own.values)
+        };
+        self.linearizable == other.linearizable && self.possible.iter().all(is_shared)
     }
 
     /// The calls of the order or of the conflict, and their heading.
@@ -147,14 +182,14 @@ fn place(call: &Call) -> String {
 fn assumption(document: &Document, culprit: usize) -> Option<String> {
     let read = &document.calls[culprit];
     let key = read.access.key();
-    let value = read.access.content()?;
+    let value = read.access.compared()?;
 
     let is_earlier =
         |it: &Call| it.notation == Notation::Initial || it.end.is_some_and(|end| end <= read.start);
-    let was_written = document
-        .calls
-        .iter()
-        .any(|it| it.access.key() == key && it.access.is_write && is_earlier(it));
+    let was_written =
+        document.calls.iter().filter(|it| it.access.key() == key).any(|it| {
+            it.access.verb == Verb::Append || it.access.verb != Verb::Read && is_earlier(it)
+        });
     (!was_written).then(|| {
         tr!("This assumes that {key} starts without a value. Otherwise, add a line such as \"initially {key}={value}\".", key, value)
     })

@@ -1,11 +1,14 @@
 //! Reads the whole text of a history, and rejects lines that are unclear when taken together.
 
-use super::operation::Access;
-use super::row::{self, Call, FORMS, Notation, Ruler};
+use super::operation::{Access, Values};
+use super::row::{Call, FORMS, Notation, Ruler};
+use super::surroundings::{self, resembles_call};
 use crate::protocol::sort::sort_by_number;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::is_statement;
-use crate::scenario::parse::first_word;
+use crate::scenario::parse::{first_word, parse_line};
+use crate::scenario::pasted::plain;
+use crate::scenario::statement::Statement;
 
 /// The results that more likely report a failed read than a value.
 const FAILURES: [&str; 5] = ["timeout", "error", "fail", "failed", "undefined"];
@@ -23,6 +26,10 @@ pub(super) struct Document {
     pub calls: Vec<Call>,
     /// Each `expect` line, and whether it expects a valid order.
     pub expectations: Vec<(u32, bool)>,
+    /// The lines that were taken for headings, questions, time axes or borders.
+    pub skipped: Vec<u32>,
+    /// The calls whose labels have not been read yet.
+    labeled: Vec<Call<String>>,
 }
 
 impl Document {
@@ -38,12 +45,17 @@ impl Document {
         for (line, text) in (1..).zip(text.lines()) {
             let text = text.split('#').next().unwrap_or_default();
             document.add(line, text, ruler).map_err(|error| error.on_line(line))?;
-            if document.calls.len() > CALLS_MAX {
+            if document.calls.len() + document.labeled.len() > CALLS_MAX {
                 let message = format!(
                     "the history is too long: the limit is {CALLS_MAX} calls, so check each key by itself"
                 );
                 return Err(Diagnostic::of_line(line, message));
             }
+        }
+
+        let values = Values::of(document.labeled.iter().map(|it| &*it.access));
+        for call in std::mem::take(&mut document.labeled) {
+            document.calls.push(call.understood(values)?);
         }
 
         document.check_notation()?;
@@ -65,27 +77,37 @@ impl Document {
             return Err(Diagnostic::at(0, message));
         }
 
-        let lowercase = row::plain(text).to_lowercase();
+        let lowercase = plain(text).to_lowercase();
         let (word, rest) = first_word(&lowercase);
 
-        match word.strip_suffix(':').unwrap_or(&word) {
+        match word.strip_suffix([':', ',']).unwrap_or(&word) {
             _ if word.is_empty() || word.starts_with("```") => {}
             "title" | "note" => {}
+            "history" if rest.starts_with(char::is_alphabetic) && !resembles_call(rest) => {
+                self.skipped.push(line)
+            }
             "history" => heading(rest)?,
             "expect" => self.expectations.push((line, expectation(rest)?)),
             "initially" => self.calls.extend(initial_values(line, rest)?),
-            _ if is_statement(&word) && !lowercase.contains([':', '|']) => {
+            _ if is_statement(&word) && !lowercase.contains([':', '|']) && is_action(text) => {
                 let message =
                     format!("a history runs no cluster, so it cannot have `{word}`: {FORMS}");
                 return Err(Diagnostic::at(0, message));
             }
             _ => {
-                let mut calls = row::read(line, text, ruler)?;
-                let name = calls[0].client.to_lowercase();
-                if let Some(known) = self.calls.iter().find(|it| it.client.to_lowercase() == name) {
-                    calls.iter_mut().for_each(|it| it.client.clone_from(&known.client));
+                let calls = surroundings::calls(line, text, ruler)?;
+                if calls.is_empty() {
+                    self.skipped.push(line);
                 }
-                self.calls.extend(calls);
+                for mut call in calls {
+                    let name = call.client.to_lowercase();
+                    if let Some(known) =
+                        self.labeled.iter().find(|it| it.client.to_lowercase() == name)
+                    {
+                        call.client.clone_from(&known.client);
+                    }
+                    self.labeled.push(call);
+                }
             }
         }
         Ok(())
@@ -114,7 +136,6 @@ impl Document {
 
     fn check_initial_values(&self) -> Result<(), Diagnostic> {
         let is_initial = |call: &Call| call.notation == Notation::Initial;
-        let is_zero = |call: &Call| call.access.content() == Some("0");
 
         for (at, call) in self.calls.iter().enumerate() {
             let key = call.access.key();
@@ -125,9 +146,7 @@ impl Document {
                 )));
             }
 
-            let is_written = |value| {
-                self.calls.iter().any(|it| it.access.is_write && it.access.content() == Some(value))
-            };
+            let is_written = |value| self.calls.iter().any(|it| it.access.stores(value));
             if let Some(word) =
                 call.access.content().filter(|it| FAILURES.contains(it) && !is_written(*it))
             {
@@ -135,9 +154,12 @@ impl Document {
             }
 
             // Many courses let a register start at 0, and others would call this read a violation.
-            let explains_zero = |it: &Call| is_initial(it) || (it.access.is_write && is_zero(it));
-            if is_zero(call) && !self.calls.iter().filter(has_key).any(explains_zero) {
-                return Err(call.error(format!("this read returns 0, which no call writes, so the verdict depends on how {key} starts: add the line `initially {key}=0` or `initially {key}=none`")));
+            let explains_zero = |it: &Call| is_initial(it) || it.access.stores("0");
+            if call.access.compared() == Some("0")
+                && !self.calls.iter().filter(has_key).any(explains_zero)
+            {
+                let what = if call.access.is_plain() { "read returns" } else { "call expects" };
+                return Err(call.error(format!("this {what} 0, which no call writes, so the verdict depends on how {key} starts: add the line `initially {key}=0` or `initially {key}=none`")));
             }
         }
         Ok(())
@@ -156,6 +178,11 @@ impl Document {
         }
         Ok(())
     }
+}
+
+/// True for a statement of a scenario, but not for a sentence that begins like one, such as "Explain your answer".
+fn is_action(text: &str) -> bool {
+    !matches!(parse_line(text).as_deref(), Err(_) | Ok([Statement::Annotation(..)]))
 }
 
 fn heading(rest: &str) -> Result<(), Diagnostic> {
@@ -183,8 +210,13 @@ fn expectation(condition: &str) -> Result<bool, Diagnostic> {
     }
 }
 
-/// Reads `x=0 y=0` or `x = 0, y = 0`.
+/// Reads `x=0 y=0`, `x = 0, y = 0` or `x is 0 and y is 0.`
 fn initial_values(line: u32, text: &str) -> Result<Vec<Call>, Diagnostic> {
+    let text = text
+        .trim_end_matches('.')
+        .replace(" is ", "=")
+        .replace(" and ", " ")
+        .replace("\"\"", "none");
     let tight = text.split('=').map(str::trim).collect::<Vec<_>>().join("=").replace(',', " ");
     let write = |text: &str| {
         let access = Access::assignment(text)?;

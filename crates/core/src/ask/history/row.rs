@@ -1,7 +1,8 @@
 //! Reads one line of calls: bars, whose columns are their times, or calls that state their times.
 
-use super::operation::Access;
+use super::operation::{Access, Values, Verb};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::pasted::plain;
 use crate::text::{is_invisible, plain_stroke};
 
 pub(super) const FORMS: &str =
@@ -19,10 +20,12 @@ const OPEN_ENDS: [&str; 4] = ["...", "…", ">", "∞"];
 pub(super) struct Ruler {
     pub tab: u64,
     pub long_dash: u64,
+    pub short_dash: u64,
+    pub soft_hyphen: u64,
 }
 
 impl Ruler {
-    pub const USUAL: Ruler = Ruler { tab: 8, long_dash: 1 };
+    pub const USUAL: Ruler = Ruler { tab: 8, long_dash: 1, short_dash: 1, soft_hyphen: 0 };
 
     /// The column after a character that starts at this one. The first column is 0.
     fn advance(self, column: u64, letter: char) -> u64 {
@@ -30,6 +33,8 @@ impl Ruler {
             + match letter {
                 '\t' => self.tab - column % self.tab,
                 '—' => self.long_dash,
+                '–' => self.short_dash,
+                '\u{ad}' => self.soft_hyphen,
                 _ if is_invisible(letter) || is_accent(letter) => 0,
                 // East Asian characters are twice as wide as others.
                 '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}' => 2,
@@ -46,9 +51,10 @@ pub(super) enum Notation {
     Initial,
 }
 
-pub(super) struct Call {
+/// A call. Its label is text at first, because its meaning can depend on the other calls.
+pub(super) struct Call<A = Access> {
     pub client: String,
-    pub access: Access,
+    pub access: A,
     pub start: u64,
     pub end: Option<u64>,
     pub notation: Notation,
@@ -57,19 +63,27 @@ pub(super) struct Call {
     pub column: u32,
 }
 
-impl Call {
+impl<A> Call<A> {
     pub fn error(&self, message: impl Into<String>) -> Diagnostic {
         Diagnostic::at(self.column, message).on_line(self.line)
     }
 }
 
-/// A text with ordinary dashes and strokes, and without invisible characters.
-pub(super) fn plain(text: &str) -> String {
-    text.chars().filter(|it| !is_invisible(*it)).map(plain_stroke).collect()
+impl Call<String> {
+    pub fn understood(self, values: Values) -> Result<Call, Diagnostic> {
+        let access = access(&self.access, self.end.is_some(), values).map_err(|why| match self
+            .notation
+        {
+            Notation::Times => self.error(format!("{why}, followed by two times")),
+            _ => self.error(why),
+        })?;
+        let Call { client, start, end, notation, line, column, .. } = self;
+        Ok(Call { client, access, start, end, notation, line, column })
+    }
 }
 
 /// The calls in a line without a comment.
-pub(super) fn read(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call>, Diagnostic> {
+pub(super) fn read(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call<String>>, Diagnostic> {
     let mut strokes = Vec::new();
     let mut column = 0;
     for (position, letter) in (1..).zip(text.chars()) {
@@ -81,7 +95,7 @@ pub(super) fn read(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call>, Dia
     let calls =
         if strokes.is_empty() { timed(line, text.trim())? } else { bars(line, &text, &strokes)? };
     // In `read x=1 4 5`, the verb would be taken for a client that writes.
-    let has_verb = |call: &&Call| {
+    let has_verb = |call: &&Call<String>| {
         call.client.to_lowercase().split(' ').any(|it| ["read", "reads", "get"].contains(&it))
     };
     if let Some(call) = calls.iter().find(has_verb) {
@@ -95,7 +109,7 @@ pub(super) fn read(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call>, Dia
 }
 
 /// `strokes` has the position and the time of each `|`.
-fn bars(line: u32, text: &str, strokes: &[(u32, u64)]) -> Result<Vec<Call>, Diagnostic> {
+fn bars(line: u32, text: &str, strokes: &[(u32, u64)]) -> Result<Vec<Call<String>>, Diagnostic> {
     let mut pieces = text.split('|');
     let client = match pieces.next().unwrap_or_default().trim() {
         "" => format!("line {line}"),
@@ -126,10 +140,15 @@ fn bars(line: u32, text: &str, strokes: &[(u32, u64)]) -> Result<Vec<Call>, Diag
         }
 
         let label = open.unwrap_or(piece).trim_matches(|it: char| it == '-' || it.is_whitespace());
-        let access = access(label, end.is_some()).map_err(|why| Diagnostic::at(column, why))?;
+        if label.ends_with(':') {
+            let message = format!(
+                "`{label}` begins another client, so a line break was probably lost: give each client a line of its own"
+            );
+            return Err(Diagnostic::at(column, message));
+        }
         calls.push(Call {
             client: client.clone(),
-            access,
+            access: label.to_string(),
             start,
             end,
             notation: Notation::Bar,
@@ -140,7 +159,7 @@ fn bars(line: u32, text: &str, strokes: &[(u32, u64)]) -> Result<Vec<Call>, Diag
     Ok(calls)
 }
 
-fn timed(line: u32, text: &str) -> Result<Vec<Call>, Diagnostic> {
+fn timed(line: u32, text: &str) -> Result<Vec<Call<String>>, Diagnostic> {
     let error = |message: String| Diagnostic::at(0, message);
     let named = |separator: char| {
         let (name, rest) = text.split_once(separator)?;
@@ -155,8 +174,6 @@ fn timed(line: u32, text: &str) -> Result<Vec<Call>, Diagnostic> {
         let (label, start, end) = split_times(text.trim()).ok_or_else(|| {
             error(format!("expected a call and two times without units: {FORMS}"))
         })?;
-        let access = access(label, end.is_some())
-            .map_err(|why| error(format!("{why}, followed by two times")))?;
         if end.is_some_and(|end| end <= start) {
             return Err(error(
                 "a call must end after it begins: write the start first, as in `c1: Wx1 0 5`"
@@ -165,7 +182,7 @@ fn timed(line: u32, text: &str) -> Result<Vec<Call>, Diagnostic> {
         }
         Ok(Call {
             client: client.clone(),
-            access,
+            access: label.to_string(),
             start,
             end,
             notation: Notation::Times,
@@ -187,22 +204,33 @@ fn is_accent(letter: char) -> bool {
     matches!(letter, '\u{300}'..='\u{36f}')
 }
 
-fn access(label: &str, has_reply: bool) -> Result<Access, String> {
-    match Access::parse(label) {
-        None => Err(format!(
-            "\"{label}\" is not a read or a write: use a form such as Wx1, Rx1, write(x, 1) or read(x) -> 1"
-        )),
-        Some(it) if it.is_write && it.content().is_none() => Err(format!(
-            "\"{label}\" does not say which value it writes: use a form such as Wx1 or write(x, 1)"
-        )),
-        Some(it) if !it.is_write && has_reply && it.value.is_none() => Err(format!(
-            "\"{label}\" does not say what it returned: use a form such as Rx1 or read(x) -> none"
-        )),
-        Some(it) if !it.is_write && !has_reply && it.value.is_some() => Err(format!(
-            "\"{label}\" has a result but no end: end the call, or leave the result out, as in Rx"
-        )),
-        Some(it) => Ok(it),
-    }
+fn access(label: &str, has_reply: bool, values: Values) -> Result<Access, String> {
+    let Some(access) = Access::parse(label, values) else {
+        return Err(format!(
+            "\"{label}\" is not a read or a write: use a form such as Wx1, Rx1, write(x, 1), read(x) -> 1, append(x, a) or cas(x, 1, 2) -> ok"
+        ));
+    };
+
+    let problem = match access.verb {
+        Verb::Read if has_reply && access.value.is_none() => {
+            "does not say what it returned: use a form such as Rx1 or read(x) -> none, or ask with Rx?"
+        }
+        Verb::Read if !has_reply && access.value.is_some() => {
+            "has a result but no end: end the call, or leave the result out, as in Rx"
+        }
+        Verb::Read => return Ok(access),
+        _ if access.content().is_none() => {
+            "does not say which value it writes: use a form such as Wx1 or write(x, 1)"
+        }
+        Verb::Swap { succeeded: None, .. } if has_reply => {
+            "does not say whether it succeeded: write cas(x, 1, 2) -> ok or cas(x, 1, 2) -> fail"
+        }
+        Verb::Swap { succeeded: Some(_), .. } if !has_reply => {
+            "has a result but no end: end the call, or leave the result out, as in cas(x, 1, 2)"
+        }
+        _ => return Ok(access),
+    };
+    Err(format!("\"{label}\" {problem}"))
 }
 
 fn without_open_end(text: &str) -> Option<&str> {
@@ -210,7 +238,7 @@ fn without_open_end(text: &str) -> Option<&str> {
 }
 
 /// Splits off `0 5`, `0-5`, `0..5`, `[0, 5]`, `from 0 to 5` or `0 ...`.
-fn split_times(text: &str) -> Option<(&str, u64, Option<u64>)> {
+pub(super) fn split_times(text: &str) -> Option<(&str, u64, Option<u64>)> {
     let text = text.trim_end_matches([']', ')']).trim_end();
     let (text, end) = match without_open_end(text) {
         Some(text) => (text, None),

@@ -83,6 +83,98 @@ fn initial_values_open_calls_and_touching_calls_count() {
 }
 
 #[test]
+fn appends_and_compare_and_set_are_judged_by_their_results() {
+    for (text, verdict) in [
+        ("c1: |------Aa------|\nc2:   |--Ab--|\nc3:                  |-Rba-|", "Linearizable"),
+        (
+            "c1: Aa 0 1\nc2: Ab 2 3\nc3: Rba 4 5",
+            "c3's get x → ba, because x can only have been ab at",
+        ),
+        ("c1: Ax1 0 3; Ay2 4 5\nc2: Ax2 1 2; Rx21 6 7", "Linearizable"),
+        (
+            "c1: Get(\"k\") -> \"\" 0 1; Append(\"k\", \"ab\") 2 3; Get(\"k\") -> \"ab\" 4 5",
+            "Linearizable",
+        ),
+        ("Initially, x = 1.\nc1: cas(x,1,2) -> ok 0 5\nc2: cas(x,1,3) -> fail 1 4", "Linearizable"),
+        (
+            "initially x=1\nc1: cas(x,1,2) -> ok 0 5\nc2: CAS(x,1,3) -> true 1 4",
+            "no order explains c1's cas(x, 1, 2) → ok.",
+        ),
+        ("c1: W(1) 0 1; cas(1,2) 2 ...\nc2: R(1) 3 4; R(2) 5 6", "Linearizable"),
+    ] {
+        let answer = check(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
+        assert!(answer.verdict.contains(verdict), "{text}\n{answer}");
+    }
+}
+
+#[test]
+fn a_question_mark_gets_every_possible_value() {
+    for (text, verdict) in [
+        ("c1: |-Wx1-| |----Wx2----|\nc2:           |-Rx?-|", "c2's get x can return 1 or 2."),
+        ("c1: Wx1 0 1; Wx2 2 9\nc2: Rx2 3 4; Rx? 5 6", "c2's get x must return 2."),
+        ("c1: Ax 0 5\nc2: Ay 1 2; R? 3 4", "c2's get x can return xy, y or yx."),
+        ("c1: Wx1 0 5\nc2: read(x) -> ? 1 2", "c2's get x can return none or 1."),
+    ] {
+        assert_eq!(check(text).unwrap().verdict, verdict);
+    }
+}
+
+#[test]
+fn what_surrounds_a_history_is_skipped_and_named() {
+    let bars = format!(
+        "Question 3 (10 points)\n{EXAMPLE}    0----5----10--> time\nIs this history linearizable?\nExplain your answer."
+    );
+    let table = "| Client | Call | Start | End |\n|---|---|---|---|\n| c1 | Wx1 | 0 | 5 |\n| c2 | Rx none | 6 | 9 |";
+    for (text, skipped) in [
+        (&*bars, &[1, 5, 6, 7][..]),
+        (table, &[1, 2]),
+        ("Client,Operation,Start,End\nc1,Wx1,0,5\nc2,Rx none,6,9", &[1]),
+        ("1. c1: Wx1 0 5\n- c2: R(𝑥) -> none 6 9", &[]),
+    ] {
+        let answer = check(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
+        assert!(is_history(text) && answer.warnings.is_empty(), "{text}");
+        assert_eq!((answer.linearizable, &*answer.skipped), (Some(false), skipped), "{text}");
+    }
+    assert!(check(table).unwrap().to_string().contains("Lines 1 and 2 were skipped"));
+
+    for mistyped in [
+        "c2: |--Qx1--|",
+        "c2: Rx1",
+        "c2 frob 0 5",
+        "Rx1",
+        "c2: | foo |",
+        "Assume x = 3",
+        "c2: incr(x)",
+    ] {
+        assert!(check(&format!("c1: Wx1 0 5\n{mistyped}")).is_err(), "{mistyped}");
+    }
+}
+
+#[test]
+fn a_lost_layout_gets_a_warning_and_equal_columns_are_drawn_alike() {
+    let collapsed = "C1: |--Wx1--|\nC2: |--Rx1--|";
+    for (text, cause) in [
+        (collapsed, "two spaces in a row"),
+        ("C1:           |--Wx1--|\n    C2: |--Rx1--|", "only this line is not indented"),
+        ("|-Wx1-|  |-Wx2-|\n|-Rx1-|", "in the first column"),
+        ("c1: |-Wx1-|\nc2:   |-Rx1-|\n|-Rx1-|", "wrapped"),
+        ("c1: |––Wx1––|\nc2:           |-Rxnil-|", "dash (–)"),
+    ] {
+        let warnings = check(text).unwrap().warnings;
+        assert!(warnings.len() == 1 && warnings[0].message.contains(cause), "{text}\n{warnings:?}");
+    }
+    assert_eq!(check("Alice: |-Wx1-|\n  Bob:   |-Rx1-|").unwrap().warnings, []);
+
+    let picture = format!("{:?}", check(collapsed).unwrap().picture(600).shapes);
+    let widths: Vec<&str> = picture
+        .split("call-bar")
+        .skip(1)
+        .filter_map(|it| it.split("width").nth(1)?.split(',').next())
+        .collect();
+    assert!(widths.len() == 2 && widths[0] == widths[1], "{picture}");
+}
+
+#[test]
 fn bad_input_gets_its_line_and_its_cause() {
     for (text, line, cause) in [
         ("history", 0, "has no calls"),
@@ -91,7 +183,13 @@ fn bad_input_gets_its_line_and_its_cause() {
         ("c1: |-Wx1-  |-Rx1-|", 1, "where this bar begins or ends"),
         ("c1: |-Wx1->|", 1, "where this bar begins or ends"),
         ("c1: -Wx1-|", 1, "before the first bar"),
-        ("c1: |-cas(x,1,2)-|", 1, "not a read or a write"),
+        ("c1: |-cas(x,1,2)-|", 1, "whether it succeeded"),
+        ("c1: |-cas(x,0,2) -> ok-|", 1, "`initially x=0`"),
+        ("c1: |-Wx?-|", 1, "not a read or a write"),
+        ("c1: |-Wx1-| c2: |-Rx1-|", 1, "line break was probably lost"),
+        ("0 :invoke :write 1\n0 :ok :write 1", 1, "Jepsen's format"),
+        ("Client Call Start Duration\nc1 Wx1 2 5", 1, "not its duration"),
+        ("c1: Wx1 0 5\nc2: Rx? 5 9", 2, "exactly where c1's x←1 ends"),
         ("c1: |-row=1-|", 1, "not a read or a write"),
         ("c1: |-Wx1--Rx1-|", 1, "not a read or a write"),
         ("c1: |-R(x)-|", 1, "what it returned"),

@@ -1,6 +1,7 @@
 //! Turns typed calls into the checker's records, which number events instead of measuring time.
 
 use super::document::Document;
+use super::operation::{Access, Verb};
 use super::row::Call;
 use crate::language::tr;
 use crate::protocol::cluster::ClientId;
@@ -58,7 +59,8 @@ pub(super) fn history(document: &Document, ties: Ties) -> ClientHistory {
     let records = (1..).zip(&document.calls).map(record).collect();
 
     let names = [tr!("initially")].into_iter().chain(clients).map(str::to_string).collect();
-    ClientHistory::with_names(records, names)
+    let words = document.calls.iter().map(|it| words(&it.access)).collect();
+    ClientHistory::typed(records, names, words)
 }
 
 /// The clients from top to bottom, so that the picture's lanes match the text.
@@ -78,7 +80,22 @@ fn clients(document: &Document) -> Vec<&str> {
 fn exchange(call: &Call) -> (Operation, Reply) {
     let key = call.access.key().to_string();
     match call.access.content().map(str::to_string) {
-        Some(value) if call.access.is_write => (Operation::Put { key, value }, Reply::Done),
+        Some(value) if call.access.verb != Verb::Read => {
+            (Operation::Put { key, value }, Reply::Done)
+        }
         value => (Operation::Get { key }, Reply::Value(value)),
+    }
+}
+
+/// The request and the result of a call that the simulator's clients do not have.
+fn words(access: &Access) -> Option<(String, Option<String>)> {
+    let (key, value) = (access.key(), access.content()?);
+    match &access.verb {
+        Verb::Read | Verb::Write => None,
+        Verb::Append => Some((format!("append({key}, {value})"), None)),
+        Verb::Swap { expected, succeeded } => {
+            let request = format!("cas({key}, {}, {value})", expected.as_deref().unwrap_or("none"));
+            Some((request, succeeded.map(|it| if it { "ok" } else { "fail" }.to_string())))
+        }
     }
 }

@@ -106,7 +106,8 @@ fn assign_lanes(history: &ClientHistory, bars: &mut [Bar]) -> usize {
     lanes.len()
 }
 
-/// Puts each request and reply as far left as its order and the labels allow. Returns the width of all bars.
+/// Puts each request and reply as far left as its order and the labels allow, and those of one time at one position.
+/// Returns the width of all bars.
 fn pack(history: &ClientHistory, bars: &mut [Bar]) -> i32 {
     // Calls that meet in one step are concurrent, so requests come before the replies of the same step.
     let mut marks: Vec<(u64, usize)> = Vec::new();
@@ -116,14 +117,15 @@ fn pack(history: &ClientHistory, bars: &mut [Bar]) -> i32 {
     }
     sort_by_number(&mut marks, |mark| mark.0);
     let mut x = -GAP;
-    for (time, place) in marks {
-        let bar = &mut bars[place];
+    for group in marks.chunk_by(|one, other| one.0 == other.0) {
         x += GAP;
-        if time % 2 == 0 {
-            bar.from = x;
+        if group[0].0 % 2 == 0 {
+            group.iter().for_each(|(_, place)| bars[*place].from = x);
         } else {
-            x = x.max(bar.from + bar.label.chars().count() as i32 * LETTER / 10 + PADDING);
-            bar.to = x;
+            let label_end =
+                |bar: &Bar| bar.from + bar.label.chars().count() as i32 * LETTER / 10 + PADDING;
+            x = group.iter().map(|(_, place)| label_end(&bars[*place])).fold(x, i32::max);
+            group.iter().for_each(|(_, place)| bars[*place].to = x);
         }
     }
     x

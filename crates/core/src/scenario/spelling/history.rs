@@ -3,8 +3,8 @@
 
 use crate::scenario::grammar::is_statement;
 use crate::scenario::parse::first_word;
+use crate::scenario::pasted::plain;
 use crate::scenario::word::is_like_a_node;
-use crate::text::plain_stroke;
 
 /// The names of operations, each with whether it reads. A name comes before its own prefixes.
 const VERBS: [(&str, bool); 9] = [
@@ -19,17 +19,23 @@ const VERBS: [(&str, bool); 9] = [
     ("w", false),
 ];
 
+/// The mark of a request in a history that Jepsen has recorded.
+pub(crate) const JEPSEN: &str = ":invoke";
+
 /// True for a line that only a history can have: its heading, a row of bars, or a client's call.
-pub(in crate::scenario) fn is_line(line: &str) -> bool {
+pub(crate) fn is_line(line: &str) -> bool {
     let word = first_word(line).0;
     if word.trim_end_matches(':') == "history" {
         return true;
     }
 
-    let line: String = line.chars().take_while(|it| *it != '#').map(plain_stroke).collect();
+    let line = plain(line.split('#').next().unwrap_or_default());
     let starts_with_call = |text: &str| {
         let word = text.split([' ', '\t', '-', '|']).find(|it| !it.is_empty()).unwrap_or_default();
-        operation(word).is_some() || VERBS.iter().any(|it| word.eq_ignore_ascii_case(it.0))
+        let lowercase = word.to_ascii_lowercase();
+        operation(word).is_some()
+            || VERBS.iter().any(|it| lowercase == it.0)
+            || ["append(", "cas("].iter().any(|it| lowercase.starts_with(it))
     };
     let has_calls = match (line.split_once('|'), line.split_once(':')) {
         (Some((client, bars)), _) => {
@@ -45,9 +51,11 @@ pub(in crate::scenario) fn is_line(line: &str) -> bool {
             client.trim().chars().all(char::is_alphanumeric)
                 && starts_with_call(call.trim_start().trim_start_matches('['))
         }
-        (None, None) => is_like_a_node(&word) && starts_with_call(first_word(&line).1),
+        (None, None) => line.trim().split_once([' ', '\t', ',']).is_some_and(|(client, call)| {
+            is_like_a_node(&client.to_lowercase()) && starts_with_call(call.trim_start())
+        }),
     };
-    has_calls && !is_statement(&word)
+    (has_calls || line.contains(JEPSEN)) && !is_statement(&word)
 }
 
 /// What to write instead of a text, if it is an operation of a history.

@@ -33,6 +33,7 @@ impl LabState {
         grid.source = Grid::of(&session).map(|it| it.source).unwrap_or_default();
         grid.is_open = false;
         grid.unread.clear();
+        grid.skipped.clear();
         let (name, written) =
             (format!("{}.scenario", session.protocol()), session.written_as(&text));
         self.stash_and_open(session);

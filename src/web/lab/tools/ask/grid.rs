@@ -198,6 +198,15 @@ impl Component for Dialog {
                     </div>
                     <div role="alert">
                         if let Some(problem) = general { <p class="state-problem">{ &problem.message }</p> }
+                        if !grid.skipped.is_empty() {
+                            <p class="state-problem">
+                                { tr!("These pasted lines were skipped, because they are headings or borders.") }
+                                if let Some(first) = grid.first_index {
+                                    { " " }{ tr!("Every log starts at index 1, so your index {first} is index 1 here.", first) }
+                                }
+                                <code>{ grid.skipped.join("\n") }</code>
+                            </p>
+                        }
                         if !grid.unread.is_empty() {
                             <p class="state-problem">
                                 { tr!("These pasted lines are not in the grid. Each line needs a name and a state, and there can be at most 9 nodes.") }

@@ -129,6 +129,8 @@ impl Component for Dialog {
                         <span>{ tr!("With times:") }{ " " }<code>{ "c1: Wx1 0 5" }</code></span>
                         <span>{ tr!("Without a reply:") }{ " " }<code>{ "|--Wx1-->" }</code></span>
                         <span>{ tr!("Initial value:") }{ " " }<code>{ "initially x=0" }</code></span>
+                        <span>{ tr!("Possible results:") }{ " " }<code>{ "Rx?" }</code></span>
+                        <span>{ tr!("Other calls:") }{ " " }<code>{ "append(x,a)" }</code>{ ", " }<code>{ "cas(x,1,2) -> ok" }</code></span>
                     </p>
                     // This element measures the width. It has no height, so a new picture cannot resize it.
                     <div ref={self.room.node.clone()} />
@@ -171,21 +173,23 @@ impl Dialog {
     }
 
     fn verdict(&self) -> Html {
-        let problem = self.problem();
-        let line = problem
-            .as_ref()
-            .and_then(|it| self.text.lines().nth((it.line as usize).checked_sub(1)?));
+        let warnings = self.answer.iter().flat_map(|answer| answer.warnings.iter().cloned());
+        let problem = |problem: Diagnostic| {
+            let line =
+                (problem.line as usize).checked_sub(1).and_then(|at| self.text.lines().nth(at));
+            html! {
+                <p class="history-problem">
+                    { with_code(&capitalised(&problem.sentence())) }
+                    if let Some(line) = line { <samp>{ line }</samp> }
+                </p>
+            }
+        };
         html! {
             <>
                 if let Ok(answer) = &self.answer {
                     <p class={classes!("history-verdict", (answer.linearizable == Some(false)).then_some("no-order"))}>{ &answer.verdict }</p>
                 }
-                if let Some(problem) = &problem {
-                    <p class="history-problem">
-                        { with_code(&capitalised(&problem.sentence())) }
-                        if let Some(line) = line { <samp>{ line }</samp> }
-                    </p>
-                }
+                { for warnings.chain(self.problem()).map(problem) }
             </>
         }
     }
