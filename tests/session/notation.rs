@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod copying;
+mod course_spellings;
 mod impossible_states;
 mod possible_logs;
 mod random_runs;

@@ -10,7 +10,9 @@ pub(crate) mod given;
 pub(crate) mod history;
 mod links;
 mod lists;
+mod paper_calls;
 pub(crate) mod quantity;
+mod quorums;
 
 use super::diagnostic::Diagnostic;
 use super::recovery::FORCE_NEW_CLUSTER;
@@ -45,6 +47,11 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diag
         prefix.extend(words.drain(..2).map(|word| respelled(word, lowercase)));
     }
     given::add_verb(&mut words);
+    if let Some(statements) = quorums::statements(&words) {
+        let standardized =
+            statements.into_iter().map(|it| standardize([&prefix[..], &it].concat()));
+        return Ok(standardized.collect::<Result<Vec<_>, _>>()?.concat());
+    }
     let Some(verb) = words.first().map(keyword).filter(|verb| !verb.is_empty()) else {
         return Ok(vec![[prefix, words].concat()]);
     };
@@ -53,6 +60,9 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diag
     let is_known = super::grammar::is_statement(verb);
     let first = words.remove(0);
     prefix.push(if is_known { respelled(first, |_| verb.to_string()) } else { first });
+    if ON_MESSAGES.contains(&verb) {
+        links::add_any_link(&mut words);
+    }
     let words = arguments(verb, words)?;
     if verb == "given" {
         let (nodes, values) = lists::owners(given::standardize(words)?);
@@ -99,7 +109,7 @@ fn selector_count(words: &[Token]) -> usize {
 fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
     let second = words.first().map(keyword).unwrap_or_default();
     let mut words = match verb {
-        "request" | "watch" => return command::standardize(words),
+        "request" | "watch" => return command::standardize(paper_calls::standardize(words)),
         "expect" | "always" | "never" => return condition::standardize(words),
         "run" if second == "until" => {
             let until = respelled(words[0].clone(), lowercase);
@@ -234,6 +244,13 @@ fn respelled(mut token: Token, rewrite: impl Fn(&str) -> String) -> Token {
         token.word.text = rewrite(&token.word.text);
     }
     token
+}
+
+/// A bare word that was not typed, which errors report at the place of another.
+fn word_at(text: &str, at: &Token) -> Token {
+    let mut word = Token { kind: TokenKind::Bare, glued: false, ..at.clone() };
+    word.word.text = text.to_string();
+    word
 }
 
 /// Joins neighboring bare words that belong together.

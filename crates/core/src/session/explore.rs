@@ -173,7 +173,7 @@ fn is_history(world: &World, term: &Expr) -> bool {
         Expr::Holds(name) => !is_invariant(world, name),
         Expr::Path(path) => {
             let owner = &path.head.name;
-            client_of(owner).is_some()
+            client_of(&owner.to_ascii_lowercase()).is_some()
                 && !path.tail.is_empty()
                 && !world.cluster().names().contains(owner)
         }

@@ -228,7 +228,7 @@ impl<T: Observed> Facts for T {
 
     /// A client of the key-value store is not a node, unlike a service's client, so its reply is a field.
     fn field(&self, owner: &str, name: &str) -> Option<Result<Value, String>> {
-        let (world, client) = (self.world(), client_of(owner)?);
+        let (world, client) = (self.world(), client_of(&owner.to_ascii_lowercase())?);
         let has_clients = !matches!(world.protocol().profile().workload, Workload::Proposals(_));
         if !has_clients || world.cluster().has_programs() || world.cluster().node(owner).is_some() {
             return None;

@@ -4,6 +4,7 @@
 use crate::catalog::words;
 use crate::protocol::cluster::{Cluster, NodeId, numbered_name};
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::quorum_sizes::SIZE_OPTIONS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::{LEADER, Statement};
@@ -48,8 +49,11 @@ impl<'a> Dictionary<'a> {
             kind.text = standard.to_string();
         }
 
-        if let Statement::Set { option, .. } = &mut statement {
+        if let Statement::Set { option, value } = &mut statement {
             option.text = words::option(self.protocol.profile().name, &option.text).to_string();
+            if value.text == "all" && SIZE_OPTIONS.iter().any(|(it, _)| it.name == option.text) {
+                value.text = self.cluster.acceptors().to_string();
+            }
         }
         Ok(statement)
     }

@@ -1,8 +1,9 @@
 //! Links: other arrows, several nodes at one end, and numbers for nodes.
 
-use super::{joined, lists, quantity, respelled};
+use super::{joined, lists, quantity, respelled, word_at};
 use crate::protocol::cluster::numbered_name;
 use crate::scenario::token::Token;
+use crate::scenario::word::declared::is_message;
 use crate::scenario::word::is_like_a_node;
 
 /// Joins the parts of a link that has spaces around its arrow, and writes the arrow as `->` or `-`.
@@ -68,4 +69,16 @@ pub(super) fn numbered(mut words: Vec<Token>) -> Vec<Token> {
         }
     }
     words
+}
+
+/// Reads `Prepare all` as `*->* Prepare all`.
+pub(super) fn add_any_link(words: &mut Vec<Token>) {
+    // A node may have the name of a message type, and then an arrow follows it.
+    let is_link = |word: &Token| word.word.text.contains(['-', '>', ',', '→', '↔', '–']);
+    if let Some(first) = words.first()
+        && is_message(&first.word.text)
+        && !words.iter().take(2).any(is_link)
+    {
+        words.insert(0, word_at("*->*", first));
+    }
 }

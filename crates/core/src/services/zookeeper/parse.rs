@@ -84,7 +84,11 @@ fn in_full(words: &mut Words) -> Parsed<Command> {
         "get" => read(Read::Get, words)?,
         "exists" => read(Read::Exists, words)?,
         "children" => read(Read::Children, words)?,
-        "sync" => Request::Sync.into(),
+        "sync" => {
+            // ZooKeeper takes a path here, and ignores it.
+            words.option("/");
+            Request::Sync.into()
+        }
         "close" => Request::CloseSession.into(),
         verb => op(verb, words)?,
     };

@@ -79,7 +79,7 @@ impl Facts for Fleet {
 
     /// All values of a range that does not exist yet are `none`, so that a scenario can wait for them.
     fn field(&self, owner: &str, name: &str) -> Option<Result<Value, String>> {
-        if let Some(client) = client_of(owner) {
+        if let Some(client) = client_of(&owner.to_ascii_lowercase()) {
             return Some(
                 read(self, OF_CLIENTS, name, client)
                     .ok_or_else(|| unknown("client variable", name, &names(OF_CLIENTS))),
