@@ -5,19 +5,46 @@ use quorarium_core::scenario::diagnostic::{Cause, Diagnostic, ErrorKind};
 /// What a correction is about, and whether it can affect a script.
 type Correction = (&'static str, fn(&Script) -> bool);
 
-/// The corrections that can change a run, by the anchor of their section, newest first.
-const SECTIONS: [(&str, &[Correction]); 5] = [
-    ("corrections-since-e84b297b", SINCE_E84B297B),
-    ("corrections-since-958bf616", SINCE_958BF616),
-    ("input", INPUT),
-    ("simulated-systems", SYSTEMS),
-    ("corrected-runs", RUNS),
+/// The corrections that can change a run, by the anchor of their section, newest first. Each section comes with words that
+/// the release before it did not accept, so a script that has one is not affected by that section or by the older ones.
+const SECTIONS: [(&str, &[Correction], &[&str]); 5] = [
+    (
+        "corrections-since-e84b297b",
+        SINCE_E84B297B,
+        &["about", "presumed-abort", "renew-session", "diverged"],
+    ),
+    ("corrections-since-958bf616", SINCE_958BF616, NEW_IN_E84B297B),
+    ("input", INPUT, NEW_IN_958BF616),
+    ("simulated-systems", SYSTEMS, &[]),
+    ("corrected-runs", RUNS, &[]),
 ];
+
+const NEW_IN_E84B297B: &[&str] = &[
+    "two-phase-commit",
+    "two-phase-commit-raft",
+    "pbft",
+    "quorum-register",
+    "byzantine",
+    "change",
+];
+
+const NEW_IN_958BF616: &[&str] =
+    &["backup", "corrupt", "restore", "tell", "commit-quorum", "election-quorum"];
 
 const SINCE_E84B297B: &[Correction] = &[
     ("two-phase commit", |it| {
         let can_lose_request = it.has(&["crash", "drop", "cut", "isolate", "partition", "loss"]);
         it.has(&["two-phase-commit", "two-phase-commit-raft"])
+            && !it.ends_with(&[
+                "corrupt",
+                "backup",
+                "restore",
+                "snapshot",
+                "add",
+                "remove",
+                "reconfigure",
+                "transfer",
+            ])
             && (can_lose_request || it.has(&["decision", "vote", "disk"]))
     }),
     ("`count-promise`", |it| it.has(&["count-promise"])),
@@ -63,17 +90,29 @@ const RUNS: &[Correction] = &[
 /// The lines to print below an error in a scenario or a lesson. A text does not say for which
 /// release it was written, so each section with a correction that can explain the error gets one.
 pub fn note(text: &str, error: &Diagnostic) -> Option<String> {
+    let script = Script::up_to(text, error.line);
+    let sections: Vec<_> = SECTIONS.iter().take_while(|(.., newer)| !script.has(newer)).collect();
+    let was_accepted = sections.iter().any(|(section, ..)| *section == "input");
+
     match (error.cause, error.kind) {
-        (Some(Cause::ImpossibleWord), _) => Some(about_input("the words in conditions")),
-        (Some(Cause::ImpossibleState), _) => Some(about_input("`given`")),
+        (Some(Cause::ImpossibleWord), _) => {
+            was_accepted.then(|| about_input("the words in conditions"))
+        }
+        (Some(Cause::ImpossibleState), _) => {
+            (was_accepted && script.has_only_early_given_lines()).then(|| about_input("`given`"))
+        }
         (None, ErrorKind::Invalid) | (_, ErrorKind::Warning) => None,
         _ => {
-            let script = Script::up_to(text, error.line);
-            let pointers = SECTIONS.iter().filter_map(|(section, corrections)| {
+            let pointers = sections.iter().filter_map(|(section, corrections, _)| {
                 let (subject, _) = corrections.iter().find(|(_, affects)| affects(&script))?;
                 Some(pointer(subject, section))
             });
-            pointers.reduce(|lines, line| format!("{lines}\n{line}"))
+            pointers.reduce(|lines, line| {
+                format!(
+                    "{lines}
+{line}"
+                )
+            })
         }
     }
 }
@@ -111,6 +150,31 @@ impl<'t> Script<'t> {
     fn has(&self, wanted: &[&str]) -> bool {
         let mut words = self.0.iter().flatten().flat_map(|word| word.split(['.', '(']));
         words.any(|word| wanted.contains(&word))
+    }
+
+    /// True if the last statement is one of these.
+    fn ends_with(&self, verbs: &[&str]) -> bool {
+        self.0.last().and_then(|words| words.first()).is_some_and(|verb| verbs.contains(verb))
+    }
+
+    /// True if the starting state is written as it had to be when no state was rejected yet: with `given`, one node in a
+    /// line, and a command in every entry.
+    fn has_only_early_given_lines(&self) -> bool {
+        self.0.iter().all(|words| match &words[..] {
+            ["given", _, values @ ..] => {
+                let text = values.join(" ");
+                let mut entries = text
+                    .split('[')
+                    .skip(1)
+                    .flat_map(|it| it.split(']').take(1))
+                    .flat_map(str::split_whitespace);
+                values.first().is_some_and(|it| it.contains('='))
+                    && !text.contains("role=")
+                    && entries.all(|it| it.contains(':'))
+            }
+            [first, ..] => !first.contains(':'),
+            [] => true,
+        })
     }
 
     /// The words that follow a keyword, in all statements that have it.
