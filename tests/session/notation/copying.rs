@@ -39,7 +39,9 @@ const DAMAGES_OF_BARS: [Damage; 7] = [
     |text| text.replace('-', "\u{ad}"),
     |text| text.replace('x', "𝑥"),
     |text| text.replacen('\n', " ", 1),
-    |text| format!("Problem 2: Linearizability\n{text}time ---------->\nIs this linearizable? Why?\n"),
+    |text| {
+        format!("Problem 2: Linearizability\n{text}time ---------->\nIs this linearizable? Why?\n")
+    },
     |text| format!("+--------+\n{text}0    5    10    15\n"),
 ];
 
@@ -71,7 +73,10 @@ fn copy_a_history(seed: u32) -> Option<()> {
         let problem = match check(&damaged) {
             Ok(answer) => {
                 assert_eq!(answer.calls.len(), original.calls.len(), "{damaged}");
-                if answer.linearizable == original.linearizable && (answer.possible.is_empty() || sorted(&answer.verdict) == sorted(&original.verdict)) {
+                if answer.linearizable == original.linearizable
+                    && (answer.possible.is_empty()
+                        || sorted(&answer.verdict) == sorted(&original.verdict))
+                {
                     continue;
                 }
                 answer.warnings.first().cloned()
@@ -119,7 +124,8 @@ fn copy_logs(seed: u32) {
         parsed.statements().map(|(_, it)| it.to_string()).collect::<Vec<_>>()
     };
     let pasted = |text: &str| {
-        let mut grid = Grid::of(&Session::open(&parse("cluster raft 3").unwrap()).unwrap()).unwrap();
+        let mut grid =
+            Grid::of(&Session::open(&parse("cluster raft 3").unwrap()).unwrap()).unwrap();
         grid.paste((0, Column::Name), text);
         (grid.scenario().0, grid.unread)
     };

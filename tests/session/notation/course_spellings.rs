@@ -1,6 +1,7 @@
 //! Spellings from courses and papers, each of which does the same as ours.
 
 use crate::support::scenarios::run_inline;
+use quorarium::session::runner::run_scenario;
 
 #[test]
 fn a_courses_spelling_leads_to_the_same_run() {
@@ -16,12 +17,18 @@ fn a_courses_spelling_leads_to_the_same_run() {
     ] {
         assert_eq!(run_inline(theirs).to_scenario(), run_inline(ours).to_scenario());
     }
-    run_inline("cluster raft 3; timeout A; settle; request x=1 as C1; settle; expect C1.heard = done");
+
+    let capitals =
+        "cluster raft 3\ntimeout A\nsettle\nrequest x=1 as C1\nsettle\nexpect C1.heard = done";
+    let outcome = run_scenario(capitals, "f", false);
+    assert_eq!((outcome.code, outcome.warnings), (0, Vec::new()));
 }
 
 #[test]
 fn zookeepers_calls_have_the_names_of_its_paper() {
-    let run = |call: &str| run_inline(&format!("cluster zookeeper 3; run 1s; request {call} as c2")).to_scenario();
+    let run = |call: &str| {
+        run_inline(&format!("cluster zookeeper 3; run 1s; request {call} as c2")).to_scenario()
+    };
     for (theirs, ours) in [
         ("getData /a", "get /a"),
         ("getData(/a, true)", "get /a watch"),

@@ -87,6 +87,13 @@ static SESSION_TIMEOUT: OptionSpec = OptionSpec {
     description: "The timeout that a client requests for its next session. The server limits this timeout to between 2 and 20 ticks.",
 };
 
+static RENEW_SESSION: OptionSpec = OptionSpec {
+    name: "renew-session",
+    kind: OptionKind::Switch,
+    default: "on",
+    description: "Whether a client whose session has expired opens a new one for its next command, as Curator does. Otherwise its commands fail with SessionExpired until `close`, as they do in the plain client.",
+};
+
 /// The session timeout that a client gets when it requests `wanted`.
 fn negotiated(wanted: Micros, out: &Outbox) -> Micros {
     let tick = out.length(&TICK).0;

@@ -20,6 +20,7 @@ pub(super) const ABOUT: About = About {
     options: &[
         ("tick", msg!("Tick length"), OptionTopic::Timers),
         ("session-timeout", msg!("Session timeout"), OptionTopic::Clients),
+        ("renew-session", msg!("New session after expiry"), OptionTopic::Clients),
         ("work", msg!("Work before each write"), OptionTopic::Clients),
         ("fencing", msg!("Fencing"), OptionTopic::Clients),
     ],

@@ -141,7 +141,8 @@ impl Client {
                 }
                 _ => None,
             };
-            handle.ask(Caller::User(instruction, walk), command, out);
+            let notices = handle.ask_for_user(Caller::User(instruction, walk), command, out);
+            self.dispatch(notices, out);
         }
     }
 

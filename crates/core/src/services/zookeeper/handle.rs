@@ -8,7 +8,7 @@ use super::rules::*;
 use super::tree::{Packet, Session, Zxid, parent_of};
 use super::walk::Walk;
 use super::watches::{Event, Watches};
-use super::{Outbox, SESSION_TIMEOUT, Timer, negotiated};
+use super::{Outbox, RENEW_SESSION, SESSION_TIMEOUT, Timer, negotiated};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::fact::facts;
 use crate::protocol::service::Instruction;
@@ -98,12 +98,38 @@ impl Handle {
     pub fn ask(&mut self, caller: Caller, command: Command, out: &mut Outbox) {
         self.outgoing.push((caller, command));
         if self.is_over() {
+            if self.state == State::Expired {
+                out.cite(&REPLACE_SESSION, facts![]);
+            }
             self.state = State::Connecting;
             self.timeout = out.length(&SESSION_TIMEOUT);
             self.seen = Zxid::default();
             self.connect(out);
         }
         self.flush(out);
+    }
+
+    /// Like [`Handle::ask`] for a command of the user, which an expired session may reject.
+    pub fn ask_for_user(
+        &mut self,
+        caller: Caller,
+        command: Command,
+        out: &mut Outbox,
+    ) -> Vec<Notice> {
+        if self.state != State::Expired || out.is_on(&RENEW_SESSION) {
+            self.ask(caller, command, out);
+            return Vec::new();
+        }
+
+        let outcome = if command.request == Request::CloseSession {
+            out.cite(&LEAVE_EXPIRED, facts![]);
+            self.state = State::Closed;
+            Outcome::Ok
+        } else {
+            out.cite(&STAY_EXPIRED, facts![]);
+            Outcome::Error(Error::SessionExpired)
+        };
+        vec![Notice::Reply(caller, command.request, outcome)]
     }
 
     /// Sends the queued requests in order. It need not wait for replies, because ZooKeeper executes

@@ -2,7 +2,7 @@
 
 use super::client::CLIENT;
 use super::command::Error;
-use super::{RESOURCE, SESSION_TIMEOUT, TICK, design_choices};
+use super::{RENEW_SESSION, RESOURCE, SESSION_TIMEOUT, TICK, design_choices};
 use crate::language::msg;
 use crate::protocol::domain::Domain;
 use crate::protocol::phases::MessagePhase;
@@ -18,7 +18,7 @@ pub(super) const PROFILE: Profile = Profile {
     name: "zookeeper",
     title: "ZooKeeper",
     description: "A tree of znodes with sessions and watches, built on ZAB and used for locks, leader election and service discovery.",
-    options: &[&SESSION_TIMEOUT, &TICK, &FENCING, &WORK],
+    options: &[&SESSION_TIMEOUT, &RENEW_SESSION, &TICK, &FENCING, &WORK],
     domains: &[
         ("server", Domain::Node),
         ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
@@ -41,6 +41,7 @@ pub(super) const PROFILE: Profile = Profile {
         ("counter-limit", "4294967295"),
     ],
     needs: &["mode", "election", "reads", "client-network"],
+    later_defaults: &[("renew-session", "on")],
     logs_results: true,
     picture: Some(Picture::Recipes),
     timers: &[

@@ -207,6 +207,24 @@ rules! {
         what "{me} tells {client} that its session has expired.",
         claims [is told(me, client)];
 
+    REPLACE_SESSION = "replace-session", "Curator, Error Handling", Switch::Fixed,
+        "An expired session cannot be resumed. A client that goes on needs a new session, which does not own the old session's ephemeral znodes or its locks. With renew-session off, only recipes open a new session by themselves.",
+        ["if my session has expired: open a new one"],
+        what "{me}'s old session has expired, and its ephemeral znodes are gone.",
+        why "{me} goes on in a new session, which holds none of the old session's locks.";
+
+    STAY_EXPIRED = "stay-expired", "ZooKeeper, Sessions", Switch::Fixed,
+        "With renew-session off, a client whose session has expired fails every request with SessionExpired. The application must close that client before it can open a new session.",
+        ["if my session has expired: fail with SessionExpired"],
+        what "{me}'s request fails with SessionExpired.",
+        why "{me}'s session has expired, so {me} sends no request until it is closed.";
+
+    LEAVE_EXPIRED = "leave-expired", "ZooKeeper, Sessions", Switch::Fixed,
+        "Closing a client whose session has expired takes no message, because the servers have already ended that session.",
+        ["state ← closed"],
+        what "{me} closes its expired session.",
+        why "Its next request will open a new session.";
+
     LEARN_EXPIRED = "learn-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "A client does not learn that its session has expired until it reconnects to a server.",
         ["state ← expired", "drop all watches and requests"],

@@ -302,7 +302,7 @@ fn network_options(is_connected: bool, rng: &mut ChaCha8Rng) -> Vec<(String, Str
 fn protocol_option(option: &OptionSpec, rng: &mut ChaCha8Rng) -> Option<(String, String)> {
     let value = match option.kind {
         // Another random number would change the run of every seed that has been published.
-        _ if option.name == "early-step-down" => return None,
+        _ if matches!(option.name, "early-step-down" | "renew-session") => return None,
         OptionKind::Switch => if rng.random_ratio(1, 2) { "on" } else { "off" }.to_string(),
         OptionKind::Count { least, most } => {
             let count = [1, 1, 2, 3, 8, 64].choose(rng).copied().unwrap_or(1);
