@@ -1,6 +1,8 @@
 //! Everything that the command line prints goes through here, so that a failed write is never ignored.
 
 use indicatif::{ProgressBar, ProgressStyle};
+use serde::Serialize;
+use serde_json::{Map, Value};
 use std::fmt::Display;
 use std::io::{self, ErrorKind, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -55,4 +57,13 @@ pub fn progress(total: Option<u64>, unit: &str) -> ProgressBar {
         ),
     };
     bar.with_style(ProgressStyle::with_template(&template).expect("the templates above are valid"))
+}
+
+/// A JSON object with one more field, if there is a value for it.
+pub fn with_field(object: String, name: &str, value: Option<impl Serialize>) -> String {
+    let Some(value) = value.and_then(|it| serde_json::to_value(it).ok()) else { return object };
+    let Ok(mut fields) = serde_json::from_str::<Map<String, Value>>(&object) else { return object };
+
+    fields.insert(name.to_string(), value);
+    Value::Object(fields).to_string()
 }

@@ -1,15 +1,18 @@
 //! `quorarium run`: runs scenarios and checks their expectations.
 
 use super::input::{Input, Limits};
+use super::output::with_field;
 use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
 use super::{Failure, exit_code, fleet, history, waiting};
+use quorarium_core::ask::start::Start;
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::scenario::parse::{first_word, is_history, skipped_lines};
+use quorarium_core::scenario::parse::{first_word, is_history, parse, skipped_lines};
 use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
 use quorarium_core::session::json::{self, Step};
 use quorarium_core::session::runner::{self, Played};
+use quorarium_core::session::setup::after_setup;
 use std::path::{Path, PathBuf};
 
 /// The arguments of `run`.
@@ -21,6 +24,9 @@ pub struct Arguments {
     /// Print one JSON object per step, followed by one with the complete final state.
     #[arg(long)]
     json: bool,
+    /// Also print the values that are assumed for a given state, and elections that can have led to its logs. A scenario with nothing but a state always prints them.
+    #[arg(long)]
+    assumed: bool,
     #[command(flatten)]
     strict: Strict,
 }
@@ -50,14 +56,29 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
             write(fleet::json(&session, &warnings));
         }
     } else if wants_json {
-        stream(&input, limits, strict)?;
+        stream(&input, limits, arguments)?;
     } else {
-        concluded(&input, runner::play(&input.text, limits.max_events, None), strict)?;
+        let played = runner::play(&input.text, limits.max_events, None);
+        if let Some(start) = start(&input, &played, arguments) {
+            write(start.to_string());
+        }
+        concluded(&input, played, strict)?;
     }
     if !wants_json {
         say(format!("{}: ok", input.name));
     }
     Ok(0)
+}
+
+/// What is assumed about the given state, if the user asks for that, or has typed nothing but that state.
+fn start(input: &Input, played: &Played, arguments: &Arguments) -> Option<Start> {
+    let is_only_state = || parse(&input.text).is_ok_and(|it| after_setup(&it).next().is_none());
+    let session = played.session.as_ref()?;
+    if arguments.assumed || session.position() == 0 && is_only_state() {
+        Start::of(session)
+    } else {
+        None
+    }
 }
 
 /// Runs a scenario for `quorarium check`, where a subject that is not in the picture is an error. Among
@@ -100,7 +121,7 @@ pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), 
 }
 
 /// Prints each step as soon as it has run, so that a long run needs no more memory than without `--json`.
-fn stream(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
+fn stream(input: &Input, limits: Limits, arguments: &Arguments) -> Result<(), Failure> {
     let mut print = |step: Step| {
         if !is_closed() {
             say(serde_json::to_string(&step).unwrap_or_default());
@@ -111,11 +132,12 @@ fn stream(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> 
     let reason = waiting::of_scenario(&played);
     if let Some(session) = &played.session {
         let end = runner::final_json_with(&json::state(session), &played.warnings);
-        say(waiting::in_json(end, reason.as_deref()));
+        let end = with_field(end, "start", start(input, &played, arguments));
+        say(with_field(end, "reason", reason.as_deref()));
     }
 
     let warnings = std::mem::take(&mut played.warnings);
-    strict.conclude(input, &warnings, outcome(input, played, reason.as_deref())).map(drop)
+    arguments.strict.conclude(input, &warnings, outcome(input, played, reason.as_deref())).map(drop)
 }
 
 /// The session at the end of a scenario that runs without an error. Its warnings are left to the caller.

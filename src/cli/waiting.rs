@@ -7,7 +7,6 @@ use super::input::{Input, quote_with_reason};
 use quorarium_core::compare::failed_column;
 use quorarium_core::scenario::diagnostic::{Cause, Diagnostic};
 use quorarium_core::session::runner::Played;
-use serde_json::{Map, Value};
 
 /// The reason for a scenario's failure. The runner stops at the line that fails, so its session is still there.
 pub fn of_scenario(played: &Played) -> Option<String> {
@@ -32,13 +31,4 @@ pub fn failure(input: &Input, code: u8, errors: &[Diagnostic], reason: Option<&s
         }
         _ => input.failure(code, errors),
     }
-}
-
-/// Adds the field `reason` to a JSON object, if there is a reason.
-pub fn in_json(object: String, reason: Option<&str>) -> String {
-    let Some(reason) = reason else { return object };
-    let Ok(mut fields) = serde_json::from_str::<Map<String, Value>>(&object) else { return object };
-
-    fields.insert("reason".to_string(), Value::from(reason));
-    Value::Object(fields).to_string()
 }

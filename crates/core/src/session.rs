@@ -29,7 +29,7 @@ pub mod facts;
 #[doc(hidden)]
 pub mod falsified;
 pub mod fleet;
-mod given;
+pub(crate) mod given;
 mod impossible_start;
 pub mod json;
 #[doc(hidden)]

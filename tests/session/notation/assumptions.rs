@@ -1,1 +1,50 @@
+//! What is assumed about a given state can be seen, and so can the elections that lead to its logs.
 
+use super::scenario;
+use crate::support::scenarios::{open, run};
+use quorarium::ask::start::Start;
+use quorarium::session::runner::run_scenario;
+
+fn start(cluster: &str, given: &str) -> String {
+    Start::of(&open(&scenario(cluster, given))).unwrap().to_string()
+}
+
+#[test]
+fn a_given_leader_warns_about_followers_in_an_older_term() {
+    let given = "A role=leader currentTerm=1";
+    let text = start("raft 5", given);
+    assert!(
+        text.contains("B, C: currentTerm=1 votedFor=A") && text.contains("D, E: currentTerm=0"),
+        "{text}"
+    );
+
+    let warnings = |given: &str| run_scenario(&scenario("raft 5", given), "f", false).warnings;
+    let message = &warnings(given)[0].message;
+    assert!(
+        message.contains("D and E") && message.contains("`given all currentTerm=1`"),
+        "{message}"
+    );
+    assert_eq!(warnings(&format!("{given}; D E currentTerm=0")), []);
+
+    let all = format!("{given}; all currentTerm=1");
+    assert_eq!(warnings(&all), []);
+    run(&(scenario("raft 5", &all) + "crash A\ntimeout E\nsettle\nexpect leader = E"));
+}
+
+#[test]
+fn each_term_of_possible_logs_gets_a_leader_and_voters() {
+    let homework = start("raft 3", "A log=[1 1 1 1]; B log=[1 1 2 2]; C log=[1 1 2 3]");
+    for election in [
+        "Term 1: A is elected by",
+        "Term 2: B is elected by B and C.",
+        "Term 3: C is elected by A and C.",
+    ] {
+        assert!(homework.contains(election), "{homework}");
+    }
+
+    let figure_8 = start("raft 5", "A B C log=[1 2]; D log=[1]; E log=[1 3]");
+    assert!(
+        figure_8.contains("Term 3: E") && figure_8.contains("no log has an entry of this term"),
+        "{figure_8}"
+    );
+}

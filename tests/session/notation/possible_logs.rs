@@ -3,7 +3,7 @@
 //! The steps of any run can be reordered so that one term ends before the next begins. In each term, the model may elect a
 //! leader, which appends some entries and sends each other server some prefix of its log.
 
-use quorarium::scenario::parse::parse;
+use quorarium::ask::start::Start;
 use quorarium::session::Session;
 use std::collections::BTreeSet;
 
@@ -58,16 +58,17 @@ fn choices<T: Clone>(items: &[T], size: usize) -> Vec<Vec<T>> {
     if size == 0 { vec![Vec::new()] } else { (0..items.len()).flat_map(with_first).collect() }
 }
 
-fn is_accepted(logs: &Logs, term: u8, has_leader: bool) -> bool {
+fn open_if_accepted(logs: &Logs, term: u8, has_leader: bool) -> Option<Session> {
     let mut text = format!("cluster raft {}\n", logs.len());
     for (name, log) in ('A'..).zip(logs) {
         let role = if has_leader && name == 'A' { "leader" } else { "follower" };
         text += &format!("given {name} currentTerm={term} role={role} log={log:?}\n");
     }
-    Session::open(&parse(&text).unwrap()).is_ok_and(|it| it.impossible_start().is_none())
+    super::open_if_possible(&text)
 }
 
-/// The impossible states that are accepted, without and with a leader. Fails if a possible state is rejected.
+/// The impossible states that are accepted, without and with a leader. Fails if a possible state is rejected,
+/// or unless exactly the possible states get their elections.
 fn missed(servers: usize, terms: u8, longest: usize) -> [Vec<Logs>; 2] {
     let (mut possible, mut led) = (BTreeSet::from([vec![Log::new(); servers]]), BTreeSet::new());
     for term in 1..=terms {
@@ -84,7 +85,16 @@ fn missed(servers: usize, terms: u8, longest: usize) -> [Vec<Logs>; 2] {
     let with_leader = followers.iter().map(Vec::as_slice).flat_map(with_leader).collect();
     [(plain, possible, false), (with_leader, led, true)].map(|(mut all, possible, has_leader)| {
         all.retain(|logs| {
-            let is_accepted = is_accepted(logs, terms, has_leader);
+            let session = open_if_accepted(logs, terms, has_leader);
+            let is_accepted = session.is_some();
+            if let Some(start) = session.as_ref().and_then(Start::of) {
+                let needs_leader = has_leader || logs.iter().any(|log| !log.is_empty());
+                assert_eq!(
+                    !start.elections.is_empty(),
+                    needs_leader && possible.contains(logs),
+                    "{logs:?} {has_leader}"
+                );
+            }
             assert!(is_accepted || !possible.contains(logs), "{logs:?} is possible");
             is_accepted && !possible.contains(logs)
         });

@@ -13,6 +13,7 @@ use super::phrase::{
     Answer, CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector,
 };
 use super::spelling::given::is_entry;
+use super::statement::ALL;
 use super::statement::{KUBECTL, MACHINE, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader, is_part_of_a_name};
 use super::word::declared::hint;
@@ -227,7 +228,8 @@ fn rule(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
 }
 
 fn given(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
-    let node = words.node()?;
+    let is_all = words.peek().is_some_and(|it| it.is(ALL));
+    let node = if is_all { words.word("a node")? } else { words.node()? };
     if words.is_empty() {
         return Err(words.wanted("VARIABLE=VALUE"));
     }
@@ -471,7 +473,11 @@ fn request(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     let (mut client, mut to) = (None, None);
     loop {
         if client.is_none() && words.take("as") {
-            client = Some(words.word("a client")?);
+            let mut name = words.word("a client")?;
+            if name.text.strip_prefix('C').is_some_and(|number| number.parse::<u16>().is_ok()) {
+                name.text.make_ascii_lowercase();
+            }
+            client = Some(name);
         } else if to.is_none() && words.take("to") {
             to = Some(words.node()?);
         } else {

@@ -24,6 +24,9 @@ pub const RECIPE: &str = "recipe";
 /// What a move may say in the place of a name: the node that leads when the move is made.
 pub const LEADER: &str = "leader";
 
+/// The word that stands for every server in a `given` line.
+pub(crate) const ALL: &str = "all";
+
 /// The option that chooses what the log drives. It is set-up.
 pub const MACHINE: &str = "machine";
 

@@ -3,11 +3,13 @@
 
 mod synonyms;
 
+use crate::catalog::find_protocol;
 use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::erased::AnyStable;
 use crate::protocol::given::{GivenState, Stated};
+use crate::protocols::questions;
 use crate::scenario::command::texts;
 use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::phrase::GivenValue;
@@ -96,6 +98,13 @@ pub(super) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<Diagnostic> 
         "this starting state is impossible: {reason} Correct the given values, or a run may violate an invariant"
     );
     Some(Diagnostic::of_line(lines.first()?.0, message).into_warning())
+}
+
+/// The variables with a node's term and its vote, if the protocol's nodes cast one vote in each term.
+pub(crate) fn election_variables(world: &World) -> Option<(&'static str, &'static str)> {
+    let entry = find_protocol(world.protocol().profile().name)?;
+    let election = questions(entry.on.unwrap_or(entry.name))?.election?;
+    Some((election.term, election.vote?))
 }
 
 /// Checks that no invariant is violated from the start. If the nodes run a learner's code, a violation may be its fault, so the

@@ -21,7 +21,7 @@ use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{self, GivenValue};
-use crate::scenario::statement::LEADER;
+use crate::scenario::statement::{ALL, LEADER};
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
@@ -260,6 +260,13 @@ impl<'s> ParsedSetup<'s> {
             text: String::new(),
         };
         for (line, statement) in set_up(scenario) {
+            if let Statement::Given { node, values } = statement
+                && node.text == ALL
+            {
+                parsed.give_to_all(line, node, values).map_err(|error| error.on_line(line))?;
+                continue;
+            }
+
             let dictionary = Dictionary { protocol: kind, cluster: &parsed.cluster };
             let standard = dictionary.standard_setup(statement).map_err(|it| it.on_line(line))?;
             let taken = match statement {
@@ -309,6 +316,24 @@ impl<'s> ParsedSetup<'s> {
                 }
             }
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Takes `given all` as one line for each server. Proposers and other nodes with a smaller role have no such state.
+    fn give_to_all(
+        &mut self,
+        line: u32,
+        all: &Word,
+        values: &'s [(Word, GivenValue)],
+    ) -> Result<(), Diagnostic> {
+        for server in self.cluster.founders().iter() {
+            if self.cluster.role(server).is_none_or(|role| role.sized) {
+                let node = Word { text: self.cluster.name(server).to_string(), column: all.column };
+                self.take_given(line, &node, values)?;
+                let _ =
+                    writeln!(self.text, "{}", Statement::Given { node, values: values.to_vec() });
+            }
         }
         Ok(())
     }

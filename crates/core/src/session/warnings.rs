@@ -217,7 +217,8 @@ impl Review {
         }
         let found = self.warnings(text, session.facts(), session.protocol(), errors);
         let dormant = self.dormant.warnings(text, session);
-        session.with_start_warning(in_order(found.into_iter().chain(dormant)))
+        let lagging = given::lagging_followers(text, session);
+        session.with_start_warning(in_order(found.into_iter().chain(dormant).chain(lagging)))
     }
 
     fn warnings(
@@ -301,7 +302,9 @@ impl Session {
     /// The warnings about the scenario that led to this session, if a search goes on from its end.
     pub fn search_warnings(&self, text: &str) -> Vec<Diagnostic> {
         let found = before_running(text, self.facts(), self.protocol(), Inputs::with_search);
-        self.with_start_warning(found)
+        self.with_start_warning(in_order(
+            found.into_iter().chain(given::lagging_followers(text, self)),
+        ))
     }
 
     /// Adds the warning about the starting state. It is about several lines, so it replaces none.

@@ -28,6 +28,9 @@ use std::rc::Rc;
 /// the lab.
 pub(crate) type SharedGrid = Rc<RefCell<Grid>>;
 
+/// A heading and its lines.
+type Section = (&'static str, Vec<String>);
+
 #[derive(Default)]
 pub(crate) struct Ask {
     /// The commands that wait for the panel's code.
@@ -68,6 +71,8 @@ pub(crate) struct Ask {
     /// The text of "Check a history" when that dialog last opened or closed.
     pub history: Option<String>,
     pub shows_history: bool,
+    /// A setup, and the headings and lines that say what is assumed about its given state.
+    pub start: RefCell<(String, Vec<Section>)>,
 }
 
 impl Ask {

@@ -40,6 +40,10 @@ impl Grid {
             let row = node_of(&statement).and_then(|node| grid.row_named(node));
             match (row, &statement, statement.place()) {
                 (Some(row), ..) => grid.take(row, &statement),
+                (_, Statement::Given { node, .. }, _) if node.text == statement::ALL => {
+                    (usize::from(head.is_some())..grid.rows.len())
+                        .for_each(|row| grid.take(row, &statement))
+                }
                 (_, Statement::Cluster(_), _) | (.., statement::Place::Check) => {}
                 (_, Statement::Node(NodeVerb::Crash, _), _)
                 | (.., statement::Place::SetUp | statement::Place::Anywhere) => {

@@ -1,11 +1,42 @@
-//! Given logs that are valid, but were probably meant as other logs.
+//! Given states that are valid, but were probably meant as other states.
 
 use super::{Linter, warning};
 use crate::protocol::domain::{Domain, Numbering};
 use crate::scenario::command::texts;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::parse::parse;
 use crate::scenario::phrase::GivenValue;
+use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
+use crate::session::Session;
+use crate::session::given::election_variables;
+use crate::wording::and_list;
+
+/// The warning about followers whose term was not stated, and is older than that of the given leader.
+pub(super) fn lagging_followers(text: &str, session: &Session) -> Option<Diagnostic> {
+    let stated = &session.history().setup().given.as_ref()?.stated;
+    let world = session.history().branches()[0].first_world();
+    let (cluster, (variable, _)) = (world.cluster(), election_variables(world)?);
+
+    let leader = world.leader()?;
+    let term = world.variable(leader, variable)?;
+    let lags = |node: &_| {
+        !stated.has(*node, variable) && world.variable(*node, variable).is_some_and(|it| it != term)
+    };
+    let followers: Vec<_> =
+        cluster.founders().iter().filter(lags).map(|it| cluster.name(it)).collect();
+    followers.first()?;
+
+    let scenario = parse(text).ok()?;
+    let is_leaders = |it: &Statement| matches!(it, Statement::Given { node, .. } if node.text == cluster.name(leader));
+    let (line, _) = scenario.statements().find(|(_, it)| is_leaders(it))?;
+    let message = format!(
+        "{} leads term {term}, but an older term is assumed for {}, which changes the next election. To put every server in term {term}, add `given all {variable}={term}`, or else state each {variable}",
+        cluster.name(leader),
+        and_list(followers)
+    );
+    Some(warning(message).on_line(line))
+}
 
 impl Linter<'_> {
     /// The warning about the values of a `given` line.

@@ -11,6 +11,7 @@ use crate::web::lab::tools::frame::SidePanel;
 use crate::web::player::Handle;
 use crate::web::widgets::buttons::{button, close_button};
 use crate::web::widgets::editor::ConditionEditor;
+use quorarium_core::ask::start::Start;
 use quorarium_core::find::inquiry::Task;
 use quorarium_core::find::reach::bounds::{Kind, MOST, assumptions, kinds};
 use quorarium_core::language::tr;
@@ -70,6 +71,7 @@ fn view(live: &LiveLab, searching: Option<&Searching>) -> Html {
                     <p id="condition-error" role="alert">{ ask.draft.error.clone().unwrap_or_default() }</p>
                 </div>
                 { exercise(state, lab) }
+                if ask.search.is_none() { { assumed(state) } }
                 { ask.search.as_ref().map(|it| grounds::view(state, it, sources)) }
                 <details class="own-condition">
                     <summary>
@@ -97,6 +99,28 @@ fn exercise(state: &LabState, lab: &Handle<LiveLab>) -> Html {
             { history::button(lab) }
         </p>
     }
+}
+
+/// What the run assumes about its given state. It is computed once for each setup, because that takes a search.
+fn assumed(state: &LabState) -> Html {
+    let session = state.run.session();
+    let mut known = state.ask.start.borrow_mut();
+    if known.0 != session.set_up() {
+        *known = (
+            session.set_up().to_string(),
+            Start::of(session).map(|it| it.sections()).unwrap_or_default(),
+        );
+    }
+
+    let section = |(heading, lines): &(&str, Vec<String>)| {
+        html! {
+            <details class="assumed">
+                <summary>{ heading.to_string() }</summary>
+                <ul>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            </details>
+        }
+    };
+    known.1.iter().map(section).collect()
 }
 
 /// Says so if the questions are about the state before the run that the picture shows.
