@@ -25,6 +25,7 @@ mod scenario_language;
 mod sharing;
 mod speed;
 mod suites;
+mod true_sentences;
 mod variations;
 mod waits_and_checks;
 mod why;

@@ -77,7 +77,11 @@ fn can_share(one: &Shown, other: &Shown) -> bool {
     let state = |it: &Shown| it.trip.map(|trip| (trip.is_in_flight(), trip.is_struck()));
     let is_copy =
         one.message.card == other.message.card && one.message.falsified == other.message.falsified;
+    let has_entries = |it: &Shown| !it.message.card.cells.is_empty();
+    let hides_entries =
+        one.message.kind != other.message.kind && (has_entries(one) || has_entries(other));
     state(one) == state(other)
+        && !hides_entries
         && one.is_dot == other.is_dot
         && (is_copy || !(has_value(one) || has_value(other)))
 }

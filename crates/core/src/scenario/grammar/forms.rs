@@ -256,7 +256,7 @@ pub const ROWS: &[&[Row]] = &[
             "Raft: removes A from the configuration. Like every membership change, the request goes to the latest leader, or with `to B` to B, which may be a stale leader.",
             "timers manual\ntimeout A\nsettle\nremove C\nsettle"),
         form("reconfigure A B C or reconfigure A B C to D", reconfigure,
-            "Raft: uses joint consensus to make these servers the voters.",
+            "Raft: makes these servers the voters. It uses joint consensus if more than one voter changes. A change of one voter takes a single entry, because the old and the new majorities always overlap.",
             "timers manual\ntimeout A\nsettle\nreconfigure A B D E\nsettle"),
         form("transfer to A or transfer to A from B", transfer,
             "Raft: asks the latest leader, or B, to transfer leadership to A.",

@@ -51,7 +51,9 @@ impl MultiPaxos {
         // proposes (P2c). The candidate has executed the slots below `from_slot`, so those are left
         // out.
         let log_suffix = self.stable.log.from(from_slot);
-        let accepted: Slots<Vote> = log_suffix.map(|(slot, vote)| (slot, vote.clone())).collect();
+        let mut accepted: Slots<Vote> =
+            log_suffix.map(|(slot, vote)| (slot, vote.clone())).collect();
+        accepted.left_out = from_slot.saturating_sub(1);
         let slots = Filled(&accepted);
         let empty_from = (accepted.last() == 0).then_some(from_slot);
         let had = previous_promise;

@@ -147,11 +147,15 @@ impl Message for PaxosMessage {
     fn summary(&self) -> String {
         match self {
             PaxosMessage::Prepare { from_slot, .. } => tr!("slots from {from_slot}", from_slot),
-            PaxosMessage::Promise { accepted, .. } => match accepted.iter().count() {
-                0 => tr!("nothing accepted").to_string(),
-                1 => tr!("1 slot accepted").to_string(),
-                n => tr!("{n} slots accepted", n),
-            },
+            PaxosMessage::Promise { accepted, .. } => {
+                match (accepted.iter().count(), accepted.left_out + 1) {
+                    (0, 1) => tr!("nothing accepted").to_string(),
+                    (1, 1) => tr!("1 slot accepted").to_string(),
+                    (n, 1) => tr!("{n} slots accepted", n),
+                    (0, slot) => tr!("nothing from slot {slot} on", slot),
+                    (n, slot) => tr!("{n} accepted from slot {slot} on", n, slot),
+                }
+            }
             PaxosMessage::Accept { slot, decree, .. } => format!("{slot}: {}", decree.command),
             PaxosMessage::Accepted { slot, .. } | PaxosMessage::Commit { slot, .. } => {
                 tr!("slot {slot}", slot)

@@ -101,6 +101,9 @@ pub struct Slots<T> {
     earlier: SharedMap<u64, Chunk<T>>,
     /// The digests of the groups before the last chunk's, once there are any.
     digests: Option<GroupDigests<Chunk<T>>>,
+    /// The number of slots at the start that a Promise says nothing about. It serves only to describe the message, so it is
+    /// neither compared nor hashed.
+    pub(super) left_out: u64,
 }
 
 /// Consecutive slots, at least one of which has a value.
@@ -236,7 +239,7 @@ impl<T: PartialEq> Slots<T> {
 
 impl<T> Default for Slots<T> {
     fn default() -> Self {
-        Slots { tail: None, earlier: SharedMap::default(), digests: None }
+        Slots { tail: None, earlier: SharedMap::default(), digests: None, left_out: 0 }
     }
 }
 

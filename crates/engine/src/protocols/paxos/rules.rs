@@ -115,7 +115,7 @@ rules! {
         "A proposer abandons its proposal when it learns that an acceptor has promised a higher number. Abandoning a proposal is safe at any time.",
         ["on Nack(n, m):", "  abandon n", "  remember m's round"], line 1,
         what "{me} abandons proposal {n}.",
-        why "{acceptor} has already promised {promised}. The paper makes Nacks optional, and without them a proposer waits for its timeout.";
+        why "{acceptor} says that it has already promised {promised}. The paper makes Nacks optional, and without them a proposer waits for its timeout.";
     LATE_ANSWER = "late-answer", "PMS §2.2", Switch::Fixed,
         "A proposer ignores replies that belong to an abandoned proposal or to a phase that has already ended.",
         ["on a reply for another proposal or phase:", "  ignore it"], line 1,

@@ -172,7 +172,8 @@ impl Raft {
         // Matching none of them is in the leader's log (§5.3).
         self.stable.log.truncate(index);
         let deleted = Places("entry", first, last);
-        let facts = facts![leader, deleted, at = first, own, theirs = leader_term];
+        let prev = leader_term.is_none().then_some(index);
+        let facts = facts![leader, deleted, at = first, own, theirs = leader_term, prev];
         out.cite(&TRUNCATE_CONFLICT, facts);
 
         // The entries that replace them are not on disk yet, and no operator has forced their

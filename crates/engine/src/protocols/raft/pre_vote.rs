@@ -55,7 +55,8 @@ impl Raft {
         let granted = if self.has_live_leader(out) {
             // This server is the leader, or has heard from it within the minimum election timeout.
             // An election would depose a leader that works.
-            out.cite(&HAS_LEADER, facts![candidate, leader = self.leader]);
+            let unled = self.leader.is_none().then_some(self.me);
+            out.cite(&HAS_LEADER, facts![candidate, leader = self.leader, unled]);
             false
         } else if term <= current || self.is_more_up_to_date_than(last, out) {
             // The candidate's term would not be a new one, or its log fails the election
@@ -198,7 +199,8 @@ impl Raft {
         // depends on this: a new leader could commit writes while the old one still served reads.
         let is_ignored = out.enforces(&HOLD_TO_LEADER) && self.has_live_leader(out);
         if is_ignored {
-            out.cite(&HOLD_TO_LEADER, facts![candidate = from, leader = self.leader]);
+            let unled = self.leader.is_none().then_some(self.me);
+            out.cite(&HOLD_TO_LEADER, facts![candidate = from, leader = self.leader, unled]);
         }
         is_ignored
     }

@@ -36,7 +36,8 @@ impl Raft {
         let term = self.stable.current_term;
         let index = self.append(command.clone(), out);
         out.note_broadcast(Origin { epoch: term, counter: index });
-        out.cite(&APPEND_COMMAND, facts![command = Quoted(&Brief(&command)), index, term]);
+        let busy = self.busy_followers(out);
+        out.cite(&APPEND_COMMAND, facts![command = Quoted(&Brief(&command)), index, term, busy]);
 
         // A client gets no reply yet, because the entry can be lost until it is committed.
         self.replicate(out);
@@ -51,11 +52,18 @@ impl Raft {
             out.note_broadcast(Origin { epoch: self.stable.current_term, counter: index });
         }
         let entries = Places("entry", first, self.stable.log.last_index());
-        out.cite(&APPEND_BATCH, facts![count = requests.len(), places = entries]);
+        let busy = self.busy_followers(out);
+        out.cite(&APPEND_BATCH, facts![count = requests.len(), places = entries, busy]);
 
         // Send only when the whole batch is in the log. Otherwise the first command would travel
         // alone, and the rest would need more messages.
         self.replicate(out);
+    }
+
+    /// The followers whose window has no room for another AppendEntries.
+    fn busy_followers(&self, out: &Outbox<Self>) -> NodeSet {
+        let Role::Leader(progress) = &self.role else { return NodeSet::EMPTY };
+        self.peers().filter(|peer| !progress.has_room(*peer, out)).collect()
     }
 
     /// Appends an entry to the leader's own log, and returns its index.

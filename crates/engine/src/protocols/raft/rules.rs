@@ -50,7 +50,7 @@ rules! {
         "A server votes for a candidate if it has not voted for a different candidate in the current term and the candidate's log is at least as up to date as its own.",
         ["on RequestVote:", "  if votedFor is null or candidateId", "  and candidate's log is at least as up to date:", "    votedFor := candidateId; grant"], line 3,
         what "{me} grants its vote to {candidate}.",
-        why "{candidate}'s log ends at {last}, and {me}'s log ends at {own}. {me} had already voted for {voted_for|} in term {current}.",
+        why "{candidate} says its log ends at {last}, and {me}'s log ends at {own}. {me} had already voted for {voted_for|} in term {current}.",
         claims [is voted(me, candidate)];
     REFUSE_VOTE = "refuse-vote", "Raft §5.2", Switch::Fixed,
         "If a server does not grant its vote, it sends the candidate a rejection that carries its own currentTerm.",
@@ -128,12 +128,12 @@ rules! {
         "The leader appends a client's command to its log and replicates it to the followers. The leader replies to the client after applying the command.",
         ["leader, on a command:", "  append it to log", "  send AppendEntries to the others"],
         what "{me} appends {command} at index {index}.",
-        why "{me} is the leader of term {term}.";
+        why "{me} is the leader of term {term}. {me} holds back new entries from {busy|}, because an earlier AppendEntries has no reply yet.";
     APPEND_BATCH = "append-batch", "Raft thesis §10.2.2", Switch::Fixed,
         "When several commands arrive together, the leader persists them in a single write and sends them to each follower in as few messages as possible.",
         ["leader, on several commands:", "  append all of them to log", "  send AppendEntries to the others"],
         what "{me} appends {count} commands as {places}.",
-        why "The commands arrived together, so one fsync covers all of them.";
+        why "The commands arrived together, so one fsync covers all of them. {me} holds back new entries from {busy|}, because an earlier AppendEntries has no reply yet.";
     HEARTBEAT = "heartbeat", "Raft §5.2", Switch::Fixed,
         "The leader sends AppendEntries periodically so that followers do not time out. Each of these heartbeats is either empty or carries entries that the follower is missing.",
         ["leader, on heartbeat timer:", "  send AppendEntries to all others"],
@@ -152,7 +152,7 @@ rules! {
         "A follower rejects AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm.",
         ["on AppendEntries:", "  if log[prevLogIndex].term != prevLogTerm:", "    reply success = false, with a hint"], line 2,
         what "{me} rejects {leader}'s AppendEntries.",
-        why "The new entries must follow {prev} of {leader}'s log, but {me} has {found|no such entry}. {me}'s log ends at {end}.";
+        why "{leader} says that the new entries must follow {prev}, but {me} has {found|no such entry}. {me}'s log ends at {end}.";
     APPEND_ENTRIES = "append-entries", "Raft §5.3", Switch::Fixed,
         "When a follower accepts an AppendEntries, it appends any entries that are not already in its log and leaves matching entries unchanged.",
         ["append any new entries not already in the log", "reset election timer", "reply success = true"],
@@ -167,7 +167,7 @@ rules! {
         "A follower truncates its log only if an existing entry conflicts with a new one (same index, different term). In that case, the follower deletes the existing entry and all later entries.",
         ["if an entry conflicts with a new one:", "  delete it and all that follow it"],
         what "{me} deletes {deleted}.",
-        why "The term at index {at} is {own} in {me}'s log and {theirs|none} in {leader}'s message.";
+        why "The term at index {at} is {own} in {me}'s log and {theirs|} in {leader}'s message. With the rule off, {me} deletes every entry after index {prev|}, even without a conflict.";
     MATCH_WHAT_WAS_SENT = "match-what-was-sent", "Raft §5.3", safety(&["match=own_last_on_ack"], "Leader Completeness"),
         "When a follower accepts an AppendEntries, it acknowledges its log only up to the last entry in that message, even if its log is longer.",
         ["matchIndex in the reply = prevLogIndex + number of entries"];
@@ -250,17 +250,17 @@ rules! {
         "A server grants a PreVote if it has not heard from a leader recently and the candidate's log is at least as up to date as its own.",
         ["on PreVote:", "  if not heard from a leader recently", "  and candidate's log is at least as up to date:", "    grant"], line 3,
         what "{me} grants {candidate}'s PreVote.",
-        why "{me} sees no active leader, and considers {candidate}'s log up to date. That log ends at {last}, and {me}'s log ends at {own}.";
+        why "{me} sees no active leader, and considers {candidate}'s log up to date. {candidate} says its log ends at {last}, and {me}'s log ends at {own}.";
     HAS_LEADER = "has-leader", "Raft thesis §9.6", Switch::Fixed,
         "A server rejects a PreVote if it has heard from a leader within the minimum election timeout.",
         ["on PreVote:", "  if heard from a leader recently:", "    reject"], line 2,
         what "{me} rejects {candidate}'s PreVote.",
-        why "As far as {me} knows, {leader|another node} is still the leader.";
+        why "As far as {me} knows, {leader|} is still the leader. {unled|} knows of no leader, but it has only just started or heard from one, so a leader may still be relying on it.";
     WOULD_NOT_VOTE = "would-not-vote", "Raft thesis §9.6", Switch::Fixed,
         "A server rejects a PreVote if the candidate is in an earlier term or has a less up-to-date log.",
         ["on PreVote:", "  if term <= currentTerm or candidate's log is behind:", "    reject"], line 2,
         what "{me} rejects {candidate}'s PreVote.",
-        why "{candidate} requests a PreVote for term {term}, but {me} is already in term {current|}. {candidate}'s log ends at {last}, but {me}'s log ends at {own|} and is more up to date.";
+        why "{candidate} requests a PreVote for term {term}, but {me} is already in term {current|}. {candidate} says its log ends at {last}, but {me}'s log ends at {own|} and is more up to date.";
     COUNT_PRE_VOTE = "count-pre-vote", "Raft thesis §9.6; etcd-io/raft, stepCandidate", Switch::Fixed,
         "A server starts a real election once a majority has granted its PreVote. If the server can no longer win a majority, it becomes a follower again.",
         ["on a PreVoteReply for currentTerm + 1:", "  count it", "  if a majority grants it: start the election"], line 1,
@@ -276,7 +276,7 @@ rules! {
         "When CheckQuorum or leases are enabled, a server ignores a RequestVote if it has heard from its leader within the minimum election timeout. In that case, the server does not even adopt the candidate's term.",
         ["on RequestVote with term >= currentTerm:", "  if heard from a leader recently:", "    ignore it"], line 2,
         what "{me} ignores {candidate}'s RequestVote.",
-        why "As far as {me} knows, {leader|another node} is still the leader.";
+        why "As far as {me} knows, {leader|} is still the leader. {unled|} knows of no leader, but it has only just started or heard from one, so a leader may still be relying on it.";
     LEADER_SILENT = "leader-silent", "Raft thesis §4.2.3", Switch::Fixed,
         "If the minimum election timeout passes without a message from the leader, a server becomes willing to vote for a new leader.",
         ["when the minimum election timeout has passed:", "  consider candidates again"],
@@ -351,7 +351,7 @@ rules! {
         "A new server catches up as a learner before it becomes a voter. If the server became a voter immediately, the cluster might be unable to commit entries while the server was catching up.",
         ["leader, on a new voter s:", "  make s a learner", "  promote s when it has caught up"], line 1,
         what "{me} does not promote {server} yet.",
-        why "{server}'s log matches the leader's only up to index {matches}, and {me}'s commitIndex is {commit}.";
+        why "{server} has acknowledged entries only up to index {matches}, and {me}'s commitIndex is {commit}.";
     CATCH_UP_ROUND = "catch-up-round", "Our own rule, after Raft thesis §4.2.1", Switch::Fixed,
         "A new server catches up with the leader's log in rounds. In each round, the leader sends all the entries that it had when the round began. If a round takes less than an election timeout, the server has caught up.",
         ["for at most 10 rounds:", "  end := last index", "  wait until matchIndex[s] >= end", "  if that took less than an election timeout: done"], line 1,
@@ -465,7 +465,7 @@ rules! {
         "The leader sends the next chunk of a snapshot once the follower has acknowledged the previous chunk.",
         ["on a reply to InstallSnapshot:", "  send the next chunk"], line 1,
         what "{me} records {follower}'s progress on the snapshot.",
-        why "{follower} has received {received} of the snapshot's {all} records.";
+        why "{follower} has acknowledged {received} of the snapshot's {all} records.";
     INSTALL_SNAPSHOT = "install-snapshot", "Raft Figure 13", Switch::Fixed,
         "Once a follower has received the leader's entire snapshot, it discards its log and resets its state machine from the snapshot.",
         ["discard the entire log", "reset the state machine from the snapshot", "use the snapshot's configuration"],

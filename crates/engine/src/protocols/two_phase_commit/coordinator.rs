@@ -240,7 +240,10 @@ impl Coordinator {
             self.no.insert(voter);
         }
         let all = participants(out.cluster());
-        out.cite(&COUNT_VOTE, facts![voter, vote = vote_name(is_yes), missing = self.missing(all)]);
+        let possible_yes_votes = (all - self.no).len();
+        let is_decided = self.yes.len() >= self.needed || possible_yes_votes < self.needed;
+        let missing = if is_decided { NodeSet::EMPTY } else { self.missing(all) };
+        out.cite(&COUNT_VOTE, facts![voter, vote = vote_name(is_yes), missing]);
 
         // `needed` is the number of participants, unless the unanimity rule is switched off. A
         // majority would not do: a participant that has not voted yes may abort its part, and the
@@ -255,7 +258,6 @@ impl Coordinator {
 
         // A participant that votes no has already aborted. Under unanimity, one such vote makes a
         // commit impossible, and waiting for the other votes would only keep locks held.
-        let possible_yes_votes = (all - self.no).len();
         if possible_yes_votes < self.needed {
             out.cite(&ABORT_ON_NO, facts![voters = self.no]);
             return self.start_logging(Record::ABORT, out);

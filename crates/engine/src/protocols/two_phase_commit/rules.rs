@@ -37,7 +37,7 @@ rules! {
         "A participant that has not voted yes may abort on its own at any time, because the coordinator cannot commit without its vote.",
         ["if not prepared:", "  log abort, and release the locks"], line 1,
         what "{me} aborts on its own, and releases its lock on {key}.",
-        why "It has no record of a yes vote, so it is free to abort.",
+        why "It has no record of a yes vote, so it assumes that the coordinator cannot commit.",
         claims [is decided(me, abort)];
     COUNT_VOTE = "count-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "The coordinator collects the votes in memory.",

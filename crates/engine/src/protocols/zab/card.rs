@@ -41,9 +41,12 @@ impl ZabMessage {
             ZabMessage::LeaderInfo { epoch, .. } => {
                 named.with_note(tr!("the epoch is {epoch}", epoch))
             }
-            ZabMessage::AckEpoch { last, .. } => acknowledged
-                .with_label(&last.to_string())
-                .with_note(tr!("last zxid {zxid}", zxid = last)),
+            ZabMessage::AckEpoch { last, current_epoch, .. } => {
+                acknowledged.with_label(&last.to_string()).with_note(match current_epoch {
+                    Some(epoch) => tr!("currentEpoch {epoch}, zxid {zxid}", epoch, zxid = last),
+                    None => tr!("last zxid {zxid}", zxid = last),
+                })
+            }
             ZabMessage::NewLeader { history: Some(history), .. } => with_history(named, history),
             ZabMessage::Snap { history } => {
                 without_epoch.with_note(tr!("state up to {zxid}", zxid = history.last()))

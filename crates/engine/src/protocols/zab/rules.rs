@@ -190,7 +190,7 @@ rules! {
         "A ZooKeeper leader keeps its own history and rejects any follower whose history is more recent. If the leader and its remaining followers do not form a quorum, the leader steps down.",
         ["on ACKEPOCH with (currentEpoch, zxid) above mine:", "  close the connection"],
         what "{me} rejects {follower}, whose history ranks above its own.",
-        why "{follower}'s currentEpoch is {current|}, while {me}'s is only {own_current}. {follower}'s last zxid is {last|}, while {me}'s is only {own_last}.",
+        why "{follower} reports currentEpoch {current|}, while {me}'s is only {own_current}. {follower} reports last zxid {last|}, while {me}'s is only {own_last}.",
         claims [is higher(current, own_current), is higher(last, own_last)];
 
     SEND_NEW_LEADER = "send-new-leader", "Zab, Phase 2, step l.2.1", Switch::Fixed,
