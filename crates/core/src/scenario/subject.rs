@@ -53,8 +53,10 @@ impl Subject {
         let text = text.split(" #").next().unwrap_or_default().trim();
         let words: Vec<&str> = text.split_whitespace().collect();
         let topic = match words[..] {
-            ["entry", entry] => entry_of(entry, None),
-            ["entry", entry, "for", node] => entry_of(entry, Some(node)),
+            ["entry", ref entry @ .., "for", node] if !entry.is_empty() => {
+                entry_of(entry, Some(node))
+            }
+            ["entry", ref entry @ ..] if !entry.is_empty() => entry_of(entry, None),
             ["message", ref rest @ ..] => message_of(rest),
             _ => {
                 let counts =
@@ -79,8 +81,8 @@ impl Subject {
     }
 }
 
-fn entry_of(entry: &str, node: Option<&str>) -> Option<Topic> {
-    let counted = Counted::parse(&["replicas", entry])?;
+fn entry_of(entry: &[&str], node: Option<&str>) -> Option<Topic> {
+    let counted = Counted::parse(&[&["replicas"], entry].concat())?;
     Some(Topic::Entry(CountChoice { counted, node: node.map(str::to_string) }))
 }
 
@@ -134,12 +136,21 @@ impl Counted {
             ["synced"] => Counted::Kind(CountKind::Synced),
             ["up"] => Counted::Up,
             ["replicas"] => Counted::Newest,
-            ["replicas", entry] => match entry.parse() {
-                Ok(0) => return None,
-                Ok(index) => Counted::Index(index),
-                Err(_) => Counted::Command(entry.parse::<Operation>().ok()?.brief()),
-            },
+            ["replicas", entry] if let Ok(index) = entry.parse() => {
+                Counted::Index(Some(index).filter(|it| *it > 0)?)
+            }
+            ["replicas", command @ ..] => Counted::Command(label(command)?),
             _ => return None,
         })
+    }
+}
+
+/// The label of a command's entries. A service's command is a verb and further words, and may be in quotes.
+fn label(words: &[&str]) -> Option<String> {
+    let text = words.join(" ");
+    let text = text.trim_matches(['"', '“', '”']);
+    match text.split_once(' ') {
+        Some((verb, _)) => verb.chars().all(char::is_alphabetic).then(|| text.to_string()),
+        None => Some(text.parse::<Operation>().ok()?.brief()),
     }
 }
