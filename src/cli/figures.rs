@@ -19,6 +19,8 @@ use quorarium_core::practice::find_family;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::did_you_mean;
+use quorarium_core::session::capacity::LAB_STEPS_MAX;
+use quorarium_core::session::open::open_with_capacity;
 use quorarium_core::wording::plural;
 use std::path::PathBuf;
 
@@ -86,6 +88,17 @@ fn check_figure(
         }
         Ok(it) if it.protocols().is_empty() => {
             Err(wrong("this figure has no cluster: start it with a line such as `cluster raft 3`"))
+        }
+        Ok(it) if !it.is_fleet() && it.section.is_none() => {
+            run::check_story(&input, limits, strict)?;
+
+            // The page runs fewer steps than the command line does.
+            let opened = open_with_capacity(&input.text, LAB_STEPS_MAX)
+                .map_err(|it| input.failure(1, &[it]))?;
+            opened
+                .problems
+                .first()
+                .map_or(Ok(()), |it| Err(input.failure(1, std::slice::from_ref(it))))
         }
         _ => run::check_story(&input, limits, strict),
     }
