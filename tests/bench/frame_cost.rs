@@ -85,16 +85,51 @@ fn a_frame_at_16x() {
     });
 }
 
-/// The cost of a frame after this many writes to one key, and one more that holds the headline.
-async fn cost_after(page: &Page, protocol: &str, writes: u32, speed: &str) -> WebDriverResult<f64> {
+/// Opens a lab after this many writes to one key, and one more that holds the headline.
+async fn open_after(page: &Page, protocol: &str, writes: u32) -> WebDriverResult<()> {
     let written = format!("run until answered >= {writes} within 1000s");
     let statements = ["set clients 8", &written, "set clients 0", "run 100ms"];
     open(page, protocol, &[&statements[..], &["request x=1", "run 100ms"]].concat()).await?;
 
     let indexes = "[...document.querySelectorAll('.stage [data-key^=cell-]')]
         .map(cell => Number(cell.dataset.key.split('-')[2]))";
-    page.until("a long log", &format!("{indexes}.some(index => index >= {writes})")).await?;
+    page.until("a long log", &format!("{indexes}.some(index => index >= {writes})")).await
+}
+
+async fn cost_after(page: &Page, protocol: &str, writes: u32, speed: &str) -> WebDriverResult<f64> {
+    open_after(page, protocol, writes).await?;
     cost(page, speed).await
+}
+
+/// The milliseconds that the main thread spends on a click on Write, until that write has played.
+async fn write_cost(page: &Page, protocol: &str, writes: u32) -> WebDriverResult<f64> {
+    open_after(page, protocol, writes).await?;
+
+    let mut costs = Vec::new();
+    for _ in 0..ROUNDS {
+        let before = counted(page).await?["TaskDuration"];
+        page.press_labeled("button", "Write").await?;
+        tokio::time::sleep(PLAYED).await;
+        costs.push((counted(page).await?["TaskDuration"] - before) * 1e3);
+    }
+    costs.sort_by(f64::total_cmp);
+    Ok(costs[ROUNDS / 2])
+}
+
+#[test]
+fn a_write_with_long_logs() {
+    let Some(browser) = Browser::open() else { return };
+    println!("| 5 nodes | ms a write, 10 entries | 10,000 entries | Ratio |");
+
+    for protocol in ["raft", "multi-paxos", "zab"] {
+        browser.run(async |page| {
+            prepare(page).await?;
+            let short = write_cost(page, protocol, 10).await?;
+            let long = write_cost(page, protocol, 10_000).await?;
+            println!("| {protocol} | {short:.0} | {long:.0} | {:.2} |", long / short);
+            Ok(())
+        });
+    }
 }
 
 #[test]

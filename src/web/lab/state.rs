@@ -227,8 +227,20 @@ impl LabState {
             Some(reason) => self.refusal = reason.to_string(),
             None => {
                 self.run.stall_line.note(&action);
+                self.choose_detail(&action);
                 self.apply_resolved(action);
             }
+        }
+    }
+
+    /// Leaves out most of a long log for as long as the reader only acts and plays, and only the picture shows it.
+    fn choose_detail(&mut self, action: &UiAction) {
+        if matches!(action, UiAction::Statement(_) | UiAction::TogglePlay)
+            && self.view_options.shows_only_stage()
+        {
+            self.run.is_abridged = true;
+        } else {
+            self.run.end_abridging(self.playback.is_playing);
         }
     }
 

@@ -28,6 +28,8 @@ pub struct LabRun {
     pub bookmark: Option<Bookmark>,
     /// The view model of the current step.
     pub shown: ViewModel,
+    /// True while only the picture reads the scene, so that an action need not copy long logs.
+    pub(super) is_abridged: bool,
     /// The explanation that the reader has asked for, if any.
     pub explained: Explained,
     pub(crate) stall_line: StallLine,
@@ -43,7 +45,7 @@ impl LabRun {
     pub fn new(mut session: Session) -> LabRun {
         session.set_capacity(LAB_STEPS_MAX);
         let mut trace_cache = TraceCache::default();
-        let shown = trace_cache.read(&session, false, 0);
+        let shown = trace_cache.read(&session, false, false, 0);
         let scenario_ends = session.scenario_ends();
         LabRun {
             departure: session.departure(&scenario_ends),
@@ -53,6 +55,7 @@ impl LabRun {
             earlier: 0,
             bookmark: None,
             shown,
+            is_abridged: false,
             explained: Explained::default(),
             stall_line: StallLine::default(),
             scenario_ends,
@@ -102,8 +105,19 @@ impl LabRun {
     /// Rebuilds the view model. During playback, it leaves out the scene of the previous step.
     pub fn refresh(&mut self, is_playing: bool) {
         self.explained_before = self.shown.explanation.take();
-        self.shown = self.trace_cache.read(&self.session, is_playing, self.earlier);
+        self.shown =
+            self.trace_cache.read(&self.session, is_playing, self.is_abridged, self.earlier);
         self.departure = self.session.departure(&self.scenario_ends);
+    }
+
+    /// Brings back the whole logs after an action, because a panel or a table may be about to show them.
+    pub(super) fn end_abridging(&mut self, is_playing: bool) {
+        if std::mem::take(&mut self.is_abridged)
+            && !is_playing
+            && !self.shown.scene.extras.window.is_whole()
+        {
+            self.refresh(false);
+        }
     }
 
     /// The sentence below the headline, for the current step or for the one that an animation starts from.

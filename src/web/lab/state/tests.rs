@@ -252,3 +252,17 @@ fn the_request_form_sends_a_textbook_read_with_a_warning() {
     assert_eq!((&*lab.refusal, lab.run.step()), ("", 1));
     assert!(lab.sharing.notice.contains("write get x"), "{}", lab.sharing.notice);
 }
+
+#[test]
+fn a_write_copies_long_logs_only_once_a_table_shows_them() {
+    let text = "cluster raft 3\nset clients 8\nrun until answered >= 200\nset clients 0\nrun 100ms";
+    let mut lab =
+        LabState::new(quorarium_core::session::open::open_scenario(text).unwrap().session);
+    let entries = |lab: &LabState| lab.run.node(0).unwrap().view.as_ref().unwrap().log.len();
+
+    lab.apply(UiAction::Statement("request x=1".to_string()));
+    assert!(entries(&lab) < 100 && !lab.playback.is_playing);
+
+    lab.apply(UiAction::NextView);
+    assert!(entries(&lab) > 200 && lab.run.shown.before.is_some());
+}

@@ -28,9 +28,10 @@ pub struct StepLine {
 /// Everything that the page reads from the session at a step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewModel {
-    /// During playback, its long logs have only the entries that a picture can show.
+    /// During playback and right after an action, its long logs have only the entries that a picture can show.
     pub scene: Rc<Scene>,
-    /// The previous step's scene, used to show the old value of a changed variable. It is `None` during playback.
+    /// The previous step's scene, used to show the old value of a changed variable. It is `None` during playback, and if
+    /// the logs are abridged.
     pub before: Option<Rc<Scene>>,
     /// The surrounding steps with their descriptions, in order.
     pub lines: Rc<Vec<StepLine>>,
@@ -88,14 +89,24 @@ impl TraceCache {
     }
 
     /// Builds the view model with `earlier` extra steps before the default window. Only uncached steps are replayed.
-    pub fn read(&mut self, session: &Session, is_playing: bool, earlier: u64) -> ViewModel {
+    pub fn read(
+        &mut self,
+        session: &Session,
+        is_playing: bool,
+        is_abridged: bool,
+        earlier: u64,
+    ) -> ViewModel {
         let (position, last_step) = (session.position(), session.last_step());
         let from = position.saturating_sub(TOLD_BEFORE + earlier).max(1);
         let to = position.saturating_add(TOLD_AFTER).min(last_step);
         self.tell(session, from, to);
+
+        let scene =
+            if is_playing || is_abridged { session.abridged_scene() } else { session.scene() };
+        let has_before = !is_playing && scene.extras.window.is_whole();
         ViewModel {
-            scene: Rc::new(if is_playing { session.abridged_scene() } else { session.scene() }),
-            before: if is_playing { None } else { session.previous_scene().map(Rc::new) },
+            scene: Rc::new(scene),
+            before: if has_before { session.previous_scene().map(Rc::new) } else { None },
             explanation: self.explain(session, is_playing).map(Rc::new),
             lines: Rc::new(self.lines.iter().cloned().collect()),
             last_step,

@@ -86,6 +86,11 @@ impl ViewOptions {
         }
     }
 
+    /// True if no table, panel or sheet shows more of a node than the picture does.
+    pub(super) fn shows_only_stage(&self) -> bool {
+        self.view == View::Stage && self.panel.is_none() && self.sheet.is_none()
+    }
+
     /// Selects a target. If the panel shows another target, it switches to this one.
     pub fn select(&mut self, target: Target) {
         if let Target::Node(place) | Target::Cell(place, _) | Target::Variable(place, _) = target {
