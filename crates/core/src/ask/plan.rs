@@ -108,6 +108,10 @@ impl<'a> Planner<'a> {
         let protocol = self.protocol;
         let violated = |invariant: &str| format!("not holds(\"{invariant}\")");
 
+        // A node that learns a value which is not chosen has not made the cluster choose a second one.
+        let by_a_choice =
+            protocol.learns_chosen.map(|it| format!(" and holds(\"{it}\")")).unwrap_or_default();
+
         Some(match (subject, predicate) {
             (_, Predicate::Declared(outcome)) => {
                 let node = subject.node().unwrap_or(self.topics.nodes.first()?);
@@ -158,8 +162,8 @@ impl<'a> Planner<'a> {
                     None => violation,
                 }
             }
-            (Subject::TwoValues, _) => violated(protocol.one_value?),
-            (_, Predicate::Lost) => violated(protocol.replication?.keeps_committed),
+            (Subject::TwoValues, _) => violated(protocol.one_value?) + &by_a_choice,
+            (_, Predicate::Lost) => violated(protocol.replication?.keeps_committed) + &by_a_choice,
             _ if protocol.has_slots() => violated(protocol.replication?.applies_same),
             // The invariant also fails if a single node loses an entry that it has applied.
             _ => format!("{} and {DIVERGED} != none", violated(protocol.replication?.applies_same)),

@@ -27,6 +27,8 @@ pub struct Questions {
     pub proposals: Option<Proposals>,
     /// The invariant that at most one value is chosen, in all or for each slot.
     pub one_value: Option<&'static str>,
+    /// The invariant that a node learns only a chosen value, if a node that learns another one violates `one_value` too.
+    pub learns_chosen: Option<&'static str>,
     /// The questions that only this protocol has, in the order in which its lab lists them.
     pub outcomes: &'static [Outcome],
     /// Each invariant that a typed condition may restate, with the variables that it is about.
@@ -46,6 +48,7 @@ impl Questions {
         replication: None,
         proposals: None,
         one_value: None,
+        learns_chosen: None,
         outcomes: &[],
         invariant_variables: &[],
         grid: None,

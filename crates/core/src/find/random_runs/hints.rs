@@ -22,6 +22,8 @@ pub struct Hints {
     pub nodes: NodeSet,
     /// True if the condition is about what clients receive.
     pub needs_reads: bool,
+    /// True if the condition is about an invariant. Two clients' reads of one key can violate it with entries that look alike.
+    pub avoids_equal_reads: bool,
 }
 
 impl Hints {
@@ -52,7 +54,18 @@ impl Hints {
         let text = condition.to_string();
         let words = text.split(|it: char| !it.is_alphanumeric());
         let nodes = words.filter_map(|it| world.cluster().node(it)).collect();
-        Hints { named, keys, groups, nodes, needs_reads: session.reads_history(condition) }
+
+        let needs_reads = session.reads_history(condition);
+        let has_invariant =
+            condition.terms().into_iter().flatten().any(|it| matches!(it, Expr::Holds(_)));
+        Hints {
+            named,
+            keys,
+            groups,
+            nodes,
+            needs_reads,
+            avoids_equal_reads: has_invariant && !needs_reads,
+        }
     }
 }
 

@@ -183,6 +183,11 @@ impl Chooser<'_> {
             Move::Write => vec![self.write()?],
             Move::Read => {
                 let operation = Operation::Get { key: self.random.pick(&self.hints.keys) };
+                if self.hints.avoids_equal_reads
+                    && world.clients().iter().any(|(_, it)| it.operation == operation)
+                {
+                    return None;
+                }
                 vec![Action::Request { client: self.client(), operation, to: self.server(40)? }]
             }
             Move::Retry => {

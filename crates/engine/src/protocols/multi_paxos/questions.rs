@@ -24,6 +24,7 @@ pub(super) const QUESTIONS: Questions = Questions {
         applies_same: "Executed Prefix",
     }),
     one_value: Some("Agreement"),
+    learns_chosen: Some("Decided Is Chosen"),
     outcomes: &[Outcome::STALE_READ],
     grid: Some(Grid {
         list: Some("log"),

@@ -28,7 +28,7 @@ pub(super) const QUESTIONS: Questions = Questions {
         Outcome::new(
             "be-overwritten-uncommitted",
             msg!("Can an uncommitted entry be overwritten?"),
-            "cited raft.truncate-conflict and holds(\"Leader Completeness\")",
+            "cited raft.truncate-conflict and holds(\"Leader Completeness\") and holds(\"State Machine Safety\")",
         ),
         Outcome::STALE_READ,
     ],
