@@ -145,7 +145,9 @@ fn check_relevant(mut session: Session, subject: Subject, why: &WhyNot) -> Resul
             && !session.world().labels().any(|it| it.from.node().and(it.to.node()).is_none())
     };
     let steps = (0..30).take_while(|_| is_routine(&session) && session.step()).count();
-    if steps == 0 || rows(why).iter().any(can_move) {
+    // The number of recent elections changes with time alone.
+    let counts_elections = why.answer.iter().any(|it| it.contains("elections in the last"));
+    if steps == 0 || counts_elections || rows(why).iter().any(can_move) {
         return Ok(());
     }
 

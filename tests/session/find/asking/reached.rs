@@ -156,7 +156,8 @@ fn check(protocol: &str, sizes: &[u8], options: &[&str]) {
     let count = answers.len();
     let missed = answers.iter().filter(|is_yes| !**is_yes).count();
     println!("{protocol}: {} of {count} conditions get a Yes", count - missed);
-    assert!(asked.len() == count && 50 * missed <= count);
+    // At a rate of 1%, two misses in a small sample are common.
+    assert!(asked.len() == count && missed <= 1 + count / 50);
 }
 
 #[test]
