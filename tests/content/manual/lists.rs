@@ -55,7 +55,7 @@ fn the_events_and_fields_of_the_json_output_are_listed() {
     assert_eq!(first_column(CLI, "| Step field"), of("Step"));
     assert_eq!(
         first_column(CLI, "| Final field"),
-        &of("State") | &names(["final", "warnings", "reason"])
+        &of("State") | &names(["final", "warnings", "start", "reason"])
     );
     assert_eq!(first_column(CLI, "| Field in `cluster`"), of("Node"));
     assert_eq!(listed(CLI, "| `inFlight` |", "|"), of("Message"));
