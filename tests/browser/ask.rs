@@ -116,3 +116,39 @@ fn an_impossible_answer_fits_a_laptop_and_plays_its_attempt() {
         page.sees(".schedule .now", "b").await
     });
 }
+
+#[test]
+fn the_panel_shows_what_is_assumed_about_a_given_state() {
+    let Some(browser) = Browser::open() else { return };
+    let state = Link::packed("cluster raft 3\nA: 1 1 1 1\nB: 1 1 2 2\nC: 1 1 2 3").query();
+    browser.run(async |page| {
+        page.open(&format!("#/lab/raft?{state}&ask=")).await?;
+        page.press_labeled(".assumed summary", "Assumed values").await?;
+        page.sees(".assumed", "B, C: currentTerm=3").await?;
+        page.press_labeled(".assumed summary", "One way to reach these logs").await?;
+        page.sees(".assumed + .assumed", "Term 2: B is elected by B and C.").await?;
+
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        page.screenshot("ask-assumed").await
+    });
+}
+
+#[test]
+fn a_rule_that_is_off_but_unused_offers_its_setting() {
+    let Some(browser) = Browser::open() else { return };
+    let state = Link::packed("cluster raft 3\nrule off raft.sync-before-reply").query();
+    browser.run(async |page| {
+        page.open(&format!("#/lab/raft?{state}&ask=apply-different&bounds=4.1.0.0.0.0")).await?;
+        page.sees(".finding", "only if an fsync takes time").await?;
+        page.screenshot("ask-needs").await?;
+
+        page.open(&format!("#/lab/raft?{state}")).await?;
+        page.press_button("Settings").await?;
+        page.press_labeled(".settings summary", "1 off").await?;
+        page.sees(".needs", "only if an fsync takes time").await?;
+        page.give_focus(".needs button").await?;
+        page.screenshot("settings-needs").await?;
+        page.press(".needs button").await?;
+        page.until("the rule to matter", "!document.querySelector('.needs')").await
+    });
+}

@@ -41,3 +41,18 @@ fn a_history_is_typed_kept_and_opened_from_a_file() {
         page.sees(VERDICT, "because c2 had already read 6").await
     });
 }
+
+#[test]
+fn a_history_that_may_have_lost_its_spaces_gets_a_warning_beside_its_answer() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/lab/raft").await?;
+        let text = "Question 2\nC1: |--Wx1--| |--Wx2--|\nC2: |--Rx1--|\nC3: |--Rx?--|";
+        page.open_file("exam.scenario", text).await?;
+
+        page.sees(VERDICT, "C3's get x can return none or 1").await?;
+        page.sees(".history-problem", "two spaces in a row").await?;
+        page.sees(".history-body", "Line 1 was skipped").await?;
+        page.screenshot("history-warning").await
+    });
+}
