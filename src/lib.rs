@@ -74,9 +74,7 @@ mod deprecated;
 #[cfg(any(feature = "early-pictures", not(feature = "generator")))]
 pub mod web;
 
-// The unit tests need only a part of it.
 #[cfg(test)]
-#[expect(dead_code)]
 #[path = "../tests/support/sweep.rs"]
 mod sweep;
 

@@ -12,11 +12,11 @@ fn a_vote_says_the_logs_compared() {
     };
     assert_eq!(
         asks((2, 5), None, &[]),
-        "A grants its vote to B. B's log ends at index 5 (term 2), and A's log ends at index 2 (term 2)."
+        "A grants its vote to B. B says its log ends at index 5 (term 2), and A's log ends at index 2 (term 2)."
     );
     assert_eq!(
         asks((1, 1), Some(C), &[&REFUSE_VOTED, &REFUSE_LOG]),
-        "A grants its vote to B. B's log ends at index 1 (term 1), and A's log ends at index 2 (term 2). A had already voted for C in term 2."
+        "A grants its vote to B. B says its log ends at index 1 (term 1), and A's log ends at index 2 (term 2). A had already voted for C in term 2."
     );
 }
 
@@ -34,7 +34,7 @@ fn a_refusal_is_named_as_plainly() {
     let step = server.hears(B, append(3, (2, 7), &[3], 0));
     assert_eq!(
         step.because(&CONSISTENCY_CHECK),
-        "A rejects B's AppendEntries. The new entries must follow index 7 (term 2) of B's log, but A has no such entry. A's log ends at index 2 (term 2)."
+        "A rejects B's AppendEntries. B says that the new entries must follow index 7 (term 2), but A has no such entry. A's log ends at index 2 (term 2)."
     );
     let mut by_length = start().from(disk(1, None, &[1, 1])).without(&[&TERM_BEFORE_LENGTH]).go();
     let step = by_length.hears(B, request_vote(2, (2, 1)));
@@ -56,7 +56,7 @@ fn a_deletion_says_the_terms_compared() {
     );
     assert_eq!(
         handed(&[], &[&TRUNCATE_CONFLICT]),
-        "A deletes entries 2 to 3. The term at index 2 is 2 in A's log and none in B's message."
+        "A deletes entries 2 to 3. With the rule off, A deletes every entry after index 1, even without a conflict."
     );
 }
 

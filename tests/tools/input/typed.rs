@@ -169,7 +169,7 @@ fn an_unclear_spelling_names_its_cause() {
 
 #[test]
 fn another_kind_of_file_gets_one_sentence_and_many_errors_are_counted() {
-    let errors = parse(&"{:process 0, :type :invoke, :f :read}\n".repeat(208)).unwrap_err();
+    let errors = parse(&"State 2: <Next line 40 of module Raft>\n".repeat(208)).unwrap_err();
     assert!(errors.len() == 1 && errors[0].message.contains("does not look like a scenario"));
     let errors = parse(include_str!("../../data/input/lessons/clean/mine.md")).unwrap_err();
     assert!(errors.len() == 1 && errors[0].message.contains("this is a lesson"));
