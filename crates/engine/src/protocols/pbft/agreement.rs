@@ -119,19 +119,32 @@ impl Pbft {
         // primary, whose vote is its PrePrepare, so a quorum needs one Prepare fewer.
         let signers = self.signers(phase, pre_prepare, out.enforces(&MATCHING_VOTES));
         let needed = phase.quorum(out);
+        let (have, reason) = self.progress(phase, vote, pre_prepare, signers.len(), needed);
+        out.cite(&COUNT_VOTE, facts![kind, sender, request, have, needed, reason]);
+    }
 
-        // The explanation gives the count while votes are missing, or else what holds the replica up.
-        let have = Some(signers.len()).filter(|have| *have < needed);
+    /// For the explanation only: the count while votes are missing, or else what holds the replica up.
+    fn progress(
+        &self,
+        phase: Phase,
+        vote: &Assignment,
+        pre_prepare: &Assignment,
+        signers: usize,
+        needed: usize,
+    ) -> (Option<usize>, Option<&'static str>) {
+        let have = (signers < needed).then_some(signers);
+        let is_prepared = self.stable.log.get(&vote.sequence).is_some_and(Slot::is_prepared);
+
         let reason = if pre_prepare != vote {
             Some(tr!("With the rule off, it does not compare the vote with its PrePrepare."))
         } else if have.is_some() {
             None
-        } else if phase == Phase::Commit && !slot.is_some_and(Slot::is_prepared) {
+        } else if phase == Phase::Commit && !is_prepared {
             Some(tr!("It has enough Commits, but must first complete the prepare phase itself."))
         } else {
             self.unsynced.map(|_| tr!("It has enough signatures, but must wait for its own fsync."))
         };
-        out.cite(&COUNT_VOTE, facts![kind, sender, request, have, needed, reason]);
+        (have, reason)
     }
 
     /// The last stage that a request has reached with this sequence number, as a participle.

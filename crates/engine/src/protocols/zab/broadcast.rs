@@ -166,22 +166,40 @@ impl Zab {
         let oldest = leading.outstanding.first().map_or(index, |(proposed, _)| *proposed);
         let proposal = leading.outstanding.iter_mut().find(|(proposed, _)| *proposed == index);
         let Some((_, acks)) = proposal else {
-            out.cite(&COUNT_ACK, &[]);
-            let own = (server == self.me).then_some(zxid);
-            let server = (server != self.me).then_some(server);
-            out.cite(&LATE_ACK, facts![server, zxid, own]);
-            return;
+            return self.explain_late_ack(server, zxid, out);
         };
 
         // The ACKs are a set of servers, so no server can count twice toward the quorum.
         acks.insert(server);
-        let needed = Zab::quorum(out);
-        let has_quorum = acks.len() >= needed;
-        let copies = (!has_quorum).then_some(acks.len());
-        let earlier = (has_quorum && oldest < index).then(|| self.stable.history.zxid(oldest));
-        out.cite(&COUNT_ACK, facts![server, zxid, copies, needed, earlier]);
+        let count = acks.len();
+        self.explain_ack(server, zxid, count, (oldest < index).then_some(oldest), out);
 
         self.try_to_commit(out);
+    }
+
+    /// Reports an ACK: the count while a quorum is missing, or else the older proposal that must commit first.
+    fn explain_ack(
+        &self,
+        server: NodeId,
+        zxid: Zxid,
+        count: usize,
+        older: Option<u64>,
+        out: &mut Outbox<Self>,
+    ) {
+        let needed = Zab::quorum(out);
+        let (copies, earlier) = match count < needed {
+            true => (Some(count), None),
+            false => (None, older.map(|index| self.stable.history.zxid(index))),
+        };
+        out.cite(&COUNT_ACK, facts![server, zxid, copies, needed, earlier]);
+    }
+
+    /// Reports an ACK, or the leader's own fsync, for a proposal that is already committed.
+    fn explain_late_ack(&self, server: NodeId, zxid: Zxid, out: &mut Outbox<Self>) {
+        out.cite(&COUNT_ACK, &[]);
+        let own = (server == self.me).then_some(zxid);
+        let server = (server != self.me).then_some(server);
+        out.cite(&LATE_ACK, facts![server, zxid, own]);
     }
 
     /// Counts a server for every outstanding proposal up to an index.

@@ -236,12 +236,14 @@ impl Zab {
         let voters = agreeing(&looking.votes, &own);
         let has_quorum = voters.len() >= needed;
         if voter != self.me {
-            let candidate = notification.vote.leader;
-            let is_beaten = notification.vote < own.vote;
-            let reason = is_beaten.then(|| own.vote.reason_against(&notification.vote));
-            let completes_quorum = has_quorum && !looking.is_finalizing;
-            let votes = (!is_beaten && !completes_quorum).then_some(voters.len());
-            out.cite(&COUNT_VOTE, facts![voter, candidate, leader, reason, votes, needed]);
+            explain_vote(
+                voter,
+                &notification.vote,
+                &own.vote,
+                voters.len(),
+                looking.is_finalizing,
+                out,
+            );
         }
 
         // A quorum starts the finalize timer, and the election ends when that timer fires. The
@@ -400,4 +402,23 @@ impl Zab {
             self.follow(leader, out);
         }
     }
+}
+
+/// Reports a vote that was counted: why it loses to this server's own vote, or else how many servers agree so far.
+fn explain_vote(
+    voter: NodeId,
+    vote: &Vote,
+    own: &Vote,
+    agreeing: usize,
+    is_finalizing: bool,
+    out: &mut Outbox<Zab>,
+) {
+    let (candidate, leader, needed) = (vote.leader, own.leader, Zab::quorum(out));
+    let is_beaten = vote < own;
+    let reason = is_beaten.then(|| own.reason_against(vote));
+
+    // The vote that completes the quorum has a sentence of its own.
+    let completes_quorum = agreeing >= needed && !is_finalizing;
+    let votes = (!is_beaten && !completes_quorum).then_some(agreeing);
+    out.cite(&COUNT_VOTE, facts![voter, candidate, leader, reason, votes, needed]);
 }
