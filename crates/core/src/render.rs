@@ -64,6 +64,7 @@ pub mod timeline;
 mod transaction;
 pub mod undecided;
 mod values;
+mod viewpoint;
 mod votes;
 
 pub use crate::deprecated::render::*;

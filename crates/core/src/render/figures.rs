@@ -3,7 +3,7 @@
 use super::client::{self, Spot};
 use super::layout::{Bounds, Layout, tenths};
 use super::node::{self, Attention};
-use super::stage::StageParams;
+use super::viewpoint::StageParams;
 use super::{Anchor, Point, Shape, key, links};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;

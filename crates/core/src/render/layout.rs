@@ -1,14 +1,16 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
+pub(super) mod service;
+
 use super::client::Spot;
 use super::docks::Docks;
 use super::key::Footer;
 use super::partition::Areas;
-use super::service::ServiceLayout;
 use super::table::{self, Table};
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
 use crate::scenario::phrase::NODES_MAX;
+use service::ServiceLayout;
 
 /// The places of everything. All lengths are tenths of a pixel.
 #[derive(Clone, Debug, PartialEq, Eq)]

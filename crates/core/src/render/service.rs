@@ -6,6 +6,7 @@ pub(super) mod lines;
 pub(super) mod program;
 
 use super::area::Area;
+use super::layout::service::ServiceLayout;
 use super::layout::{Beside, Layout};
 use super::pen::Pen;
 use super::ring::RING;
@@ -14,7 +15,6 @@ use super::target::Target;
 use super::{Frame, Shape, tally};
 use crate::session::scene::Scene;
 use cluster::Numbering;
-use program::Program;
 
 /// The width of the data's column, in pixels. The page's console has the same.
 const COLUMN: u32 = 296;
@@ -57,17 +57,6 @@ pub(super) struct ServiceStages {
     /// The stage without the data, which the page then draws above the console.
     pub beside_console: Stage,
     pub data: &'static Data,
-}
-
-/// The places that only a service's picture has.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ServiceLayout {
-    /// The part of the picture that the ring and its logs have.
-    cluster: Frame,
-    data: Option<Area>,
-    /// The tally's line, if the data has taken the place of the logs.
-    tally: Option<Area>,
-    pub(super) programs: Vec<Program>,
 }
 
 /// Lays out the cluster and its clients in the whole frame.

@@ -2,6 +2,7 @@
 
 mod fetched;
 
+pub use super::viewpoint::{Seen, StageParams};
 #[doc(hidden)]
 pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
@@ -16,31 +17,8 @@ use super::{Frame, Shape, consequences, figures, links};
 use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::profile::Picture;
-use crate::protocol::time::Micros;
 use crate::session::scene::Scene;
 use crate::session::traffic::Trip;
-
-/// The view options of the stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StageParams {
-    /// The size of the stage.
-    pub frame: Frame,
-    /// The instant that is shown, at or after the scene's own; messages and timers are drawn for it.
-    pub clock: Micros,
-    /// The node that the panel describes.
-    pub selected: Option<usize>,
-    /// What is drawn beside the nodes.
-    pub beside: Beside,
-}
-
-/// The reader's context: the selected target, and the previous scene, whose differences are highlighted.
-#[derive(Clone, Copy, Default)]
-pub struct Seen<'a> {
-    /// The selected target.
-    pub selected: Option<Target>,
-    /// The scene one step before.
-    pub before: Option<&'a Scene>,
-}
 
 /// The drawing of a protocol's cluster.
 pub struct Stage {

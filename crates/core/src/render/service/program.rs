@@ -4,6 +4,7 @@
 use super::Data;
 use crate::protocol::cluster::NodeId;
 use crate::render::client::{SQUARE, Spot};
+use crate::render::layout::service::Program;
 use crate::render::layout::{Layout, Port, along, letters};
 use crate::render::node::{self, Attention};
 use crate::render::selection::{self, Mark};
@@ -13,14 +14,6 @@ use crate::session::scene::{MessageEnd, Scene};
 
 /// The width of a letter of a name.
 const LETTER: i32 = 73;
-
-/// A program that is in the picture.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::render) struct Program {
-    pub node: usize,
-    spot: Spot,
-    status: String,
-}
 
 fn has_message(scene: &Scene, ends: &[usize]) -> bool {
     let is_end = |from: &MessageEnd, to: &MessageEnd, node: &usize| {
