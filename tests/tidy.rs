@@ -53,6 +53,18 @@ const WEB_LAYERS: Layers = &[
 const LAB_LAYERS: Layers =
     &[&["state"], &["view"], &["live"], &["tools"], &["page"], &["embedded"]];
 
+/// The rooms of `session` and of `render`, under the same rule.
+const SESSION_LAYERS: Layers = &[
+    &["past", "resolving"],
+    &["showing", "exporting", "opening"],
+    &["pacing", "editing", "explaining"],
+    &["running"],
+    &["warnings"],
+    &["reporting"],
+];
+const RENDER_LAYERS: Layers =
+    &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts"]];
+
 /// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
 /// but gathers the titles that the protocols and Multi-Raft declare. The parser reads the
 /// catalog's words, because a page must know that `zk` is ZooKeeper before it downloads any code.
@@ -126,6 +138,10 @@ fn may_import(from: &str, to: &str) -> bool {
 
     if let Some(paths) = inside("web/lab/") {
         descends(LAB_LAYERS, paths)
+    } else if let Some(paths) = inside("session/") {
+        descends(SESSION_LAYERS, paths)
+    } else if let Some(paths) = inside("render/") {
+        descends(RENDER_LAYERS, paths)
     } else if let Some(paths) = inside("web/") {
         // An item that `lab.rs` re-exports would hide the room that it comes from.
         descends(WEB_LAYERS, paths) && !(from.starts_with("web/lab/") && to == "web/lab.rs")
@@ -189,6 +205,23 @@ fn an_import_from_a_higher_room_of_the_lab_is_found() {
     assert_eq!(upward, ["web/lab/view/toolbar.rs"]);
     assert_eq!(found("web/lab/view.rs", "use super::LabParts;"), ["web/lab.rs"]);
     assert!(found("web/lab/tools/story.rs", "use crate::web::lab::{live, state};").is_empty());
+}
+
+#[test]
+fn an_import_from_a_higher_room_of_the_core_is_found_even_by_its_public_path() {
+    let found = |path: &str, text: &str| {
+        forbidden_imports(&Source { path: path.into(), text: text.into() })
+    };
+    for import in ["use crate::render::layouts::ring::RING;", "use crate::render::ring::RING;"] {
+        assert_eq!(found("render/parts/node.rs", import), ["render/layouts/ring.rs"]);
+    }
+    assert_eq!(
+        found("session/past/cost.rs", "use crate::session::json;"),
+        ["session/reporting/json.rs"]
+    );
+    assert!(
+        found("session/reporting/json.rs", "use crate::session::{Session, past::cost};").is_empty()
+    );
 }
 
 /// The library re-exports the core for its users. Inside the app, that would hide which crate a module is in.

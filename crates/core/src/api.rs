@@ -9,15 +9,16 @@ pub use crate::session::warnings::Warning;
 
 use crate::link::TEXT_MAX;
 use crate::presets;
-use crate::render::still;
-use crate::render::stylesheet::{Theme, stylesheet};
+use crate::render::markup::stylesheet::{Theme, stylesheet};
+use crate::render::stills::still;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::vocabulary::Vocabulary;
 use crate::scenario::word::did_you_mean;
-use crate::session::json::{self, State, Step};
-use crate::session::open::{self, OpenedScenario, STEPS_MAX};
-use crate::session::{Session, runner};
+use crate::session::Session;
+use crate::session::opening::open::{self, OpenedScenario, STEPS_MAX};
+use crate::session::reporting::json::{self, State, Step};
+use crate::session::reporting::runner;
 use serde::Serialize;
 use serde_json::Value as Json;
 

@@ -4,7 +4,7 @@
 use crate::protocol::deferred::Deferred;
 use crate::protocols::{self, Missing};
 use crate::scenario::evaluate;
-use crate::session::reader;
+use crate::session::editing::reader;
 
 /// It is provided once the chunk itself has arrived, and not by [`include_parser`].
 static WHOLE_CHUNK: Deferred<()> = Deferred::new(());

@@ -44,11 +44,12 @@ use crate::scenario::parse::parse;
 use crate::scenario::phrase::{Answer, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
-use crate::session::command_outcome::CommandOutcome;
-use crate::session::cost::Cost;
-use crate::session::leadership::{Leadership, leaderships};
+use crate::session::Session;
+use crate::session::opening::setup;
+use crate::session::past::command_outcome::CommandOutcome;
+use crate::session::past::cost::Cost;
+use crate::session::past::leadership::{Leadership, leaderships};
 use crate::session::warnings::{Linter, in_order, inputs::Inputs};
-use crate::session::{Session, setup};
 use crate::sim::history::Record;
 use column::Column;
 
@@ -207,7 +208,8 @@ impl Comparison {
     /// Runs a comparison to its end. It reports every invalid line, or else the first line that cannot be performed.
     pub fn open(text: &str) -> Result<Comparison, Vec<Diagnostic>> {
         let scenario = parse(text)?;
-        crate::session::code::reject(&scenario, "a comparison").map_err(|error| vec![error])?;
+        crate::session::opening::code::reject(&scenario, "a comparison")
+            .map_err(|error| vec![error])?;
         let columns = column::columns(&scenario).map_err(|error| vec![error])?;
         let mut opened = Vec::new();
         for column in columns {

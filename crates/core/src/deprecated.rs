@@ -17,7 +17,7 @@ pub mod watching;
 
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::session::open::OpenedScenario;
+use crate::session::opening::open::OpenedScenario;
 
 /// An [`OpenedScenario`] with its old field names. It is defined outside the deprecated modules because two of them use it.
 pub struct Reading {

@@ -8,8 +8,8 @@ use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
-use crate::session::bookmark::Bookmark;
-use crate::session::stops::Stop;
+use crate::session::past::bookmark::Bookmark;
+use crate::session::past::stops::Stop;
 use crate::text::escaped;
 
 /// The styles of [`Handout::html`], beyond those of the pictures.
@@ -63,7 +63,8 @@ impl Handout {
 
         for entry in &mut entries {
             session.perform(&entry.place.statement()).ok()?;
-            title = title.or_else(|| Some(crate::render::still::heading(&session).to_string()));
+            title =
+                title.or_else(|| Some(crate::render::stills::still::heading(&session).to_string()));
             entry.figures =
                 picture::figures(&session, entry.subject.as_ref(), entry.kind == Kind::Question);
             if entry.detail.as_deref() == Some("") {
@@ -93,7 +94,7 @@ impl Handout {
     /// A whole document. `fonts` has its `@font-face` rules.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn document(&self, options: Options, fonts: &str) -> String {
-        use crate::render::stylesheet::{Theme, stylesheet};
+        use crate::render::markup::stylesheet::{Theme, stylesheet};
 
         let style = [fonts, &stylesheet(Theme::Light), style_sheets!("base.css"), STYLE].concat();
         format!(

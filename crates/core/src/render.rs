@@ -4,68 +4,30 @@
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
 //! machine.
 
-mod area;
-mod attachment;
-pub mod ballots;
-mod certificates;
-mod client;
-#[doc(hidden)]
-pub mod client_history;
-pub mod consequences;
-pub mod count;
-mod css;
-#[doc(hidden)]
-pub mod diagram;
-mod docks;
-pub mod emphasis;
-pub mod etcd;
-mod figures;
-mod flatten;
-pub mod fleet;
-#[doc(hidden)]
-pub mod flow;
-mod gauges;
-pub(crate) mod key;
-pub mod layout;
-mod links;
-pub mod members;
-pub mod mermaid;
-pub mod message;
-pub mod node;
-#[doc(hidden)]
-pub mod overview;
-#[doc(hidden)]
-pub mod partition;
-pub(crate) mod pen;
-pub mod quorum;
-mod ranking;
-pub mod recipes;
-pub mod ring;
-mod rivals;
-#[doc(hidden)]
-pub mod roll_call;
-pub mod rows;
-#[doc(hidden)]
-pub mod selection;
-mod service;
-pub(crate) mod sign;
-pub mod space_time;
-pub mod stage;
-pub mod still;
-pub mod stylesheet;
-pub mod svg;
-mod table;
-pub(crate) mod tally;
-pub mod target;
+pub(crate) mod charts;
+pub(crate) mod layouts;
+pub(crate) mod marks;
+pub(crate) mod markup;
+pub(crate) mod parts;
+pub(crate) mod stills;
 #[cfg(test)]
 pub(crate) mod test_support;
-mod text_width;
-pub mod timeline;
-mod transaction;
-pub mod undecided;
-mod values;
-mod viewpoint;
-mod votes;
+
+// These are the public paths of the rooms' modules. Code in this crate names the room too.
+#[doc(hidden)]
+pub use charts::{client_history, diagram};
+pub use charts::{fleet, undecided};
+pub use layouts::{ballots, etcd, members, recipes, ring, space_time, stage, timeline};
+#[doc(hidden)]
+pub use layouts::{overview, roll_call};
+pub use marks::{consequences, emphasis, quorum};
+pub use markup::{stylesheet, svg};
+pub use parts::{count, layout, message, node, rows, target};
+#[doc(hidden)]
+pub use parts::{partition, selection};
+#[doc(hidden)]
+pub use stills::flow;
+pub use stills::{mermaid, still};
 
 pub use crate::deprecated::render::*;
 

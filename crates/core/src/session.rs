@@ -1,84 +1,44 @@
 //! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
-pub mod advance;
-pub mod bookmark;
-#[doc(hidden)]
-pub mod branch_name;
-mod budget;
-#[doc(hidden)]
-pub mod capacity;
-pub mod causal_past;
-mod checks;
-#[doc(hidden)]
-pub mod client_history;
-pub mod code;
-pub mod command_outcome;
-pub mod consequences;
-pub mod cost;
-pub(crate) mod decided;
-mod departure;
-pub(crate) mod divergence;
-#[doc(hidden)]
-pub mod dormant_rules;
-mod excerpt;
-pub mod explanation;
-pub mod explore;
-mod export;
-pub mod extras;
-pub mod facts;
-#[doc(hidden)]
-pub mod falsified;
-pub mod fleet;
-pub(crate) mod given;
-mod impossible_start;
-pub mod json;
-#[doc(hidden)]
-pub mod leadership;
-mod lie;
-pub mod moment;
-mod older_ballots;
-pub mod open;
-#[doc(hidden)]
-pub mod partition;
-mod perform;
-#[doc(hidden)]
-pub mod reader;
-pub mod recording;
-mod recovery;
-mod rehearsal;
-mod rejections;
-mod renaming;
-mod resolve;
-#[doc(hidden)]
-pub mod rule_titles;
-pub mod runner;
-pub mod scene;
-#[doc(hidden)]
-pub mod script;
-pub mod setup;
-mod simulation;
-#[doc(hidden)]
-pub mod sources;
-pub mod space_time;
-#[doc(hidden)]
-pub mod stops;
-pub(crate) mod subject;
-pub mod swarm_export;
-mod tell;
-#[doc(hidden)]
-pub mod traffic;
-pub(crate) mod transitions;
-#[doc(hidden)]
-pub mod trust;
-mod typed_words;
-mod wait;
+pub(crate) mod editing;
+pub(crate) mod explaining;
+pub(crate) mod exporting;
+pub(crate) mod opening;
+pub(crate) mod pacing;
+pub(crate) mod past;
+pub(crate) mod reporting;
+pub(crate) mod resolving;
+pub(crate) mod running;
+pub(crate) mod showing;
 #[doc(hidden)]
 pub mod warnings;
-pub mod watching;
-pub mod why;
+
+// These are the public paths of the rooms' modules. Code in this crate names the room too.
 #[doc(hidden)]
-pub mod why_not;
-mod window;
+pub use editing::{reader, script};
+pub use explaining::{explanation, why};
+#[doc(hidden)]
+pub use explaining::{sources, why_not};
+pub use exporting::swarm_export;
+#[doc(hidden)]
+pub use opening::trust;
+pub use opening::{code, open, recording, setup};
+#[doc(hidden)]
+pub use pacing::traffic;
+pub use pacing::watching;
+pub use past::{bookmark, causal_past, command_outcome, cost};
+#[doc(hidden)]
+pub use past::{client_history, leadership, stops};
+pub use reporting::{json, runner};
+pub use resolving::facts;
+pub use running::{advance, explore, fleet};
+#[doc(hidden)]
+pub use running::{branch_name, capacity};
+pub use showing::{consequences, extras, moment, scene, space_time};
+#[doc(hidden)]
+pub use showing::{falsified, partition, rule_titles};
+#[doc(hidden)]
+pub use warnings::dormant_rules;
 
 pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
@@ -105,19 +65,22 @@ use crate::sim::history::{
 use crate::sim::linearize::{CallRecord, Verdict};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::{Setup, World};
-use bookmark::BranchPoint;
-use budget::Budget;
-use capacity::Capacity;
-use checks::{Checks, Watched};
-use command_outcome::CommandOutcome;
-use cost::Cost;
-pub use export::Written;
-use facts::Context;
-use recording::Replay;
-use scene::{BranchSummary, Scene};
-pub use simulation::Simulation;
-use space_time::SpaceTime;
-use why::{About, Quorum, Why};
+use explaining::why::{About, Quorum, Why};
+use exporting::export;
+pub use exporting::export::Written;
+use opening::recording::Replay;
+use past::bookmark::BranchPoint;
+use past::command_outcome::CommandOutcome;
+use past::cost::Cost;
+use resolving::facts::Context;
+use resolving::resolve;
+use running::budget::Budget;
+use running::capacity::Capacity;
+use running::checks::{Checks, Watched};
+pub use running::simulation::Simulation;
+use showing::scene::{BranchSummary, Scene};
+use showing::space_time::SpaceTime;
+use showing::window;
 
 /// An invariant as the strip shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,13 +4,14 @@ use crate::catalog::find_protocol;
 use crate::protocol::command::Operation;
 use crate::protocol::time::Micros;
 use crate::protocols::ProtocolEntry;
-use crate::render::emphasis::Emphasis;
-use crate::render::layout::Beside;
-use crate::render::stage::{self, Seen, StageParams};
-use crate::render::{Frame, Shape, svg};
+use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::marks::emphasis::Emphasis;
+use crate::render::markup::svg;
+use crate::render::parts::layout::Beside;
+use crate::render::{Frame, Shape};
 use crate::session::Session;
-use crate::session::reader::{SEED, fresh};
-use crate::session::scene::Scene;
+use crate::session::editing::reader::{SEED, fresh};
+use crate::session::showing::scene::Scene;
 use crate::sim::event::EventKind;
 
 /// The protocol that the start page runs.

@@ -26,8 +26,11 @@ const SHARED: [&str; 4] = ["interface", "simulation", "titles", "options"];
 /// and a protocol's folder comes before all.
 const SECTIONS: [(&str, &[&str]); 15] = [
     ("interface", &["find/reach/bounds"]),
-    ("find-page", &["web/find", "find", "render/undecided"]),
-    ("multi-raft-page", &["web/fleet", "render/fleet", "session/fleet", "crates/engine/src/fleet"]),
+    ("find-page", &["web/find", "find", "render/charts/undecided"]),
+    (
+        "multi-raft-page",
+        &["web/fleet", "render/charts/fleet", "session/running/fleet", "crates/engine/src/fleet"],
+    ),
     ("practice-page", &["web/practice", "practice"]),
     ("write-page", &["web/write", "web/widgets/editor/javascript"]),
     ("teach-page", &["web/teach"]),
@@ -35,11 +38,17 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("speed-page", &["web/experiments", "experiment"]),
     ("course-page", &["summaries/glossary"]),
     ("compare-page", &["web/compare", "compare"]),
-    ("etcd", &["services/etcd", "render/etcd", "console/etcdctl", "console/kubectl"]),
+    ("etcd", &["services/etcd", "render/layouts/etcd", "console/etcdctl", "console/kubectl"]),
     ("zookeeper", &["services/zookeeper", "console/zkcli"]),
     (
         "services-page",
-        &["services", "render/recipes", "console", "web/lab/state/console", "web/lab/view/console"],
+        &[
+            "services",
+            "render/layouts/recipes",
+            "console",
+            "web/lab/state/console",
+            "web/lab/view/console",
+        ],
     ),
     ("simulation", &["crates/engine"]),
     ("interface", &[""]),

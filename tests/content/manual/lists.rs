@@ -51,7 +51,7 @@ fn the_events_and_fields_of_the_json_output_are_listed() {
     let events = literals("crates/engine/src/sim/event.rs", "pub fn name(", "\n}");
     assert_eq!(listed(CLI, "| `event` |", "|"), events);
 
-    let of = |name| fields("crates/core/src/session/json.rs", name);
+    let of = |name| fields("crates/core/src/session/reporting/json.rs", name);
     assert_eq!(first_column(CLI, "| Step field"), of("Step"));
     assert_eq!(
         first_column(CLI, "| Final field"),

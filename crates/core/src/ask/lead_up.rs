@@ -12,7 +12,7 @@ use crate::protocol::timers::TimerKind;
 use crate::protocol::value::Value;
 use crate::scenario::parse::{first_word, parse_statement};
 use crate::session::Session;
-use crate::session::divergence;
+use crate::session::resolving::divergence;
 use crate::sim::linearize::Verdict;
 use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
 use crate::sim::world::World;

@@ -12,7 +12,7 @@ use crate::protocol::questions::{Commit, Proposals, Questions};
 use crate::scenario::condition::{Condition, Literal};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
-use crate::session::divergence::DIVERGED;
+use crate::session::resolving::divergence::DIVERGED;
 use crate::sim::world::World;
 
 pub struct Plan {

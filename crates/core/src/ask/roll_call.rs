@@ -6,7 +6,7 @@ use super::search::Search;
 use crate::language::tr;
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind, capitalised, in_words};
-use crate::session::why_not::{Fate, RollCall, Row};
+use crate::session::explaining::why_not::{Fate, RollCall, Row};
 use crate::sim::world::World;
 
 /// The fate whose mark stands for a vote.

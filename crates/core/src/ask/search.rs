@@ -19,8 +19,8 @@ use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use crate::language::tr;
 use crate::link;
 use crate::session::Session;
-use crate::session::bookmark::{Bookmark, BranchPoint};
-use crate::session::dormant_rules::DormantRule;
+use crate::session::past::bookmark::{Bookmark, BranchPoint};
+use crate::session::warnings::dormant_rules::DormantRule;
 use start::Start;
 
 pub struct Search {

@@ -9,7 +9,7 @@ use crate::find::reach::Bounds;
 use crate::protocols::PROTOCOLS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 
 /// The example of a protocol's grid, or else a new cluster.
 fn example(protocol: &str) -> Session {

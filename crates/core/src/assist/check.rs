@@ -5,7 +5,7 @@ use crate::language::tr;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::section;
-use crate::session::trust;
+use crate::session::opening::trust;
 use crate::session::warnings::open_reviewed;
 use crate::text::normalize;
 use std::cell::Cell;

@@ -2,7 +2,7 @@
 
 use super::check::{self, Check, is_error};
 use super::*;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimers manual\ntimeout B\nsettle\n";
 

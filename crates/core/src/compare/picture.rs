@@ -6,12 +6,12 @@ use super::{Comparison, Move, Run, transaction, uptime};
 use crate::language::{fill_in, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
-use crate::render::stage::{self, Seen, StageParams};
-use crate::render::target::Target;
+use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
-use crate::session::scene::{NodeScene, Scene};
+use crate::session::showing::scene::{NodeScene, Scene};
 use crate::sim::history::NOBODY;
 
 /// The height of the band of leaders, in whole pixels.
@@ -340,8 +340,9 @@ fn ticks(scale: Scale, playhead: i32, shapes: &mut Vec<Shape>) {
 mod tests {
     use super::*;
     use crate::compare::presets;
-    use crate::render::layout::Beside;
-    use crate::render::{Frame, svg};
+    use crate::render::Frame;
+    use crate::render::markup::svg;
+    use crate::render::parts::layout::Beside;
 
     fn comparison() -> Comparison {
         let named = presets::find_comparison("half-finished-write").expect("it is there");

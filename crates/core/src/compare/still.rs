@@ -6,10 +6,10 @@ use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::protocol::time::Micros;
 use crate::render::Frame;
-use crate::render::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
-use crate::render::layout::Beside;
-use crate::render::stage::StageParams;
-use crate::session::sources::source_name;
+use crate::render::layouts::stage::StageParams;
+use crate::render::parts::layout::Beside;
+use crate::render::stills::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
+use crate::session::explaining::sources::source_name;
 
 const STYLE: &str = style_sheets!("timeline-pictures.css", "compare-pictures.css");
 
@@ -19,7 +19,7 @@ const CLUSTER: (i32, u32) = (360, 320);
 /// Draws the runs at an instant: as rows on the common clock, or as small clusters. Nothing that happens later is shown.
 ///
 /// Each run's session must be at [`Run::step_at`] of the instant. `style` is a sheet from
-/// [`stylesheet`](crate::render::stylesheet::stylesheet).
+/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
 pub fn picture(
     comparison: &Comparison,
     at: Micros,
@@ -118,7 +118,7 @@ fn cluster(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
 mod tests {
     use super::*;
     use crate::compare::{COMPARISONS, find_comparison};
-    use crate::render::stylesheet::{Theme, stylesheet};
+    use crate::render::markup::stylesheet::{Theme, stylesheet};
     use crate::render::test_support::assert_standalone;
 
     fn still(text: &str, at: Option<u64>, shows_clusters: bool) -> String {

@@ -8,7 +8,7 @@ use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
-use crate::session::command_outcome::Copies;
+use crate::session::past::command_outcome::Copies;
 
 /// Its height, in whole pixels.
 pub const HEIGHT: u32 = 88;

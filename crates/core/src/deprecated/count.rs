@@ -1,6 +1,6 @@
 //! The parts of `render::count` that no picture uses.
 
-use crate::render::layout::Rows;
+use crate::render::parts::layout::Rows;
 use crate::render::{Form, Point, Shape};
 
 /// Draws a line next to these rows, with a tick to each row.

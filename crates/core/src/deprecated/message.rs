@@ -1,9 +1,10 @@
 //! The old way to draw messages in flight, as labels and dots.
 
 use crate::protocol::time::Micros;
-use crate::render::layout::{Bounds, Layout, along, length};
-use crate::render::{Anchor, Form, Length, Point, Shape, hue, node};
-use crate::session::scene::MessageScene;
+use crate::render::parts::layout::{Bounds, Layout, along, length};
+use crate::render::parts::node;
+use crate::render::{Anchor, Form, Length, Point, Shape, hue};
+use crate::session::showing::scene::MessageScene;
 
 /// The messages in flight on one link in the same direction, in order of arrival.
 pub struct Flight<'a> {

@@ -1,9 +1,9 @@
 //! The old names in `render`.
 
-/// The old name of [`crate::render::stylesheet`].
+/// The old name of [`crate::render::markup::stylesheet`].
 #[deprecated(note = "use `quorarium::render::stylesheet`")]
 pub mod sheet {
-    use crate::render::stylesheet;
+    use crate::render::markup::stylesheet;
 
     pub type Theme = stylesheet::Theme;
 

@@ -4,7 +4,7 @@ use crate::protocol::design_choice::DesignChoice;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::word::Word;
 use crate::session::Session;
-use crate::session::scene::Scene;
+use crate::session::showing::scene::Scene;
 use crate::sim::trace::TraceLine;
 
 #[deprecated(note = "use `quorarium::scenario::diagnostic::Diagnostic`")]
@@ -67,10 +67,11 @@ impl Session {
     }
 }
 
-/// The old name of [`crate::session::runner`].
+/// The old name of [`crate::session::reporting::runner`].
 #[deprecated(note = "use `quorarium::session::runner`")]
 pub mod story {
-    use crate::session::{Session, runner};
+    use crate::session::Session;
+    use crate::session::reporting::runner;
 
     pub type Outcome = runner::Outcome;
 
@@ -87,12 +88,12 @@ pub mod story {
     }
 }
 
-/// The old name of [`crate::session::open`].
+/// The old name of [`crate::session::opening::open`].
 #[deprecated(note = "use `quorarium::session::open`")]
 pub mod reading {
     use crate::deprecated;
     use crate::scenario::diagnostic::Diagnostic;
-    use crate::session::open;
+    use crate::session::opening::open;
 
     #[deprecated(
         note = "use `quorarium::session::open::OpenedScenario`, where `is_cut` is `is_truncated`"

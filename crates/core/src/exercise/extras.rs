@@ -4,7 +4,7 @@ use crate::custom::{ExtraField, Holder, NodeCode, extra_fields};
 use crate::scenario::parse::{first_word, parse, parse_statement};
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::session::setup::after_setup;
+use crate::session::opening::setup::after_setup;
 use serde_json::Value as Json;
 
 /// A run in which A sends each kind of request, appends an entry and saves its state.

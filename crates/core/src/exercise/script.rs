@@ -9,8 +9,8 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::session::Session;
-use crate::session::advance::UNTIL_AT_MOST;
-use crate::session::setup::after_setup;
+use crate::session::opening::setup::after_setup;
+use crate::session::running::advance::UNTIL_AT_MOST;
 use crate::sim::linearize::Verdict;
 use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
 

@@ -7,7 +7,7 @@ use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
 use crate::language::{lookup, tr};
-use crate::render::pen::{Pen, fitted};
+use crate::render::parts::pen::{Pen, fitted};
 use crate::render::{Form, Frame, Shape};
 use crate::scenario::statement::Statement;
 use std::fmt::Write;

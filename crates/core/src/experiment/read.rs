@@ -40,7 +40,7 @@ impl Experiment {
     /// Parses an experiment, or returns the error of the first invalid line.
     pub fn open(text: &str) -> Result<Experiment, Diagnostic> {
         let whole = parse(text).map_err(|mut errors| errors.remove(0))?;
-        crate::session::code::reject(&whole, "an experiment")?;
+        crate::session::opening::code::reject(&whole, "an experiment")?;
         if let Some((line, _)) = whole.statements().nth(STATEMENTS_MAX) {
             return Err(Diagnostic::of_line(
                 line,

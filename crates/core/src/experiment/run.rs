@@ -7,8 +7,9 @@ use crate::scenario::parse::parse_statement;
 use crate::scenario::phrase::Members;
 use crate::scenario::statement::AnnotationKind;
 use crate::scenario::statement::{Line, Scenario, Statement};
+use crate::session::Session;
+use crate::session::opening::setup::after_setup;
 use crate::session::warnings::{before_running, inputs::Inputs};
-use crate::session::{Session, setup::after_setup};
 use crate::sim::load;
 use crate::sim::world::World;
 

@@ -5,12 +5,12 @@ use super::{Experiment, figure};
 use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::render::Frame;
-use crate::render::flow::{Flow, MARGIN, MUTED, SMALL};
+use crate::render::stills::flow::{Flow, MARGIN, MUTED, SMALL};
 
 const STYLE: &str = style_sheets!("experiment-pictures.css");
 
 /// Draws the results so far under a title. `style` is a sheet from
-/// [`stylesheet`](crate::render::stylesheet::stylesheet).
+/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
 pub fn picture(
     experiment: &Experiment,
     results: &Results,
@@ -83,7 +83,7 @@ fn context(experiment: &Experiment, results: &Results) -> String {
 mod tests {
     use super::*;
     use crate::experiment::measurement::Measurement;
-    use crate::render::stylesheet::{Theme, stylesheet};
+    use crate::render::markup::stylesheet::{Theme, stylesheet};
     use crate::render::test_support::assert_standalone;
 
     #[test]

@@ -4,7 +4,7 @@ use super::Case;
 use crate::catalog::about;
 use crate::protocol::profile::Workload;
 use crate::scenario::parse::parse_statement;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 use crate::sim::swarm::Failure;
 use crate::sim::world::World;
 

@@ -20,7 +20,7 @@ use crate::random::Random;
 use crate::scenario::condition::Condition;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
-use crate::session::explore::Goals;
+use crate::session::running::explore::Goals;
 use crate::sim::action::Action;
 use crate::sim::load::ENTRY_COST;
 use crate::sim::swarm::Failure;

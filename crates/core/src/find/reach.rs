@@ -16,9 +16,9 @@ use crate::protocol::theory::Theory;
 use crate::protocols::theory;
 use crate::scenario::condition::Condition;
 use crate::session::Session;
-use crate::session::explore::Goals;
-use crate::session::open::open_scenario;
-use crate::session::swarm_export::moves;
+use crate::session::exporting::swarm_export::moves;
+use crate::session::opening::open::open_scenario;
+use crate::session::running::explore::Goals;
 use crate::sim::action::Action;
 use crate::sim::explore::{
     self, Aim, End, Footprint, Guided, Limits, Need, Question, Search, Watch,
@@ -62,7 +62,7 @@ impl Query {
     pub(crate) fn open(&self) -> Result<(Session, Vec<Condition>), String> {
         let session = open_scenario(&self.scenario).map_err(|error| error.sentence())?.session;
         if session.world().has_code() {
-            return Err(crate::session::code::NO_SEARCH.to_string());
+            return Err(crate::session::opening::code::NO_SEARCH.to_string());
         }
         if session.fingerprint() != self.fingerprint {
             return Err("the run does not replay to the same state".to_string());

@@ -7,9 +7,10 @@ use super::counterexample::Counterexample;
 use super::undecided::Undecided;
 use crate::language::{lookup, tr};
 use crate::live::style_sheets;
-use crate::render::flow::{BODY, Flow, MUTED, STRONG, TITLE};
-use crate::render::{Frame, undecided};
-use crate::session::sources::source_name;
+use crate::render::Frame;
+use crate::render::charts::undecided;
+use crate::render::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
+use crate::session::explaining::sources::source_name;
 use crate::sim::explore::VALUES;
 
 const STYLE: &str = style_sheets!("find-pictures.css");
@@ -27,7 +28,7 @@ const DIAGRAM_STYLE: &str = ".way{fill:none;stroke:var(--ink-2);stroke-width:3}.
 const CLUSTER: (i32, u32) = (420, 380);
 
 /// Draws a counterexample as a diagram with both endings, in which `step` is highlighted, or as the two clusters after
-/// that step. `style` is a sheet from [`stylesheet`](crate::render::stylesheet::stylesheet).
+/// that step. `style` is a sheet from [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
 pub fn counterexample(
     case: &Case,
     found: &Counterexample,
@@ -96,7 +97,7 @@ fn cluster(flow: &mut Flow, found: &Counterexample, step: u64, is_on: bool) {
 }
 
 /// Draws the adversary's run up to a step. `style` is a sheet from
-/// [`stylesheet`](crate::render::stylesheet::stylesheet).
+/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
 pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> String {
     let step = step.clamp(Undecided::FIRST, run.moments.len());
     let (now, headline) = (run.at(step), run.headline(step));
@@ -138,7 +139,7 @@ pub fn verdict(title: &str, headline: &str, lines: &[String], width: u32, style:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::render::stylesheet::{Theme, stylesheet};
+    use crate::render::markup::stylesheet::{Theme, stylesheet};
     use crate::render::test_support::assert_standalone;
 
     #[test]

@@ -1,12 +1,14 @@
 //! Draws the picture of a stop, as it looks on a slide.
 
-use crate::render::emphasis::Emphasis;
-use crate::render::layout::Beside;
-use crate::render::stage::{self, Seen, StageParams};
-use crate::render::{Frame, Shape, client_history, svg};
+use crate::render::charts::client_history;
+use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::marks::emphasis::Emphasis;
+use crate::render::markup::svg;
+use crate::render::parts::layout::Beside;
+use crate::render::{Frame, Shape};
 use crate::scenario::subject::Subject;
 use crate::session::Session;
-use crate::session::client_history::ClientHistory;
+use crate::session::past::client_history::ClientHistory;
 use crate::text::escaped;
 
 /// The size of the picture on a slide, before it is enlarged.

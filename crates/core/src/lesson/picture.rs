@@ -1,7 +1,7 @@
 //! A part's choice of what its picture shows.
 
 use crate::link::View;
-use crate::render::emphasis::{ABOUT, Emphasis};
+use crate::render::marks::emphasis::{ABOUT, Emphasis};
 use serde::{Deserialize, Serialize};
 
 /// The extras that a lesson draws next to the stage rather than on it.

@@ -31,8 +31,8 @@ use crate::scenario::statement::Statement;
 use crate::session::Session;
 /// Deprecated: use [`crate::session::Simulation`]. The compiler cannot warn about a trait's alias.
 pub use crate::session::Simulation;
-use crate::session::bookmark::{Bookmark, BranchPoint};
-use crate::session::fleet::FleetSession;
+use crate::session::past::bookmark::{Bookmark, BranchPoint};
+use crate::session::running::fleet::FleetSession;
 use script::{holds, said, set_up};
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! Prose as data: paragraphs, the targets that their words point at, and the values that are filled in.
 
 use crate::protocol::value::{Value, grouped};
-use crate::render::target::Target;
+use crate::render::parts::target::Target;
 use crate::scenario::condition::Expr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
-use crate::session::scene::{MessageEnd, MessageScene, Scene};
+use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::cell::Cell;

@@ -91,7 +91,8 @@ impl Solution {
     /// Grades a part of either kind, whether it runs one cluster or Multi-Raft.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn grade_any(&self, lesson: Rc<Lesson>) -> Grade {
-        use crate::session::{Session, fleet::FleetSession};
+        use crate::session::Session;
+        use crate::session::running::fleet::FleetSession;
         match lesson.has_fleet(self.part) {
             true => self.grade::<FleetSession>(lesson),
             false => self.grade::<Session>(lesson),

@@ -60,7 +60,7 @@ impl ReadyLab {
 mod tests {
     use super::*;
     use crate::link::route::Route;
-    use crate::session::open::open_scenario;
+    use crate::session::opening::open::open_scenario;
 
     #[test]
     fn every_ready_lab_has_elected_a_leader_among_three_servers() {

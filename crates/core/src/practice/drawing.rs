@@ -3,8 +3,8 @@
 use super::problem::{Figure, LogRow, Node, Operation, Side};
 use crate::language::tr;
 use crate::protocol::epoch::Epoch;
-use crate::render::flow::{Flow, MUTED};
-use crate::render::pen::Pen;
+use crate::render::parts::pen::Pen;
+use crate::render::stills::flow::{Flow, MUTED};
 use crate::render::{Form, hue};
 
 /// The width of one character in a cell, a table or a bar, in pixels.

@@ -7,7 +7,7 @@ use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
-use crate::session::runner::end_of_scenario;
+use crate::session::reporting::runner::end_of_scenario;
 
 /// A run and its text so far.
 pub(super) struct Play {

@@ -8,7 +8,7 @@ use super::{Family, Group, families};
 use crate::PUBLIC_URL;
 use crate::random::Random;
 use crate::scenario::word::unknown;
-use crate::session::sources::source_name;
+use crate::session::explaining::sources::source_name;
 use serde::Serialize;
 
 /// A problem's seed is at most this, so that its link is easy to type from paper.

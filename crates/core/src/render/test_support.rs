@@ -5,7 +5,7 @@ mod standalone;
 
 pub use standalone::assert_standalone;
 
-use super::layout::Bounds;
+use super::parts::layout::Bounds;
 use super::{Form, Frame, Point, Shape};
 use std::collections::BTreeSet;
 

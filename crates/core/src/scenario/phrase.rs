@@ -217,7 +217,7 @@ pub enum Members {
     Names(Vec<Word>),
     /// So many of each role, as Basic Paxos has them; the protocol knows which roles there are.
     Roles(Vec<(Word, u8)>),
-    /// The stores and ranges of a fleet, which [`crate::session::fleet`] reads.
+    /// The stores and ranges of a fleet, which [`crate::session::running::fleet`] reads.
     Fleet(Word),
     /// The nodes of each role, as a [`Members::Size`] or as [`Members::Names`]. At least one role has names.
     NamedRoles(Vec<(Word, Members)>),

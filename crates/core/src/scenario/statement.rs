@@ -164,7 +164,7 @@ pub enum Statement {
     },
     /// `vary disk 0ms..10ms by 1ms`: a verb, and the rest of its line, which [`crate::experiment`] reads.
     Experiment(ExperimentVerb, Word),
-    /// `split r7 at m`: a verb, and the rest of its line, which [`crate::session::fleet`] reads.
+    /// `split r7 at m`: a verb, and the rest of its line, which [`crate::session::running::fleet`] reads.
     Fleet(FleetVerb, Word),
     /// `kubernetes nodes=2`: its components, where not as many run as usual.
     Kubernetes(Vec<(Word, u8)>),

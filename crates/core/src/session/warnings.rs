@@ -8,6 +8,8 @@
 
 mod conditions;
 mod dormant;
+#[doc(hidden)]
+pub mod dormant_rules;
 mod given;
 pub(crate) mod inputs;
 mod lies;
@@ -16,8 +18,8 @@ mod shape;
 mod values;
 
 use super::Session;
-use super::fleet::FleetSession;
-use super::rejections::Requests;
+use super::running::fleet::FleetSession;
+use super::running::rejections::Requests;
 use crate::fleet::descriptor::RangeId;
 use crate::protocol::profile::Profile;
 use crate::scenario::condition::{Condition, Expr};
@@ -322,15 +324,15 @@ impl Session {
     }
 }
 
-/// Like [`open_within`](super::open::open_within), with all warnings, and with the rejected requests in the first problem.
+/// Like [`open_within`](super::opening::open::open_within), with all warnings, and with the rejected requests in the first problem.
 pub(crate) fn open_reviewed(
     text: &str,
     steps: u64,
-) -> Result<super::open::OpenedScenario, Diagnostic> {
+) -> Result<super::opening::open::OpenedScenario, Diagnostic> {
     let mut review = Review::default();
     let mut observe =
         |line: u32, it: &Statement, session: &Session| review.observe(line, it, session);
-    let mut opened = super::open::open_observed(text, Some(steps), &mut observe)?;
+    let mut opened = super::opening::open::open_observed(text, Some(steps), &mut observe)?;
     opened.warnings = review.finish(text, &opened.session, &mut opened.problems);
     Ok(opened)
 }

@@ -3,7 +3,7 @@
 use super::File;
 use crate::language::{ENGLISH, tr};
 use crate::live::style_sheets;
-use crate::render::stylesheet;
+use crate::render::markup::stylesheet;
 use crate::text::escaped;
 
 pub const STYLE: &str = "style.css";

@@ -6,7 +6,7 @@ use crate::handout::{self, Handout, Options};
 use crate::language::ENGLISH;
 use crate::live::style_sheets;
 use crate::presets::{LECTURES, Preset};
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 
 /// The folder that holds these pages.
 pub const LECTURE_FOLDER: &str = "lectures";

@@ -13,7 +13,7 @@ use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
 use crate::practice::topics::taught_in;
 use crate::reference_pages::ReferencePage;
-use crate::session::sources::source_name;
+use crate::session::explaining::sources::source_name;
 use crate::text::escaped;
 use std::rc::Rc;
 

@@ -12,7 +12,7 @@ use super::frame::{Address, Page};
 use super::{File, preview};
 use crate::language::ENGLISH;
 use crate::live::style_sheets;
-use crate::render::stylesheet;
+use crate::render::markup::stylesheet;
 use article::Article;
 use contents::{Entry, Group};
 

@@ -5,15 +5,15 @@ use super::File;
 use crate::lesson::Lesson;
 use crate::lesson::course::COURSE;
 use crate::lesson::player::{PlayError, Player};
-use crate::render::fleet::still::Room;
-use crate::render::fleet::{self, Moment};
-use crate::render::flow::{Flow, Font, MARGIN};
-use crate::render::layout::Beside;
-use crate::render::stage::{self, Seen, StageParams};
-use crate::render::stylesheet::{Theme, stylesheet};
+use crate::render::charts::fleet::still::Room;
+use crate::render::charts::fleet::{self, Moment};
+use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::markup::stylesheet::{Theme, stylesheet};
+use crate::render::parts::layout::Beside;
+use crate::render::stills::flow::{Flow, Font, MARGIN};
 use crate::render::{Frame, Shape};
 use crate::session::Session;
-use crate::session::fleet::FleetSession;
+use crate::session::running::fleet::FleetSession;
 use std::rc::Rc;
 
 /// The preview of the start page and of the list of lessons. index.html names it too.

@@ -7,7 +7,7 @@ use crate::lesson::player::{PlayError, Player, ShownBlock};
 use crate::lesson::prose::Prose;
 use crate::lesson::{Block, Detail, Lesson};
 use crate::session::Session;
-use crate::session::fleet::FleetSession;
+use crate::session::running::fleet::FleetSession;
 use std::rc::Rc;
 
 /// Some blocks, with their values filled in and their questions answered.

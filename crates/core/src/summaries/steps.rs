@@ -4,7 +4,7 @@ use crate::lesson::collection::File;
 use crate::link::{Link, Source};
 use crate::presets;
 use crate::reference_pages::ReferencePage;
-use crate::session::runner::end_of_scenario;
+use crate::session::reporting::runner::end_of_scenario;
 use crate::sim::event::EventKind;
 use crate::sim::network::Body;
 use crate::sim::trace::TraceLine;

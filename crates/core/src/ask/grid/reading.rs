@@ -10,7 +10,7 @@ use crate::scenario::phrase::{GivenValue, NodeVerb};
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::{Word, check_name};
 use crate::session::Session;
-use crate::session::setup::meant_variables;
+use crate::session::opening::setup::meant_variables;
 
 impl Grid {
     /// The state that a run starts from, or `None` if its protocol has no grid.

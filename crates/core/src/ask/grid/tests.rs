@@ -3,7 +3,7 @@
 use super::{Column, Grid, Place};
 use crate::link::Query;
 use crate::presets::PRESETS;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 
 fn grid(text: &str) -> Grid {
     Grid::of(&open_scenario(text).unwrap().session).unwrap()

@@ -10,7 +10,7 @@ use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::{Word, check_name};
 use crate::session::Session;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
 
 /// The words of a statement that name nodes.
 pub(super) fn nodes(statement: &mut Statement) -> Vec<&mut Word> {

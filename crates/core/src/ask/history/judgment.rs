@@ -4,8 +4,8 @@ use super::answer::PossibleValues;
 use super::row::Call;
 use super::search::{self, Outcome};
 use crate::language::tr;
-use crate::render::client_history::Account;
-use crate::session::client_history::ClientHistory;
+use crate::render::charts::client_history::Account;
+use crate::session::past::client_history::ClientHistory;
 use crate::sim::linearize::Finding;
 use crate::wording::or_list;
 

@@ -5,7 +5,7 @@
 use super::operation::{Access, Verb};
 use super::row::Call;
 use crate::protocol::sort::sort_by_number;
-use crate::session::client_history::ClientHistory;
+use crate::session::past::client_history::ClientHistory;
 use std::collections::BTreeMap;
 
 /// The states that one verdict may visit. The page checks after every key.

@@ -7,7 +7,7 @@ use crate::language::tr;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{Operation, Reply};
 use crate::protocol::sort::sort_by_number;
-use crate::session::client_history::{ClientHistory, INITIAL};
+use crate::session::past::client_history::{ClientHistory, INITIAL};
 use crate::sim::linearize::CallRecord;
 
 /// How to read a call that begins exactly where another client's call on the same key ends.

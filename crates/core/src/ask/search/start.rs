@@ -7,8 +7,8 @@ use crate::find::reach::bounds::quorum;
 use crate::protocol::cluster::NodeSet;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
-use crate::session::bookmark::BranchPoint;
-use crate::session::open::open_scenario;
+use crate::session::opening::open::open_scenario;
+use crate::session::past::bookmark::BranchPoint;
 use crate::sim::world::World;
 
 pub struct Start {

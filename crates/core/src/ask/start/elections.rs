@@ -11,7 +11,7 @@ use crate::protocol::given::Stated;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::value::Value;
-use crate::session::given::election_variables;
+use crate::session::opening::given::election_variables;
 use crate::sim::world::World;
 use std::collections::BTreeMap;
 

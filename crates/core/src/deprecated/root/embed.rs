@@ -4,7 +4,7 @@ use crate::api;
 use crate::deprecated::Reading;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::session::Session;
-use crate::session::json::{State, Step};
+use crate::session::reporting::json::{State, Step};
 
 /// A [`Diagnostic`] in which an unknown line or column is `None` instead of 0.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use crate::exercise::failed::Failed;
 use crate::protocol::command::Operation;
 use crate::protocol::time::Micros;
 use crate::scenario::statement::Statement;
-use crate::session::swarm_export;
+use crate::session::exporting::swarm_export;
 use crate::sim::action::Action;
 use crate::sim::swarm::Failure;
 use crate::sim::swarm::recovery::{self, Missing};

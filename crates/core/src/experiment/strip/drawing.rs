@@ -6,8 +6,9 @@ use crate::experiment::plot::handle;
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
-use crate::render::pen::Pen;
-use crate::render::{Frame, Shape, node};
+use crate::render::parts::node;
+use crate::render::parts::pen::Pen;
+use crate::render::{Frame, Shape};
 
 /// The positions of a strip's parts, in pixels.
 #[derive(Clone, Copy)]

@@ -5,7 +5,7 @@ use crate::scenario::condition::{Condition, Expr, Operator, Path};
 use crate::scenario::evaluate::Quantifier;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
-use crate::session::divergence::DIVERGED;
+use crate::session::resolving::divergence::DIVERGED;
 use crate::sim::explore::Footprint;
 use crate::sim::swarm::Failure;
 use crate::sim::world::World;

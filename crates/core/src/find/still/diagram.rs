@@ -4,8 +4,8 @@ use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::language::tr;
 use crate::protocol::invariant;
 use crate::render::Form;
-use crate::render::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
-use crate::render::pen::Pen;
+use crate::render::parts::pen::Pen;
+use crate::render::stills::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
 
 /// The width of a step, and the distance from its top to the line, in pixels.
 const STEP: i32 = 134;

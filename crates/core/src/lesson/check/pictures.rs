@@ -2,10 +2,10 @@
 
 use crate::lesson::Block;
 use crate::lesson::player::{PlayError, Player, ShownBlock};
-use crate::render::emphasis::Emphasis;
+use crate::render::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
-use crate::session::scene::Scene;
+use crate::session::showing::scene::Scene;
 
 /// The `picture` blocks of a part that have applied so far.
 #[derive(Default)]

@@ -11,11 +11,12 @@ use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::Statement;
 use crate::scenario::unquoted;
-use crate::session::fleet::FleetSession;
-use crate::session::runner::play;
+use crate::session::opening::setup;
+use crate::session::reporting::runner::play;
+use crate::session::running::fleet::FleetSession;
 use crate::session::warnings::inputs::Inputs;
 use crate::session::warnings::{Linter, Review, in_order};
-use crate::session::{Session, Simulation, setup};
+use crate::session::{Session, Simulation};
 
 /// The warnings about a lesson, in the order of its lines.
 pub fn warnings(source: &Source) -> Vec<Diagnostic> {

@@ -19,7 +19,7 @@ use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
-use crate::session::fleet::FleetSession;
+use crate::session::running::fleet::FleetSession;
 use crate::session::{Session, Simulation};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

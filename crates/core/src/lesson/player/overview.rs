@@ -4,7 +4,7 @@ use super::{Pending, PlayError, Player};
 use crate::lesson::overview::{Kind, Stop};
 use crate::lesson::{Block, Detail};
 use crate::session::Simulation;
-use crate::session::extras::Revealed;
+use crate::session::showing::extras::Revealed;
 
 impl Player {
     /// True if the script has come as far as this stop.

@@ -8,7 +8,7 @@ use crate::lesson::Block;
 use crate::link::Query;
 use crate::protocol::digest::Digest;
 use crate::session::Simulation;
-use crate::session::bookmark::{Bookmark, BranchPoint};
+use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::sim::history::HistoryPoint;
 
 impl Player {

@@ -6,7 +6,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::session::bookmark::BranchPoint;
+use crate::session::past::bookmark::BranchPoint;
 use crate::sim::action::Action;
 use crate::sim::history::HistoryPoint;
 

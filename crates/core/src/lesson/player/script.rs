@@ -6,7 +6,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{parse, parse_line};
 use crate::session::Simulation;
-use crate::session::setup;
+use crate::session::opening::setup;
 use crate::text::is_invisible;
 
 /// Opens the session for a part that sets up a cluster.

@@ -8,7 +8,7 @@ use super::{PlayError, Player, ShownBlock};
 use crate::language::tr;
 use crate::protocol::headline::capitalised;
 use crate::scenario::statement::Statement;
-use crate::session::bookmark::BranchPoint;
+use crate::session::past::bookmark::BranchPoint;
 use crate::session::{Session, Simulation};
 use crate::sim::action::Action;
 use crate::sim::history::HistoryPoint;

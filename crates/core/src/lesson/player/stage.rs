@@ -5,8 +5,8 @@ use super::super::{Block, Control, Detail, Picture};
 use super::{Pending, Player, ShownBlock};
 use crate::fleet::descriptor::RangeId;
 use crate::link::View;
-use crate::render::emphasis::Emphasis;
-use crate::render::target::Target;
+use crate::render::marks::emphasis::Emphasis;
+use crate::render::parts::target::Target;
 use crate::session::Session;
 
 impl Player {

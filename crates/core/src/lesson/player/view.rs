@@ -3,7 +3,7 @@
 use super::super::prose::Text;
 use super::super::{Block, Do, Predict};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::session::bookmark::Bookmark;
+use crate::session::past::bookmark::Bookmark;
 
 /// An error in a lesson: something that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]

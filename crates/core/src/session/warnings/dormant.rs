@@ -4,7 +4,7 @@ use super::warning;
 use crate::protocol::rule::Rule;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::session::dormant_rules::DormantRule;
+use crate::session::warnings::dormant_rules::DormantRule;
 
 /// The rules that have been off so far.
 #[derive(Default)]

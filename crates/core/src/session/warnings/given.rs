@@ -9,7 +9,7 @@ use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
-use crate::session::given::election_variables;
+use crate::session::opening::given::election_variables;
 use crate::wording::and_list;
 
 /// The warning about followers whose term was not stated, and is older than that of the given leader.

@@ -10,7 +10,7 @@ use crate::scenario::phrase::GivenValue;
 use crate::scenario::spelling::command::ambiguity;
 use crate::scenario::spelling::given::is_nothing;
 use crate::scenario::word::Word;
-use crate::session::lie;
+use crate::session::resolving::lie;
 use crate::sim::action::Lie;
 
 impl Linter<'_> {

@@ -8,7 +8,7 @@ use crate::protocol::cluster::ClientId;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::session::resolve::{USUAL_CLIENT, client_of};
+use crate::session::resolving::resolve::{USUAL_CLIENT, client_of};
 use std::collections::BTreeMap;
 
 #[derive(Default)]

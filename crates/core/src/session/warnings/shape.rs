@@ -13,8 +13,8 @@ use crate::scenario::statement::{KUBECTL, LEADER};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::scenario::vocabulary::meant_variable;
 use crate::scenario::word::did_you_mean;
-use crate::session::divergence::DIVERGED;
-use crate::session::resolve::client_of;
+use crate::session::resolving::divergence::DIVERGED;
+use crate::session::resolving::resolve::client_of;
 
 /// The values of a variable, other than `none`.
 #[derive(Clone, PartialEq)]

@@ -1,0 +1,17 @@
+//! Arranges the parts for each kind of cluster, and for a run over time.
+
+pub mod ballots;
+pub(super) mod certificates;
+pub mod etcd;
+pub mod members;
+#[doc(hidden)]
+pub mod overview;
+pub mod recipes;
+pub mod ring;
+#[doc(hidden)]
+pub mod roll_call;
+pub(super) mod service;
+pub mod space_time;
+pub mod stage;
+pub mod timeline;
+pub(super) mod transaction;

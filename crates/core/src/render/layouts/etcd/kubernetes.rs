@@ -1,0 +1,162 @@
+//! What stands beside the components of Kubernetes: each one's role, the revision of its cache, and its pods. A pod is an
+//! outline while it is only desired, and filled once its container is running.
+
+use super::entry_of;
+use super::plan::Plan;
+use crate::language::{lookup, msg, tr};
+use crate::render::layouts::timeline::{Lane, Span};
+use crate::render::parts::area::{Area, center};
+use crate::render::parts::key::{Key, Sample};
+use crate::render::parts::layout::{Layout, count};
+use crate::render::parts::node;
+use crate::render::parts::pen::{Pen, fitted, fitted_words};
+use crate::render::px;
+use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
+use crate::services::etcd::kubernetes::status::ClusterStatus;
+use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
+use crate::services::etcd::view::View;
+
+/// The width of the narrowest pod, with its gap.
+const POD_MIN: i32 = 9;
+
+pub(super) fn draw(
+    plan: &Plan,
+    layout: &Layout,
+    status: &ClusterStatus,
+    selected: Option<u64>,
+    pen: &mut Pen,
+) {
+    let nodes = &plan.scene.nodes;
+    for api in &plan.apis {
+        let ((x, _), Some(area)) = (center(layout, *api), plan.api_label(layout, *api)) else {
+            continue;
+        };
+        pen.centred("lab2", x, area.top + 11, tr!("API server"));
+        pen.centred("lab2", x, area.top + 25, &fitted_words(&state(plan, *api), area.width()));
+    }
+    let lit = selected.map(|index| plan.view.revision_at(index));
+    let lit =
+        lit.and_then(|revision| Id::of_key(&plan.view.store.since(revision).next()?.after.key));
+    let scheduler = plan.programs.iter().find(|it| nodes[**it].program == Some(&SCHEDULER));
+    for (row, program) in plan.programs.iter().enumerate() {
+        let (node, area) = (&nodes[*program], plan.note(row));
+        // Pods that have no node wait at the scheduler.
+        let host = match node.program {
+            Some(it) if *it == KUBELET => Some(&*node.name),
+            _ => (scheduler == Some(program)).then_some(""),
+        };
+        let (y, has_two_lines) = (area.row(0, 1), area.height() >= 34);
+        let role = node.program.map_or("", |it| lookup(it.role));
+        let lines = match (host, has_two_lines) {
+            _ if area.width() < 70 => Vec::new(),
+            (None, true) => vec![(y - 3, role.to_string()), (y + 11, state(plan, *program))],
+            (None, false) => vec![(y + 4, state(plan, *program))],
+            (Some(_), true) if area.width() >= 116 => {
+                vec![(y - 6, format!("{role}, {}", state(plan, *program)))]
+            }
+            (Some(_), true) => vec![(y - 6, role.to_string())],
+            (Some(_), false) => Vec::new(),
+        };
+        for (y, line) in &lines {
+            pen.before("lab2", area.right, *y, &fitted_words(line, area.width()));
+        }
+        if let Some(host) = host {
+            let top = if lines.is_empty() { y - 9 } else { y - 1 };
+            pods(plan, status, host, lit.as_ref(), Area { top, bottom: top + 18, ..area }, pen);
+        }
+    }
+}
+
+fn state(plan: &Plan, program: usize) -> String {
+    node::doing(&plan.scene.nodes[program])
+}
+
+/// Draws the pods that etcd has for a node, and the containers that run there.
+fn pods(
+    plan: &Plan,
+    status: &ClusterStatus,
+    node: &str,
+    lit: Option<&Id>,
+    area: Area,
+    pen: &mut Pen,
+) {
+    let is_here = |pod: &Object| *pod.node == *node;
+    let mut all = status.objects.pods(&is_here);
+    let wanted = all.len();
+    all.append(
+        &mut status.containers.pods(&|pod| is_here(pod) && all.iter().all(|it| it.id != pod.id)),
+    );
+    let mut width = area.width();
+    if POD_MIN * count(all.len()) > width {
+        width -= 26;
+        let hidden = all.split_off((width / POD_MIN) as usize).len();
+        pen.text("lab2", area.left, area.bottom - 5, &format!("+{hidden}"));
+    }
+    let pitch = (width / count(all.len().max(1))).min(48);
+    for (place, pod) in all.iter().enumerate() {
+        let (x, mut parts) = (area.right + 3 - pitch * count(all.len() - place), Pen::default());
+        parts.rect("c", (x, area.top), (pitch - 3, area.height()), area.height() / 2);
+        if pitch >= 34 {
+            parts.centred("m", x + pitch / 2 - 1, area.bottom - 5, &fitted(&pod.owner, pitch - 8));
+        }
+        let (class, state) = match status.containers.get(&pod.id).filter(|it| is_here(it)) {
+            Some(_) if place >= wanted => {
+                ("item now compacted", tr!("is deleted in etcd but still running"))
+            }
+            Some(_) => ("pod runs", tr!("is running")),
+            None => ("pod", tr!("is not running")),
+        };
+        let is_lit =
+            lit.is_some_and(|it| *it == pod.id || (it.kind != Kind::Pod && it.name == pod.owner));
+        let version = status.objects.get(&pod.id).map_or(pod.version, |it| it.version);
+        pen.group(
+            &format!("cell {class}{}", if is_lit { " new" } else { "" }),
+            parts,
+            entry_of(plan.scene, version),
+            &format!("{} {state}", pod.id),
+        );
+    }
+}
+
+/// Adds the looks of pods to the key.
+pub(super) fn explain(key: &mut Key) {
+    let looks = [("cell pod runs", tr!("running pod")), ("cell pod", tr!("not running"))];
+    for (class, meaning) in looks {
+        let (mut pen, mut parts) = (Pen::default(), Pen::default());
+        parts.rect("c", (0, -6), (22, 12), 6);
+        pen.group(class, parts, None, "");
+        key.add(Sample::Own(pen.0, px(22).0), meaning);
+    }
+}
+
+/// What etcd has committed about deployments, and how many containers ran, up to the present step.
+pub(super) fn lanes(view: &View, now: u64) -> Vec<Lane> {
+    let (mut writes, mut containers) = (Vec::new(), Vec::new());
+    for change in
+        view.store.history.iter().filter(|it| !it.after.key.starts_with(Kind::Lease.prefix()))
+    {
+        let Some((object, (_, step))) =
+            Object::decode(&change.after).zip(view.commit_of(change.after.modified))
+        else {
+            continue;
+        };
+        let says = match object.id.kind {
+            _ if object.is_gone => tr!("deleted"),
+            _ if object.is_deleting => "Terminating",
+            Kind::Node if change.before.is_none() => continue,
+            Kind::Node => object.phase(),
+            Kind::Pod if object.is_ready => "Running",
+            Kind::Pod if object.is_running => tr!("not ready"),
+            Kind::Pod if !object.node.is_empty() => tr!("bound"),
+            kind => kind.name(),
+        };
+        writes.push((step, says.to_string(), Span::Solid));
+    }
+    for (step, running) in view.containers.iter() {
+        containers.push((*step, tr!("{running} running", running), Span::open_if(*running == 0)));
+    }
+    for spans in [&mut writes, &mut containers] {
+        spans.push((now, String::new(), Span::Outline));
+    }
+    vec![("etcd", writes), (msg!("Containers"), containers)]
+}

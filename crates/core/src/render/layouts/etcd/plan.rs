@@ -1,0 +1,203 @@
+//! The places of the components of Kubernetes, of etcd's members, and of their logs.
+
+use super::{id, view};
+use crate::protocol::service::Program;
+use crate::render::Frame;
+use crate::render::parts::area::{Area, blank_layout, center};
+use crate::render::parts::layout::{Beside, Layout, Port, count};
+use crate::render::parts::node::is_long;
+use crate::render::parts::pen::at;
+use crate::render::parts::tally;
+use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
+use crate::services::etcd::view::View;
+use crate::session::showing::scene::Scene;
+
+/// The heights of the tally as a column and as a line.
+const TALLY_COLUMN: i32 = 170;
+const TALLY_LINE: i32 = tally::LINE / 10 + 2;
+
+pub struct Plan<'s> {
+    pub scene: &'s Scene,
+    pub view: &'s View,
+    pub frame: Frame,
+    pub whole: Area,
+    pub members: Vec<usize>,
+    /// The components in the left column.
+    pub programs: Vec<usize>,
+    pub apis: Vec<usize>,
+    /// The clients that bypass the API servers.
+    bystanders: Vec<usize>,
+    /// kubectl, which is drawn as a terminal.
+    pub kubectl: usize,
+    pub terminal: Area,
+    radius: i32,
+    /// The area of the notes before the programs, and that around the centers of the members.
+    notes: Area,
+    curve: Area,
+    pub tally: Area,
+    pub logs: Area,
+}
+
+impl<'s> Plan<'s> {
+    pub fn new(scene: &'s Scene, frame: Frame, kubectl: usize) -> Plan<'s> {
+        let those = |are: &dyn Fn(&Program) -> bool| -> Vec<usize> {
+            (0..scene.nodes.len()).filter(|at| scene.nodes[*at].program.is_some_and(are)).collect()
+        };
+        let programs = those(&|it| it.server == Some(&API_SERVER) && *it != KUBECTL);
+
+        let whole = Area::within(frame);
+        let (mut network, mut logs) = split(whole, frame);
+        let reach = (network.width() * 16 / 100).min(170);
+        let right =
+            if frame.is_narrow() { whole.right } else { (network.right - reach - 96).min(480) };
+        let terminal =
+            Area { right, bottom: whole.top + (network.height() / 5).clamp(48, 96), ..whole };
+        let mut below = terminal.bottom + 6;
+
+        // Logs beside a narrow network are too narrow for the tally, which then spans the picture.
+        let members = scene.members_by_side();
+        let is_roomy = logs.height() - TALLY_COLUMN >= 60 * count(members.len());
+        let tally = if frame.is_narrow() && !whole.is_stacked(frame) {
+            below += TALLY_LINE;
+            Area { top: below - TALLY_LINE, bottom: below, ..whole }
+        } else {
+            Area { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
+        };
+        logs.top = tally.bottom;
+        if frame.is_narrow() {
+            network.top = below;
+        }
+
+        let column = Area { top: below, ..network };
+        let largest = (network.width() / 16).clamp(16, 26);
+        let radius = (column.pitch(programs.len()) * 2 / 5).clamp(15, largest);
+        let notes = match network.width() {
+            width if !frame.is_narrow() => (width / 5).min(170),
+            ..340 => 38,
+            _ => 72,
+        };
+        let far = network.right - radius - 24;
+
+        Plan {
+            view: view(scene),
+            apis: those(&|it| *it == API_SERVER),
+            bystanders: those(&|it| !COMPONENTS.contains(&it)),
+            notes: Area { right: column.left + notes, ..column },
+            curve: Area {
+                left: far - reach,
+                top: network.top + radius + 12,
+                right: far,
+                bottom: network.bottom - radius - 14,
+            },
+            scene,
+            frame,
+            whole,
+            members,
+            programs,
+            kubectl,
+            terminal,
+            radius,
+            tally,
+            logs,
+        }
+    }
+
+    /// The area before the program in a row.
+    pub fn note(&self, row: usize) -> Area {
+        let (y, half) =
+            (self.notes.row(row, self.programs.len()), self.notes.pitch(self.programs.len()) / 2);
+        Area { top: y - half, bottom: y + half, ..self.notes }
+    }
+
+    /// The area for the label below an API server, if it has room.
+    pub fn api_label(&self, layout: &Layout, api: usize) -> Option<Area> {
+        let (x, y) = center(layout, api);
+        let top = y
+            + self.radius
+            + if is_long(&self.scene.nodes[api].name, layout.radius) { 26 } else { 10 };
+        let area = Area { left: x - 32, top, right: x + 32, bottom: top + 28 };
+        let is_free = |node: usize| node == api || !layout.body(node).meets(&area.bounds());
+        (0..layout.places.len())
+            .all(is_free)
+            .then_some(area)
+            .filter(|it| it.bottom <= self.notes.bottom)
+    }
+
+    pub fn layout(&self, beside: Beside) -> Layout {
+        let (scene, size, radius) = (self.scene, self.scene.nodes.len(), self.radius);
+        let mut layout = blank_layout(self.frame, beside, size, radius);
+        layout.links = self.links();
+        let is_hidden = |at: &usize| scene.nodes[*at].is_unused() || *at == self.kubectl;
+        layout.without_figure = (0..size).filter(is_hidden).map(id).collect();
+        for (row, member) in self.members.iter().enumerate() {
+            layout.places[*member] = self.curve.on_curve(row, self.members.len(), true);
+        }
+        let x = self.notes.right + radius + 10;
+        for (row, program) in self.programs.iter().enumerate() {
+            layout.places[*program] = at(x, self.notes.row(row, self.programs.len()));
+        }
+        let middle = (x + self.curve.left + self.curve.width() / 3) / 2;
+        for (row, api) in self.apis.iter().enumerate() {
+            layout.places[*api] = at(middle, self.notes.row(row + 1, self.apis.len() + 2));
+        }
+        // These clients stand above and below the API servers, starting with the one nearest to the members.
+        for (place, client) in (0..).zip(&self.bystanders) {
+            let y = if place % 2 == 0 {
+                self.notes.bottom - radius - 4
+            } else {
+                self.notes.top + radius + 4
+            };
+            let aside = [0, -1, 1][(place / 2 % 3) as usize] * (2 * radius + 6);
+            layout.places[*client] = at(middle + aside, y);
+        }
+
+        let kubectl = self.kubectl;
+        layout.places[kubectl] = at(self.terminal.across(50), self.terminal.row(0, 1));
+        for api in &self.apis {
+            let port = at((middle - 12).min(self.terminal.right - 14), self.terminal.bottom + 2);
+            let other = layout.exit(*api, port);
+            layout.ports.push(Port { from: kubectl, to: *api, at: port, rise: 0 });
+            layout.ports.push(Port { from: *api, to: kubectl, at: other, rise: 0 });
+        }
+
+        let labels: Vec<Area> =
+            self.apis.iter().filter_map(|it| self.api_label(&layout, *it)).collect();
+        let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
+        let all = [self.notes, self.tally, self.logs, self.terminal, key].into_iter().chain(labels);
+        layout.lettered = all.map(Area::bounds).collect();
+        layout
+    }
+
+    /// The links to draw: between members, between connected nodes, and wherever a link is cut.
+    fn links(&self) -> Vec<(usize, usize)> {
+        let size = self.scene.nodes.len();
+        let is_drawn = |from: usize, to: usize| {
+            let is_used = self.view.connections.contains(&(id(from), id(to)))
+                || (from == self.kubectl && self.apis.first() == Some(&to));
+            is_used
+                || (self.members.contains(&from) && self.members.contains(&to))
+                || self.scene.cuts.contains(&(from, to))
+        };
+        let mut links = Vec::new();
+        for from in 0..size {
+            for to in from + 1..size {
+                let is_seen =
+                    !self.scene.nodes[from].is_unused() && !self.scene.nodes[to].is_unused();
+                if is_seen && (is_drawn(from, to) || is_drawn(to, from)) {
+                    links.push((from, to));
+                }
+            }
+        }
+        links
+    }
+}
+
+/// Divides the picture into the network and the panel with the tally and the logs.
+fn split(whole: Area, frame: Frame) -> (Area, Area) {
+    if whole.is_stacked(frame) {
+        let top = whole.bottom - whole.height() * 32 / 100;
+        return (Area { bottom: top - 6, ..whole }, Area { top, ..whole });
+    }
+    let left = whole.across(if frame.is_narrow() { 70 } else { 67 });
+    (Area { right: left - 6, ..whole }, Area { left, ..whole })
+}

@@ -1,0 +1,113 @@
+//! The service's state: the paths of its tree, the clients' own nodes, and a flag for each watch.
+
+use super::names;
+use crate::language::tr;
+use crate::render::parts::area::Area;
+use crate::render::parts::layout::count;
+use crate::render::parts::pen::{Pen, fitted};
+use crate::render::parts::target::Target;
+use crate::services::recipe::view::Node;
+use crate::session::showing::scene::Scene;
+
+const EYE: &str = "M0 0q5-6 10 0q-5 6-10 0M5 0h.1";
+
+/// The number of watchers that a flag in a path names.
+const WATCHERS: usize = 4;
+
+/// Draws a client's own node with its token.
+pub(super) fn own_node(scene: &Scene, node: &Node, area: Area, pen: &mut Pen) {
+    let x = area.across(50);
+    let y = area.row(0, 1);
+    let room = area.width() - 4;
+
+    let mut parts = Pen::default();
+    parts.rect("c", (area.left, area.top + 1), (area.width(), area.height() - 2), 5);
+    if node.note.is_empty() {
+        parts.centred("v name", x, y + 4, &squeezed(&node.name, room));
+    } else {
+        parts.centred("v name", x, y - 2, &squeezed(&node.name, room));
+        parts.centred("v", x, y + 11, &fitted(&node.note, room));
+    }
+    pen.group(&class(scene, node), parts, None, "");
+}
+
+fn class(scene: &Scene, node: &Node) -> String {
+    match node.epoch {
+        0 => "cell gone t0".to_string(),
+        epoch => format!("cell ok {}", scene.hue(epoch.into())),
+    }
+}
+
+/// Shortens a name by removing its middle if necessary, because the names in a queue differ at their ends.
+fn squeezed(name: &str, width: i32) -> String {
+    let (letters, room): (Vec<char>, usize) =
+        (name.chars().collect(), (width * 10 / 75).max(4) as usize);
+    if letters.len() <= room {
+        return name.to_string();
+    }
+    letters[..room - 3].iter().chain(&['…']).chain(&letters[letters.len() - 2..]).collect()
+}
+
+fn width_of(text: &str) -> i32 {
+    (count(text.chars().count()) * 75 + 9) / 10
+}
+
+/// Draws one path from the root to a leaf, or only its end if it is too long.
+pub(super) fn path(scene: &Scene, nodes: &[Node], area: Area, pen: &mut Pen) {
+    let Area { left: mut x, top: y, right, .. } = area;
+    let mut shown = nodes;
+    let flag_room = |node: &Node| flag_width(&watchers(scene, node, WATCHERS));
+    let room = |node: &Node| width_of(&node.name) + 24 + flag_room(node) + width_of(&node.note);
+    while shown.len() > 1 && shown.iter().map(room).sum::<i32>() > right - x {
+        shown = &shown[1..];
+    }
+    if shown.len() < nodes.len() {
+        pen.text("lab2", x, y + 16, "…");
+        x += 13;
+    }
+    for (place, node) in shown.iter().enumerate() {
+        if place > 0 {
+            pen.path("twig", x, y + 12, "M0 0h-8");
+        }
+        let name = squeezed(&node.name, right - x - 16 - flag_room(node));
+        let mut parts = Pen::default();
+        let width = width_of(&name) + 14;
+        parts.rect("c", (x, y), (width, 23), 5);
+        parts.centred("v", x + width / 2, y + 16, &name);
+        pen.group(&class(scene, node), parts, None, "");
+        flag(scene, node, (x + width + 2, y + 3), WATCHERS, pen);
+        x += width + flag_room(node) + 8;
+        if !node.note.is_empty() && right - x > 22 {
+            pen.text("remark m", x, y + 16, &fitted(&node.note, right - x));
+            x += width_of(&node.note) + 8;
+        }
+    }
+}
+
+/// The names of the clients that watch a node, or their number if there are more than `most`.
+fn watchers(scene: &Scene, node: &Node, most: usize) -> String {
+    match names(scene, node.watchers) {
+        all if all.len() > most => format!("×{}", all.len()),
+        all => all.join(" "),
+    }
+}
+
+fn flag_width(watchers: &str) -> i32 {
+    if watchers.is_empty() { 0 } else { width_of(watchers) + 22 }
+}
+
+/// Draws a flag for the clients that watch a node. Clicking it explains why the first client is watching.
+pub(super) fn flag(scene: &Scene, node: &Node, (x, y): (i32, i32), most: usize, pen: &mut Pen) {
+    let Some(first) = node.watchers.iter().next().map(|it| it.index()) else { return };
+    let (watchers, mut parts) = (watchers(scene, node, most), Pen::default());
+    parts.rect("c", (x, y), (flag_width(&watchers), 17), 2);
+    parts.path("eye", x + 4, y + 9, EYE);
+    parts.text("lab2 m", x + 18, y + 13, &watchers);
+    let watches = scene.nodes[first].variables.iter().position(|it| it.name == "watches");
+    pen.group(
+        "cell flag",
+        parts,
+        watches.map(|it| Target::Variable(first, it)),
+        &tr!("watching {znode}", znode = node.name),
+    );
+}

@@ -1,0 +1,293 @@
+//! Marks consequences in a picture: a tag says what happened to a node or a client, or says that an entry was overwritten
+//! if its row has no room for that word.
+
+use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::epoch::Epoch;
+use crate::render::parts::count::wrapped;
+use crate::render::parts::layout::{Bounds, Layout, count, tenths};
+use crate::render::parts::rows::struck_word_key;
+use crate::render::parts::table::Tally;
+use crate::render::parts::{client, docks, figures, node};
+use crate::render::{Anchor, Form, Frame, Length, Point, Shape};
+use crate::session::showing::consequences::Mark;
+use crate::session::showing::scene::Scene;
+
+/// The height of a tag, the width of a letter in it, and its padding.
+const TAG: i32 = 240;
+const LETTER: i32 = 74;
+const PADDING: i32 = 80;
+
+/// The maximum number of letters of a command and of a label.
+const COMMAND: usize = 12;
+const LABEL: usize = 40;
+
+/// The width of the card about a lost write.
+const CARD: i32 = 1_800;
+
+/// The distances between the spots that are tried for a tag.
+const ACROSS: usize = 200;
+const DOWN: usize = 120;
+
+/// Draws the marks for a picture that consists of these shapes. A mark never covers a node, an entry or a text, and is left
+/// out if there is no room for it. Each node or client gets only its latest mark of each kind.
+pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
+    let marks = &scene.consequences.marks;
+    if marks.is_empty() {
+        return Vec::new();
+    }
+    let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
+    let mut room = Room { layout, spares_links: false, taken: figures::obstacles(scene, layout) };
+    room.taken.extend(bodies);
+    room.taken.extend(docks::shared(layout).map(|dock| dock.room));
+    shapes.iter().for_each(|shape| room.take(shape, Point::default()));
+    let (mut all, mut marked) = (Vec::new(), Vec::new());
+    for (place, mark) in marks.iter().enumerate().rev() {
+        let (name, tag) = match mark {
+            Mark::Entry { node, .. }
+                if shapes.iter().any(|it| has(it, &struck_word_key(*node))) =>
+            {
+                continue;
+            }
+            Mark::Entry { node, epoch, command, label, .. } => {
+                let tag = Tag { struck: Some((command, *epoch)), label, is_violation: false };
+                (&scene.nodes[*node].name, tag)
+            }
+            Mark::Tag { name, label, is_violation } => {
+                (name, Tag { struck: None, label, is_violation: *is_violation })
+            }
+        };
+        if marked.contains(&(name, tag.struck.is_some())) {
+            continue;
+        }
+        marked.push((name, tag.struck.is_some()));
+        let Some(owner) = bounds_of(scene, layout, name) else { continue };
+        // A row of nodes has no room for a tag above each, so nodes that lost the same entry share one.
+        let sharing = if layout.is_row { losers(scene, mark) } else { NodeSet::EMPTY };
+        let bodies = || sharing.iter().map(|node| layout.body(node.index()));
+        let owner = bodies().fold(owner, |all, it| Bounds {
+            left: all.left.min(it.left),
+            right: all.right.max(it.right),
+            ..all
+        });
+        marked.extend(sharing.iter().map(|node| (&scene.nodes[node.index()].name, true)));
+        // A tag that is shared, or cannot stand next to its owner, names its owners.
+        let names = if sharing.is_empty() { name.clone() } else { scene.spelled(sharing) };
+        let label = format!("{names}: {}", tag.label);
+        let named = Tag { label: &label, ..tag };
+        let tag = if sharing.is_empty() { tag } else { named };
+        // The messages need the docks and the links of a ring, so a tag covers one only if there is no other place.
+        let mut spot = |spares_links| {
+            room.spares_links = spares_links;
+            let corners = around(owner, tag.width(), layout.frame);
+            match room.claim_first(corners, tag.width(), TAG) {
+                Some(corner) => Some(tag.shape(scene, place, corner)),
+                None => {
+                    room.claim_nearest(owner, named.width()).map(|it| named.shape(scene, place, it))
+                }
+            }
+        };
+        all.extend(spot(true).or_else(|| spot(false)));
+    }
+    all.extend(card(scene, layout, &mut room));
+    all
+}
+
+/// The nodes that lost the same entries as the node of this mark, including that node.
+fn losers(scene: &Scene, mark: &Mark) -> NodeSet {
+    let Mark::Entry { index, epoch, label, .. } = mark else { return NodeSet::EMPTY };
+    let loser = |other: &Mark| match other {
+        Mark::Entry { node, index: at, epoch: of, label: says, .. }
+            if (at, of, says) == (index, epoch, label) =>
+        {
+            Some(NodeId(*node as u8))
+        }
+        _ => None,
+    };
+    scene.consequences.marks.iter().filter_map(loser).collect()
+}
+
+/// The parts of a picture that a mark must not cover.
+struct Room<'a> {
+    layout: &'a Layout,
+    spares_links: bool,
+    taken: Vec<Bounds>,
+}
+
+impl Room<'_> {
+    /// Adds the entries and the texts of a shape.
+    fn take(&mut self, shape: &Shape, origin: Point) {
+        let (x, y) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
+        let has = |class: &str| shape.has_class(class);
+        match &shape.form {
+            Form::Group { parts } => parts.iter().for_each(|it| self.take(it, Point::new(x, y))),
+            Form::Rect { width, height, .. } if has("c") || has("body") => {
+                self.taken.push(Bounds {
+                    left: x,
+                    top: y,
+                    right: x + width.0,
+                    bottom: y + height.0,
+                });
+            }
+            Form::Text { .. } => self.taken.extend(text_bounds(shape, Point::new(x, y))),
+            _ => {}
+        }
+    }
+
+    fn is_free(&self, spot: Bounds) -> bool {
+        let is_on_ring = || self.layout.is_ring() && self.layout.is_on_a_link(spot);
+        // The docks at the nodes take so much room that a mark may have to cover one.
+        let is_on_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
+        spot.is_in(self.layout.frame)
+            && self.taken.iter().all(|it| !it.meets(&spot))
+            && !(self.spares_links && (is_on_ring() || is_on_dock()))
+    }
+
+    /// Takes the first free rectangle with one of these upper left corners.
+    fn claim_first(&mut self, corners: Vec<Point>, width: i32, height: i32) -> Option<Point> {
+        let corner = corners.into_iter().find(|it| self.is_free(rectangle(*it, width, height)))?;
+        self.taken.push(rectangle(corner, width, height));
+        Some(corner)
+    }
+
+    /// Takes the free spot for a tag that is nearest to its owner.
+    fn claim_nearest(&mut self, owner: Bounds, width: i32) -> Option<Point> {
+        let (mut nearest, mut least) = (None, i32::MAX);
+        for x in (20..tenths(self.layout.frame.width) - width).step_by(ACROSS) {
+            for y in (0..=tenths(self.layout.frame.height) - TAG).rev().step_by(DOWN) {
+                let gap = (x - owner.right).max(owner.left - x - width).max(0);
+                let distance = gap + 2 * (y - owner.top).abs();
+                if distance < least && self.is_free(rectangle(Point::new(x, y), width, TAG)) {
+                    (nearest, least) = (Some(Point::new(x, y)), distance);
+                }
+            }
+        }
+        self.claim_first(nearest.into_iter().collect(), width, TAG)
+    }
+}
+
+/// A generous estimate of the room that a text takes at this place.
+pub(in crate::render) fn text_bounds(shape: &Shape, Point { x, y }: Point) -> Option<Bounds> {
+    let Form::Text { text, anchor } = &shape.form else { return None };
+    let has = |class: &str| shape.has_class(class);
+    let (height, letter) = match () {
+        () if has("of") && has("tiny") => (140, 92),
+        () if has("of") => (380, 215),
+        () if has("sum") || has("nm") => (170, 150),
+        () if has("m") || has("lab2") => (100, LETTER),
+        () => (120, 86),
+    };
+
+    let width = letter * count(text.chars().count());
+    let left = match anchor {
+        Anchor::Start => x.0,
+        Anchor::Middle => x.0 - width / 2,
+        Anchor::End => x.0 - width,
+    };
+    Some(Bounds { left, top: y.0 - height, right: left + width, bottom: y.0 })
+}
+
+fn rectangle(corner: Point, width: i32, height: i32) -> Bounds {
+    let (left, top) = (corner.x.0, corner.y.0);
+    Bounds { left, top, right: left + width, bottom: top + height }
+}
+
+/// True if a shape, or any of its parts, has this key.
+fn has(shape: &Shape, key: &str) -> bool {
+    shape.key == key
+        || matches!(&shape.form, Form::Group { parts } if parts.iter().any(|it| has(it, key)))
+}
+
+/// The space that a node takes, or a client with its text.
+fn bounds_of(scene: &Scene, layout: &Layout, name: &str) -> Option<Bounds> {
+    match scene.nodes.iter().position(|node| node.name == name) {
+        Some(node) if layout.is_ring() => Some(node::surroundings(node, layout)),
+        Some(node) => Some(layout.body(node)),
+        None => {
+            let index = scene.clients.iter().position(|it| it.name == name)?;
+            Some(client::spot(index, layout)?.bounds())
+        }
+    }
+}
+
+/// The corners for a tag next to its owner, best first.
+fn around(owner: Bounds, width: i32, frame: Frame) -> Vec<Point> {
+    let x = ((owner.left + owner.right - width) / 2).min(tenths(frame.width) - width - 20).max(20);
+    let y = (owner.top + owner.bottom - TAG) / 2;
+    let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
+    let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
+    vec![above, right, below, left]
+}
+
+/// A few highlighted words, which may follow a struck-out command.
+#[derive(Clone, Copy)]
+struct Tag<'a> {
+    struck: Option<(&'a String, Epoch)>,
+    label: &'a str,
+    is_violation: bool,
+}
+
+impl Tag<'_> {
+    fn command_width(&self) -> i32 {
+        let letters = |command: &str| count(command.chars().count().min(COMMAND));
+        self.struck.map_or(0, |(command, _)| 76 * letters(command) + 3 * PADDING)
+    }
+
+    fn width(&self) -> i32 {
+        self.command_width() + LETTER * count(self.label.chars().count().min(LABEL)) + 2 * PADDING
+    }
+
+    fn shape(&self, scene: &Scene, place: usize, at: Point) -> Shape {
+        let rect = |width, height, corner| Form::Rect {
+            width: Length(width),
+            height: Length(height),
+            corner: Length(corner),
+        };
+        let (left, base) = (self.command_width(), TAG / 2 + 44);
+        let mut parts =
+            vec![Shape::new("back", "back", Point::default(), rect(self.width(), TAG, 60))];
+        if let Some((command, epoch)) = self.struck {
+            let (middle, command) =
+                (Point::new(left / 2 + 15, base), node::shortened(command, COMMAND));
+            let line = Form::Line { to: Point::new(left - 20, TAG / 2) };
+            let cell = vec![
+                Shape::new("back", "c", Point::new(30, 30), rect(left - 30, TAG - 60, 40)),
+                Shape::text("label", "v", middle, Anchor::Middle, command),
+                Shape::new("strike", "strike", Point::new(50, TAG / 2), line),
+            ];
+            let class = format!("cell hol {}", scene.hue(epoch));
+            parts.push(Shape::new("entry", class, Point::default(), Form::Group { parts: cell }));
+        }
+        let middle = Point::new((left + self.width()) / 2, base);
+        let label = node::shortened(self.label, LABEL);
+        parts.push(Shape::text("label", "word", middle, Anchor::Middle, label));
+        let class = if self.is_violation { "consequence violation" } else { "consequence" };
+        Shape::new(format!("consequence{place}"), class, at, Form::Group { parts })
+    }
+}
+
+/// Says that a write is lost, in the space of the count.
+fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
+    let lost = scene.consequences.lost_write()?;
+    let table = layout.rows.table;
+    let left = table.tally_area.left + 90;
+    if table.tally != Tally::Column || !scene.tallies().is_empty() {
+        return None;
+    }
+    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 21);
+    let height = 660 + 200 * count(lines.len());
+    let form = Form::Rect { width: Length(CARD), height: Length(height), corner: Length(140) };
+    let text = |line: usize, class, y, text: String| {
+        Shape::text(format!("line{line}"), class, Point::new(150, y), Anchor::Start, text)
+    };
+    let mut parts = vec![
+        Shape::new("back", "back", Point::default(), form),
+        text(0, "sum", 370, tr!("Write lost").to_string()),
+    ];
+    parts.extend(
+        (1..).zip(lines).map(|(line, it)| text(line, "sentence", 460 + 200 * count(line), it)),
+    );
+    let at = Point::new(left, (tenths(layout.frame.height) - height) / 2);
+    room.claim_first(vec![at], CARD, height)?;
+    Some(Shape::new("lost-write", "lost-write", at, Form::Group { parts }))
+}

@@ -1,0 +1,6 @@
+//! Writes shapes as SVG, with their styles.
+
+pub(super) mod css;
+pub(super) mod flatten;
+pub mod stylesheet;
+pub mod svg;

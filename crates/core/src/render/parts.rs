@@ -1,0 +1,30 @@
+//! The parts of which every picture is made, such as nodes, logs, messages and tallies, and the places that they take.
+
+pub(super) mod area;
+pub(super) mod attachment;
+pub(super) mod client;
+pub mod count;
+pub(super) mod docks;
+pub(super) mod figures;
+pub(super) mod gauges;
+pub(crate) mod key;
+pub mod layout;
+pub(super) mod links;
+pub mod message;
+pub mod node;
+#[doc(hidden)]
+pub mod partition;
+pub(crate) mod pen;
+pub(super) mod ranking;
+pub(super) mod rivals;
+pub mod rows;
+#[doc(hidden)]
+pub mod selection;
+pub(crate) mod sign;
+pub(super) mod table;
+pub(crate) mod tally;
+pub mod target;
+pub(super) mod text_width;
+pub(super) mod values;
+pub(super) mod viewpoint;
+pub(super) mod votes;

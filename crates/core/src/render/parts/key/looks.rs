@@ -1,0 +1,156 @@
+//! The key of a cluster's picture. It depends only on the protocol and the frame, so it holds still
+//! during a run. Notes about rare states take the end of its line.
+
+use super::{Key, SWATCH, Sample};
+use crate::language::{lookup, tr};
+use crate::protocol::profile::Picture;
+use crate::protocol::timers::TimerKind;
+use crate::render::parts::layout::{Layout, letters};
+use crate::render::parts::message::token::Face;
+use crate::render::parts::rows::pointers::{matched_mark, next_mark};
+use crate::render::parts::sign::Sign;
+use crate::render::parts::{links, rivals};
+use crate::render::{Form, Length, Point, Shape};
+use crate::session::showing::scene::Scene;
+
+/// The least width at which the looks of the entries stand below the logs, and the others below the network.
+const IN_TWO_PARTS: u32 = 1_300;
+
+/// The center of a round sample, and its width.
+const CENTER: Point = Point::new(80, 0);
+const ROUND: i32 = 160;
+
+/// Draws the key and the notes of a scene.
+pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    // The outlines of quorums explain themselves in the same line.
+    let footer = layout.rows.footer.filter(|_| !scene.extras.has_outlines);
+    let Some(footer) = footer else { return Vec::new() };
+    let frame = layout.frame;
+
+    // The speed meter has the right end of the line.
+    let right = footer.right - scene.speed.as_ref().map_or(0, |it| 80 * letters(it) + 200);
+    let notes = notes(scene, layout);
+    let end = (right - notes.width()).max(footer.left);
+    let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();
+
+    let mut key = Key::default();
+    if let Some(names) = scene.leadership.pointers.filter(|_| layout.rows.table.is_stacked) {
+        // A phone has room for three items, and the pointers are the hardest to guess.
+        key.add(Sample::Cell("ok"), lookup(scene.vocabulary.decided));
+        key.add(pointer(matched_mark), names.matched);
+        key.add(pointer(next_mark), names.next);
+        all.extend(key.shape(footer.left, end, frame));
+        return all;
+    }
+
+    add_entries(scene, &mut key);
+    if frame.width < IN_TWO_PARTS || !layout.is_ring() {
+        if !frame.is_narrow() {
+            add_pointers(scene, layout, &mut key);
+        }
+        add_network(scene, &mut key);
+        add_knowledge(scene, &mut key);
+        all.extend(key.shape(footer.left, end, frame));
+        return all;
+    }
+
+    let split = layout.rows.table.left;
+    let mut network = Key::default();
+    add_network(scene, &mut network);
+    add_knowledge(scene, &mut key);
+    add_pointers(scene, layout, &mut key);
+    all.extend(network.shape(footer.left, end.min(split - 100), frame));
+    all.extend(key.shape(split, end, frame));
+    all
+}
+
+/// What had no room in the picture itself, and the faulty links whose looks are hard to guess.
+fn notes(scene: &Scene, layout: &Layout) -> Key {
+    let mut notes = Key::default();
+    let mut note = |words| notes.add(Sample::Own(Vec::new(), 0), words);
+    let candidates = rivals::left_out(scene, layout);
+    if candidates > 0 {
+        note(tr!("Candidates not shown: {candidates}", candidates));
+    }
+    // A small picture has no line for a node's status.
+    for node in scene.nodes.iter().filter(|node| node.clock != 1_000) {
+        note(format!("{}: {}", node.name, node.local.as_deref().unwrap_or_default()));
+    }
+    let clients = layout.clients.iter().filter(|spot| spot.is_none()).count();
+    if clients > 0 {
+        note(tr!("Clients not shown: {clients}", clients));
+    }
+
+    if layout.links.iter().any(|&(from, to)| links::is_one_way(scene, from, to)) {
+        let arrow = links::one_way("cut", CENTER, Point::new(ROUND, 0), 90);
+        notes.add(Sample::Own(vec![arrow], ROUND), tr!("one-way link"));
+    }
+    if layout.links.iter().any(|&(from, to)| links::is_lossy(scene, from, to)) {
+        let line = Shape::path("lk lossy", Point::default(), "M0 0h22");
+        notes.add(Sample::Own(vec![line], SWATCH.0), tr!("lossy link"));
+    }
+    notes
+}
+
+/// Adds the two looks of an entry.
+fn add_entries(scene: &Scene, key: &mut Key) {
+    if scene.has_commits() {
+        let decided = lookup(scene.vocabulary.decided);
+        key.add(Sample::Cell("ok"), decided);
+        key.add(Sample::Cell("hol"), tr!("not {decided}", decided));
+    }
+}
+
+/// Adds the line under a log.
+fn add_knowledge(scene: &Scene, key: &mut Key) {
+    if scene.has_commits() {
+        let line = Shape::path("known", Point::default(), "M1 3h20v-4");
+        let words = tr!("node knows it is {decided}", decided = lookup(scene.vocabulary.decided));
+        key.add(Sample::Own(vec![line], SWATCH.0), words);
+    }
+}
+
+/// Adds the leader's pointers into the logs of its followers.
+fn add_pointers(scene: &Scene, layout: &Layout, key: &mut Key) {
+    let Some(names) = scene.leadership.pointers.filter(|_| layout.is_ring()) else { return };
+    key.add(pointer(matched_mark), tr!("leader's {variable}", variable = names.matched));
+    key.add(pointer(next_mark), tr!("leader's {variable}", variable = names.next));
+}
+
+fn pointer(mark: fn(Point) -> Shape) -> Sample {
+    Sample::Own(vec![mark(Point::new(55, 0))], 110)
+}
+
+/// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.
+fn add_network(scene: &Scene, key: &mut Key) {
+    let has_timer = |kind| scene.extras.timer_kinds.contains(&kind);
+    let is_signed = scene.picture == Picture::Certificates;
+    if has_timer(TimerKind::Election) || has_timer(TimerKind::Timeout) {
+        let arc = |class, share| {
+            Shape::new(class, class, CENTER, Form::Arc { radius: Length(60), share })
+        };
+        let is_election = has_timer(TimerKind::Election) && !is_signed;
+        let words = if is_election { tr!("election timer") } else { tr!("timeout") };
+        let sample = Sample::Own(vec![arc("spent", 1_000), arc("left", 700)], ROUND);
+        key.add_as("wait", sample, words.to_string());
+    }
+
+    let token = |face: Face| Sample::Own(vec![face.small().copy("t0", CENTER)], ROUND);
+    if is_signed {
+        key.add(token(Face::request("")), "PrePrepare");
+        key.add(token(Face::signature("", false)), "Prepare");
+        key.add(token(Face::signature("", true)), "Commit");
+        return key.add(token(Face::lie()), tr!("lie"));
+    }
+
+    if scene.has_commits() || scene.quorums.are_read_and_write() {
+        key.add(Sample::Sign(Sign::Yes), tr!("yes"));
+        if scene.has_commits() {
+            key.add(Sample::Sign(Sign::No), tr!("no"));
+        }
+        key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
+    }
+    if has_timer(TimerKind::Heartbeat) {
+        key.add(token(Face::dot()), tr!("heartbeat"));
+    }
+}

@@ -1,0 +1,134 @@
+//! Draws the links between the nodes, those to the clients, and the marks of cut links.
+
+use super::layout::{Layout, along};
+use super::target::Target;
+use super::{client, votes};
+use crate::language::tr;
+use crate::protocol::profile::Picture;
+use crate::render::{Form, Length, Point, Shape};
+use crate::session::showing::scene::Scene;
+
+/// The radius of the mark of a cut link.
+pub(in crate::render) const SCISSORS: i32 = 110;
+
+/// The path of a pair of scissors.
+pub(in crate::render) const BLADES: &str =
+    "M-3.6 -3.4 6 3.6M-3.6 3.4 6 -3.6M-4.4 -5.6a1.8 1.8 0 1 0 .1 0zM-4.4 2a1.8 1.8 0 1 0 .1 0z";
+
+/// The links and the votes, which lie under everything else.
+pub(in crate::render) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    links(scene, layout)
+        .chain(to_clients(scene, layout))
+        .chain(votes::shapes(scene, layout))
+        .collect()
+}
+
+/// The line from each client of a ring to the node that it talks to.
+fn to_clients(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+    let clients = scene.clients.iter().enumerate();
+    let drawn =
+        clients.filter(|(index, _)| layout.is_ring() && client::spot(*index, layout).is_some());
+    drawn.map(|(index, it)| {
+        let at = client::client_position(index, layout);
+        let to = along(layout.places[it.node], at, layout.outer());
+        Shape::new(format!("line-to-client{index}"), "lk to-client", at, Form::Line { to })
+    })
+}
+
+/// Whether the link is cut from `from` to `to`, and whether it is cut in the opposite direction.
+fn cut(scene: &Scene, from: usize, to: usize) -> (bool, bool) {
+    (scene.cuts.contains(&(from, to)), scene.cuts.contains(&(to, from)))
+}
+
+/// True if the link is cut in exactly one direction.
+pub(in crate::render) fn is_one_way(scene: &Scene, from: usize, to: usize) -> bool {
+    let (there, back) = cut(scene, from, to);
+    there != back
+}
+
+/// True if the link loses some of its messages, in either direction.
+pub(in crate::render) fn is_lossy(scene: &Scene, from: usize, to: usize) -> bool {
+    [(from, to), (to, from)].iter().any(|it| scene.extras.lossy.contains(it))
+}
+
+/// Each link is a thin visible line, and a thick invisible one that is easier to click.
+fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+    layout.links.iter().map(|&(from, to)| {
+        let (start, end) = (layout.edge(from, to), layout.edge(to, from));
+        let class = match cut(scene, from, to) {
+            _ if is_lossy(scene, from, to) => "lk lossy",
+            (false, false) if scene.picture == Picture::Ballots => "lk fine",
+            (false, false) => "lk",
+            _ => "lk cut",
+        };
+        let form = || layout.way(start, end, end, 1_000);
+        let line = |key: &str, class: &str| Shape::new(key, class, start, form());
+        let parts = vec![line("hit", "hit"), line("line", class)];
+        let key = Target::Link(from, to).to_string();
+        let words = link_words(scene, from, to);
+        Shape::new(key, "link", Point::default(), Form::Group { parts }).labelled("button", words)
+    })
+}
+
+fn link_words(scene: &Scene, from: usize, to: usize) -> String {
+    let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
+    match cut(scene, from, to) {
+        (true, true) => tr!("link between {a} and {b} is cut", a, b),
+        (true, false) => tr!("link from {a} to {b} is cut", a, b),
+        (false, true) => tr!("link from {b} to {a} is cut", b, a),
+        _ if is_lossy(scene, from, to) => tr!("link between {a} and {b} is lossy", a, b),
+        (false, false) => tr!("link between {a} and {b}", a, b),
+    }
+}
+
+/// Each cut link with the place of its mark: in the middle, or near the end that receives nothing.
+pub(in crate::render) fn cuts(
+    scene: &Scene,
+    layout: &Layout,
+) -> impl Iterator<Item = (usize, usize, Point)> {
+    layout.links.iter().filter_map(|&(from, to)| {
+        let share = match cut(scene, from, to) {
+            (true, true) => 500,
+            (true, false) => 750,
+            (false, true) => 250,
+            (false, false) => return None,
+        };
+        let at = layout.on_way(layout.edge(from, to), layout.edge(to, from), share);
+        Some((from, to, at))
+    })
+}
+
+/// Draws scissors on each cut link, or an arrow in the direction that still works.
+pub(in crate::render) fn cut_marks(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+    cuts(scene, layout).map(|(from, to, at)| {
+        let key = format!("cut-{from}-{to}");
+        let mark = match cut(scene, from, to) {
+            (true, true) => scissors(&key, at, SCISSORS),
+            (true, false) => one_way(&key, at, layout.edge(from, to), SCISSORS),
+            (false, _) => one_way(&key, at, layout.edge(to, from), SCISSORS),
+        };
+        Shape { class: "hand".to_string(), ..mark }
+    })
+}
+
+/// An arrow on black that points at `target`, like the sign of a one-way street.
+pub(in crate::render) fn one_way(key: &str, at: Point, target: Point, radius: i32) -> Shape {
+    let tip = along(Point::default(), Point::new(target.x.0 - at.x.0, target.y.0 - at.y.0), 60);
+    let (x, y) = (tip.x.0, tip.y.0);
+    let (tail, left, right) = (Point::new(-x, -y), Point::new(y, -x), Point::new(-y, x));
+    token(key, at, radius, &format!("M{tail}L{tip}M{left}L{tip}L{right}"))
+}
+
+/// A pair of scissors on black.
+pub(in crate::render) fn scissors(key: &str, at: Point, radius: i32) -> Shape {
+    token(key, at, radius, BLADES)
+}
+
+/// A path on a disc that is black, the color of the reader's own actions.
+fn token(key: &str, at: Point, radius: i32, data: &str) -> Shape {
+    let parts = vec![
+        Shape::new("back", "bg", Point::default(), Form::Circle { radius: Length(radius) }),
+        Shape::new("mark", "fg", Point::default(), Form::Path { data: data.to_string() }),
+    ];
+    Shape::new(key, "token", at, Form::Group { parts })
+}

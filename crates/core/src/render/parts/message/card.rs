@@ -1,0 +1,227 @@
+//! Chooses the messages that get a card, and draws each card in its dock. A card explains a token:
+//! it has a copy of the token, a name and one line.
+
+use super::token::{Face, GLOW};
+use super::{Rank, Shown, words};
+use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::sort::sort_by_number;
+use crate::render::parts::docks::{self, Dock};
+use crate::render::parts::layout::{Bounds, Layout};
+use crate::render::parts::target::Target;
+use crate::render::parts::text_width::{fitted, width};
+use crate::render::{Anchor, Form, Point, Shape};
+use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+
+/// The most cards in a picture.
+const CARDS_MAX: usize = 4;
+
+/// The space between the edge of a card, its token and its words.
+const PADDING: i32 = 70;
+
+/// The most senders that a card names.
+const SENDERS_MAX: usize = 3;
+
+/// The messages that a card about `shown` covers, starting with that message: the copies of its
+/// broadcast, or the replies that say the same to the same node.
+pub(super) fn copies<'a>(messages: &'a [Shown<'a>], shown: &'a Shown<'a>) -> Vec<&'a Shown<'a>> {
+    let own = shown.message;
+    let is_copy = |other: &&Shown| {
+        let it = other.message;
+        let is_same_round = own.is_reply && own.to == it.to && !shown.is_docked();
+        it.number != own.number
+            && (own.from == it.from || is_same_round)
+            && other.is_docked() == shown.is_docked()
+            && !(own.is_changed || it.is_changed)
+            && (own.kind, own.epoch, &own.card) == (it.kind, it.epoch, &it.card)
+    };
+    std::iter::once(shown).chain(messages.iter().filter(is_copy)).collect()
+}
+
+/// True for a vote whose sender has changed it since. Its card would contradict the sender's row.
+fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
+    let mut later = messages.iter().map(|it| it.message).filter(|it| it.number > vote.number);
+    vote.card.is_report
+        && later.any(|it| it.from == vote.from && it.card.is_report && it.card != vote.card)
+}
+
+/// The dock for a message's card. A message that the reader or the text has singled out needs a card
+/// even if its sender has no dock, and then takes its receiver's.
+fn dock_of(layout: &Layout, shown: &Shown) -> Option<Dock> {
+    let is_singled_out = matches!(shown.rank, Rank::Selected | Rank::Named | Rank::Lie);
+    let at_receiver = || docks::of(layout, &shown.message.to).filter(|_| is_singled_out);
+    docks::of(layout, shown.dock_owner()).or_else(at_receiver)
+}
+
+/// Draws the cards. Also returns the numbers of the messages that they cover.
+pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
+    // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
+    let is_calm = messages.iter().all(|it| it.is_dot);
+    let is_worth_a_card = |it: &&Shown| match it.rank {
+        _ if layout.is_calm() => !it.message.is_reply && !it.message.card.is_heartbeat,
+        Rank::Heartbeat => is_calm && !it.message.is_reply,
+        Rank::Report => !is_superseded(messages, it.message),
+        _ => true,
+    };
+    let mut candidates: Vec<&Shown> = messages.iter().filter(is_worth_a_card).collect();
+    sort_by_number(&mut candidates, |it| it.order());
+
+    let most = if layout.is_calm() { 1 } else { CARDS_MAX };
+    let mut taken = Vec::new();
+    let mut covered = Vec::new();
+    let mut cards = Vec::new();
+    for shown in candidates {
+        let Some(dock) = dock_of(layout, shown) else { continue };
+        let is_label_back = dock.has_label && shown.trip.is_some_and(|it| !it.is_in_flight());
+        if is_label_back || taken.contains(&dock) || covered.contains(&shown.message.number) {
+            continue;
+        }
+
+        let copies = copies(messages, shown);
+        covered.extend(copies.iter().map(|it| it.message.number));
+        let is_at_sender = dock.tip.is_some() && docks::of(layout, shown.dock_owner()).is_some();
+        cards.push(card(scene, dock, &copies, is_at_sender));
+        taken.push(dock);
+        if cards.len() == most {
+            break;
+        }
+    }
+    (cards, covered)
+}
+
+/// The two texts of a card, whose title fits into this width. A message keeps its name if it can, so
+/// the words before the name are the first to move to the line.
+fn title_and_line(
+    scene: &Scene,
+    copies: &[&Shown],
+    is_at_sender: bool,
+    room: i32,
+) -> (String, String) {
+    let message = copies[0].message;
+    let line = words::line(scene, message);
+    let addressed = |name: &str| match message.is_changed {
+        true => tr!("{name} to {to}", name, to = scene.name_of(&message.to)),
+        false => name.to_string(),
+    };
+    let name = Some(addressed(&message.card.name))
+        .filter(|name| width(name, TITLE) <= room)
+        .unwrap_or_else(|| fitted(&addressed(&message.card.short_name), TITLE, room));
+
+    // Without a tail that points at its sender, the card has to name it.
+    let prefix = match (is_at_sender, copies[0].is_docked()) {
+        (true, false) => return (name, line),
+        (true, true) => tr!("Next").to_string(),
+        (false, false) => senders(scene, copies),
+        (false, true) => tr!("{senders} next", senders = senders(scene, copies)),
+    };
+    match format!("{prefix}: {name}") {
+        title if width(&title, TITLE) <= room => (title, line),
+        _ if line.is_empty() => (name, prefix),
+        _ => (name, format!("{prefix}: {line}")),
+    }
+}
+
+/// The senders of the messages on a card. A card about one particular message names only its sender.
+fn senders(scene: &Scene, copies: &[&Shown]) -> String {
+    let named = if copies[0].rank <= Rank::Deciding { &copies[..1] } else { copies };
+    let node = |it: &&Shown| match it.message.from {
+        MessageEnd::Node(index) => Some(NodeId(index as u8)),
+        MessageEnd::Client(_) => None,
+    };
+    let nodes: NodeSet = named.iter().filter_map(node).collect();
+    match nodes.len() {
+        0 => scene.name_of(&copies[0].message.from).to_string(),
+        1..=SENDERS_MAX => scene.spelled(nodes).replace(' ', ", "),
+        count => tr!("{count} nodes", count),
+    }
+}
+
+/// Draws the card of these messages.
+fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Shape {
+    let shown = copies[0];
+    let message = shown.message;
+    let inside = dock.room.right - dock.room.left - PADDING;
+
+    // In a narrow dock, the name matters more than the copy of a token that is in view anyway.
+    let indent = |face: &Face| face.size.0 + 2 * PADDING;
+    let words_width = match message.is_changed {
+        // The line of a lie repeats its token, and adds the truth.
+        true => {
+            let (title, line) = title_and_line(scene, copies, is_at_sender, inside);
+            let (title, line) = (width(&title, TITLE), width(&line, LINE));
+            if dock.is_low() { title + PADDING + line } else { title.max(line) }
+        }
+        false => width(&message.card.short_name, TITLE),
+    };
+    let leaves_room = |face: &Face| indent(face) + words_width <= inside;
+    let face = Some(Face::of(scene, shown)).filter(|face| shown.is_docked() || leaves_room(face));
+    let indent = face.as_ref().map_or(PADDING, indent);
+    let room = inside - indent;
+
+    let (title, line) = title_and_line(scene, copies, is_at_sender, room);
+    let title_width = width(&title, TITLE);
+    let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
+    let line = fitted(&line, LINE, room - line_start);
+    let needed = indent + title_width.max(line_start + width(&line, LINE)) + PADDING;
+
+    let bounds = dock.card(needed);
+    let left = bounds.left + indent;
+    let rise = if dock.is_low() || line.is_empty() { 0 } else { 80 };
+    let mut parts = Vec::new();
+    if shown.rank == Rank::Deciding {
+        parts.push(rectangle("decides", bounds, GLOW - 10));
+    }
+    parts.push(rectangle("bx", bounds, 0));
+    parts.extend(dock.tip.map(|tip| tail(bounds, tip)));
+
+    let middle = (bounds.top + bounds.bottom) / 2;
+    let hue = scene.hue(message.epoch);
+    parts.extend(face.map(|face| face.copy(&hue, Point::new(left - indent / 2, middle))));
+    let at = Point::new(left, middle + 46 - rise);
+    parts.push(Shape::text("title", "ht", at, Anchor::Start, title));
+    if !line.is_empty() {
+        let at = Point::new(left + line_start, middle + 46 + rise);
+        parts.push(Shape::text("line", "detail", at, Anchor::Start, line));
+    }
+
+    // The parts are relative to the dock, so that the Drop button and a drag find the card there.
+    let center = Point::new(dock.middle, middle);
+    for part in &mut parts {
+        part.at = Point::new(part.at.x.0 - center.x.0, part.at.y.0 - center.y.0);
+    }
+
+    let class = format!("docked {hue}{}", if message.is_changed { " lie" } else { "" });
+    let key = format!("card-{}-{}", center.x.0, center.y.0);
+    let mut shape = Shape::new(key, class, center, Form::Group { parts });
+    if !shown.is_docked() {
+        return shape;
+    }
+
+    // These messages have no tokens yet, so the reader points at their card instead.
+    shape.key = Target::Message(message.number).to_string();
+    shape.class += " cap";
+    let words = words::describe(scene, &shape, copies);
+    shape.labelled("button", words)
+}
+
+fn rectangle(class: &str, Bounds { left, top, right, bottom }: Bounds, margin: i32) -> Shape {
+    let form = Form::rect(right - left + 2 * margin, bottom - top + 2 * margin, 80 + margin);
+    Shape::new(class, class, Point::new(left - margin, top - margin), form)
+}
+
+/// The tail that leads from the edge of a card to a point next to its sender.
+pub(in crate::render) fn tail(card: Bounds, tip: Point) -> Shape {
+    const HALF: i32 = 70;
+    // The tail starts just inside the card, so that it covers the card's outline.
+    let x = tip.x.0.min(card.right - 10).max(card.left + 10);
+    let y = tip.y.0.min(card.bottom - 10).max(card.top + 10);
+    let [one, other] = [-HALF, HALF].map(|side| match y == tip.y.0 {
+        true => Point::new(x - tip.x.0, side),
+        false => Point::new(side, y - tip.y.0),
+    });
+    Shape::path("tail", tip, &format!("M{one}L0 0L{other}"))
+}
+
+/// The sizes of the title and of the line, in percent.
+const TITLE: i32 = 100;
+const LINE: i32 = 92;

@@ -1,0 +1,110 @@
+//! Draws plots, and what stands beside the nodes of a service, in whole pixels.
+
+use super::node;
+use super::target::Target;
+use crate::render::{Anchor, Form, Point, Shape, px};
+
+pub fn at(x: i32, y: i32) -> Point {
+    Point { x: px(x), y: px(y) }
+}
+
+/// A text, or as much of it as fits into a width.
+pub fn fitted(text: &str, width: i32) -> String {
+    node::shortened(text, (width * 10 / 75).max(1) as usize)
+}
+
+/// Like [`fitted`], for the interface's font at 12 pixels.
+pub fn fitted_words(text: &str, width: i32) -> String {
+    node::shortened(text, (width * 10 / 65).max(1) as usize)
+}
+
+/// Shapes in the making. Those that cannot be pressed have their places in the list as keys.
+#[derive(Default)]
+pub struct Pen(pub Vec<Shape>);
+
+impl Pen {
+    pub fn add(&mut self, class: &str, x: i32, y: i32, form: Form) {
+        self.0.push(Shape::new(format!("part{}", self.0.len()), class, at(x, y), form));
+    }
+
+    pub fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Start });
+    }
+
+    pub fn centred(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Middle });
+    }
+
+    pub fn before(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::End });
+    }
+
+    /// The name at the start of a row.
+    pub fn row_name(&mut self, x: i32, y: i32, name: &str) {
+        self.text(
+            if name.chars().count() > 2 { "rowname tiny" } else { "rowname small" },
+            x,
+            y,
+            name,
+        );
+    }
+
+    pub fn path(&mut self, class: &str, x: i32, y: i32, data: &str) {
+        self.add(class, x, y, Form::Path { data: data.to_string() });
+    }
+
+    pub fn line(&mut self, class: &str, from: (i32, i32), to: (i32, i32)) {
+        self.add(class, from.0, from.1, Form::Line { to: at(to.0, to.1) });
+    }
+
+    pub fn circle(&mut self, class: &str, x: i32, y: i32, radius: i32) {
+        self.add(class, x, y, Form::Circle { radius: px(radius) });
+    }
+
+    pub fn rect(
+        &mut self,
+        class: &str,
+        (x, y): (i32, i32),
+        (width, height): (i32, i32),
+        corner: i32,
+    ) {
+        self.add(
+            class,
+            x,
+            y,
+            Form::Rect { width: px(width.max(0)), height: px(height.max(0)), corner: px(corner) },
+        );
+    }
+
+    /// Shapes that belong together. With a target they can be pressed, and are called by their words and by what they are.
+    pub fn group(&mut self, class: &str, parts: Pen, target: Option<Target>, what: &str) {
+        let mut label = String::new();
+        for part in &parts.0 {
+            if let Form::Text { text, .. } = &part.form {
+                label = label + text + " ";
+            }
+        }
+        let mut shape =
+            Shape::new("parts", class, Point::default(), Form::Group { parts: parts.0 });
+        if let Some(target) = target {
+            shape = Shape { key: target.to_string(), ..shape }
+                .labelled("button", format!("{label}({what})"));
+        }
+        // Several things can stand for one entry, and keys have to differ only among neighbours.
+        self.add("", 0, 0, Form::Group { parts: vec![shape] });
+    }
+
+    /// All of its shapes as one group, whose key is its class.
+    pub fn into_group(self, class: &str) -> Shape {
+        Shape::new(class, class, Point::default(), Form::Group { parts: self.0 })
+    }
+
+    /// The Tab key stops at the last group.
+    pub fn stop_here(&mut self) {
+        if let Some(Shape { form: Form::Group { parts }, .. }) = self.0.last_mut()
+            && let Some(label) = &mut parts[0].label
+        {
+            label.is_tab_stop = true;
+        }
+    }
+}

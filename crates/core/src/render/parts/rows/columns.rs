@@ -1,0 +1,338 @@
+//! Chooses the indexes that the logs show. The others are folded, each run of them into one narrow column.
+
+use super::{cell_of, end, log, pointers};
+use crate::protocol::command::written;
+use crate::protocol::inspect::LogCell;
+use crate::protocol::sort::sort_by_number;
+use crate::render::parts::layout::{Layout, letters};
+use crate::render::parts::target::Target;
+use crate::render::parts::values;
+use crate::session::showing::consequences::Mark;
+use crate::session::showing::decided::cell_at;
+use crate::session::showing::scene::{NodeScene, Scene};
+
+/// The gap between two entries, and the total padding around and between an entry's number and its command.
+pub(super) const GAP: i32 = 30;
+const PADDING: i32 = 140;
+
+/// The space after the last entry, which a leader's pointer to the next index needs.
+pub(super) const SPARE: i32 = 260;
+
+/// The most entries that are shown side by side.
+pub(super) const SHOWN: u64 = 40;
+
+/// The least and the greatest number of letters that a column has room for. All short commands get the same width,
+/// unless they follow a number.
+const LETTERS: (i32, i32) = (5, 9);
+
+/// The classes of the entries on a slide, each with the width of a letter. All texts of such an entry have the same size.
+const HALL: [(&str, i32); 3] = [(" hall hall-3", 144), (" hall hall-2", 120), (" hall", 96)];
+
+/// The classes of other entries, each with the width of a letter and the least height of a cell. The
+/// last makes an entry 42 pixels wide.
+const FONTS: [(&str, i32, i32); 3] = [(" grand", 120, 400), (" ample", 96, 260), (" slim", 72, 0)];
+
+/// The most letters of a term or a ballot.
+pub(super) const NUMBER: i32 = 5;
+
+/// The letters in the entries.
+#[derive(Clone, Copy)]
+pub(super) struct Font {
+    pub class: &'static str,
+    /// The width of a letter of a command, and of an entry's number.
+    pub letter: i32,
+    pub digit: i32,
+    /// True if a term is labeled above the entry at which it begins.
+    pub has_labels: bool,
+    /// True if that entry has the term's number inside it instead.
+    has_numbers: bool,
+    /// False if the entries show only their numbers, so that more of them fit.
+    pub has_commands: bool,
+}
+
+/// One index, or a run of indexes that are folded.
+#[derive(Clone, Copy)]
+pub(super) struct Column {
+    pub first: u64,
+    pub last: u64,
+    pub is_folded: bool,
+    pub is_after_fold: bool,
+    pub x: i32,
+    pub width: i32,
+}
+
+impl Font {
+    /// The fonts that the rows have room for, from the largest to the smallest.
+    fn all(scene: &Scene, layout: &Layout) -> Vec<Font> {
+        let rows = layout.rows;
+        let is_on_slide = scene.extras.is_on_slide;
+        let has_labels = scene.has_log
+            && rows.has_term_labels()
+            && !is_on_slide
+            && !values::hides_term_labels(scene, layout);
+        let has_numbers = !has_labels && rows.mark - rows.log.0 >= 2_400;
+        let font = |class, letter, digit| Font {
+            class,
+            letter,
+            digit,
+            has_labels,
+            has_numbers,
+            has_commands: true,
+        };
+
+        let hall = HALL.into_iter().filter(|(_, letter)| is_on_slide && 2 * letter <= rows.cell());
+        let hall = hall.map(|(class, it)| Font { has_numbers: true, ..font(class, it, it) });
+        let hall: Vec<Font> = hall.collect();
+        if !hall.is_empty() {
+            return hall;
+        }
+
+        let fits =
+            |height: i32| height == 0 || (rows.cell() >= height && layout.frame.width >= 1_000);
+        let fonts = FONTS.into_iter().filter(|(_, _, height)| fits(*height));
+        fonts.map(|(class, letter, _)| font(class, letter, (letter * 4 / 5).max(72))).collect()
+    }
+
+    /// True if an entry shows its number before its command. On a slide, every entry does, and so
+    /// does every value of a register.
+    pub fn shows_number(self, node: &NodeScene, cell: &LogCell, is_after_fold: bool) -> bool {
+        let before = || cell_of(node, cell.index.saturating_sub(1));
+        let begins_term = || is_after_fold || before().is_none_or(|it| it.number != cell.number);
+        self.has_numbers && (self.is_on_slide() || !node.has_log || begins_term())
+    }
+
+    /// The command that an entry shows.
+    pub fn command_of(self, scene: &Scene, cell: &LogCell) -> String {
+        written(if self.has_commands && !scene.extras.omits.commands { &cell.label } else { "" })
+    }
+
+    pub fn is_on_slide(self) -> bool {
+        self.class.starts_with(" hall")
+    }
+
+    /// The font of an overwritten entry, which is lower than the others.
+    pub fn struck(self) -> Font {
+        let (class, letter) = if self.is_on_slide() { HALL[2] } else { (" slim", 72) };
+        Font { class, letter, ..self }
+    }
+
+    /// The width of a letter in a cell that holds no entry.
+    pub fn small_letter(self) -> i32 {
+        if self.is_on_slide() { self.letter } else { 72 }
+    }
+
+    /// The width of an entry without its command.
+    pub fn around_command(self, number: i32) -> i32 {
+        if number > 0 { PADDING + self.digit * number } else { self.letter - 12 }
+    }
+}
+
+/// A column for every index, in the largest font in which they all fit, if there is one.
+pub(super) fn unfolded(scene: &Scene, layout: &Layout, right: i32) -> Option<(Font, Vec<Column>)> {
+    let mut fonts = Font::all(scene, layout).into_iter();
+    fonts.find_map(|font| Some((font, Plan::new(scene, layout, right, font).unfolded()?)))
+}
+
+/// The font and the columns of all logs, between the left edge of the logs and `right`. The font is
+/// the largest in which no entry has to be folded.
+pub(super) fn of(
+    scene: &Scene,
+    layout: &Layout,
+    right: i32,
+    selected: Option<Target>,
+) -> (Font, Vec<Column>) {
+    if let Some(unfolded) = unfolded(scene, layout, right) {
+        return unfolded;
+    }
+    let plan = |font| Plan::new(scene, layout, right, font);
+    let fonts = Font::all(scene, layout);
+
+    // Logs that end in different terms are compared by their last entries, so those matter more
+    // than the commands. In a small picture, the commands would come and go too often.
+    let smallest = fonts[fonts.len() - 1];
+    let full = plan(smallest).folded(selected);
+    let keeps_commands = layout.frame.width < 860 || smallest.is_on_slide();
+    if keeps_commands || shows_ends(scene, &full) || !end_in_different_terms(scene) {
+        return (smallest, full);
+    }
+
+    let font = Font { has_commands: false, ..smallest };
+    let brief = plan(font).unfolded().unwrap_or_else(|| plan(font).folded(selected));
+    if shows_ends(scene, &brief) { (font, brief) } else { (smallest, full) }
+}
+
+/// The last entry of each log.
+fn last_entries(scene: &Scene) -> impl Iterator<Item = &LogCell> {
+    scene.nodes.iter().filter_map(|node| log(node).last())
+}
+
+fn shows_ends(scene: &Scene, columns: &[Column]) -> bool {
+    last_entries(scene).all(|cell| columns.iter().any(|it| !it.is_folded && it.first == cell.index))
+}
+
+fn end_in_different_terms(scene: &Scene) -> bool {
+    let mut pairs = last_entries(scene).zip(last_entries(scene).skip(1));
+    scene.has_log && pairs.any(|(one, next)| one.epoch != next.epoch)
+}
+
+/// The room for the columns, and what they hold.
+struct Plan<'a> {
+    scene: &'a Scene,
+    font: Font,
+    left: i32,
+    right: i32,
+    /// The last index of any log.
+    last: u64,
+}
+
+/// An index, with the width of its column after another entry and after a fold.
+type Shown = (u64, [i32; 2]);
+
+impl<'a> Plan<'a> {
+    fn new(scene: &'a Scene, layout: &Layout, right: i32, font: Font) -> Plan<'a> {
+        let left = layout.rows.log.0;
+        let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
+        let right = right - if has_spare { SPARE } else { 0 };
+        let last = scene.nodes.iter().map(end).max().unwrap_or_default();
+        Plan { scene, font, left, right, last }
+    }
+
+    fn fold_width(&self) -> i32 {
+        84 + self.font.small_letter() * (letters(&self.last.to_string()).max(2) + 1)
+    }
+
+    fn measure(&self, index: u64) -> Shown {
+        let Plan { scene, font, .. } = *self;
+        let room = self.right - self.left;
+
+        let mut widths = [0; 2];
+        for node in &scene.nodes {
+            let Some(cell) = cell_of(node, index) else { continue };
+            let number = letters(&cell.number).min(NUMBER);
+            let label = letters(&font.command_of(scene, cell));
+            for (is_after_fold, width) in [false, true].into_iter().zip(&mut widths) {
+                let digits = if font.shows_number(node, cell, is_after_fold) { number } else { 0 };
+                let least = if digits > 0 { 3 } else { LETTERS.0 };
+                *width = (*width).max(match label {
+                    // Entries that show only their terms are packed tightly, so that an exercise's
+                    // whole log fits.
+                    0 => ((room + GAP) / self.last.min(SHOWN) as i32 - GAP)
+                        .min(440)
+                        .max(font.letter * number + 80),
+                    _ => font.around_command(digits) + font.letter * label.clamp(least, LETTERS.1),
+                });
+            }
+        }
+
+        let usual = font.around_command(0) + font.letter * LETTERS.0;
+        let heading = 76 * letters(&index.to_string());
+        let limited = |width: i32| {
+            let width = if width > 0 { width } else { usual };
+            width.max(heading).min(room - self.fold_width() - GAP).max(160)
+        };
+        (index, widths.map(limited))
+    }
+
+    /// The columns that show these indexes, and fold all others.
+    fn columns(&self, shown: &[Shown]) -> Vec<Column> {
+        let mut all = Vec::new();
+        let mut x = self.left;
+        let mut add = |first, last, is_folded, is_after_fold, width| {
+            all.push(Column { first, last, is_folded, is_after_fold, x, width });
+            x += width + GAP;
+        };
+
+        let mut next = 1;
+        for (index, widths) in shown.iter().copied().chain([(self.last + 1, [0; 2])]) {
+            let is_after_fold = next < index;
+            if is_after_fold {
+                add(next, index - 1, true, false, self.fold_width());
+            }
+            if index <= self.last {
+                add(index, index, false, is_after_fold, widths[usize::from(is_after_fold)]);
+            }
+            next = index + 1;
+        }
+        all
+    }
+
+    fn fits(&self, shown: &[Shown]) -> bool {
+        self.columns(shown).last().is_none_or(|it| it.x + it.width <= self.right)
+    }
+
+    /// A column for every index, if they all fit.
+    fn unfolded(&self) -> Option<Vec<Column>> {
+        let indexes = (self.last <= SHOWN).then_some(1..=self.last)?;
+        let shown: Vec<Shown> = indexes.map(|index| self.measure(index)).collect();
+        self.fits(&shown).then(|| self.columns(&shown))
+    }
+
+    /// The columns where only one fold fits beside an index. The fold of the earlier entries is left
+    /// out, because the index tells their number.
+    fn only(&self, index: u64) -> Vec<Column> {
+        let mut all = self.columns(&[self.measure(index)]);
+        all.retain(|it| it.first >= index);
+
+        let shift = all[0].x - self.left;
+        all.iter_mut().for_each(|it| it.x -= shift);
+        all.retain(|it| it.x + it.width <= self.right);
+        all
+    }
+
+    /// Columns for the indexes that matter, and then for as many of the latest as fit.
+    fn folded(&self, selected: Option<Target>) -> Vec<Column> {
+        let mut shown: Vec<Shown> = Vec::new();
+        let mut show = |index: u64| {
+            let Err(place) = shown.binary_search_by_key(&index, |it| it.0) else { return true };
+            shown.insert(place, self.measure(index));
+            let has_room = self.fits(&shown);
+            if !has_room {
+                shown.remove(place);
+            }
+            has_room
+        };
+
+        let exists =
+            |it: &u64| (1..=self.last).contains(it) && self.scene.extras.window.contains(*it);
+        for (rank, index) in that_matter(self.scene, selected).filter(exists).enumerate() {
+            if !show(index) && rank == 0 {
+                return self.only(index);
+            }
+        }
+        (1..=self.last).rev().take(SHOWN as usize).all(show);
+        self.columns(&shown)
+    }
+}
+
+/// The indexes that are shown before all others, the most important first.
+fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = u64> {
+    let selected = match selected {
+        Some(Target::Cell(_, index)) => Some(index),
+        _ => None,
+    };
+    let counted = scene.count.as_ref().and_then(|counted| counted.entry);
+    let overwritten = scene.consequences.marks.iter().rev().filter_map(|mark| match mark {
+        Mark::Entry { index, .. } => Some(*index),
+        Mark::Tag { .. } => None,
+    });
+    let named = [selected, scene.extras.index, counted].into_iter().flatten();
+
+    // The longest log and the shortest say most about a repair.
+    let mut ends: Vec<u64> = last_entries(scene).map(|cell| cell.index).collect();
+    sort_by_number(&mut ends, |index| *index);
+    let longest = ends.pop();
+
+    let pointers = scene.nodes.iter().filter_map(|node| pointers::of(scene, node));
+    let next = pointers.map(|[_, (_, next)]| next);
+    named.chain(overwritten).chain(divergence(scene)).chain(longest).chain(ends).chain(next)
+}
+
+/// The first index at which a log has another entry than the longest log.
+fn divergence(scene: &Scene) -> Option<u64> {
+    let longest = log(scene.nodes.iter().max_by_key(|node| end(node))?);
+    let firsts = scene.nodes.iter().filter_map(|node| {
+        let mut cells = log(node).iter();
+        cells.find(|it| cell_at(longest, it.index).is_some_and(|own| !scene.is_same_entry(own, it)))
+    });
+    firsts.map(|cell| cell.index).min()
+}

@@ -1,0 +1,148 @@
+//! Lays a still out from top to bottom: a headline, a line of context, and then paragraphs and pictures.
+
+use super::still;
+use crate::live::current_styles;
+use crate::render::markup::svg;
+use crate::render::parts::count::wrapped;
+use crate::render::parts::pen::Pen;
+use crate::render::{Form, Frame, Shape};
+
+/// The blank border around a still, in pixels.
+pub const MARGIN: i32 = 20;
+
+/// A text style: its class, a generous average width of a letter in tenths of a pixel, and its line height in pixels.
+#[derive(Clone, Copy)]
+pub struct Font(pub &'static str, pub i32, pub i32);
+
+impl Font {
+    /// The same metrics with another class.
+    pub fn with_class(self, class: &'static str) -> Font {
+        Font(class, self.1, self.2)
+    }
+}
+
+const HEADLINE: Font = Font("headline", 150, 32);
+/// The title of one part of a still.
+pub const TITLE: Font = Font("subtitle", 115, 26);
+/// An outcome, in bold.
+pub const STRONG: Font = Font("strong", 86, 24);
+/// A sentence that says what happened.
+pub const BODY: Font = Font("says", 80, 24);
+/// A sentence that gives a reason or context.
+pub const MUTED: Font = Font("why", 80, 24);
+/// Small print.
+pub const SMALL: Font = Font("lab2", 66, 20);
+
+/// A column that grows downward. Its shapes are placed relative to its top left corner.
+pub struct Flow {
+    pub pen: Pen,
+    pub width: i32,
+    /// The bottom of what was added last. For a text, this is its last baseline.
+    pub height: i32,
+}
+
+impl Flow {
+    pub fn new(width: i32) -> Flow {
+        Flow { pen: Pen::default(), width, height: 0 }
+    }
+
+    /// Adds a paragraph. A word that is longer than a line is broken, so that nothing is cut off.
+    pub fn text(&mut self, font: Font, text: &str) {
+        for line in self.lines(font, text) {
+            self.height += font.2;
+            self.pen.text(font.0, 0, self.height, &line);
+        }
+    }
+
+    /// Adds a paragraph whose lines are centered.
+    pub fn centered(&mut self, font: Font, text: &str) {
+        for line in self.lines(font, text) {
+            self.height += font.2;
+            self.pen.centred(font.0, self.width / 2, self.height, &line);
+        }
+    }
+
+    fn lines(&self, Font(_, letter, _): Font, text: &str) -> Vec<String> {
+        let letters = (self.width * 10 / letter).max(1) as usize;
+        let pieces = |line: String| -> Vec<String> {
+            line.chars().collect::<Vec<_>>().chunks(letters).map(String::from_iter).collect()
+        };
+        wrapped(text, letters).into_iter().flat_map(pieces).collect()
+    }
+
+    /// Adds a picture that starts `x` pixels from the left edge.
+    pub fn picture(&mut self, class: &str, x: i32, parts: Vec<Shape>, height: i32) {
+        self.pen.add(class, x, self.height, Form::Group { parts });
+        self.height += height;
+    }
+
+    /// Draws another flow at a position without changing the height of this one, and returns where it ends.
+    pub fn overlay(&mut self, (x, y): (i32, i32), other: Flow) -> i32 {
+        self.pen.add("", x, y, Form::Group { parts: other.pen.0 });
+        y + other.height
+    }
+
+    /// Adds a column for each item: side by side if each gets at least `width_min` pixels, and otherwise stacked.
+    pub fn columns<T>(&mut self, items: &[T], width_min: i32, draw: impl Fn(&mut Flow, &T)) {
+        let count = items.len().max(1) as i32;
+        let pitch = (self.width + MARGIN) / count;
+        let (top, is_stacked) = (self.height, pitch - MARGIN < width_min);
+        for (index, item) in (0..).zip(items) {
+            let mut column = Flow::new(if is_stacked { self.width } else { pitch - MARGIN });
+            column.rule();
+            draw(&mut column, item);
+            let corner = if is_stacked { (0, self.height) } else { (index * pitch, top) };
+            self.height = self.height.max(self.overlay(corner, column));
+        }
+    }
+
+    /// Adds a thin horizontal line, with space around it.
+    pub fn rule(&mut self) {
+        self.height += MARGIN;
+        self.pen.line("between", (0, self.height), (self.width, self.height));
+        self.height += 4;
+    }
+
+    /// Starts a still that is `width` pixels wide.
+    pub fn still(headline: &str, context: &str, width: u32) -> Flow {
+        let mut flow = Flow::new(width as i32 - 2 * MARGIN);
+        flow.text(HEADLINE, headline);
+        flow.text(MUTED, context);
+        flow
+    }
+
+    /// Adds the background and returns the still as SVG. `style` is the common sheet, and `own_style` adds to it.
+    pub fn finish(self, class: &str, label: &str, style: &str, own_style: &str) -> String {
+        let (width, height) = (self.width + 2 * MARGIN, self.height + 2 * MARGIN);
+        let mut paper = Pen::default();
+        paper.rect("paper", (0, 0), (width, height), 0);
+        paper.add(class, MARGIN, MARGIN, Form::Group { parts: self.pen.0 });
+        let frame = Frame { width: width as u32, height: height as u32 };
+        svg::styled(
+            &paper.0,
+            frame,
+            label,
+            &[style, still::STYLE, current_styles(own_style)].concat(),
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_word_longer_than_a_line_is_broken() {
+        assert_eq!(Flow::new(40).lines(BODY, "a abcdefg b"), ["a", "abcde", "fg", "b"]);
+    }
+
+    #[test]
+    fn columns_stack_when_they_would_be_too_narrow() {
+        let height = |width| {
+            let mut flow = Flow::new(width);
+            flow.columns(&[100, 50], 300, |column, height| column.height += height);
+            flow.height
+        };
+        assert_eq!((height(620), height(619)), (124, 198));
+    }
+}

@@ -1,0 +1,177 @@
+//! Explains what has not happened: the answer, a roll call of the nodes, and a remedy.
+//!
+//! The past comes from a replay, which follows the messages of one round. The future comes from
+//! trials on copies of the world, so a remedy is offered only if it has worked there.
+
+mod answer;
+mod cause;
+mod churn;
+mod client;
+mod fate;
+mod fix;
+mod journeys;
+mod remedy;
+mod roll_call;
+mod staging;
+mod stall;
+mod trial;
+mod wait;
+
+pub use fate::{Fate, Mark};
+pub use remedy::Remedy;
+pub use roll_call::{RollCall, Row};
+pub use stall::{Stall, StallWatch};
+pub use wait::Wait;
+
+use crate::language::tr;
+use crate::protocol::cluster::ClientId;
+use crate::protocol::rule::Rule;
+use crate::protocol::time::Micros;
+use crate::session::Session;
+use crate::sim::action::Action;
+use crate::sim::world::World;
+use std::fmt;
+use trial::Trial;
+
+/// What the reader asks about. A node is given by its index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Subject {
+    /// The wait that the headline describes.
+    Headline,
+    /// The wait that stalls the cluster, or else the most important one.
+    Cluster,
+    /// The entry at an index of a node's log.
+    Entry(usize, u64),
+    Client(ClientId),
+    /// The election or proposal that a node is running, or else the last election if it lost that.
+    Node(usize),
+}
+
+/// The reason why something has not happened.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct WhyNot {
+    pub wait: Wait,
+    /// The answer, in up to three sentences.
+    pub answer: Vec<String>,
+    /// The rule that the answer names, if a count does not explain the wait.
+    pub rule: Option<&'static Rule>,
+    /// The step in which the wait began, if that is known.
+    pub began: Option<u64>,
+    pub roll_call: Option<RollCall>,
+    pub outlook: Outlook,
+    /// The outlook in words. For a stall, that is its cause, unless the answer already gives it.
+    pub forecast: String,
+    /// The ways to end a stall, with the fewest actions first.
+    pub remedies: Vec<Remedy>,
+}
+
+/// What happens to a wait if the reader only plays the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Outlook {
+    /// The election or the entry is lost, so nothing is waiting anymore.
+    Over,
+    Ends,
+    /// It lasts for at least ten simulated seconds.
+    Stalled,
+    /// The run is too busy to look that far ahead.
+    Unknown,
+}
+
+impl Session {
+    /// Explains a wait, or returns `None` if the subject is not waiting.
+    #[doc(hidden)]
+    pub fn why_not(&self, subject: Subject) -> Option<WhyNot> {
+        let world = self.explainable_world()?;
+        let Some(wait) = Wait::of(world, subject) else {
+            let Subject::Node(node) = subject else { return None };
+            return answer::lost_election(self.history(), world.cluster().nodes().nth(node)?);
+        };
+
+        let mut why = answer::of(self.history(), &wait);
+        if wait.is_over(world) {
+            return Some(why);
+        }
+        match trial::run(world, &[], &wait) {
+            // Play would replay the recorded run, whose later actions the trial has left out.
+            Trial::Ends(_) if self.history().is_in_the_past() => {
+                why.outlook = Outlook::Ends;
+                why.forecast = tr!("Without further faults, this wait ends by itself.").into();
+            }
+            Trial::Ends(end) => {
+                let time = Micros::from_millis((end.now() - world.now()).0 / 1_000 + 1).in_prose();
+                let outcome = wait.outcome(&end);
+                why.outlook = Outlook::Ends;
+                why.forecast = tr!("Let the cluster run for {time}. {outcome}", time, outcome);
+            }
+            Trial::Lasts => {
+                why.outlook = Outlook::Stalled;
+                why.remedies = remedy::find(world, &wait);
+                why.forecast = why.unless_said(cause::of(self.history(), &wait, &why.remedies));
+            }
+            Trial::Unknown => {
+                why.outlook = Outlook::Unknown;
+                why.forecast = tr!("The run is too busy to tell whether this wait ends.").into();
+            }
+        }
+        Some(why)
+    }
+
+    /// True if a subject is waiting. A node that has no rejection and is about to get its replies is not.
+    #[doc(hidden)]
+    pub fn is_waiting(&self, subject: Subject) -> bool {
+        let Some(world) = self.explainable_world() else { return false };
+        let Some(wait) = Wait::of(world, subject) else { return false };
+        let Some(round) = wait.round(world).filter(|_| matches!(subject, Subject::Node(_))) else {
+            return true;
+        };
+
+        // In a manual mode, the reader clicks a node to act for it.
+        let automatic = [Action::TimersManual(false), Action::NetworkManual(false)];
+        !round.count.rejected.is_empty()
+            || matches!(trial::run(world, &automatic, &wait), Trial::Lasts)
+    }
+
+    /// The reason why the cluster is waiting, in lines for a terminal.
+    #[doc(hidden)]
+    pub fn reason_for_waiting(&self) -> Option<String> {
+        self.why_not(Subject::Cluster).map(|why| why.to_string())
+    }
+
+    /// A learner's code declares no rounds, and a trial would run it without a limit.
+    fn explainable_world(&self) -> Option<&World> {
+        Some(self.world()).filter(|world| !world.has_code())
+    }
+}
+
+impl WhyNot {
+    /// The cause without the answer's sentences, or nothing if the roll call has all the others.
+    fn unless_said(&self, mut cause: Vec<String>) -> String {
+        cause.retain(|sentence| !self.answer.contains(sentence));
+
+        let rows = || self.roll_call.iter().flat_map(|it| &it.rows);
+        let is_said = cause.iter().all(|sentence| rows().any(|row| row.says == *sentence));
+        if is_said { String::new() } else { cause.join(" ") }
+    }
+}
+
+impl fmt::Display for WhyNot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.answer.join(" "))?;
+        for row in self.roll_call.iter().flat_map(|it| &it.rows) {
+            write!(f, "\n  {}", row.says)?;
+            if let Some(step) = row.step {
+                write!(f, " (step {step})")?;
+            }
+        }
+        if !self.forecast.is_empty() {
+            write!(f, "\n{}", self.forecast)?;
+        }
+
+        let Some(remedy) = self.remedies.first() else { return Ok(()) };
+        let lines: Vec<String> = remedy.statements.iter().map(|it| format!("`{it}`")).collect();
+        write!(f, "\nTry {}. {}", lines.join(", then "), remedy.outcome)
+    }
+}

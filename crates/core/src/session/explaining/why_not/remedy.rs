@@ -1,0 +1,209 @@
+//! Searches for the fewest actions that end a wait.
+//!
+//! Every single action is tried first. If none is enough, all are applied together, and then left
+//! out one by one for as long as the wait still ends. No action of a remedy is therefore spare.
+
+use super::fix::{self, Fix};
+use super::trial::{self, Trial};
+use super::wait::{Wait, lacks_leader};
+use crate::protocol::headline::capitalised;
+use crate::protocol::time::Micros;
+use crate::scenario::statement::Statement;
+use crate::session::exporting::export;
+use crate::sim::action::Action;
+use crate::sim::world::World;
+use crate::wording::and_list;
+
+/// The maximum number of remedies that are offered.
+const OFFERED: usize = 3;
+
+/// The time that a repaired cluster gets to settle, if a request that is sent at once fails.
+const SETTLING: Micros = Micros::from_millis(2_000);
+
+/// Actions that have ended a wait in a trial.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Remedy {
+    /// The actions in the middle of a sentence: "restart B".
+    pub words: String,
+    /// What happens once the run plays on.
+    pub outcome: String,
+    /// The actions, with a `run` before a request that needs a new leader. They work at the step
+    /// for which they were found.
+    pub statements: Vec<Statement>,
+    pub(super) actions: Vec<Action>,
+}
+
+impl Remedy {
+    /// The label of its button: "Restart B".
+    pub fn label(&self) -> String {
+        capitalised(&self.words)
+    }
+}
+
+/// The remedies for a wait that does not end by itself. One that ends it by losing the write is
+/// offered only if none commits the write.
+pub(super) fn find(world: &World, wait: &Wait) -> Vec<Remedy> {
+    let search = Search { world, wait, settling: Micros::ZERO, accepts_loss: false };
+    let found = search.remedies();
+    if !found.is_empty() || !wait.can_fail(world) {
+        return found;
+    }
+    Search { accepts_loss: true, ..search }.remedies()
+}
+
+#[derive(Clone, Copy)]
+struct Search<'a> {
+    world: &'a World,
+    wait: &'a Wait,
+    /// The time that passes before the first request.
+    settling: Micros,
+    /// True if it is enough that the wait ends, even without what was waited for.
+    accepts_loss: bool,
+}
+
+/// An attempt that has ended the wait.
+struct Success {
+    fixes: Vec<Fix>,
+    actions: Vec<Action>,
+    outcome: String,
+}
+
+impl Search<'_> {
+    fn remedies(self) -> Vec<Remedy> {
+        let Search { world, wait, .. } = self;
+        let repairs = fix::repairs(world);
+        let requests = fix::requests(world, wait);
+        let alone = |fix: &Fix| self.attempt(vec![fix.clone()]);
+
+        // If a rule is in the way, the request that satisfies it teaches more than a repair.
+        let is_ruled = wait.round(world).is_some_and(|it| it.obstacle.is_some());
+        let order = if is_ruled { [&requests, &repairs] } else { [&repairs, &requests] };
+        let mut found: Vec<Success> =
+            order.into_iter().flatten().filter_map(alone).take(OFFERED).collect();
+
+        // If all timers run, the wrong one may fire first.
+        if found.is_empty() && world.timers_manual() {
+            found.extend(fix::timeouts(world).iter().find_map(alone));
+        }
+        if found.is_empty() {
+            found.extend(self.combination(&repairs, &requests));
+        }
+        for settings in [fix::resets(world), fix::longer_timeouts(world, wait)] {
+            if found.is_empty() && !settings.is_empty() {
+                found.extend(self.combination(&[&settings[..], &repairs].concat(), &requests));
+            }
+        }
+        found.into_iter().map(|it| self.remedy(self.with_one_timeout(it))).collect()
+    }
+
+    fn combination(self, repairs: &[Fix], requests: &[Fix]) -> Option<Success> {
+        let with = |requests: &[Fix]| [repairs, requests].concat();
+        let mut plans = vec![with(&[])];
+        plans.extend(requests.chunks(1).map(with));
+        plans.push(with(requests));
+        plans.dedup();
+
+        [Micros::ZERO, SETTLING].into_iter().find_map(|settling| {
+            let search = Search { settling, ..self };
+            let success = plans.iter().find_map(|plan| search.attempt(plan.clone()))?;
+            Some(search.shrunk(success))
+        })
+    }
+
+    /// Leaves out actions until the wait no longer ends without any one of them.
+    fn shrunk(self, mut success: Success) -> Success {
+        loop {
+            let before = success.fixes.len();
+            for spare in (0..before).rev() {
+                success = self.without(&success, spare).unwrap_or(success);
+            }
+            if success.fixes.len() == before {
+                return success;
+            }
+        }
+    }
+
+    fn without(self, success: &Success, spare: usize) -> Option<Success> {
+        let mut fixes = success.fixes.clone();
+        fixes.remove(spare);
+        let planned = self.plan(&fixes);
+
+        // The other actions may also work at their old times and nodes.
+        let mut kept = success.actions.clone();
+        let mut places = (0..kept.len()).filter(|at| !matches!(kept[*at], Action::Wait(_)));
+        let place = places.nth(spare)?;
+        kept.remove(place);
+
+        let mut variants = Vec::from_iter(planned.into_iter().chain([kept]));
+        variants.dedup();
+        variants.into_iter().find_map(|actions| self.verify(fixes.clone(), actions))
+    }
+
+    /// Keeps the timers manual if triggering one of them is enough.
+    fn with_one_timeout(self, success: Success) -> Success {
+        let automatic = Fix::Do(Action::TimersManual(false));
+        if !success.fixes.contains(&automatic) {
+            return success;
+        }
+
+        let others = Vec::from_iter(success.fixes.iter().filter(|it| **it != automatic).cloned());
+        let (repairs, requests) =
+            others.split_at(others.partition_point(|it| matches!(it, Fix::Do(_))));
+        let with = |timeout| self.attempt([repairs, &[timeout], requests].concat());
+        fix::timeouts(self.world).into_iter().find_map(with).map_or(success, |it| self.shrunk(it))
+    }
+
+    fn attempt(self, fixes: Vec<Fix>) -> Option<Success> {
+        let actions = self.plan(&fixes)?;
+        self.verify(fixes, actions)
+    }
+
+    fn verify(self, fixes: Vec<Fix>, actions: Vec<Action>) -> Option<Success> {
+        fixes.first()?;
+        let Trial::Ends(end) = trial::run(self.world, &actions, self.wait) else { return None };
+        if !self.accepts_loss && !self.wait.has_succeeded(&end) {
+            return None;
+        }
+        Some(Success { fixes, actions, outcome: self.wait.outcome(&end) })
+    }
+
+    /// Turns fixes into actions. Time passes before a request if there is no leader to send it to.
+    fn plan(self, fixes: &[Fix]) -> Option<Vec<Action>> {
+        let mut world = self.world.unwatched();
+        let mut actions = Vec::new();
+        let mut perform = |world: &mut World, action: Action| {
+            trial::perform(world, &action).then(|| actions.push(action))
+        };
+
+        let settled = world.now() + self.settling;
+        for fix in fixes {
+            if !matches!(fix, Fix::Do(_)) && world.now() < settled {
+                perform(&mut world, Action::Wait(settled))?;
+            }
+            if fix.needs_leader(&world) && lacks_leader(&world) {
+                let Trial::Ends(led) = trial::run(&world, &[], &Wait::Leader) else { return None };
+                let millis = led.now().saturating_sub(world.now()).0 / 1_000 + 1;
+                let until = world.now() + Micros::from_millis(millis);
+                perform(&mut world, Action::Wait(until))?;
+            }
+            let action = fix.action(&world)?;
+            perform(&mut world, action)?;
+        }
+        Some(actions)
+    }
+
+    fn remedy(self, Success { actions, outcome, .. }: Success) -> Remedy {
+        let world = self.world;
+        let mut now = world.now();
+        let statement = |action: &Action| match *action {
+            Action::Wait(until) => Some(Statement::Run(until - std::mem::replace(&mut now, until))),
+            Action::Heal(_) => Some(Statement::Heal(Vec::new())),
+            _ => export::statement(world.protocol(), world.cluster(), action),
+        };
+
+        let statements = actions.iter().filter_map(statement).collect();
+        let words = and_list(actions.iter().filter_map(|action| fix::label(world, action)));
+        Remedy { words, outcome, statements, actions }
+    }
+}

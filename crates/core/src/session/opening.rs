@@ -1,0 +1,10 @@
+//! Opens a session from a scenario: its cluster, its given state, and any code or recording.
+
+pub mod code;
+pub(crate) mod given;
+pub(super) mod impossible_start;
+pub mod open;
+pub mod recording;
+pub mod setup;
+#[doc(hidden)]
+pub mod trust;

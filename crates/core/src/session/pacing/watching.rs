@@ -1,0 +1,89 @@
+//! Watching time: how long simulated time takes on the screen at normal speed.
+//!
+//! A message is shown slowly enough to follow, and idle time passes quickly. The player and the timeline use the same rules,
+//! so the cursor moves evenly.
+
+use crate::protocol::time::Micros;
+use crate::session::Session;
+use crate::sim::event::EventKind;
+use crate::sim::history::Record;
+
+pub use crate::deprecated::watching::*;
+
+/// How long a message travels to its waiting place, in real milliseconds. Other things that the reader
+/// must be able to follow last this long too.
+#[doc(hidden)]
+pub const TRAVEL_MS: u64 = 600;
+
+/// How long a message takes from its waiting place to its receiver, in real milliseconds. The next
+/// arrival begins when this one is half over.
+pub(in crate::session) const ARRIVAL_MS: u64 = 200;
+
+/// The same for an arrival that changes the tally. No other arrival overlaps it.
+pub(in crate::session) const COUNTED_ARRIVAL_MS: u64 = 350;
+
+/// How long playback holds at a key moment, and at one of a familiar kind, in real milliseconds.
+pub(in crate::session) const HOLD_MS: u64 = 2_500;
+pub(in crate::session) const SHORT_HOLD_MS: u64 = 1_200;
+
+/// The shortest time that a headline stays, in real milliseconds.
+pub(in crate::session) const HEADLINE_MS: u64 = 1_000;
+
+/// The simulated milliseconds that pass in one real second while the cluster is idle.
+const IDLE_SPEED: u64 = 150;
+
+/// The longest that an idle period is shown, in real milliseconds.
+const IDLE_MS_MAX: u64 = 2_000;
+
+/// The shortest latency of the default network.
+pub const LATENCY: Micros = Micros(500);
+
+/// How long to show an idle period, in real milliseconds.
+pub fn silence(length: Micros) -> u64 {
+    (length.0 / IDLE_SPEED).min(IDLE_MS_MAX)
+}
+
+/// About how many real milliseconds pass until each step is shown, from step 0 on. Playback `holds`
+/// after some steps, and every step takes at `least` this long.
+pub(crate) fn timetable<'r>(
+    records: impl Iterator<Item = &'r Record>,
+    holds: &[u64],
+    least: u64,
+) -> Vec<u64> {
+    let mut holds = holds.iter().peekable();
+    // When the messages of each step leave, which is after its hold.
+    let mut departures = vec![0];
+    let mut shown = vec![0];
+    let mut time = Micros::ZERO;
+
+    for (step, record) in (1..).zip(records) {
+        let before = departures.last().copied().unwrap_or_default();
+        let due = before + silence(record.time.saturating_sub(time));
+        let at = match record.kind {
+            _ if record.by_hand => due.max(before + TRAVEL_MS),
+            // The messages of a wave travel together, so only the first of them is waited for.
+            EventKind::Deliver if record.changed => {
+                let sent = departures.get(record.cause as usize).copied().unwrap_or(before);
+                due.max(sent + TRAVEL_MS) + ARRIVAL_MS
+            }
+            _ => due.max(before + least),
+        };
+
+        time = record.time;
+        shown.push(at);
+        departures.push(at + holds.next_if_eq(&&step).map_or(0, |_| SHORT_HOLD_MS));
+    }
+    shown
+}
+
+/// The step, no earlier than `from`, from which it takes about `budget` real milliseconds to watch the
+/// run up to its current step. The holds at key moments are not counted.
+#[doc(hidden)]
+pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
+    let records = session.records().into_iter().flatten().take(session.position() as usize);
+    let shown = timetable(records, &[], 1);
+    let start = shown.last().copied().unwrap_or_default().saturating_sub(budget);
+
+    let step = shown.partition_point(|at| *at <= start).saturating_sub(1);
+    (step as u64).max(from)
+}

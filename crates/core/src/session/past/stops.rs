@@ -1,0 +1,150 @@
+//! The stops of a story. Each `note` or `question` is a stop, and the lines up to the next one belong to it.
+
+use crate::session::Session;
+use crate::sim::history::AnnotationKind;
+
+/// A caption with the lines that belong to it. `T` is either their text or the number of their line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stop<T> {
+    pub step: u64,
+    pub note: T,
+    pub asides: Vec<T>,
+    /// The `explain` line.
+    pub explanation: Option<T>,
+    /// The `about` line.
+    pub subject: Option<T>,
+    pub is_question: bool,
+    /// The `reveal` line of a question, which may be at a later step.
+    pub answer: Option<Box<Stop<T>>>,
+}
+
+/// The stops that one branch adds to a story.
+pub struct Chapter<'s> {
+    pub branch: &'s str,
+    /// The step from which it is played.
+    pub start: u64,
+    pub stops: Vec<Stop<&'s str>>,
+}
+
+impl<T> Stop<T> {
+    /// The stop itself, and then its answer.
+    pub fn captions(&self) -> impl Iterator<Item = &Stop<T>> {
+        std::iter::once(self).chain(self.answer.as_deref())
+    }
+
+    /// The caption that a following `aside`, `explain` or `about` belongs to.
+    fn last_caption(&mut self) -> &mut Stop<T> {
+        if self.answer.is_none() {
+            return self;
+        }
+        self.answer.as_mut().expect("checked above")
+    }
+}
+
+/// Groups annotations, each given with its step, into stops. Asides before the first note belong to the first stop. An answer
+/// that does not follow an open question is a stop of its own.
+pub(in crate::session) fn group<T>(
+    all: impl Iterator<Item = (u64, AnnotationKind, T)>,
+) -> Vec<Stop<T>> {
+    let (mut stops, mut early) = (Vec::<Stop<T>>::new(), Vec::new());
+    for (step, kind, it) in all {
+        match (kind, stops.last_mut()) {
+            (kind, last) if kind.is_caption() => {
+                let (asides, is_question) =
+                    (std::mem::take(&mut early), kind == AnnotationKind::Question);
+                let stop = Stop {
+                    step,
+                    note: it,
+                    asides,
+                    explanation: None,
+                    subject: None,
+                    is_question,
+                    answer: None,
+                };
+                let open = last.filter(|it| it.is_question && it.answer.is_none());
+                match open.filter(|_| kind == AnnotationKind::Reveal) {
+                    Some(asked) => asked.answer = Some(Box::new(stop)),
+                    None => stops.push(stop),
+                }
+            }
+            (AnnotationKind::Aside, Some(stop)) => stop.last_caption().asides.push(it),
+            (AnnotationKind::Aside, None) => early.push(it),
+            (AnnotationKind::Explain, Some(stop)) => stop.last_caption().explanation = Some(it),
+            (AnnotationKind::About, Some(stop)) => stop.last_caption().subject = Some(it),
+            _ => {}
+        }
+    }
+    stops
+}
+
+impl Session {
+    /// The stops of the current branch, in order.
+    #[doc(hidden)]
+    pub fn stops(&self) -> Vec<Stop<&str>> {
+        self.stops_of(self.context.history.current())
+    }
+
+    fn stops_of(&self, branch: usize) -> Vec<Stop<&str>> {
+        group(self.annotations_of(branch).into_iter().map(|(at, kind, text)| (at.step, kind, text)))
+    }
+
+    /// The story that the branch with this name tells, followed by the other endings on later branches. If there is no such
+    /// branch, the current one begins the story.
+    #[doc(hidden)]
+    pub fn story(&self, first: &str) -> Vec<Chapter<'_>> {
+        let (history, mut all) = (&self.context.history, Vec::new());
+        let first = history.branches().iter().position(|it| it.name == first);
+        let first = first.unwrap_or(history.current());
+        for (index, branch) in history.branches().iter().enumerate().skip(first) {
+            let own = branch.remarks().iter().map(|it| (it.at.step, it.kind, &*it.text));
+            let (start, stops) = if index == first {
+                (0, self.stops_of(first))
+            } else {
+                (branch.start(), group(own))
+            };
+            all.extend((!stops.is_empty()).then_some(Chapter {
+                branch: &branch.name,
+                start,
+                stops,
+            }));
+        }
+        all
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::session::opening::open::open_scenario;
+
+    const STORY: &str = "cluster raft 3\nnote One\nexplain\ntimeout A\nquestion Two?\naside Wait.\nsettle\nreveal Yes.\naside Go on.\nexplain Why\nreveal Three\n";
+
+    #[test]
+    fn an_answer_belongs_to_its_question_and_has_its_own_step_and_lines() {
+        let session = open_scenario(STORY).unwrap().session;
+        let stops = session.stops();
+        let captions: Vec<_> =
+            stops.iter().map(|it| (it.note, it.is_question, it.explanation)).collect();
+        assert_eq!(
+            captions,
+            [("One", false, Some("")), ("Two?", true, None), ("Three", false, None)]
+        );
+        let (question, answer) = (&stops[1], stops[1].answer.as_ref().unwrap());
+        assert_eq!((&question.asides, &answer.asides), (&vec!["Wait."], &vec!["Go on."]));
+        assert_eq!((answer.note, answer.explanation), ("Yes.", Some("Why")));
+        assert!(question.step < answer.step);
+    }
+
+    #[test]
+    fn the_error_for_an_answer_line_names_the_right_statement() {
+        let error =
+            open_scenario("cluster raft 3\nquestion Who leads?\nanswer No node.\n").err().unwrap();
+        assert!(error.message.ends_with("use `reveal`)"), "{}", error.message);
+    }
+
+    #[test]
+    fn an_exported_run_has_the_same_stops() {
+        let session = open_scenario(STORY).unwrap().session;
+        let again = open_scenario(&session.to_whole_scenario()).unwrap().session;
+        assert_eq!(again.stops(), session.stops());
+    }
+}

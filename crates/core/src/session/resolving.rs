@@ -1,0 +1,10 @@
+//! Resolves the words of statements and conditions to the nodes, messages and values of a run.
+
+pub(crate) mod divergence;
+pub(super) mod excerpt;
+pub mod facts;
+pub(super) mod lie;
+pub(super) mod recovery;
+pub(super) mod resolve;
+pub(super) mod tell;
+pub(super) mod typed_words;

@@ -1,0 +1,16 @@
+//! Performs statements and lets time pass, within limits.
+
+pub mod advance;
+#[doc(hidden)]
+pub mod branch_name;
+pub(super) mod budget;
+#[doc(hidden)]
+pub mod capacity;
+pub(super) mod checks;
+pub mod explore;
+pub mod fleet;
+pub(super) mod perform;
+pub(super) mod rehearsal;
+pub(super) mod rejections;
+pub(super) mod simulation;
+pub(super) mod wait;

@@ -1,0 +1,382 @@
+//! A Multi-Raft cluster together with the statements that were performed on it, as the page, lessons and the command
+//! line use it.
+//!
+//! Statements run a few events at a time, so that the page can keep drawing. There are no checkpoints: the past is drawn
+//! from the fleet's history, and acting in the past replays the scenario up to that instant.
+
+mod facts;
+mod lab;
+mod perform;
+pub mod presets;
+mod setup;
+pub mod swarm;
+mod wording;
+
+pub use lab::open_range;
+
+use super::budget::too_many_events;
+use super::checks::{Checks, Watched, require};
+use super::wait::{EventLoop, Wait};
+use crate::fleet::Fleet;
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::record::run_lines;
+use crate::protocol::digest::Digest;
+use crate::protocol::time::Micros;
+use crate::scenario::condition::Condition;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
+use crate::scenario::parse::parse;
+use crate::scenario::phrase::CheckVerb;
+use crate::scenario::statement::{Place, Scenario, Statement};
+use crate::scenario::vocabulary::check_scenario;
+use crate::session::opening::setup::after_setup;
+use std::collections::VecDeque;
+
+/// The maximum number of events in a statement that runs without a pause.
+const STATEMENT_MAX: u64 = 20_000_000;
+
+/// The maximum number of events in a scenario, unless the user allows more.
+const SCENARIO_MAX: u64 = 100_000_000;
+
+const FULL: &str = "the simulation reached its memory limit: start again with fewer ranges, less load or longer timeouts";
+
+/// A position in a run.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Point {
+    time: Micros,
+    events: u64,
+    /// True if more events are due at the same instant.
+    is_within_instant: bool,
+}
+
+impl Point {
+    fn of(fleet: &Fleet) -> Point {
+        Point {
+            time: fleet.now(),
+            events: fleet.counts().events,
+            is_within_instant: fleet.next_due() == Some(fleet.now()),
+        }
+    }
+
+    /// The scenario line that leads here from an earlier position.
+    fn after(self, before: Point) -> String {
+        match (self.time - before.time, self.events - before.events) {
+            (Micros::ZERO, 0) => String::new(),
+            (_, events) if self.is_within_instant => format!("step {events}\n"),
+            (length, _) => run_lines(length),
+        }
+    }
+}
+
+/// How far the text that a session was loaded from has run.
+#[derive(Clone, Copy, PartialEq)]
+enum TextEnd {
+    Ahead,
+    /// It ended at this position, after this many moves.
+    At(Point, usize),
+    /// It failed or was stopped.
+    Missed,
+}
+
+/// A Multi-Raft cluster, and the statements that led to its state.
+pub struct FleetSession {
+    fleet: Fleet,
+    set_up: String,
+    /// The actions and settings so far, each with its position.
+    moves: Vec<(Point, Statement)>,
+    /// The queued statements, each with its line number.
+    script: VecDeque<(u32, Statement)>,
+    /// The line number of the current statement.
+    line: u32,
+    wait: Option<Wait>,
+    checks: Checks,
+    text_end: TextEnd,
+    /// The time at which the reader left a built-in scenario, after which its title and its note no longer apply.
+    #[doc(hidden)]
+    pub left_at: Option<Micros>,
+}
+
+impl FleetSession {
+    /// Opens a session from the set-up lines of a scenario.
+    pub fn open(scenario: &Scenario, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
+        crate::session::opening::code::reject(scenario, "Multi-Raft")?;
+        let (fleet, set_up) = setup::read(scenario, watched)?;
+        Ok(FleetSession {
+            fleet,
+            set_up,
+            moves: Vec::new(),
+            script: VecDeque::new(),
+            line: 0,
+            left_at: None,
+            wait: None,
+            checks: Checks::default(),
+            text_end: TextEnd::Ahead,
+        })
+    }
+
+    /// Opens a scenario, and queues its statements for [`FleetSession::proceed`].
+    pub fn load(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
+        let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
+        let script = after_setup(&scenario).map(|(line, it)| (line, it.clone())).collect();
+        let session = FleetSession { script, ..FleetSession::open(&scenario, watched)? };
+        check_scenario(&scenario, &session.fleet).into_iter().next().map_or(Ok(session), Err)
+    }
+
+    /// Runs a scenario to its end. A violated invariant is an error, unless a rule was off.
+    pub fn run(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
+        FleetSession::run_within(text, watched, None)
+    }
+
+    /// Like [`FleetSession::run`], with the user's limit on the events of both the scenario and each statement.
+    pub fn run_within(
+        text: &str,
+        watched: Option<RangeId>,
+        max_events: Option<u64>,
+    ) -> Result<FleetSession, Diagnostic> {
+        let mut session = FleetSession::load(text, watched)?;
+        session.run_script(max_events, &mut |_, _, _| {}).map(|()| session)
+    }
+
+    /// Performs the queued statements, and calls `observe` after each.
+    pub(in crate::session) fn run_script(
+        &mut self,
+        max_events: Option<u64>,
+        observe: &mut dyn FnMut(u32, &Statement, &Fleet),
+    ) -> Result<(), Diagnostic> {
+        let (per_statement, total) =
+            max_events.map_or((STATEMENT_MAX, SCENARIO_MAX), |most| (u64::MAX, most));
+        let mut may_break = false;
+        for (line, statement) in std::mem::take(&mut self.script) {
+            may_break |= !self.fleet.options().rules_off.is_empty();
+            let left = total.saturating_sub(self.fleet.counts().events);
+            // A statement takes one more turn than it has events, in which it notices that it is done.
+            let outcome =
+                self.perform_within(&statement, per_statement.min(left.saturating_add(1)));
+            observe(line, &statement, &self.fleet);
+            if self.fleet.counts().events > total {
+                return Err(too_many_events(self.fleet.now(), total).on_line(line));
+            }
+            outcome.map_err(|error| error.on_line(line))?;
+            if let Some(breach) = self.fleet.breaches().first().filter(|_| !may_break) {
+                return Err(Diagnostic::unmet(format!(
+                    "{} was violated. {}",
+                    breach.invariant, breach.because
+                ))
+                .on_line(line));
+            }
+        }
+        Ok(())
+    }
+
+    /// The simulated cluster.
+    pub fn fleet(&self) -> &Fleet {
+        &self.fleet
+    }
+
+    /// Adds a statement to the queue.
+    pub fn enqueue(&mut self, statement: Statement) {
+        self.script.push_back((0, statement));
+    }
+
+    /// True while a statement is queued or running.
+    pub fn is_busy(&self) -> bool {
+        self.wait.is_some() || !self.script.is_empty()
+    }
+
+    /// Cancels the current statement and the queued ones. What has already happened is not undone.
+    pub fn stop(&mut self) {
+        self.script.clear();
+        self.wait = None;
+        if self.text_end == TextEnd::Ahead {
+            self.text_end = TextEnd::Missed;
+        }
+    }
+
+    /// Performs one statement to its end.
+    pub fn perform(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+        self.perform_within(statement, STATEMENT_MAX)
+    }
+
+    /// Like [`FleetSession::perform`], but fails after this many events.
+    pub fn perform_within(&mut self, statement: &Statement, events: u64) -> Result<(), Diagnostic> {
+        self.stop();
+        self.enqueue(statement.clone());
+        self.proceed(events)?;
+        if !self.is_busy() {
+            return Ok(());
+        }
+        self.stop();
+        Err(Diagnostic::impossible(format!(
+            "stopped at {} after {events} events: use a shorter duration, or let ranges quiesce",
+            self.fleet.now()
+        )))
+    }
+
+    /// Continues the current statement, or starts the next, for at most this many events. A failure clears the queue.
+    pub fn proceed(&mut self, events: u64) -> Result<(), Diagnostic> {
+        let outcome = self.work(events).map_err(|error| error.on_line(self.line));
+        if outcome.is_err() {
+            self.stop();
+        } else if self.text_end == TextEnd::Ahead && !self.is_busy() {
+            self.text_end = TextEnd::At(Point::of(&self.fleet), self.moves.len());
+        }
+        outcome
+    }
+
+    fn work(&mut self, events: u64) -> Result<(), Diagnostic> {
+        if self.wait.is_none()
+            && let Some((line, statement)) = self.script.pop_front()
+        {
+            self.line = line;
+            self.begin(statement)?;
+        }
+        for _ in 0..events {
+            let Some(wait) = &mut self.wait else { break };
+            if self.fleet.is_full() {
+                return Err(Diagnostic::impossible(FULL));
+            }
+            if wait.resume(&mut self.fleet)? {
+                self.wait = None;
+            }
+            self.checks.update(&self.fleet, None)?;
+        }
+        Ok(())
+    }
+
+    fn begin(&mut self, statement: Statement) -> Result<(), Diagnostic> {
+        if statement.place() == Place::Move {
+            self.fleet.forget_cited();
+        }
+        let here = Point::of(&self.fleet);
+        self.wait = Wait::of(&statement, here.time);
+        if let Statement::Check(verb, condition) = &statement {
+            self.checks.add(*verb, condition, &self.fleet)?;
+        } else if self.wait.is_none() {
+            perform::act(&mut self.fleet, &statement)?;
+            self.moves.push((here, statement));
+        }
+        self.checks.update(&self.fleet, None)
+    }
+
+    /// Sets the goals. They are checked after every event, so it makes no difference where a page pauses to draw.
+    pub fn set_goals(&mut self, conditions: Vec<Condition>) {
+        self.fleet.forget_cited();
+        self.checks.set_goals(conditions, &self.fleet);
+    }
+
+    /// For each goal, true if it has held since it was set.
+    pub fn goals_reached(&self) -> Vec<bool> {
+        self.checks.goals_reached().collect()
+    }
+
+    /// The actions and settings up to an instant, each with its time.
+    pub fn moves_until(
+        &self,
+        instant: Micros,
+    ) -> impl DoubleEndedIterator<Item = (Micros, &Statement)> {
+        self.moves.iter().map(|(at, it)| (at.time, it)).filter(move |(at, _)| *at <= instant)
+    }
+
+    /// The lines that set the fleet up.
+    pub fn set_up(&self) -> &str {
+        &self.set_up
+    }
+
+    /// The run up to an instant, as a scenario that leads to the same state.
+    pub fn to_scenario(&self, instant: Micros) -> String {
+        self.scenario_within(instant, usize::MAX)
+    }
+
+    /// Like [`FleetSession::to_scenario`], with at most this many actions and settings.
+    pub fn scenario_within(&self, instant: Micros, moves: usize) -> String {
+        self.scenario_of(&self.moves[..moves.min(self.moves.len())], instant)
+    }
+
+    /// The whole run, with `line` inserted at an instant, after `moves` statements. Returns `None` if the run has not
+    /// come that far.
+    pub fn with_line(&self, line: &Statement, instant: Micros, moves: usize) -> Option<String> {
+        let mut text = format!("{}{line}\n", self.scenario_within(instant, moves));
+        let mut last = None;
+        let later = self.moves.get(moves..)?.iter().map(|(at, it)| (*at, format!("{it}\n")));
+        for (at, statement) in later.chain([(Point::of(&self.fleet), String::new())]) {
+            text += &match last.replace(at) {
+                Some(last) => at.after(last),
+                None if at.time == instant => String::new(),
+                None => run_lines(Micros(at.time.0.checked_sub(instant.0)?)),
+            };
+            text += &statement;
+        }
+        Some(text)
+    }
+
+    fn scenario_of(&self, moves: &[(Point, Statement)], instant: Micros) -> String {
+        // An option that was set at time 0 would be read as part of the setup, so a check ends the setup first.
+        let is_ambiguous = moves
+            .first()
+            .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
+        let start = self.set_up.clone() + if is_ambiguous { "expect safe\n" } else { "" };
+        start + &self.lines_from(Point::default(), moves, instant)
+    }
+
+    /// The lines that lead from a position, through the moves that follow it, to an instant.
+    fn lines_from(&self, mut last: Point, moves: &[(Point, Statement)], instant: Micros) -> String {
+        let mut text = String::new();
+        for (at, statement) in moves.iter().take_while(|(at, _)| at.time <= instant) {
+            text += &format!("{}{statement}\n", at.after(last));
+            last = *at;
+        }
+        match instant < self.fleet.now() {
+            true => text + &run_lines(instant - last.time),
+            false => text + &Point::of(&self.fleet).after(last),
+        }
+    }
+
+    /// A hash of the time, the event counts and the status of every range.
+    pub fn fingerprint(&self) -> u64 {
+        Digest::of(&(self.fleet.now(), self.fleet.counts(), &self.fleet.history().present))
+    }
+}
+
+impl EventLoop for Fleet {
+    fn next_due(&self) -> Option<Micros> {
+        self.next_due()
+    }
+
+    fn facts(&self) -> &dyn Facts {
+        self
+    }
+
+    fn advance(&mut self) -> Result<bool, Diagnostic> {
+        Ok(self.advance())
+    }
+
+    fn wait_until(&mut self, end: Micros) -> Result<(), Diagnostic> {
+        self.wait_until(end);
+        Ok(())
+    }
+
+    fn out_of_events(&self, _: u32, _: u32) -> Diagnostic {
+        Diagnostic::impossible("there are no more events to run")
+    }
+
+    /// Unlike the lab, this moves the clock to the deadline, where a condition on `time` may still come true.
+    fn time_out(
+        &mut self,
+        condition: &Condition,
+        _: Micros,
+        end: Micros,
+    ) -> Result<(), Diagnostic> {
+        self.wait_until(end);
+        require(condition, true, self, || format!("timed out at {end} waiting for {condition}"))
+    }
+}
+
+impl Watched for Fleet {
+    fn facts(&self) -> &dyn Facts {
+        self
+    }
+
+    fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String {
+        format!("{verb} {condition}")
+    }
+}

@@ -1,0 +1,157 @@
+//! The interface that a single cluster and Multi-Raft have in common.
+
+use super::fleet::FleetSession;
+use super::rejections::Requests;
+use crate::protocol::time::Micros;
+use crate::scenario::condition::Condition;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
+use crate::scenario::statement::{Scenario, Statement};
+use crate::session::Session;
+use crate::session::opening::open::STEPS_MAX;
+use crate::session::past::bookmark::BranchPoint;
+use crate::session::showing::scene::Scene;
+use crate::sim::history::{Annotation, AnnotationKind, HistoryPoint};
+
+/// A simulation that performs statements and evaluates conditions, whether it is one cluster or Multi-Raft.
+pub trait Simulation {
+    /// Opens a simulation from the setup lines of a scenario.
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic>
+    where
+        Self: Sized;
+    /// Performs numbered lines. They share one limit on their events, because they may come from an untrusted source.
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic>;
+    /// The facts that conditions are evaluated on.
+    fn facts(&self) -> &dyn Facts;
+    /// The scene that a lesson's text can point at. Multi-Raft has none.
+    fn scene(&self) -> Option<Scene> {
+        None
+    }
+    /// Watches these goals from now on.
+    fn set_goals(&mut self, goals: Vec<Condition>);
+    /// For each goal, true if it has held since it was set.
+    fn goals_reached(&self) -> Vec<bool>;
+    /// The current position in the history.
+    fn point(&self) -> BranchPoint;
+    /// Where a position is after the whole run has been written as text and opened again.
+    #[doc(hidden)]
+    fn point_in_text(&self, point: &BranchPoint) -> HistoryPoint {
+        point.at
+    }
+    /// Continues from an earlier position, to show a solution.
+    fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
+    /// Like [`Simulation::return_to`], on a new branch with this name.
+    #[doc(hidden)]
+    fn branch_off(&mut self, point: &BranchPoint, _name: &str) -> Result<(), Diagnostic> {
+        self.return_to(point)
+    }
+    /// The run as a scenario, with a line `lesson NAME` where the goals were set. Returns `None` if the current position
+    /// is before that.
+    fn solution(&self, goals_from: &BranchPoint, name: String) -> Option<String>;
+
+    /// A hash of the current state.
+    fn fingerprint(&self) -> u64;
+}
+
+impl Simulation for Session {
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
+        Session::open(scenario)
+    }
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic> {
+        self.limit(Some(STEPS_MAX));
+        let done = lines
+            .iter()
+            .try_for_each(|(line, it)| self.perform(it).map_err(|error| error.on_line(*line)));
+        self.limit(None);
+        // Only `quorarium check` reports the errors of a lesson to its author.
+        match cfg!(target_arch = "wasm32") {
+            true => done,
+            false => done.map_err(|error| Requests::default().explain(error, self)),
+        }
+    }
+    fn facts(&self) -> &dyn Facts {
+        self.facts()
+    }
+    fn scene(&self) -> Option<Scene> {
+        Some(self.scene())
+    }
+    fn set_goals(&mut self, goals: Vec<Condition>) {
+        self.set_goals(goals);
+    }
+    fn goals_reached(&self) -> Vec<bool> {
+        self.goals_reached()
+    }
+    fn point(&self) -> BranchPoint {
+        BranchPoint::of(self)
+    }
+    fn point_in_text(&self, point: &BranchPoint) -> HistoryPoint {
+        crate::session::exporting::export::point_in_text(
+            &self.context.history,
+            &point.branch,
+            point.at,
+        )
+    }
+    fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic> {
+        self.branch_off(point, "solution")
+    }
+    fn branch_off(&mut self, point: &BranchPoint, name: &str) -> Result<(), Diagnostic> {
+        self.branch_from(point, name).map(drop)
+    }
+
+    fn solution(&self, goals_from: &BranchPoint, text: String) -> Option<String> {
+        self.to_annotated_scenario(&Annotation {
+            at: goals_from.at,
+            kind: AnnotationKind::Lesson,
+            text,
+        })
+    }
+    fn fingerprint(&self) -> u64 {
+        self.fingerprint()
+    }
+}
+
+/// Multi-Raft has only one branch, and counts its positions in microseconds.
+impl Simulation for FleetSession {
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
+        FleetSession::open(scenario, None)
+    }
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic> {
+        let end = self.fleet().counts().events + 5 * STEPS_MAX;
+        lines.iter().try_for_each(|(line, it)| {
+            self.perform_within(it, end - self.fleet().counts().events)
+                .map_err(|error| error.on_line(*line))
+        })
+    }
+    fn facts(&self) -> &dyn Facts {
+        self.fleet()
+    }
+    fn set_goals(&mut self, goals: Vec<Condition>) {
+        self.set_goals(goals);
+    }
+    fn goals_reached(&self) -> Vec<bool> {
+        self.goals_reached()
+    }
+    fn point(&self) -> BranchPoint {
+        let now = self.fleet().now();
+        BranchPoint {
+            branch: String::new(),
+            at: HistoryPoint { step: now.0, actions: self.moves_until(now).count() as u64 },
+        }
+    }
+    fn return_to(&mut self, BranchPoint { at, .. }: &BranchPoint) -> Result<(), Diagnostic> {
+        *self =
+            FleetSession::run(&self.scenario_within(Micros(at.step), at.actions as usize), None)?;
+        Ok(())
+    }
+
+    fn solution(&self, BranchPoint { at, .. }: &BranchPoint, name: String) -> Option<String> {
+        self.with_line(
+            &Statement::Annotation(AnnotationKind::Lesson, name),
+            Micros(at.step),
+            at.actions as usize,
+        )
+    }
+    fn fingerprint(&self) -> u64 {
+        self.fingerprint()
+    }
+}

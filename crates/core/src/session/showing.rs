@@ -1,0 +1,17 @@
+//! Describes a step as a scene, which has everything that a picture needs and no protocol's types.
+
+pub mod consequences;
+pub(crate) mod decided;
+pub mod extras;
+#[doc(hidden)]
+pub mod falsified;
+pub mod moment;
+pub(super) mod older_ballots;
+#[doc(hidden)]
+pub mod partition;
+#[doc(hidden)]
+pub mod rule_titles;
+pub mod scene;
+pub mod space_time;
+pub(crate) mod subject;
+pub(super) mod window;

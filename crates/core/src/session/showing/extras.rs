@@ -1,0 +1,231 @@
+//! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
+
+use super::decided::cell_at;
+use super::partition::QuorumSize;
+use super::scene::{NodeScene, Scene, heard};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::CallId;
+use crate::protocol::headline::{Count, CountKind};
+use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::protocol::timers::TimerKind;
+use crate::protocol::window::Window;
+use crate::protocols::quorum::majority;
+use crate::sim::history::Palette;
+use crate::sim::local::Local;
+use crate::sim::network::Body;
+use crate::sim::world::World;
+
+/// What a scene's picture can show besides its nodes and logs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Extras {
+    /// The counts that can replace the scene's own.
+    pub counts: Vec<Count>,
+    /// The kind of count that an author chose, for stages that count by themselves.
+    pub kind: Option<CountKind>,
+    /// True if an author chose to count nothing.
+    pub hides_count: bool,
+    /// Whether the state machines are drawn. By default, they are drawn if there is room.
+    pub values: Option<bool>,
+    /// True if the election timeouts are drawn.
+    pub timeouts: bool,
+    /// An index of the logs that must stay in view.
+    pub index: Option<u64>,
+    /// True if the counted entry is an author's subject, which is highlighted.
+    #[doc(hidden)]
+    pub is_about_entry: bool,
+    /// The entry that a slide is about, if an entry stays the same in a later view. Its color then marks the equal ones.
+    #[doc(hidden)]
+    pub compared: Option<LogCell>,
+    /// The number of the message that is an author's subject, which gets its card.
+    #[doc(hidden)]
+    pub message: Option<u64>,
+    /// The entries that the cluster has ever committed or chosen, in order. After a violation or a recovery, an index can
+    /// have several.
+    #[doc(hidden)]
+    pub decided: Vec<LogCell>,
+    /// The indexes at which the logs and the decided entries are complete.
+    #[doc(hidden)]
+    pub window: Window,
+    /// The directed links that have their own rate of message loss, as pairs of node indexes.
+    pub lossy: Vec<(usize, usize)>,
+    /// The counts of the candidates in an election that is still open.
+    #[doc(hidden)]
+    pub rivals: Vec<Count>,
+    /// True if the logs keep their share of a narrow picture, at the network's expense.
+    #[doc(hidden)]
+    pub favors_logs: bool,
+    /// True on a slide, where the entries have large letters and most of the width.
+    #[doc(hidden)]
+    pub is_on_slide: bool,
+    /// True if the picture outlines quorums, whose legend takes the place of the key.
+    #[doc(hidden)]
+    pub has_outlines: bool,
+    /// The details that the picture leaves out.
+    #[doc(hidden)]
+    pub omits: Omitted,
+    /// What the picture of an overview draws.
+    #[doc(hidden)]
+    pub revealed: Revealed,
+    /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
+    #[doc(hidden)]
+    pub older_ballots: Vec<BallotRow>,
+    /// The colors of the run's terms, epochs or ballots.
+    #[doc(hidden)]
+    pub palette: Palette,
+    /// The purposes of the protocol's timers, whether they are set or not.
+    #[doc(hidden)]
+    pub timer_kinds: Vec<TimerKind>,
+    /// True if an entry is identified by its zxid, so that two entries never compete for an index.
+    #[doc(hidden)]
+    pub has_zxids: bool,
+    /// The name and the length of the end of its log that a leader keeps in memory.
+    #[doc(hidden)]
+    pub recent_log: Option<(&'static str, u64)>,
+    /// The results that a waiting client has received from each node, if they differ.
+    #[doc(hidden)]
+    pub differing_replies: Vec<(NodeId, String)>,
+}
+
+/// The details that a picture leaves out.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Omitted {
+    /// The terms on tokens and cards, because a lesson has not explained them yet.
+    pub epochs: bool,
+    /// The commands of log entries, so that whole logs fit.
+    pub commands: bool,
+}
+
+/// The elements that an overview has explained so far, and its names for things.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Revealed {
+    pub(crate) count: bool,
+    pub(crate) timers: bool,
+    pub(crate) epochs: bool,
+    pub(crate) logs: bool,
+    pub(crate) roles: bool,
+    pub(crate) heartbeats: bool,
+    /// Words of the scenario, each with the name that is displayed in its place.
+    pub(crate) names: Vec<(String, String)>,
+}
+
+/// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a
+/// quorum, so from then on its protocol counts the other nodes' disks.
+fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Count {
+    let messages = world.protocol().profile().messages();
+    let kinds = match count.kind {
+        CountKind::Votes | CountKind::Promises => messages.electing,
+        _ if count.entry.is_some() && count.unheard.is_empty() => messages.acknowledging,
+        _ => return count,
+    };
+    let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_ref());
+    let Some(leader) = view.filter(|view| view.leads) else { return count };
+    for packet in world.in_flight().iter().filter(|packet| packet.to.node() == count.owner) {
+        // A reply in flight may be a duplicate, but the leader must have received a quorum.
+        if let (Body::Protocol(reply), Some(voter)) = (&packet.body, packet.from.node())
+            && kinds.contains(&reply.kind())
+            && reply.epoch() == leader.epoch
+            && count.known.contains(voter)
+            && count.known.len() > count.quorum.unwrap_or(needed(count.of))
+        {
+            count.known = count.known - NodeSet::from(voter);
+            count.unheard.insert(voter);
+        }
+    }
+    count
+}
+
+/// The counts of the candidates whose election is open: those of the latest term, or of any ballot above the leader's.
+fn rivals(counts: &[Count], nodes: &[NodeScene]) -> Vec<Count> {
+    let is_open = |count: &&Count| {
+        let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_deref());
+        let Some(own) = view.filter(|view| view.glyph == Glyph::Diamond) else { return false };
+        // Where the nodes rank the candidates, each counts for its own favorite, and none is a rival.
+        if own.vote.is_some() {
+            return false;
+        }
+        let ends_it = |other: &NodeView| match count.kind {
+            CountKind::Votes => (other.epoch, other.leads) > (own.epoch, false),
+            CountKind::Promises => other.leads && other.epoch > own.epoch,
+            _ => true,
+        };
+        !nodes.iter().filter_map(|node| node.view.as_deref()).any(ends_it)
+    };
+    counts.iter().filter(is_open).cloned().collect()
+}
+
+/// Each node's reply to the first client that is waiting because its replies differ.
+fn differing_replies(world: &World) -> Vec<(NodeId, String)> {
+    let calls = world.clients().iter().map(|(client, it)| CallId { client, sequence: it.sequence });
+    let groups = calls.map(|call| world.collected_replies(call)).find(|groups| groups.len() > 1);
+
+    let mut all = Vec::new();
+    for (reply, nodes) in groups.unwrap_or_default() {
+        all.extend(nodes.iter().map(|node| (node, heard(reply))));
+    }
+    all
+}
+
+impl Scene {
+    /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
+    #[doc(hidden)]
+    pub fn tallies(&self) -> &[Count] {
+        let rivals = &self.extras.rivals;
+        let is_split = rivals.len() > 1 && self.count.as_ref().is_none_or(|it| rivals.contains(it));
+        if is_split { rivals } else { self.count.as_slice() }
+    }
+}
+
+impl Extras {
+    pub(in crate::session) fn of(
+        world: &World,
+        nodes: &[NodeScene],
+        needed: QuorumSize,
+        window: Window,
+    ) -> Extras {
+        let counts = world.counts().into_iter().map(|count| received(count, world, nodes, needed));
+        let counts: Vec<Count> = counts.collect();
+        let rivals = rivals(&counts, nodes);
+        let decided = world.decided_in(&window);
+        let lossy = world.locals().iter().filter_map(|local| match local {
+            Local::Loss(from, to, 1..) => Some((from.index(), to.index())),
+            _ => None,
+        });
+        let timers = 0..world.protocol().timer_count();
+        let timer_kinds = timers.map(|timer| world.timer_kind(timer)).collect();
+
+        let profile = world.protocol().profile();
+        let recent_log = profile.leadership().recent_log;
+        Extras {
+            has_zxids: profile.has_zxids(),
+            recent_log: recent_log.and_then(|it| Some((it.name, (it.length)(world.settings())?))),
+            differing_replies: differing_replies(world),
+            counts,
+            rivals,
+            decided,
+            window,
+            lossy: lossy.collect(),
+            timer_kinds,
+            ..Extras::default()
+        }
+    }
+
+    /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may
+    /// have too few for an entry that was committed before its time, and then the replicas are counted instead.
+    pub(in crate::session) fn acknowledged(
+        &self,
+        count: Count,
+        world: &World,
+        nodes: &[NodeScene],
+    ) -> Count {
+        let Some(index) = count.entry.filter(|_| !count.is_observed) else { return count };
+        let is_learned = cell_at(&self.decided, index).is_some_and(|cell| cell.committed);
+        if is_learned && count.known.len() < count.needed() {
+            let known = count.known | count.unheard;
+            return Count { known, unheard: NodeSet::EMPTY, owner: None, ..count };
+        }
+        let owner = count.owner.or(count.hub).or(world.leader());
+        received(Count { owner, ..count }, world, nodes, majority)
+    }
+}

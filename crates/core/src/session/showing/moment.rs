@@ -1,0 +1,84 @@
+//! A scene's key moment, and the tally that goes with its headline.
+
+use super::scene::{MessageScene, Scene, message_scene};
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::headline::Count;
+use crate::protocol::ranking::Ranking;
+use crate::protocol::rule::Rule;
+use crate::sim::world::World;
+
+/// The key moment that holds a scene's headline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MomentScene {
+    /// The step in which it happened.
+    pub step: u64,
+    /// True if that is the scene's own step.
+    pub is_now: bool,
+    /// True if playback holds at that step.
+    pub holds: bool,
+    /// The rule that decided it.
+    pub rule: &'static Rule,
+    /// The index of the node at which it happened.
+    pub node: Option<usize>,
+    /// The line below the headline. It may be empty.
+    pub caption: String,
+    /// The comparison of two votes that decided it.
+    #[doc(hidden)]
+    pub ranking: Option<Ranking>,
+    /// At its own step: the message that decided it, which has just been delivered.
+    pub deciding: Option<MessageScene>,
+    /// At its own step: the numbers of the messages that the step has sent.
+    pub next: Vec<u64>,
+}
+
+impl MomentScene {
+    pub(in crate::session) fn of(world: &World) -> Option<MomentScene> {
+        let moment = world.key_moment()?;
+        let is_now = moment.step == world.steps();
+        let deciding = world.deciding_message().filter(|_| is_now);
+        let next = world.in_flight().iter().filter(|it| is_now && it.sent_in == moment.step);
+
+        Some(MomentScene {
+            step: moment.step,
+            is_now,
+            holds: moment.holds,
+            rule: moment.rule,
+            node: moment.node.map(NodeId::index),
+            caption: moment.caption_at(world.steps()),
+            ranking: moment.ranking.clone(),
+            deciding: deciding.map(|packet| message_scene(world, packet)),
+            next: next.map(|packet| packet.number).collect(),
+        })
+    }
+}
+
+/// A key moment's count at a later step. Its number stays, while its rows and its checklist follow
+/// the `running` count of the same thing, if there is one.
+pub(in crate::session) fn held<'c>(
+    count: Count,
+    mut running: impl Iterator<Item = &'c Count>,
+) -> Count {
+    let Some(running) = running.find(|it| it.is_same_as(&count)) else { return count };
+    Count {
+        late: (running.known | running.late) - count.known,
+        unheard: running.unheard - count.known,
+        rejected: running.rejected - count.known,
+        checklist: running.checklist.clone().or(count.checklist),
+        ..count
+    }
+}
+
+impl Scene {
+    /// The title of a tally, which says who counts: "A has counted".
+    #[doc(hidden)]
+    pub fn tally_title(&self, count: &Count) -> String {
+        let node = count.owner.and_then(|owner| self.nodes.get(owner.index()));
+        let counter = count.client.map(|it| it.to_string()).or(node.map(|it| it.name.clone()));
+        match counter.filter(|_| !count.is_observed) {
+            Some(node) => tr!("{node} has counted", node),
+            None => tr!("Only you can see").to_string(),
+        }
+    }
+}

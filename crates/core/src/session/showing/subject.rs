@@ -1,0 +1,239 @@
+//! Finds an author's subject or count in a scene, and says why it is not there if it is missing.
+
+use super::scene::{MessageScene, NodeScene, Scene};
+use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::{CommandKind, written};
+use crate::protocol::headline::{Count, CountKind};
+use crate::protocol::inspect::LogCell;
+use crate::scenario::statement::LEADER;
+use crate::scenario::subject::{CountChoice, Counted, Subject, Topic};
+use crate::session::Session;
+use crate::sim::history::HistoryPoint;
+
+/// The maximum length of a command that a count names.
+const SHORT: usize = 9;
+
+/// The maximum number of messages that a problem lists.
+const LISTED: usize = 4;
+
+impl Session {
+    /// The subject of the last caption at the present step.
+    #[doc(hidden)]
+    pub fn subject(&self) -> Option<Subject> {
+        let stops = self.stops();
+        let captions = stops.iter().flat_map(|stop| stop.captions());
+        let here = captions.filter(|it| it.step == self.position()).last()?;
+        Subject::parse(here.subject?).ok()
+    }
+
+    /// What is wrong with an `about` line that has just been performed, if anything.
+    pub(in crate::session) fn subject_problem(&self, text: &str) -> Option<String> {
+        let here = HistoryPoint::of(self.world());
+        let annotations = self.annotations();
+        let caption = annotations.iter().rfind(|(at, kind, _)| *at <= here && kind.is_caption());
+        if caption.is_none_or(|(at, ..)| at.step != here.step) {
+            return Some(
+                "no stop is at this step, so `about` has no effect here: put it directly below a `note`, `question` or `reveal`".to_string(),
+            );
+        }
+        Subject::parse(text).ok()?.problem(&self.scene())
+    }
+}
+
+impl Subject {
+    /// The entry that it names, if a log of the scene has it.
+    pub(crate) fn entry_in<'s>(&self, scene: &'s Scene) -> Option<&'s LogCell> {
+        match &self.0 {
+            Topic::Entry(count) => count.entry_in(scene),
+            _ => None,
+        }
+    }
+
+    /// The message that it names, if that is in flight or has just decided a key moment.
+    pub(crate) fn message_in<'s>(&self, scene: &'s Scene) -> Option<&'s MessageScene> {
+        let Topic::Message { link, kind } = &self.0 else { return None };
+        let leader = scene.leader().map(|leader| &*scene.nodes[leader].name);
+        let is_named = |end, name: &str| {
+            let own = scene.name_of(end);
+            own == name || (name == LEADER && leader == Some(own))
+        };
+
+        let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
+        scene.messages.iter().chain(deciding).find(|it| {
+            link.as_ref().is_none_or(|(from, to)| is_named(&it.from, from) && is_named(&it.to, to))
+                && kind.as_ref().is_none_or(|kind| it.kind.eq_ignore_ascii_case(kind))
+        })
+    }
+
+    /// The reason why it is not in a scene's picture, with advice.
+    pub(crate) fn problem(&self, scene: &Scene) -> Option<String> {
+        let reason = match &self.0 {
+            Topic::Count(count) => count.absence(scene),
+            Topic::Entry(count) if count.entry_in(scene).is_none() => {
+                count.unknown_node(scene).or_else(|| Some(count.no_entry(scene)))
+            }
+            Topic::Message { .. } if self.message_in(scene).is_none() => Some(no_message(scene)),
+            Topic::Entry(_) | Topic::Message { .. } => None,
+        };
+        Some(format!("the subject is not in the picture: {}", reason?))
+    }
+}
+
+fn no_message(scene: &Scene) -> String {
+    let name = |it: &MessageScene| {
+        format!("{}->{} {}", scene.name_of(&it.from), scene.name_of(&it.to), it.kind)
+    };
+    let names: Vec<String> = scene.messages.iter().take(LISTED).map(name).collect();
+    let more = if scene.messages.len() > LISTED { ", …" } else { "" };
+
+    match names.is_empty() {
+        true => "no message is in flight".to_string(),
+        false => format!("no such message is in flight. Choose from {}{more}", names.join(", ")),
+    }
+}
+
+/// The highest index in the logs of these nodes.
+pub(crate) fn last_index<'s>(nodes: impl Iterator<Item = &'s NodeScene>) -> u64 {
+    nodes.filter_map(|node| node.latest_view()?.log.last()).map(|it| it.index).max().unwrap_or(0)
+}
+
+impl CountChoice {
+    fn is_for(&self, node: &NodeScene) -> bool {
+        self.node.as_ref().is_none_or(|name| node.name == *name)
+    }
+
+    /// The error for a node that the scene's cluster does not have.
+    pub(crate) fn unknown_node(&self, scene: &Scene) -> Option<String> {
+        let names = scene.names();
+        let node = self.node.as_ref().filter(|node| !names.contains(node))?;
+        Some(format!("unknown node \"{node}\" in the count: use {}", names.join(", ")))
+    }
+
+    /// The reason why a scene has nothing of this kind to count.
+    pub(crate) fn absence(&self, scene: &Scene) -> Option<String> {
+        if matches!(self.counted, Counted::Auto | Counted::None) || self.count_in(scene).is_some() {
+            return None;
+        }
+        self.unknown_node(scene).or_else(|| {
+            Some(match (&self.counted, &self.node) {
+                (Counted::Kind(_), Some(node)) => format!("{node} has no such count"),
+                (Counted::Kind(_), None) => "no node has such a count".to_string(),
+                _ => self.no_entry(scene),
+            })
+        })
+    }
+
+    fn no_entry(&self, scene: &Scene) -> String {
+        let whose = match &self.node {
+            Some(node) => format!("{node}'s log has no such entry"),
+            None => "no log has such an entry".to_string(),
+        };
+        match last_index(scene.nodes.iter().filter(|it| self.is_for(it))) {
+            0 => whose,
+            last => format!("{whose}. The last index is {last}"),
+        }
+    }
+
+    /// The entry whose replicas are counted. The leader's log is searched first, and then the logs
+    /// that would win an election.
+    fn entry_in<'s>(&self, scene: &'s Scene) -> Option<&'s LogCell> {
+        let is_meant = |cell: &&LogCell| match &self.counted {
+            Counted::Index(index) => cell.index == *index,
+            Counted::Command(command) => cell.label == *command,
+            counted => *counted == Counted::Newest,
+        };
+        let views =
+            scene.nodes.iter().filter(|it| self.is_for(it)).filter_map(NodeScene::latest_view);
+        let found = views.filter_map(|view| {
+            let rank =
+                (view.leads.then_some(view.epoch), view.log.last().map(|it| (it.epoch, it.index)));
+            Some((rank, view.log.iter().rfind(is_meant)?))
+        });
+        found.max_by_key(|(rank, _)| *rank).map(|(_, cell)| cell)
+    }
+
+    /// The chosen count, or `None` while there is nothing to count.
+    pub(crate) fn count_in(&self, scene: &Scene) -> Option<Count> {
+        match &self.counted {
+            Counted::Auto | Counted::None => None,
+            Counted::Kind(kind) => {
+                let is_kind = |count: &&Count| {
+                    count.kind == *kind
+                        || (*kind, count.kind) == (CountKind::Votes, CountKind::PreVotes)
+                };
+                let counts = scene.extras.counts.iter().filter(is_kind).filter_map(|count| {
+                    let owner =
+                        scene.nodes.get(count.owner?.index()).filter(|it| self.is_for(it))?;
+                    // A ZAB server's epoch says nothing about its chances in an election.
+                    let view = owner.view.as_ref().filter(|view| view.votes_for.is_none());
+                    Some(((count.is_pending, view.map(|it| it.epoch), count.known.len()), count))
+                });
+                counts.max_by_key(|(rank, _)| *rank).map(|(_, count)| count.clone())
+            }
+            Counted::Up => {
+                let up = voters_with(scene, |node| node.up);
+                Some(Count { kind: CountKind::Up, ..quorum_count(scene, String::new(), up) })
+            }
+            Counted::Newest | Counted::Index(_) => Some(replicas(scene, self.entry_in(scene)?)),
+            Counted::Command(command) => Some(match self.entry_in(scene) {
+                Some(cell) => replicas(scene, cell),
+                None if !scene.extras.window.is_whole() => return None,
+                None => quorum_count(scene, written(command), NodeSet::EMPTY),
+            }),
+        }
+    }
+}
+
+/// The voting members that match a predicate.
+fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
+    let votes = |id: NodeId| scene.members.as_ref().is_none_or(|it| it.voters().contains(id));
+    let nodes = (0..).map(NodeId).zip(scene.members());
+    let role = scene.sized_role();
+    let has_role = |node: &NodeScene| role.zip(node.part).is_none_or(|(role, own)| own.plays(role));
+    nodes
+        .filter(|(id, node)| votes(*id) && has_role(node) && matches(node))
+        .map(|(id, _)| id)
+        .collect()
+}
+
+fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
+    let of = voters_with(scene, |_| true).len();
+    let (election, commit) = (scene.quorums.election(of), scene.quorums.commit(of));
+    let quorum = scene.quorums.are_flexible().then_some(commit);
+    let enough = match quorum {
+        _ if scene.has_certificates() => String::new(),
+        Some(_) => tr!("{election} needed to elect, {commit} to commit.", election, commit),
+        None if scene.has_leaders() => tr!("A majority is {n}.", n = commit),
+        None => String::new(),
+    };
+    Count { what, known, of, quorum, enough, ..Count::default() }
+}
+
+/// The nodes that have an entry on disk. If the headline counts the same entry, its count is kept, so that the
+/// two agree while acknowledgments are in flight.
+fn replicas(scene: &Scene, entry: &LogCell) -> Count {
+    let ignores_view = scene.has_certificates();
+    let is_entry = |cell: &LogCell| {
+        cell.label == entry.label
+            && (cell.number == entry.number || ignores_view)
+            && (cell.index == entry.index || !scene.has_leaders())
+    };
+    let holders = voters_with(scene, |node| {
+        let disk = node.disk_view.as_ref().or(node.view.as_ref());
+        disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
+    });
+    // The label of a configuration entry is a list of nodes, which would not read as an entry.
+    let is_unnamed = entry.is_noop() || (scene.members.is_some() && entry.kind != CommandKind::Put);
+    let what = match written(&entry.label) {
+        command if is_unnamed || command.is_empty() || command.chars().count() > SHORT => {
+            tr!("entry {index}", index = entry.index)
+        }
+        command => command,
+    };
+    let is_same = |own: &&Count| {
+        own.entry == Some(entry.index) && own.known | own.late | own.unheard == holders
+    };
+    let counted = Count { entry: Some(entry.index), ..quorum_count(scene, what, holders) };
+    scene.count.as_ref().filter(is_same).cloned().unwrap_or(counted)
+}
