@@ -4,6 +4,7 @@
 //! on `pub use`, so the aliases are type aliases, wrapper functions and modules. The engine has a file like this one.
 
 pub mod compare;
+pub mod contract;
 pub mod count;
 pub mod find;
 pub mod kubernetes;

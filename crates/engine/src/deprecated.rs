@@ -28,6 +28,16 @@ pub mod protocol {
     }
 }
 
+pub mod headline {
+    use crate::protocol::headline::{HeadlineFacts, Present};
+
+    #[deprecated(note = "use `Present`, because this is not a key moment")]
+    pub type Moment<'a, P> = Present<'a, P>;
+
+    #[deprecated(note = "use `HeadlineFacts`")]
+    pub type Claim = HeadlineFacts;
+}
+
 pub mod erased {
     /// Deprecated: use [`AnyProtocol`](crate::protocol::erased::AnyProtocol). The compiler cannot warn about a trait's alias.
     pub use crate::protocol::erased::AnyProtocol as Kind;

@@ -71,7 +71,7 @@ pub use crate::deprecated::protocol::*;
 use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
 use given::{GivenState, GivenWrite, Stated};
-use headline::{Count, Headline, Moment};
+use headline::{Count, Headline, Present};
 use inspect::{BallotRow, Inspect, LogCell, NodeView};
 use invariant::{Check, Invariant, Report, Witness};
 use key_moment::{KeyMoment, LastStep};
@@ -262,21 +262,21 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         &[]
     }
     /// The key moment of the step that has just been taken, if it decided something. `now` has no cut links.
-    fn key_moment(_now: &Moment<Self>, _step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(_now: &Present<Self>, _step: &LastStep) -> Option<KeyMoment> {
         None
     }
     /// The counts that a picture can show instead of the headline's, such as the votes of an election that is already won.
-    fn counts(_now: &Moment<Self>) -> Vec<Count> {
+    fn counts(_now: &Present<Self>) -> Vec<Count> {
         Vec::new()
     }
     /// The replies that the running nodes are still collecting, from which Why? makes its roll call.
     #[doc(hidden)]
-    fn rounds(_now: &Moment<Self>, _focus: Focus) -> Vec<Round> {
+    fn rounds(_now: &Present<Self>, _focus: Focus) -> Vec<Round> {
         Vec::new()
     }
     /// The unfinished work that is neither an election, an entry nor a client's call.
     #[doc(hidden)]
-    fn task(_now: &Moment<Self>) -> Option<Task> {
+    fn task(_now: &Present<Self>) -> Option<Task> {
         None
     }
     /// The entries that the cluster has ever committed or chosen, in order. An entry has no number if its ballot does not

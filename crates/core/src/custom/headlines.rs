@@ -4,7 +4,7 @@ use super::checks::Ghost;
 use super::node::Node;
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::erased::{AnyNode, Witness};
-use crate::protocol::headline::{Claim, Named};
+use crate::protocol::headline::{HeadlineFacts, Named};
 use crate::protocol::inspect::Variable;
 use crate::protocol::value::Value;
 
@@ -33,7 +33,7 @@ pub const HEADLINES: [&str; 10] = [
     NOTHING_APPLIED,
 ];
 
-pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
+pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, HeadlineFacts) {
     let cluster = witness.cluster();
     let node = |id| witness.node(id).and_then(Node::of);
     let those = |holds: &dyn Fn(&Node) -> bool| -> NodeSet {
@@ -74,5 +74,5 @@ pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
         (1, ..) => about(LEADS, leaders),
         _ => (NOTHING_APPLIED, Vec::new()),
     };
-    (says, Claim::of(facts))
+    (says, HeadlineFacts::of(facts))
 }

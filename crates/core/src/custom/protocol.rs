@@ -14,7 +14,7 @@ use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
 use crate::protocol::given::Stated;
-use crate::protocol::headline::Claim;
+use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -203,7 +203,7 @@ impl AnyProtocol for Custom {
         ghost: &AnyGhost,
         witness: &dyn Witness,
         _: &[(NodeId, NodeId)],
-    ) -> (&'static str, Claim) {
+    ) -> (&'static str, HeadlineFacts) {
         headline(ghost.read(), witness)
     }
 

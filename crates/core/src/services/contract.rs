@@ -5,6 +5,8 @@
 //! after it is committed, and [`Service::read`] once the leader has confirmed its leadership. On every other node the
 //! process is a program, which only sends messages.
 
+pub use crate::deprecated::contract::*;
+
 use super::layer::{Node, Parts};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
@@ -14,7 +16,7 @@ use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{AnyMessage, AnyNode, Input, Step, Witness};
 use crate::protocol::fact::{Citation, Fact};
-use crate::protocol::headline::Claim;
+use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -64,7 +66,7 @@ pub trait Service: Clone + 'static {
     /// The key moment of the step that has just been taken. `below` is the protocol's, which the
     /// service can pass on, reword or drop.
     fn key_moment(
-        _now: &Moment<Self>,
+        _now: &Present<Self>,
         _step: &LastStep,
         below: Option<KeyMoment>,
     ) -> Option<KeyMoment> {
@@ -74,14 +76,14 @@ pub trait Service: Clone + 'static {
     /// The headline to show while one of its own applies. `below` gives the protocol's. By default,
     /// its own takes the protocol's tally while that is still on its way to a quorum.
     #[doc(hidden)]
-    fn headline(_now: &Moment<Self>, (says, claim): Said, below: &dyn Fn() -> Said) -> Said {
+    fn headline(_now: &Present<Self>, (says, claim): Said, below: &dyn Fn() -> Said) -> Said {
         let running = || below().1.count.filter(|it| it.known.len() < it.needed());
-        (says, Claim { count: claim.count.or_else(running), ..claim })
+        (says, HeadlineFacts { count: claim.count.or_else(running), ..claim })
     }
 
     /// The unfinished work that is neither an election, an entry nor a client's call.
     #[doc(hidden)]
-    fn task(_now: &Moment<Self>) -> Option<Task> {
+    fn task(_now: &Present<Self>) -> Option<Task> {
         None
     }
 
@@ -430,14 +432,14 @@ macro_rules! invariants {
 pub(super) use invariants;
 
 /// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
-pub type Headline<S> = (&'static str, fn(&Moment<S>) -> Option<Claim>);
+pub type Headline<S> = (&'static str, fn(&Present<S>) -> Option<HeadlineFacts>);
 
 /// A headline that is true, with its facts and its count.
 #[doc(hidden)]
-pub type Said = (&'static str, Claim);
+pub type Said = (&'static str, HeadlineFacts);
 
 /// What a headline may look at.
-pub struct Moment<'w, S: Service> {
+pub struct Present<'w, S: Service> {
     /// The processes.
     pub nodes: Nodes<'w, S>,
     /// The observer's ghost state.
@@ -449,11 +451,11 @@ pub struct Moment<'w, S: Service> {
     pub is_led: bool,
 }
 
-impl<S: Service> Moment<'_, S> {
+impl<S: Service> Present<'_, S> {
     /// The facts of a headline, if it is true.
-    pub fn claim(&self, is_true: bool, facts: &[Fact]) -> Option<Claim> {
+    pub fn claim(&self, is_true: bool, facts: &[Fact]) -> Option<HeadlineFacts> {
         let facts = facts.iter().map(|(name, it)| (*name, it.value(self.nodes.witness.cluster())));
-        is_true.then(|| Claim::of(facts.collect()))
+        is_true.then(|| HeadlineFacts::of(facts.collect()))
     }
 }
 

@@ -43,7 +43,7 @@ pub mod view;
 mod watchers;
 mod watches;
 
-use super::contract::{self, Call, Headline, Moment, Nodes, Said, Service};
+use super::contract::{self, Call, Headline, Nodes, Present, Said, Service};
 use super::recipe::resource::{self, Resource};
 use super::recipe::{self, Kind, observer};
 use crate::language::tr;
@@ -231,18 +231,18 @@ impl Service for Etcd {
     type Ghost = Ghost;
 
     fn key_moment(
-        now: &Moment<Self>,
+        now: &Present<Self>,
         step: &LastStep,
         below: Option<KeyMoment>,
     ) -> Option<KeyMoment> {
         moments::find(now, step, below)
     }
 
-    fn headline(now: &Moment<Self>, own: Said, below: &dyn Fn() -> Said) -> Said {
+    fn headline(now: &Present<Self>, own: Said, below: &dyn Fn() -> Said) -> Said {
         headlines::with_raft(now, own, below)
     }
 
-    fn task(now: &Moment<Self>) -> Option<Task> {
+    fn task(now: &Present<Self>) -> Option<Task> {
         headlines::task(now).or_else(|| now.ghost.locks.task(now))
     }
 

@@ -3,7 +3,7 @@
 //! The protocol is unaware of the service. The server on the same node submits its client requests, and receives its
 //! applied entries and replies. To the protocol's invariants, a program looks like a server that never joined and is down.
 
-use super::contract::{Moment, Nodes, Outbox, Service};
+use super::contract::{Nodes, Outbox, Present, Service};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Origin};
 use crate::protocol::consequence::Consequence;
@@ -12,7 +12,7 @@ use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
 use crate::protocol::given::Stated;
-use crate::protocol::headline::{Claim, Count};
+use crate::protocol::headline::{Count, HeadlineFacts};
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -121,7 +121,7 @@ impl<S: Service> Layer<S> {
         ghost: &'w AnyGhost,
         witness: &'w dyn Witness,
         cuts: &[(NodeId, NodeId)],
-    ) -> Moment<'w, S> {
+    ) -> Present<'w, S> {
         let voters = self.voters(ghost, witness.cluster());
         let (_, ghost) = ghost.read::<Ghosts<S>>();
         let running = || voters.iter().filter(|node| witness.node(*node).is_some());
@@ -131,7 +131,7 @@ impl<S: Service> Layer<S> {
         let with_quorum: NodeSet = running().filter(has_quorum).collect();
         let is_led =
             with_quorum.iter().any(|node| witness.node(node).is_some_and(|it| it.status().leads));
-        Moment { nodes: nodes(witness), ghost, with_quorum, is_led }
+        Present { nodes: nodes(witness), ghost, with_quorum, is_led }
     }
 
     fn outbox<'o, 's>(
@@ -427,7 +427,7 @@ impl<S: Service> AnyProtocol for Layer<S> {
         ghost: &AnyGhost,
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
-    ) -> (&'static str, Claim) {
+    ) -> (&'static str, HeadlineFacts) {
         let now = self.moment(ghost, witness, cuts);
         let lower = &ghost.read::<Ghosts<S>>().0;
         let own = S::HEADLINES.iter().find_map(|(says, holds)| Some((*says, holds(&now)?)));

@@ -40,7 +40,7 @@ mod walk;
 pub(crate) mod watches;
 mod znodes;
 
-use super::contract::{self, Headline, Moment, Nodes, Service};
+use super::contract::{self, Headline, Nodes, Present, Service};
 use super::recipe::resource::{self, Resource};
 use super::recipe::{self as recipes, observer};
 use super::words::Parsed;
@@ -179,14 +179,14 @@ impl Service for ZooKeeper {
     type Ghost = Ghost;
 
     fn key_moment(
-        now: &Moment<Self>,
+        now: &Present<Self>,
         step: &LastStep,
         below: Option<KeyMoment>,
     ) -> Option<KeyMoment> {
         moments::find(now, step, below)
     }
 
-    fn task(now: &Moment<Self>) -> Option<Task> {
+    fn task(now: &Present<Self>) -> Option<Task> {
         now.ghost.locks.task(now)
     }
 

@@ -6,7 +6,7 @@ use super::assertion::claims;
 use super::cluster::{Cluster, NodeId};
 use super::command::{Command, Origin};
 use super::epoch::Epoch;
-use super::headline::Claim;
+use super::headline::HeadlineFacts;
 use super::invariant::title;
 use super::recovery::DURABILITY;
 use super::rule::Rule;
@@ -98,7 +98,7 @@ impl Overwrite {
 
 impl Consequence {
     /// The headline's template and its facts.
-    pub fn headline(&self, cluster: &Cluster) -> (&'static str, Claim) {
+    pub fn headline(&self, cluster: &Cluster) -> (&'static str, HeadlineFacts) {
         let word = |name, text: &dyn ToString| (name, Value::Word(text.to_string()));
         let (says, facts) = match self {
             Consequence::Overwritten(it) => {
@@ -140,6 +140,6 @@ impl Consequence {
             }
             _ => &[],
         };
-        (says, Claim { asserts, ..Claim::of(facts) })
+        (says, HeadlineFacts { asserts, ..HeadlineFacts::of(facts) })
     }
 }

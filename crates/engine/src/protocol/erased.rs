@@ -13,7 +13,7 @@ pub use values::{AnyGhost, AnyMessage, AnyStable};
 use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use super::command::{Command, Origin, Replies};
 use super::given::{GivenState, GivenWrite, Stated};
-use super::headline::{Claim, Count, Moment};
+use super::headline::{Count, HeadlineFacts, Present};
 use super::inspect::{BallotRow, LogCell};
 use super::invariant::{self, Invariant};
 use super::key_moment::{KeyMoment, LastStep};
@@ -190,7 +190,7 @@ pub trait AnyProtocol: Sync {
         ghost: &AnyGhost,
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
-    ) -> (&'static str, Claim);
+    ) -> (&'static str, HeadlineFacts);
     /// The rules whose facts its key moments read.
     fn key_rules(&self) -> Vec<&'static Rule> {
         Vec::new()
@@ -457,9 +457,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         ghost: &AnyGhost,
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
-    ) -> (&'static str, Claim) {
+    ) -> (&'static str, HeadlineFacts) {
         let witness = Typed::<P>::new(witness);
-        let now = Moment { witness: &witness, ghost: ghost.read(), cuts };
+        let now = Present { witness: &witness, ghost: ghost.read(), cuts };
         let mut all = P::headlines().iter();
         all.find_map(|(says, holds)| Some((*says, holds(&now)?))).unwrap_or_default()
     }
@@ -473,19 +473,19 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         step: &LastStep,
     ) -> Option<KeyMoment> {
         P::key_moment(
-            &Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] },
+            &Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] },
             step,
         )
     }
     fn counts(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<Count> {
-        P::counts(&Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
+        P::counts(&Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
     }
     fn rounds(&self, ghost: &AnyGhost, witness: &dyn Witness, focus: Focus) -> Vec<Round> {
-        let now = &Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] };
+        let now = &Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] };
         P::rounds(now, focus)
     }
     fn task(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Option<Task> {
-        P::task(&Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
+        P::task(&Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
     }
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
         P::decided(ghost.read())

@@ -3,6 +3,8 @@
 //! Each protocol has an ordered list of headlines, and the first whose condition holds is shown above the picture until
 //! that condition ends. A headline has at most ten words, and states facts instead of motives.
 
+pub use crate::deprecated::headline::*;
+
 use super::Protocol;
 use super::assertion::{Assertion, claims};
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
@@ -17,7 +19,7 @@ use crate::translation::{fill, is_translating, lookup, msg, tr};
 use std::fmt;
 
 /// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
-pub type Headline<P> = (&'static str, fn(&Moment<P>) -> Option<Claim>);
+pub type Headline<P> = (&'static str, fn(&Present<P>) -> Option<HeadlineFacts>);
 
 /// The headline of a working leader. Why? explains it by that leader's election.
 #[doc(hidden)]
@@ -33,7 +35,7 @@ pub const CHOSEN_HEADLINE: &str = "{value} is chosen.";
 
 /// What a headline says.
 #[derive(Clone, Debug, Default)]
-pub struct Claim {
+pub struct HeadlineFacts {
     /// The values for the names in its sentence.
     pub facts: Vec<(&'static str, Value)>,
     /// The nodes that it counts, if any.
@@ -44,32 +46,35 @@ pub struct Claim {
     pub caption: Option<Phrase>,
 }
 
-impl Claim {
+impl HeadlineFacts {
     /// A claim with these facts, and without a count.
-    pub fn of(facts: Vec<(&'static str, Value)>) -> Claim {
-        Claim { facts, ..Claim::default() }
+    pub fn of(facts: Vec<(&'static str, Value)>) -> HeadlineFacts {
+        HeadlineFacts { facts, ..HeadlineFacts::default() }
     }
 
     /// Sets the line below the headline.
-    pub fn with_caption(self, says: &'static str, asserts: &'static [Assertion]) -> Claim {
-        Claim { caption: Some(Phrase { says, asserts }), ..self }
+    pub fn with_caption(self, says: &'static str, asserts: &'static [Assertion]) -> HeadlineFacts {
+        HeadlineFacts { caption: Some(Phrase { says, asserts }), ..self }
     }
 }
 
 /// Adds the claims of a headline's sentence to the result of its condition.
-pub fn asserting(claim: Option<Claim>, asserts: &'static [Assertion]) -> Option<Claim> {
-    Some(Claim { asserts, ..claim? })
+pub fn asserting(
+    claim: Option<HeadlineFacts>,
+    asserts: &'static [Assertion],
+) -> Option<HeadlineFacts> {
+    Some(HeadlineFacts { asserts, ..claim? })
 }
 
 /// Gives a headline about a leader that is cut off the tally of the write that it cannot commit.
 pub(crate) fn with_pending_write<P: Protocol>(
-    now: &Moment<P>,
-    is_cut_off: fn(&Moment<P>) -> Option<Claim>,
-    is_pending: fn(&Moment<P>) -> Option<Claim>,
-) -> Option<Claim> {
+    now: &Present<P>,
+    is_cut_off: fn(&Present<P>) -> Option<HeadlineFacts>,
+    is_pending: fn(&Present<P>) -> Option<HeadlineFacts>,
+) -> Option<HeadlineFacts> {
     let claim = is_cut_off(now)?;
     let count = claim.count.or_else(|| is_pending(now)?.count);
-    Some(Claim { count, ..claim })
+    Some(HeadlineFacts { count, ..claim })
 }
 
 /// A tally: the nodes that one node has counted toward a decision.
@@ -293,7 +298,7 @@ impl Count {
 }
 
 /// A cluster at one instant.
-pub struct Moment<'a, P: Protocol> {
+pub struct Present<'a, P: Protocol> {
     /// The nodes and the disks.
     pub witness: &'a dyn Witness<P>,
     /// What is known from outside, such as the chosen value.
@@ -302,7 +307,7 @@ pub struct Moment<'a, P: Protocol> {
     pub cuts: &'a [(NodeId, NodeId)],
 }
 
-impl<'a, P: Protocol> Moment<'a, P> {
+impl<'a, P: Protocol> Present<'a, P> {
     /// The cluster.
     pub fn cluster(&self) -> &'a Cluster {
         self.witness.cluster()
@@ -378,39 +383,39 @@ impl<'a, P: Protocol> Moment<'a, P> {
     }
 
     /// The facts of a headline that is true.
-    pub fn claim(&self, facts: &[Fact]) -> Option<Claim> {
+    pub fn claim(&self, facts: &[Fact]) -> Option<HeadlineFacts> {
         let facts = facts.iter().map(|(name, value)| (*name, value.value(self.cluster())));
-        Some(Claim::of(facts.collect()))
+        Some(HeadlineFacts::of(facts.collect()))
     }
 
-    /// Like [`Moment::claim`], with a count that fills in `{have}` and `{all}`.
-    pub fn count(&self, facts: &[Fact], count: Count) -> Option<Claim> {
+    /// Like [`Present::claim`], with a count that fills in `{have}` and `{all}`.
+    pub fn count(&self, facts: &[Fact], count: Count) -> Option<HeadlineFacts> {
         let (have, all) = (Number(count.counted().len()), Number(count.of));
         let mut claim = self.claim(facts)?;
         claim.facts.extend(self.claim(facts![have, all])?.facts);
-        Some(Claim { count: Some(count), ..claim })
+        Some(HeadlineFacts { count: Some(count), ..claim })
     }
 }
 
 /// Too few voters are running to commit, or to elect a leader while there is none.
-pub fn too_few_run<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn too_few_run<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let running = (now.running().map(|(node, _)| node).collect::<NodeSet>() & now.voters()).len();
     let cannot_elect = running < now.election_quorum() && now.leader().is_none();
-    (cannot_elect || running < now.commit_quorum()).then(Claim::default)
+    (cannot_elect || running < now.commit_quorum()).then(HeadlineFacts::default)
 }
 
 /// Several nodes are candidates. Up to three of them are named.
-pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Claim> {
+pub fn compete<P: Protocol>(now: &Present<P>, candidates: NodeSet) -> Option<HeadlineFacts> {
     let many = Value::Word(tr!("{count} nodes", count = capitalised(&in_words(candidates.len()))));
     match candidates.len() {
         0 | 1 => None,
         2 | 3 => now.claim(facts![candidates]),
-        _ => Some(Claim::of(vec![("candidates", many)])),
+        _ => Some(HeadlineFacts::of(vec![("candidates", many)])),
     }
 }
 
 /// A stale leader is still acting, although a new one has been elected and can commit.
-pub fn leads_no_more<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn leads_no_more<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let (old, _) = now.leaders().find(|(node, _)| *node != leader)?;
     let replies = |node: &NodeId| !now.cuts.contains(&(*node, leader));
@@ -423,7 +428,7 @@ pub fn leads_no_more<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
 }
 
 /// The quorums do not intersect, so a new leader was elected although the old one still has a commit quorum.
-pub(crate) fn both_can_commit<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub(crate) fn both_can_commit<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     if now.cluster().quorums_intersect() {
         return None;
     }
@@ -437,37 +442,37 @@ pub(crate) fn both_can_commit<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
 }
 
 /// A leader is still acting, although a majority has moved to a later epoch, and there is no new leader yet.
-pub fn is_deposed<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn is_deposed<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (old, _) = now.leaders().next()?;
     now.claim(facts![old])
 }
 
 /// The leader cannot reach any other node.
-pub fn leads_alone<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn leads_alone<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let needs_no_other = now.cluster().quorums().are_flexible() && now.commit_quorum() == 1;
     if now.is_alone(leader) && !needs_no_other { now.claim(facts![leader]) } else { None }
 }
 
 /// The leader cannot reach a commit quorum.
-pub fn leads_too_few<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn leads_too_few<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     if now.reaches(leader, now.commit_quorum()) { None } else { now.claim(facts![leader]) }
 }
 
 /// There is a leader.
-pub fn leads<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
+pub fn leads<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     now.claim(facts![leader])
 }
 
 /// Always holds, so it ends a list of headlines.
-pub fn otherwise<P: Protocol>(_: &Moment<P>) -> Option<Claim> {
-    Some(Claim::default())
+pub fn otherwise<P: Protocol>(_: &Present<P>) -> Option<HeadlineFacts> {
+    Some(HeadlineFacts::default())
 }
 
 /// True if the counted nodes are a quorum. A wiped disk may have reduced them below that.
-pub fn is_held(claim: &Claim) -> bool {
+pub fn is_held(claim: &HeadlineFacts) -> bool {
     claim.count.as_ref().is_some_and(|count| count.counted().len() >= count.needed())
 }
 

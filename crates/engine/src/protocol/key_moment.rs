@@ -6,7 +6,7 @@
 use super::assertion::Assertion;
 use super::cluster::{Cluster, NodeId, NodeSet};
 use super::fact::{Citation, Fact, fill};
-use super::headline::{Claim, Count};
+use super::headline::{Count, HeadlineFacts};
 use super::ranking::Ranking;
 use super::rule::Rule;
 use super::value::Value;
@@ -89,11 +89,16 @@ impl KeyMoment {
     }
 
     /// Its headline, in the form that a protocol's other headlines have.
-    pub fn claim(&self) -> (&'static str, Claim) {
+    pub fn claim(&self) -> (&'static str, HeadlineFacts) {
         let Phrase { says, asserts } = self.headline;
         (
             says,
-            Claim { facts: self.facts.clone(), count: self.count.clone(), asserts, caption: None },
+            HeadlineFacts {
+                facts: self.facts.clone(),
+                count: self.count.clone(),
+                asserts,
+                caption: None,
+            },
         )
     }
 

@@ -8,11 +8,11 @@ use crate::language::{msg, tr};
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Claim, Count, asserting, in_words};
+use crate::protocol::headline::{Count, HeadlineFacts, asserting, in_words};
 use crate::protocol::waiting::Task;
 use crate::services::contract::{self, Headline, Said, Text};
 
-type Moment<'w> = contract::Moment<'w, Etcd>;
+type Present<'w> = contract::Present<'w, Etcd>;
 
 const KUBECTL_WAITS: &str = "kubectl is waiting for a reply.";
 const REVISION: &str = "Revision {revision} is committed.";
@@ -56,7 +56,7 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
 
 /// Gives a headline the count of the request that Raft is working on. Without Kubernetes, Raft's
 /// own headline says more about a request in progress than the last revision does.
-pub fn with_raft(now: &Moment, (says, claim): Said, raft: &dyn Fn() -> Said) -> Said {
+pub fn with_raft(now: &Present, (says, claim): Said, raft: &dyn Fn() -> Said) -> Said {
     // The components of Kubernetes write all the time, and their writes are not counted.
     if says != KUBECTL_WAITS && kubernetes::kubectl(now).is_some() {
         return (says, claim);
@@ -71,14 +71,14 @@ pub fn with_raft(now: &Moment, (says, claim): Said, raft: &dyn Fn() -> Said) -> 
         Some(count)
             if is_in_progress(count) || (says == REVISION && count.entry == revision_index) =>
         {
-            (says, Claim { count: raft_claim.count, ..claim })
+            (says, HeadlineFacts { count: raft_claim.count, ..claim })
         }
         _ => (says, claim),
     }
 }
 
 /// Compares the running pods with the desired ones. The numbers on the way there are the tally's.
-fn about_pods(now: &Moment) -> Option<Claim> {
+fn about_pods(now: &Present) -> Option<HeadlineFacts> {
     let status = kubectl(now).map(|_| status(now))?;
     let desired = status.desired();
     let count = running_pods(now, &status);
@@ -102,11 +102,11 @@ fn about_pods(now: &Moment) -> Option<Claim> {
             claims![is running(desired)],
         ),
     };
-    Some(Claim { count, asserts, ..now.claim(true, facts![count = words, desired])? })
+    Some(HeadlineFacts { count, asserts, ..now.claim(true, facts![count = words, desired])? })
 }
 
 /// Kubernetes waits for an API server, and then until the running pods are the desired ones.
-pub fn task(now: &Moment) -> Option<Task> {
+pub fn task(now: &Present) -> Option<Task> {
     let status = kubernetes::kubectl(now).map(|_| status(now))?;
     if those(now, &|_, it| matches!(it, Etcd::ApiServer(_))).is_empty() {
         return Some(Task::new(
@@ -122,7 +122,7 @@ pub fn task(now: &Moment) -> Option<Task> {
 }
 
 /// The nodes whose processes match a predicate.
-fn those(now: &Moment, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
+fn those(now: &Present, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
     now.nodes
         .all()
         .iter()
@@ -132,11 +132,11 @@ fn those(now: &Moment, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
 }
 
 /// kubectl, if Kubernetes runs on an etcd that has a leader.
-fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
+fn kubectl<'w>(now: &Present<'w>) -> Option<&'w Kubectl> {
     kubernetes::kubectl(now).filter(|_| now.is_led)
 }
 
-fn lacks_api_server(now: &Moment) -> Option<Claim> {
+fn lacks_api_server(now: &Present) -> Option<HeadlineFacts> {
     now.claim(
         those(now, &|_, it| matches!(it, Etcd::ApiServer(_))).is_empty()
             && status(now).running() > 0,
@@ -144,22 +144,22 @@ fn lacks_api_server(now: &Moment) -> Option<Claim> {
     )
 }
 
-fn acting_managers(now: &Moment) -> NodeSet {
+fn acting_managers(now: &Present) -> NodeSet {
     now.nodes.witness.cluster().running(Some(&CONTROLLERS))
         & those(now, &|_, it| matches!(it, Etcd::Component(it) if it.leads() == Some(true)))
 }
 
-fn is_holder(now: &Moment, node: NodeId) -> bool {
+fn is_holder(now: &Present, node: NodeId) -> bool {
     status(now).objects.of(Kind::Lease).iter().any(|lease| *lease.owner == *now.nodes.name(node))
 }
 
-fn several_lead(now: &Moment) -> Option<Claim> {
+fn several_lead(now: &Present) -> Option<HeadlineFacts> {
     let managers = acting_managers(now);
     now.claim(managers.len() > 1, facts![managers])
 }
 
 /// kubectl has printed `created`, and a deployment has no replica set yet.
-fn is_only_committed(now: &Moment) -> Option<Claim> {
+fn is_only_committed(now: &Present) -> Option<HeadlineFacts> {
     let (printed, objects) = (kubectl(now)?.printed.as_ref()?, status(now).objects);
     let is_new = objects.of(Kind::Deployment).len() > objects.of(Kind::ReplicaSet).len();
     let revision = objects.of(Kind::Deployment).iter().map(|it| it.version).max();
@@ -167,7 +167,7 @@ fn is_only_committed(now: &Moment) -> Option<Claim> {
     asserting(claim, claims![is committed(etcd, revision)])
 }
 
-fn is_given_up(now: &Moment) -> Option<Claim> {
+fn is_given_up(now: &Present) -> Option<HeadlineFacts> {
     let status = kubectl(now).map(|_| status(now))?;
     let is_unknown =
         |node: &str| status.objects.get(&Kind::Node.named(node)).is_some_and(|it| !it.is_ready);
@@ -176,7 +176,7 @@ fn is_given_up(now: &Moment) -> Option<Claim> {
 }
 
 /// A member without a quorum has a watch whose keys have changed elsewhere.
-fn is_silent(now: &Moment) -> Option<Claim> {
+fn is_silent(now: &Present) -> Option<HeadlineFacts> {
     now.nodes.all().iter().find_map(|(member, process)| {
         let Etcd::Server(server) = process else { return None };
         let mut watches = server.watchers.0.iter();
@@ -186,12 +186,12 @@ fn is_silent(now: &Moment) -> Option<Claim> {
     })
 }
 
-fn has_waiting_client(now: &Moment) -> bool {
+fn has_waiting_client(now: &Present) -> bool {
     let is_waiting = |_, process: &Etcd| matches!(process, Etcd::Client(it) if it.last.is_some() && it.heard.is_none());
     !those(now, &is_waiting).is_empty()
 }
 
-fn is_committed(now: &Moment) -> Option<Claim> {
+fn is_committed(now: &Present) -> Option<HeadlineFacts> {
     let revision = now.ghost.store.revision();
     let claim = now.claim(now.is_led && revision > 1, facts![revision]);
     asserting(claim, claims![is committed(etcd, revision)])

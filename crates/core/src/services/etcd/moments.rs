@@ -17,7 +17,7 @@ use crate::protocol::rule::Rule;
 use crate::services::contract::{self, Text};
 use crate::services::recipe::{self, Lock};
 
-type Moment<'w> = contract::Moment<'w, Etcd>;
+type Present<'w> = contract::Present<'w, Etcd>;
 
 /// The rules whose facts the moments read.
 pub const KEY_RULES: &[&Rule] =
@@ -28,13 +28,13 @@ const KEY_AND_REVISION: usize = 20;
 
 /// The moment of a step, given Raft's. If the clients have no network, one of them can take the
 /// lock in the step in which Raft confirms its read.
-pub fn find(now: &Moment, step: &LastStep, below: Option<KeyMoment>) -> Option<KeyMoment> {
+pub fn find(now: &Present, step: &LastStep, below: Option<KeyMoment>) -> Option<KeyMoment> {
     let own = now.ghost.locks.takes_lock(step);
     own.or_else(|| retell(now, step, below?)).or_else(|| kubernetes::find(now, step))
 }
 
 /// Raft's moment in etcd's words, unless it is about a request that no user waits for.
-fn retell(now: &Moment, step: &LastStep, raft: KeyMoment) -> Option<KeyMoment> {
+fn retell(now: &Present, step: &LastStep, raft: KeyMoment) -> Option<KeyMoment> {
     let decided = raft.count.as_ref().filter(|it| !it.has_no_threshold);
     match decided.map(|it| it.kind) {
         Some(CountKind::Replicas) => {
@@ -50,7 +50,7 @@ fn retell(now: &Moment, step: &LastStep, raft: KeyMoment) -> Option<KeyMoment> {
 }
 
 /// False for the reads that the lock recipe and the components of Kubernetes make by themselves.
-fn is_users_read(now: &Moment, client: NodeId) -> bool {
+fn is_users_read(now: &Present, client: NodeId) -> bool {
     match now.nodes.get(client) {
         Some(Etcd::Client(client)) => {
             // Without a network, the client already has its reply.
@@ -63,7 +63,7 @@ fn is_users_read(now: &Moment, client: NodeId) -> bool {
 }
 
 /// Tells Raft's commit by what the command did. It keeps Raft's count and its deciding reply.
-fn is_committed(now: &Moment, commit: &Commit, raft: KeyMoment) -> Option<KeyMoment> {
+fn is_committed(now: &Present, commit: &Commit, raft: KeyMoment) -> Option<KeyMoment> {
     let cluster = now.nodes.witness.cluster();
     let history = now.ghost.store.history.iter_from(commit.changes.start);
     let changes: Vec<&Change> = history.take(commit.changes.len()).collect();
@@ -96,7 +96,7 @@ fn is_expired(changes: &[&Change], moment: KeyMoment) -> KeyMoment {
 }
 
 fn of_client(
-    now: &Moment,
+    now: &Present,
     client: NodeId,
     commit: &Commit,
     changes: &[&Change],
@@ -157,7 +157,7 @@ fn fits_headline(key: &str, revision: u64) -> bool {
 }
 
 /// True if a change adds a client's own key to the queue of the lock, or removes it.
-fn is_in_queue(now: &Moment, client: NodeId, change: &Change) -> bool {
+fn is_in_queue(now: &Present, client: NodeId, change: &Change) -> bool {
     let key = change.before.as_ref().unwrap_or(&change.after);
     let lock = now.ghost.locks.lock.as_ref();
     change.after.version <= 1

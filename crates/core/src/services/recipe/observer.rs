@@ -7,7 +7,7 @@ use crate::language::{msg, tr};
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Claim, asserting, capitalised, in_words};
+use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
 use crate::protocol::inspect::Variable;
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -15,7 +15,7 @@ use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
 use crate::protocol::waiting::Task;
 use crate::scenario::statement::RECIPE;
-use crate::services::contract::{Moment, Nodes, Service, invariants};
+use crate::services::contract::{Nodes, Present, Service, invariants};
 
 invariants! {
     ONE_HOLDER "One Holder", "Our own rule, after ZooKeeper, Recipes: Locks",
@@ -162,7 +162,7 @@ impl Observer {
     }
 
     /// The wait of the clients that queue for a lock. The losers of an election wait for nothing.
-    pub(crate) fn task<S: Service>(&self, now: &Moment<S>) -> Option<Task> {
+    pub(crate) fn task<S: Service>(&self, now: &Present<S>) -> Option<Task> {
         let lock = self
             .lock
             .as_ref()
@@ -189,13 +189,17 @@ impl Observer {
     }
 
     /// The headline's facts if an earlier holder wrote after a later one.
-    pub fn wrote_late<S: Service>(&self, is_taken: bool, now: &Moment<S>) -> Option<Claim> {
+    pub fn wrote_late<S: Service>(
+        &self,
+        is_taken: bool,
+        now: &Present<S>,
+    ) -> Option<HeadlineFacts> {
         let late = self.late.as_ref()?;
         now.claim(late.is_taken == is_taken, facts![client = late.client])
     }
 
     /// The headline's facts if several clients believe that they hold an exclusive lock.
-    pub fn several_believe<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
+    pub fn several_believe<S: Service>(&self, now: &Present<S>) -> Option<HeadlineFacts> {
         let believers = self.now().believers;
         let several = capitalised(&in_words(believers.len()));
         let claim = now.claim(self.is_contested, facts![several, believers])?;
@@ -206,7 +210,7 @@ impl Observer {
     }
 
     /// The headline's facts if the lock has a single holder.
-    pub fn holder<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
+    pub fn holder<S: Service>(&self, now: &Present<S>) -> Option<HeadlineFacts> {
         let holders = self.now().holders;
         let holder = holders.iter().next()?;
         let claim = now.claim(now.is_led && holders.len() == 1, facts![holder]);

@@ -8,9 +8,9 @@ use super::rules::CLOSE_THROUGH_LOG;
 use super::view::{is_outdated, is_unaware};
 use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Claim, asserting, capitalised, in_words};
+use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
 use crate::protocol::rule::Rule;
-use crate::services::contract::{Headline, Moment};
+use crate::services::contract::{Headline, Present};
 use crate::services::recipe::Kind;
 
 pub const HEADLINES: &[Headline<ZooKeeper>] = &[
@@ -68,7 +68,10 @@ pub const HEADLINES: &[Headline<ZooKeeper>] = &[
     }),
 ];
 
-fn some_client(now: &Moment<ZooKeeper>, is: &dyn Fn(&Client, &Handle) -> bool) -> Option<Claim> {
+fn some_client(
+    now: &Present<ZooKeeper>,
+    is: &dyn Fn(&Client, &Handle) -> bool,
+) -> Option<HeadlineFacts> {
     let (client, ..) =
         clients(&now.nodes).into_iter().find(|(_, client, handle)| is(client, handle))?;
     now.claim(now.is_led, facts![client])

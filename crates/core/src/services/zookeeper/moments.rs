@@ -12,7 +12,7 @@ use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
-use crate::services::contract::{Moment, Text};
+use crate::services::contract::{Present, Text};
 use crate::services::recipe::Kind;
 use crate::services::recipe::rules::HOLD;
 
@@ -24,7 +24,7 @@ const PATH_LETTERS: usize = 24;
 
 /// The most important moment of a step. `below` is ZAB's.
 pub fn find(
-    now: &Moment<ZooKeeper>,
+    now: &Present<ZooKeeper>,
     step: &LastStep,
     below: Option<KeyMoment>,
 ) -> Option<KeyMoment> {
@@ -38,7 +38,7 @@ pub fn find(
 }
 
 /// The transaction that a moment commits, if it is a commit.
-fn committed<'w>(now: &Moment<'w, ZooKeeper>, moment: &KeyMoment) -> Option<&'w Transaction> {
+fn committed<'w>(now: &Present<'w, ZooKeeper>, moment: &KeyMoment) -> Option<&'w Transaction> {
     let index = usize::try_from(moment.count.as_ref()?.entry?).ok()?;
     let (zxid, command) = now.nodes.witness.committed(index.checked_sub(1)?)?;
 
@@ -48,7 +48,7 @@ fn committed<'w>(now: &Moment<'w, ZooKeeper>, moment: &KeyMoment) -> Option<&'w 
 }
 
 /// Says what a commit does to the tree or to the sessions.
-fn retell(now: &Moment<ZooKeeper>, moment: KeyMoment, transaction: &Transaction) -> KeyMoment {
+fn retell(now: &Present<ZooKeeper>, moment: KeyMoment, transaction: &Transaction) -> KeyMoment {
     let Transaction { packet, changes, outcome } = transaction;
     let path = match &changes[..] {
         [Change::Create(znode, _)] => brief(&znode.path),
@@ -107,7 +107,7 @@ fn retell(now: &Moment<ZooKeeper>, moment: KeyMoment, transaction: &Transaction)
 }
 
 /// False for the writes that a client's library makes on its own: a new session, or a missing parent.
-fn is_requested(now: &Moment<ZooKeeper>, transaction: &Transaction) -> bool {
+fn is_requested(now: &Present<ZooKeeper>, transaction: &Transaction) -> bool {
     let handles = clients(&now.nodes).into_iter().map(|(_, _, handle)| handle);
     let mut pending = handles.flat_map(|handle| &handle.pending);
     pending
@@ -127,7 +127,7 @@ fn watch_fires(step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A client finds that no other client is ahead of it. Its server's reply may be stale.
-fn takes_lock(now: &Moment<ZooKeeper>, step: &LastStep) -> Option<KeyMoment> {
+fn takes_lock(now: &Present<ZooKeeper>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&HOLD)?;
     let node = cited.node("me")?;
     let ZooKeeper::Client(client) = now.nodes.get(node)? else { return None };

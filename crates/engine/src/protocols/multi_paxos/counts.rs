@@ -4,7 +4,7 @@
 use super::node::{MultiPaxos, Role};
 use super::slots::Decree;
 use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
+use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::protocols::ballot::Ballot;
 use crate::translation::{msg, tr};
 
@@ -13,7 +13,7 @@ const WRITE: &[&str] =
     &[msg!("Propose"), msg!("Accept"), msg!("Learn"), msg!("Tell the followers")];
 
 /// The counts of every candidate and leader. A leader's are about its last slot.
-pub fn all(now: &Moment<MultiPaxos>) -> Vec<Count> {
+pub fn all(now: &Present<MultiPaxos>) -> Vec<Count> {
     let last_slot = |node: &MultiPaxos| match &node.role {
         Role::Leader(leading) => replies(now, node, leading.proposals.last()),
         Role::Follower | Role::Candidate { .. } => None,
@@ -22,7 +22,7 @@ pub fn all(now: &Moment<MultiPaxos>) -> Vec<Count> {
 }
 
 /// The promises for a node's ballot. A leader counts only those that elected it, because it has ignored the others' reports.
-pub fn promises(now: &Moment<MultiPaxos>, node: &MultiPaxos) -> Option<Count> {
+pub fn promises(now: &Present<MultiPaxos>, node: &MultiPaxos) -> Option<Count> {
     match &node.role {
         Role::Follower => None,
         Role::Candidate { promises, .. } => promises_of(now, node, *promises),
@@ -35,7 +35,7 @@ pub fn promises(now: &Moment<MultiPaxos>, node: &MultiPaxos) -> Option<Count> {
 }
 
 /// The count of a node that has received these promises.
-pub fn promises_of(now: &Moment<MultiPaxos>, node: &MultiPaxos, known: NodeSet) -> Option<Count> {
+pub fn promises_of(now: &Present<MultiPaxos>, node: &MultiPaxos, known: NodeSet) -> Option<Count> {
     let given = now.disks(|disk| disk.promised == node.ballot);
     let phase = match node.role {
         Role::Leader(_) => 3,
@@ -53,7 +53,7 @@ pub fn promises_of(now: &Moment<MultiPaxos>, node: &MultiPaxos, known: NodeSet) 
 }
 
 /// The nodes that have persisted a value in a slot and ballot. The value is chosen exactly when they are a quorum.
-pub fn acceptances(now: &Moment<MultiPaxos>, slot: u64, ballot: Ballot, decree: &Decree) -> Count {
+pub fn acceptances(now: &Present<MultiPaxos>, slot: u64, ballot: Ballot, decree: &Decree) -> Count {
     let voters = now.ghost.voters(slot, ballot, decree);
     let phase = if voters.len() >= now.commit_quorum() { 2 } else { 1 };
     Count {
@@ -63,13 +63,13 @@ pub fn acceptances(now: &Moment<MultiPaxos>, slot: u64, ballot: Ballot, decree: 
 }
 
 /// The acceptances that chose a slot's value, unless a wipe has taken some of them.
-pub fn choice(now: &Moment<MultiPaxos>, slot: u64) -> Option<Count> {
+pub fn choice(now: &Present<MultiPaxos>, slot: u64) -> Option<Count> {
     let ballot = now.ghost.choosing_ballot(slot, now.commit_quorum())?;
     Some(acceptances(now, slot, ballot, now.ghost.chosen.get(slot)?))
 }
 
 /// The Accepted messages that a leader has received for a slot.
-pub fn replies(now: &Moment<MultiPaxos>, leader: &MultiPaxos, slot: u64) -> Option<Count> {
+pub fn replies(now: &Present<MultiPaxos>, leader: &MultiPaxos, slot: u64) -> Option<Count> {
     let Role::Leader(leading) = &leader.role else { return None };
     let proposal = leading.proposals.get(slot)?;
     Some(replies_of(now, leader, (slot, leader.ballot?, &proposal.decree), proposal.accepted_by))
@@ -77,7 +77,7 @@ pub fn replies(now: &Moment<MultiPaxos>, leader: &MultiPaxos, slot: u64) -> Opti
 
 /// The count of a leader that has received these Accepted messages.
 pub fn replies_of(
-    now: &Moment<MultiPaxos>,
+    now: &Present<MultiPaxos>,
     leader: &MultiPaxos,
     (slot, ballot, decree): (u64, Ballot, &Decree),
     known: NodeSet,
@@ -93,7 +93,7 @@ pub fn replies_of(
 }
 
 fn toward_choice(
-    now: &Moment<MultiPaxos>,
+    now: &Present<MultiPaxos>,
     (slot, ballot, decree): (u64, Ballot, &Decree),
     (known, voters): (NodeSet, NodeSet),
     phase: usize,

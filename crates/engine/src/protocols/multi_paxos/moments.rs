@@ -7,7 +7,7 @@ use super::rules::*;
 use super::slots::Decree;
 use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named};
+use crate::protocol::headline::{Named, Present};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
@@ -18,14 +18,14 @@ use crate::translation::msg;
 pub const KEY_RULES: &[&Rule] = &[&BECOME_LEADER, &CHOOSE, &PREEMPTED];
 
 /// The most important moment of a step.
-pub fn find(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
+pub fn find(now: &Present<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
     let all = [learns, is_chosen, leads, steps_down];
     all.iter().find_map(|find| find(now, step))
 }
 
 /// Adds the facts of a slot's value. `noun` stands in for a long one.
 fn about(
-    now: &Moment<MultiPaxos>,
+    now: &Present<MultiPaxos>,
     moment: KeyMoment,
     (slot, decree): (u64, &Decree),
     noun: &'static str,
@@ -40,7 +40,7 @@ fn continues(step: &LastStep, slot: u64) -> bool {
 }
 
 /// If the new leader has to finish a client's command, that is the news.
-fn leads(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
+fn leads(now: &Present<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&BECOME_LEADER)?;
     let leader = now.witness.node(cited.node("me")?)?;
     let Role::Leader(leading) = &leader.role else { return None };
@@ -73,7 +73,7 @@ fn leads(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The step has put a client's command on the disks of a quorum. No rule of a node marks that.
-fn is_chosen(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
+fn is_chosen(now: &Present<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
     let slot = now.ghost.just_chosen.filter(|slot| !is_known(now, *slot))?;
     let decree = now.ghost.chosen.get(slot).filter(|it| !it.command.is_internal())?;
 
@@ -99,7 +99,7 @@ fn is_chosen(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A slot that some node has learned before is old news, unless the previous moment has brought it up.
-fn learns(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
+fn learns(now: &Present<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&CHOOSE)?;
     let leader = now.witness.node(cited.node("me")?)?;
     let slot = cited.number("slot")?;
@@ -139,7 +139,7 @@ fn learns(now: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A candidate that gives up is no news.
-fn steps_down(_: &Moment<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
+fn steps_down(_: &Present<MultiPaxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&PREEMPTED).filter(|it| it.fact("led") != Some(&Value::None))?;
     let caption = msg!("It led ballot {had}, and has learned of ballot {ballot}.");
     Some(cited.moment(msg!("{me} steps down."), &[]).with_caption(caption, &[]))

@@ -11,7 +11,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
-use crate::protocol::headline::{Count, Headline, Moment};
+use crate::protocol::headline::{Count, Headline, Present};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -309,15 +309,15 @@ impl Protocol for MultiPaxos {
         HEADLINES
     }
 
-    fn rounds(now: &Moment<Self>, focus: Focus) -> Vec<Round> {
+    fn rounds(now: &Present<Self>, focus: Focus) -> Vec<Round> {
         super::rounds::all(now, focus)
     }
 
-    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(now: &Present<Self>, step: &LastStep) -> Option<KeyMoment> {
         super::moments::find(now, step)
     }
 
-    fn counts(now: &Moment<Self>) -> Vec<Count> {
+    fn counts(now: &Present<Self>) -> Vec<Count> {
         super::counts::all(now)
     }
 

@@ -3,10 +3,10 @@
 use super::counts;
 use super::message::PaxosMessage;
 use super::node::{MultiPaxos, Role};
-use crate::protocol::headline::{Count, Moment};
+use crate::protocol::headline::{Count, Present};
 use crate::protocol::waiting::{Focus, Part, Purpose, Round};
 
-pub fn all(now: &Moment<MultiPaxos>, focus: Focus) -> Vec<Round> {
+pub fn all(now: &Present<MultiPaxos>, focus: Focus) -> Vec<Round> {
     let of = |node: &MultiPaxos| match &node.role {
         Role::Follower => None,
         Role::Candidate { .. } => round(now, node, counts::promises(now, node)?),
@@ -23,7 +23,7 @@ pub fn all(now: &Moment<MultiPaxos>, focus: Focus) -> Vec<Round> {
     now.running().filter_map(|(_, node)| of(node)).collect()
 }
 
-fn round(now: &Moment<MultiPaxos>, node: &MultiPaxos, count: Count) -> Option<Round> {
+fn round(now: &Present<MultiPaxos>, node: &MultiPaxos, count: Count) -> Option<Round> {
     let own = node.ballot?;
     let own_slot = count.entry;
     let part = move |message: &PaxosMessage| {

@@ -6,7 +6,7 @@ use super::node::{ACCEPTORS, Paxos};
 use super::phase::Phase;
 use super::quorums::{commit_quorum, election_quorum};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment};
+use crate::protocol::headline::{Checklist, Count, CountKind, Present};
 use crate::protocols::ballot::Ballot;
 use crate::translation::{msg, tr};
 
@@ -14,7 +14,7 @@ const PHASES: &[&str] =
     &[msg!("Prepare"), msg!("Promise"), msg!("Pick the value"), msg!("Accept"), msg!("Accepted")];
 
 /// The counts of every node that has learned a value, and of every proposer's latest proposal.
-pub fn all(now: &Moment<Paxos>) -> Vec<Count> {
+pub fn all(now: &Present<Paxos>) -> Vec<Count> {
     let mut counts: Vec<Count> = now.running().flat_map(|(me, it)| learned(now, me, it)).collect();
 
     for me in now.cluster().nodes() {
@@ -31,7 +31,7 @@ pub fn all(now: &Moment<Paxos>) -> Vec<Count> {
     counts
 }
 
-fn size(now: &Moment<Paxos>) -> usize {
+fn size(now: &Present<Paxos>) -> usize {
     now.cluster().with_role(&ACCEPTORS).count()
 }
 
@@ -41,7 +41,7 @@ fn checklist(number: &str, phase: usize) -> Checklist {
 
 /// The promises that a proposer has counted for a number. The ghost remembers them after the
 /// proposer has moved on.
-pub fn promises(now: &Moment<Paxos>, me: NodeId, n: Ballot) -> Count {
+pub fn promises(now: &Present<Paxos>, me: NodeId, n: Ballot) -> Count {
     let proposer = now.witness.node(me).and_then(Paxos::proposer);
     let known = match proposer.and_then(|it| it.promises()) {
         Some(promises) => promises.who(),
@@ -61,22 +61,22 @@ pub fn promises(now: &Moment<Paxos>, me: NodeId, n: Ballot) -> Count {
 }
 
 /// The acceptors that have persisted a proposal. Its value is chosen exactly when they are a quorum.
-pub fn acceptances(now: &Moment<Paxos>, proposal: &Vote) -> Count {
+pub fn acceptances(now: &Present<Paxos>, proposal: &Vote) -> Count {
     observed(now, proposal.n, now.ghost.voters(proposal, now.cluster()))
 }
 
-fn observed(now: &Moment<Paxos>, n: Ballot, voters: NodeSet) -> Count {
+fn observed(now: &Present<Paxos>, n: Ballot, voters: NodeSet) -> Count {
     Count { is_observed: true, owner: n.proposer(), ..toward_choice(now, n, voters, voters, 3) }
 }
 
 /// The Accepted messages for a proposal that a node has received.
-pub fn replies(now: &Moment<Paxos>, me: NodeId, proposal: &Vote, known: NodeSet) -> Count {
+pub fn replies(now: &Present<Paxos>, me: NodeId, proposal: &Vote, known: NodeSet) -> Count {
     let voters = now.ghost.voters(proposal, now.cluster());
     toward_choice(now, proposal.n, known, voters, 4).of_kind(CountKind::Accepts, me)
 }
 
 /// The replies from which a node has learned a value, if it has.
-pub fn learned(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Count> {
+pub fn learned(now: &Present<Paxos>, me: NodeId, node: &Paxos) -> Option<Count> {
     if let Some(learner) = node.learner()
         && let Some(proposal) = &learner.learned
     {
@@ -91,7 +91,7 @@ pub fn learned(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Count> {
 
 /// A count of acceptors that ends this phase of the checklist once it is a quorum.
 fn toward_choice(
-    now: &Moment<Paxos>,
+    now: &Present<Paxos>,
     n: Ballot,
     known: NodeSet,
     voters: NodeSet,

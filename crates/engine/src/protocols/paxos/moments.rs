@@ -10,7 +10,7 @@ use crate::protocol::assertion::claims;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named};
+use crate::protocol::headline::{Named, Present};
 use crate::protocol::inspect::Variable;
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
@@ -23,7 +23,7 @@ pub const KEY_RULES: &[&Rule] = &[&OWN_VALUE, &ADOPT_REPORTED, &ABANDON, &LEARN,
 const BOTH_VALUES: usize = 10;
 
 /// The most important moment of a step.
-pub fn find(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+pub fn find(now: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let all = [learns, is_chosen, adopts, is_free, is_outbid];
     all.iter().find_map(|find| find(now, step))
 }
@@ -37,7 +37,7 @@ struct Picked<'a> {
 }
 
 impl<'a> Picked<'a> {
-    fn of(now: &Moment<'a, Paxos>, cited: Cited) -> Option<Self> {
+    fn of(now: &Present<'a, Paxos>, cited: Cited) -> Option<Self> {
         let me = cited.node("me")?;
         let proposer = now.witness.node(me)?.proposer()?;
         let Phase::Accept { promises, value, .. } = &proposer.phase else { return None };
@@ -46,14 +46,19 @@ impl<'a> Picked<'a> {
     }
 
     /// Adds the deciding count of promises, and the proposal's facts.
-    fn complete(&self, now: &Moment<Paxos>, moment: KeyMoment, noun: &'static str) -> KeyMoment {
+    fn complete(&self, now: &Present<Paxos>, moment: KeyMoment, noun: &'static str) -> KeyMoment {
         let count = counts::promises(now, self.me, self.proposal.n).reached();
         about(now, moment, &self.proposal, noun).with_count(count)
     }
 }
 
 /// Adds a proposal's facts. `noun` stands in for a long value.
-fn about(now: &Moment<Paxos>, moment: KeyMoment, proposal: &Vote, noun: &'static str) -> KeyMoment {
+fn about(
+    now: &Present<Paxos>,
+    moment: KeyMoment,
+    proposal: &Vote,
+    noun: &'static str,
+) -> KeyMoment {
     let Vote { n, value } = proposal;
     moment.with_facts(
         now.cluster(),
@@ -61,7 +66,7 @@ fn about(now: &Moment<Paxos>, moment: KeyMoment, proposal: &Vote, noun: &'static
     )
 }
 
-fn is_free(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+fn is_free(now: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&OWN_VALUE)?;
     let picked = Picked::of(now, cited)?;
 
@@ -77,7 +82,7 @@ fn is_free(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     Some(picked.complete(now, moment, msg!("its own value")))
 }
 
-fn adopts(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+fn adopts(now: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&ADOPT_REPORTED)?;
     let picked = Picked::of(now, cited)?;
     let value = &picked.proposal.value;
@@ -118,7 +123,7 @@ fn adopts(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     Some(picked.complete(now, moment, msg!("another value")))
 }
 
-fn is_outbid(_: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+fn is_outbid(_: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let moment = step.cited(&ABANDON)?.moment(msg!("{me} is outbid by {promised}."), &[]);
     let caption = msg!(
         "{acceptor} rejected {n}, because it had promised {promised}. {me} has to start over."
@@ -127,7 +132,7 @@ fn is_outbid(_: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The step has put a proposal on the disks of a quorum. No rule of a node marks that.
-fn is_chosen(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+fn is_chosen(now: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let proposal = now.ghost.just_chosen()?;
     let n = proposal.n.value(now.cluster());
 
@@ -164,7 +169,7 @@ fn is_chosen(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// Playback holds only for the first node that learns of a proposal.
-fn learns(now: &Moment<Paxos>, step: &LastStep) -> Option<KeyMoment> {
+fn learns(now: &Present<Paxos>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&LEARN).or_else(|| step.cited(&KNOW_CHOSEN))?;
     let me = cited.node("me")?;
     let node = now.witness.node(me)?;

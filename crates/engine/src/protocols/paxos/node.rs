@@ -13,7 +13,7 @@ use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
-use crate::protocol::headline::{Count, Headline, Moment};
+use crate::protocol::headline::{Count, Headline, Present};
 use crate::protocol::inspect::{BallotRow, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -343,19 +343,19 @@ impl Protocol for Paxos {
         HEADLINES
     }
 
-    fn rounds(now: &Moment<Self>, _focus: Focus) -> Vec<Round> {
+    fn rounds(now: &Present<Self>, _focus: Focus) -> Vec<Round> {
         super::rounds::all(now)
     }
 
-    fn task(now: &Moment<Self>) -> Option<Task> {
+    fn task(now: &Present<Self>) -> Option<Task> {
         super::rounds::task(now)
     }
 
-    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(now: &Present<Self>, step: &LastStep) -> Option<KeyMoment> {
         super::moments::find(now, step)
     }
 
-    fn counts(now: &Moment<Self>) -> Vec<Count> {
+    fn counts(now: &Present<Self>) -> Vec<Count> {
         super::counts::all(now)
     }
 

@@ -5,7 +5,7 @@ use super::message::{PaxosMessage, Vote};
 use super::node::{ACCEPTORS, Paxos};
 use super::phase::Phase;
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::{Count, CountKind, Moment};
+use crate::protocol::headline::{Count, CountKind, Present};
 use crate::protocol::waiting::{Part, Purpose, Round, Task};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
@@ -16,7 +16,7 @@ const LEARNING: Task = Task::new(
     msg!("Every running learner then learns the value."),
 );
 
-pub fn task(now: &Moment<Paxos>) -> Option<Task> {
+pub fn task(now: &Present<Paxos>) -> Option<Task> {
     match now.ghost.first_chosen() {
         None => Some(CHOOSING),
         Some(_) => now.running().any(|(_, node)| has_to_learn(node)).then_some(LEARNING),
@@ -27,7 +27,7 @@ fn has_to_learn(node: &Paxos) -> bool {
     node.learner().is_some() && node.knows().is_none()
 }
 
-pub fn all(now: &Moment<Paxos>) -> Vec<Round> {
+pub fn all(now: &Present<Paxos>) -> Vec<Round> {
     let round = |(me, node)| match now.ghost.highest_chosen() {
         None => proposing(now, me, node),
         Some(n) => learning(now, me, node, n),
@@ -37,7 +37,7 @@ pub fn all(now: &Moment<Paxos>) -> Vec<Round> {
 }
 
 /// The last proposal of a proposer that is down. Its count was lost in the crash.
-fn abandoned(now: &Moment<Paxos>, me: NodeId) -> Option<Round> {
+fn abandoned(now: &Present<Paxos>, me: NodeId) -> Option<Round> {
     let is_abandoned = now.witness.node(me).is_none() && now.ghost.first_chosen().is_none();
     let n = now.witness.disk(me).number().filter(|_| is_abandoned)?;
     let count = match now.ghost.values_of(n).next() {
@@ -47,7 +47,7 @@ fn abandoned(now: &Moment<Paxos>, me: NodeId) -> Option<Round> {
     Some(round(now, n, count).with_silence(msg!("{counter} has no record of a reply from {node}.")))
 }
 
-fn proposing(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Round> {
+fn proposing(now: &Present<Paxos>, me: NodeId, node: &Paxos) -> Option<Round> {
     let proposer = node.proposer()?;
     let n = proposer.n?;
     let count = match &proposer.phase {
@@ -60,7 +60,7 @@ fn proposing(now: &Moment<Paxos>, me: NodeId, node: &Paxos) -> Option<Round> {
     Some(round(now, n, count))
 }
 
-fn learning(now: &Moment<Paxos>, me: NodeId, node: &Paxos, n: Ballot) -> Option<Round> {
+fn learning(now: &Present<Paxos>, me: NodeId, node: &Paxos, n: Ballot) -> Option<Round> {
     let learner = node.learner().filter(|_| has_to_learn(node))?;
     let proposal = Vote { n, value: now.ghost.values_of(n).next()?.clone() };
     let count = counts::replies(now, me, &proposal, learner.accepts.acceptors(&proposal));
@@ -69,7 +69,7 @@ fn learning(now: &Moment<Paxos>, me: NodeId, node: &Paxos, n: Ballot) -> Option<
     Some(round.with_early_messages())
 }
 
-fn round(now: &Moment<Paxos>, n: Ballot, count: Count) -> Round {
+fn round(now: &Present<Paxos>, n: Ballot, count: Count) -> Round {
     let is_phase_1 = count.kind == CountKind::Promises;
     let part = move |message: &PaxosMessage| match message {
         _ if message.n() != n => None,

@@ -6,7 +6,7 @@ use super::rules::{
 };
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Command;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::outbox::{Environment, Outbox};
 use crate::protocol::rule::Rule;
 
@@ -26,7 +26,7 @@ impl Rules for Outbox<'_, Pbft> {
     }
 }
 
-impl Rules for Moment<'_, Pbft> {
+impl Rules for Present<'_, Pbft> {
     fn cluster(&self) -> &Cluster {
         self.witness.cluster()
     }

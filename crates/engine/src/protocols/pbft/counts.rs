@@ -6,11 +6,11 @@ use super::node::Pbft;
 use super::rules::MATCHING_VOTES;
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::command::{Command, Replies};
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
+use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::protocol::inspect::Signatures;
 use crate::translation::{msg, tr};
 
-type Now<'a> = Moment<'a, Pbft>;
+type Now<'a> = Present<'a, Pbft>;
 
 const REQUEST: &[&str] =
     &[msg!("Request"), msg!("Pre-prepare"), msg!("Prepare"), msg!("Commit"), msg!("Reply")];

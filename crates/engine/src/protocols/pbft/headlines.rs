@@ -11,7 +11,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::translation::msg;
 
-type Now<'a> = Moment<'a, Pbft>;
+type Now<'a> = Present<'a, Pbft>;
 
 pub const HEADLINES: &[Headline<Pbft>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -104,7 +104,7 @@ pub fn wanted_view(now: &Now) -> Option<u64> {
 }
 
 /// The tally is that of the view's primary, because no other replica can start the view.
-fn wants_view(now: &Now, are_several: bool) -> Option<Claim> {
+fn wants_view(now: &Now, are_several: bool) -> Option<HeadlineFacts> {
     let view = wanted_view(now)?;
     let asking = replicas(now, |it| it.view >= view);
     if (asking.len() > 1) != are_several {
@@ -115,11 +115,11 @@ fn wants_view(now: &Now, are_several: bool) -> Option<Claim> {
     let counter = now.witness.node(primary).filter(|it| !it.has_entered(view));
     let count = counter.map(|it| counts::view_changes(now, it, view));
     let replica = asking.iter().next().filter(|_| !are_several);
-    Some(Claim { count, ..now.claim(facts![replica, view])? })
+    Some(HeadlineFacts { count, ..now.claim(facts![replica, view])? })
 }
 
 /// The primary has sent its NewView, and no backup has accepted that yet.
-fn is_starting(now: &Now) -> Option<Claim> {
+fn is_starting(now: &Now) -> Option<HeadlineFacts> {
     let view = current_view(now);
     let primary = current_primary(now);
     let replica = now.witness.node(primary).filter(|it| it.stable.view == view)?;
@@ -129,7 +129,7 @@ fn is_starting(now: &Now) -> Option<Claim> {
     }
 
     let count = Some(counts::view_changes(now, replica, view));
-    Some(Claim { count, ..now.claim(facts![primary, view])? })
+    Some(HeadlineFacts { count, ..now.claim(facts![primary, view])? })
 }
 
 /// The current view's assignments for the lowest sequence number that no honest replica has committed.
@@ -150,7 +150,7 @@ pub fn open<'a>(now: &Now<'a>) -> Vec<&'a Assignment> {
     open
 }
 
-fn has_equivocated(now: &Now) -> Option<Claim> {
+fn has_equivocated(now: &Now) -> Option<HeadlineFacts> {
     let sequence = open(now).first()?.sequence;
     let view = current_view(now);
     let mut accepted =
@@ -161,11 +161,14 @@ fn has_equivocated(now: &Now) -> Option<Claim> {
     // A key moment's count has to give way to the Commits, although the words stay the same.
     let count = furthest(now, sequence);
     let is_committing = count.as_ref().is_some_and(|it| it.kind == CountKind::Prepares);
-    Some(Claim { count, ..now.claim(facts![primary = current_primary(now), is_committing])? })
+    Some(HeadlineFacts {
+        count,
+        ..now.claim(facts![primary = current_primary(now), is_committing])?
+    })
 }
 
 /// The oldest open request is at this stage.
-fn is_at(now: &Now, wanted: Stage) -> Option<Claim> {
+fn is_at(now: &Now, wanted: Stage) -> Option<HeadlineFacts> {
     let all = open(now);
     let is_prepared = |assignment: &&&Assignment| {
         let proves =
@@ -198,10 +201,10 @@ fn is_at(now: &Now, wanted: Stage) -> Option<Claim> {
         is_reached == (stage == Stage::Prepared)
     };
     let claim = now.claim(facts![request = named(&assignment.request), sequence, view])?;
-    Some(Claim { count: count.filter(agrees), ..claim })
+    Some(HeadlineFacts { count: count.filter(agrees), ..claim })
 }
 
-fn is_not_prepared(now: &Now) -> Option<Claim> {
+fn is_not_prepared(now: &Now) -> Option<HeadlineFacts> {
     let Some(again) = is_at(now, Stage::AcceptedAgain) else {
         return asserting(is_at(now, Stage::Accepted), claims![not prepared(sequence)]);
     };
@@ -213,12 +216,12 @@ fn is_not_prepared(now: &Now) -> Option<Claim> {
     )
 }
 
-fn is_down(now: &Now) -> Option<Claim> {
+fn is_down(now: &Now) -> Option<HeadlineFacts> {
     let primary = current_primary(now);
     now.claim(facts![primary]).filter(|_| now.witness.node(primary).is_none())
 }
 
-fn is_unassigned(now: &Now) -> Option<Claim> {
+fn is_unassigned(now: &Now) -> Option<HeadlineFacts> {
     let is_new = |request: &&Command| {
         let is_ordered = |it: &Pbft| it.stable.accepted().any(|it| it.request == **request);
         honest(now).all(|it| !(it.has_executed(request) || (it.is_primary() && is_ordered(it))))
@@ -236,15 +239,15 @@ fn last_executed<'a>(now: &Now<'a>) -> Option<(u64, &'a Command)> {
     view.is_none_or(|it| it >= current_view(now)).then_some((sequence, request))
 }
 
-fn awaits_replies(now: &Now) -> Option<Claim> {
+fn awaits_replies(now: &Now) -> Option<HeadlineFacts> {
     let (_, request) = last_executed(now)?;
     let replies = counts::replies_to(now, request).filter(|it| it.matching.len() < it.needed)?;
     let count = Some(counts::replies(now, replies));
-    Some(Claim { count, ..now.claim(facts![client = replies.call.client])? })
+    Some(HeadlineFacts { count, ..now.claim(facts![client = replies.call.client])? })
 }
 
 /// The last request is committed, and its client has no reply yet.
-fn is_committed(now: &Now) -> Option<Claim> {
+fn is_committed(now: &Now) -> Option<HeadlineFacts> {
     let (sequence, request) = last_executed(now)?;
     if counts::replies_to(now, request).is_some() {
         return None;
@@ -253,17 +256,17 @@ fn is_committed(now: &Now) -> Option<Claim> {
     let has_committed =
         |it: &&Pbft| it.stable.log.get(&sequence).is_some_and(|it| it.committed.is_some());
     let count = counts::votes(now, honest(now).find(has_committed)?, Phase::Commit, sequence);
-    let claim = Claim { count, ..now.claim(facts![request = named(request), sequence])? };
+    let claim = HeadlineFacts { count, ..now.claim(facts![request = named(request), sequence])? };
     asserting(Some(claim), claims![is committed(sequence)])
 }
 
-fn is_executed(now: &Now) -> Option<Claim> {
+fn is_executed(now: &Now) -> Option<HeadlineFacts> {
     let (sequence, request) = last_executed(now)?;
     let count = counts::replies_to(now, request).map(|it| counts::replies(now, it));
-    let claim = Claim { count, ..now.claim(facts![request = named(request), sequence])? };
+    let claim = HeadlineFacts { count, ..now.claim(facts![request = named(request), sequence])? };
     asserting(Some(claim), claims![is executed(sequence)])
 }
 
-fn has_primary(now: &Now) -> Option<Claim> {
+fn has_primary(now: &Now) -> Option<HeadlineFacts> {
     now.claim(facts![primary = current_primary(now), view = current_view(now)])
 }

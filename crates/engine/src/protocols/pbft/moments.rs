@@ -11,12 +11,12 @@ use super::rules::*;
 use crate::protocol::assertion::claims;
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named, Number};
+use crate::protocol::headline::{Named, Number, Present};
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::translation::msg;
 
-type Now<'a> = Moment<'a, Pbft>;
+type Now<'a> = Present<'a, Pbft>;
 
 /// The rules whose facts the moments read.
 pub const KEY_RULES: &[&Rule] = &[

@@ -6,11 +6,11 @@ use super::headlines::open;
 use super::message::PbftMessage;
 use super::node::Pbft;
 use super::rules::{SUSPECT, VIEW_CHANGE_QUORUM};
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::waiting::{Focus, Part, Purpose, Round};
 use crate::translation::{msg, tr};
 
-type Now<'a> = Moment<'a, Pbft>;
+type Now<'a> = Present<'a, Pbft>;
 
 pub fn all(now: &Now, focus: Focus) -> Vec<Round> {
     let oldest = || open(now).first().map(|it| Focus::Entry(it.sequence));

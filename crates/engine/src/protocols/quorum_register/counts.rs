@@ -4,10 +4,10 @@ use super::message::Version;
 use super::node::QuorumRegister;
 use super::operation::{Pending, Phase};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
+use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::translation::{msg, tr};
 
-type Now<'a> = Moment<'a, QuorumRegister>;
+type Now<'a> = Present<'a, QuorumRegister>;
 
 const WRITE: &[&str] = &[msg!("Query"), msg!("Pick a timestamp"), msg!("Store"), msg!("Reply")];
 const READ: &[&str] = &[msg!("Query"), msg!("Pick the newest"), msg!("Write back"), msg!("Reply")];

@@ -9,7 +9,7 @@ use crate::protocol::fact::{Fact, facts};
 use crate::protocol::headline::*;
 use crate::translation::{msg, tr};
 
-type Now<'a> = Moment<'a, QuorumRegister>;
+type Now<'a> = Present<'a, QuorumRegister>;
 
 pub const HEADLINES: &[Headline<QuorumRegister>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -29,11 +29,11 @@ fn pending<'a>(now: &Now<'a>) -> Option<(NodeId, &'a Pending)> {
 }
 
 /// A headline about an operation, with the replies that it has in its current phase.
-fn about(now: &Now, node: NodeId, pending: &Pending, facts: &[Fact]) -> Option<Claim> {
-    Some(Claim { count: Some(counts::running(now, node, pending)), ..now.claim(facts)? })
+fn about(now: &Now, node: NodeId, pending: &Pending, facts: &[Fact]) -> Option<HeadlineFacts> {
+    Some(HeadlineFacts { count: Some(counts::running(now, node, pending)), ..now.claim(facts)? })
 }
 
-fn is_cut_off(now: &Now, is_query: bool) -> Option<Claim> {
+fn is_cut_off(now: &Now, is_query: bool) -> Option<HeadlineFacts> {
     let (node, pending) =
         pending(now).filter(|(_, it)| matches!(it.phase, Phase::Query(_)) == is_query)?;
     let is_linked =
@@ -43,12 +43,12 @@ fn is_cut_off(now: &Now, is_query: bool) -> Option<Claim> {
     about(now, node, pending, facts![node]).filter(|_| is_short)
 }
 
-fn queries(now: &Now) -> Option<Claim> {
+fn queries(now: &Now) -> Option<HeadlineFacts> {
     let (node, pending) = pending(now).filter(|(_, it)| matches!(it.phase, Phase::Query(_)))?;
     about(now, node, pending, facts![node, client = pending.call.client, kind = pending.kind()])
 }
 
-fn stores(now: &Now, is_write: bool) -> Option<Claim> {
+fn stores(now: &Now, is_write: bool) -> Option<HeadlineFacts> {
     let (node, pending) = pending(now).filter(|(_, it)| it.write.is_some() == is_write)?;
     let Phase::Store(version) = &pending.phase else { return None };
     let noun = if is_write { msg!("the write") } else { msg!("the value") };
@@ -61,7 +61,7 @@ fn stores(now: &Now, is_write: bool) -> Option<Claim> {
 
 /// Counts the disks that hold the newest version of a key. That is the key with the highest
 /// timestamp among those that were stored last.
-fn is_stored(now: &Now) -> Option<Claim> {
+fn is_stored(now: &Now) -> Option<HeadlineFacts> {
     let disks = || now.cluster().nodes().map(|node| now.witness.disk(node));
     let last =
         disks().filter_map(|disk| Some((&disk.last_key, disk.versions.get(&disk.last_key)?)));
@@ -77,5 +77,5 @@ fn is_stored(now: &Now) -> Option<Claim> {
 
     let write = Named(&version.write, msg!("The write"), None);
     let claim = now.claim(facts![write, replicas, key = *key, timestamp = version.timestamp])?;
-    Some(Claim { count: Some(count), asserts, ..claim })
+    Some(HeadlineFacts { count: Some(count), asserts, ..claim })
 }

@@ -5,13 +5,13 @@ use super::node::QuorumRegister;
 use super::rules::*;
 use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named};
+use crate::protocol::headline::{Named, Present};
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::translation::msg;
 
-type Now<'a> = Moment<'a, QuorumRegister>;
+type Now<'a> = Present<'a, QuorumRegister>;
 
 /// The rules whose facts the moments read.
 pub const KEY_RULES: &[&Rule] = &[&CHOOSE_TIMESTAMP, &WRITE_BACK, &COMPLETE, &RETURN_NEWEST];

@@ -8,7 +8,7 @@ use super::replica::{Persistent, apply};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::given::{GivenState, GivenWrite, Stated};
-use crate::protocol::headline::{Headline, Moment};
+use crate::protocol::headline::{Headline, Present};
 use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -139,11 +139,11 @@ impl Protocol for QuorumRegister {
         HEADLINES
     }
 
-    fn rounds(now: &Moment<Self>, focus: Focus) -> Vec<Round> {
+    fn rounds(now: &Present<Self>, focus: Focus) -> Vec<Round> {
         super::rounds::all(now, focus)
     }
 
-    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(now: &Present<Self>, step: &LastStep) -> Option<KeyMoment> {
         super::moments::find(now, step)
     }
 

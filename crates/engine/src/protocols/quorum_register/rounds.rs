@@ -5,11 +5,11 @@ use super::message::RegisterMessage::{self, Query, QueryReply, Store, StoreReply
 use super::node::QuorumRegister;
 use super::operation::{Pending, Phase};
 use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::waiting::{Focus, Part, Purpose, Round};
 use crate::translation::tr;
 
-pub fn all(now: &Moment<QuorumRegister>, focus: Focus) -> Vec<Round> {
+pub fn all(now: &Present<QuorumRegister>, focus: Focus) -> Vec<Round> {
     let of = |(node, replica): (NodeId, &QuorumRegister)| {
         let pending = replica.pending.iter().find(|it| focus.admits(it.call))?;
         Some(round(now, node, pending))
@@ -17,7 +17,7 @@ pub fn all(now: &Moment<QuorumRegister>, focus: Focus) -> Vec<Round> {
     now.running().filter_map(of).collect()
 }
 
-fn round(now: &Moment<QuorumRegister>, node: NodeId, pending: &Pending) -> Round {
+fn round(now: &Present<QuorumRegister>, node: NodeId, pending: &Pending) -> Round {
     let own = pending.call;
     let is_query = matches!(pending.phase, Phase::Query(_));
     let part = move |message: &RegisterMessage| match (message, is_query) {

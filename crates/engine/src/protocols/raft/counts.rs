@@ -3,7 +3,7 @@
 use super::log::Entry;
 use super::node::{Persistent, Raft, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
+use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
 use crate::translation::{msg, tr};
 
@@ -13,7 +13,7 @@ const WRITE: &[&str] =
 const READ: &[&str] = &[msg!("Note commitIndex"), msg!("Send heartbeats"), msg!("Serve the read")];
 
 /// The votes of every candidate and leader, and the latest read of every leader.
-pub fn all(now: &Moment<Raft>) -> Vec<Count> {
+pub fn all(now: &Present<Raft>) -> Vec<Count> {
     now.running()
         .flat_map(|(_, server)| [votes(now, server), read(now, server)])
         .flatten()
@@ -22,7 +22,7 @@ pub fn all(now: &Moment<Raft>) -> Vec<Count> {
 
 /// A server's count of these nodes, in the group of voters that is furthest from a quorum.
 fn toward(
-    now: &Moment<Raft>,
+    now: &Present<Raft>,
     server: &Raft,
     (quorum, kind): (QuorumKind, CountKind),
     (known, done): (NodeSet, NodeSet),
@@ -34,13 +34,13 @@ fn toward(
 }
 
 /// The servers whose disks hold a vote for this server in its current term.
-fn voters_for(now: &Moment<Raft>, server: &Raft) -> NodeSet {
+fn voters_for(now: &Present<Raft>, server: &Raft) -> NodeSet {
     let vote = (server.stable.current_term, Some(server.me));
     now.disks(|disk| (disk.current_term, disk.voted_for) == vote)
 }
 
 /// The votes for a candidate. A leader does not keep its votes, so they are read from the voters' disks.
-pub fn votes(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
+pub fn votes(now: &Present<Raft>, server: &Raft) -> Option<Count> {
     let (count, rejected) = match server.role {
         Role::Follower => return None,
         Role::PreCandidate { votes_granted, votes_rejected } => {
@@ -54,7 +54,7 @@ pub fn votes(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
     Some(Count { rejected: rejected & server.config().all_voters(), ..count })
 }
 
-fn pre_votes_of(now: &Moment<Raft>, server: &Raft, granted: NodeSet) -> Count {
+fn pre_votes_of(now: &Present<Raft>, server: &Raft, granted: NodeSet) -> Count {
     let node = now.cluster().name(server.me);
     let words = (node, msg!("{n} needed to start an election."));
     toward(now, server, (Election, CountKind::PreVotes), (granted, granted), words)
@@ -62,7 +62,7 @@ fn pre_votes_of(now: &Moment<Raft>, server: &Raft, granted: NodeSet) -> Count {
 }
 
 /// The count of a candidate that has received these votes.
-pub fn votes_of(now: &Moment<Raft>, server: &Raft, granted: NodeSet) -> Count {
+pub fn votes_of(now: &Present<Raft>, server: &Raft, granted: NodeSet) -> Count {
     let node = now.cluster().name(server.me);
     let term = server.stable.current_term;
     let words = (node, msg!("{n} needed to elect a leader."));
@@ -84,14 +84,14 @@ pub fn holds(disk: &Persistent, index: u64, entry: &Entry) -> bool {
 }
 
 /// The replicas of one of a leader's entries that it knows about, from its `matchIndex`.
-pub fn replicas(now: &Moment<Raft>, leader: &Raft, index: u64) -> Count {
+pub fn replicas(now: &Present<Raft>, leader: &Raft, index: u64) -> Count {
     let Role::Leader(progress) = &leader.role else { return Count::default() };
     let is_known = |node: &NodeId| progress.match_index[node.index()] >= index;
     replicas_of(now, leader, index, leader.config().all_voters().iter().filter(is_known).collect())
 }
 
 /// The count of a leader that knows of these replicas of one of its entries.
-pub fn replicas_of(now: &Moment<Raft>, leader: &Raft, index: u64, known: NodeSet) -> Count {
+pub fn replicas_of(now: &Present<Raft>, leader: &Raft, index: u64, known: NodeSet) -> Count {
     let entry = leader.stable.log.get(index);
     let holders = entry.map_or(known, |entry| now.disks(|disk| holds(disk, index, entry)));
     let what = match entry {
@@ -124,7 +124,7 @@ pub fn replicas_of(now: &Moment<Raft>, leader: &Raft, index: u64, known: NodeSet
 }
 
 /// The servers that have confirmed a leader's oldest pending read, or else its latest round of heartbeats.
-pub fn read(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
+pub fn read(now: &Present<Raft>, server: &Raft) -> Option<Count> {
     let Role::Leader(progress) = &server.role else { return None };
     let pending = progress.reads.pending_round();
     let round = pending.unwrap_or(Some(progress.reads.round));
@@ -150,7 +150,7 @@ pub fn read(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
 }
 
 /// The count of a leader whose read these servers have confirmed.
-pub fn read_of(now: &Moment<Raft>, leader: &Raft, confirmed: NodeSet) -> Count {
+pub fn read_of(now: &Present<Raft>, leader: &Raft, confirmed: NodeSet) -> Count {
     let words = (tr!("the read"), msg!("{n} needed to serve the read."));
     let count = toward(now, leader, (Commit, CountKind::Read), (confirmed, confirmed), words);
 

@@ -42,13 +42,16 @@ pub const HEADLINES: &[Headline<Raft>] = &[
 ];
 
 /// The condition of a headline that replaces one about majorities.
-fn if_flexible(now: &Moment<Raft>, holds: fn(&Moment<Raft>) -> Option<Claim>) -> Option<Claim> {
+fn if_flexible(
+    now: &Present<Raft>,
+    holds: fn(&Present<Raft>) -> Option<HeadlineFacts>,
+) -> Option<HeadlineFacts> {
     now.cluster().quorums().are_flexible().then(|| holds(now))?
 }
 
 /// The candidates of the latest term, unless that term has a leader. While the cluster has a working leader, a candidate
 /// that cannot reach an election quorum is ignored.
-fn candidates<'a>(now: &Moment<'a, Raft>) -> Vec<&'a Raft> {
+fn candidates<'a>(now: &Present<'a, Raft>) -> Vec<&'a Raft> {
     let term = |server: &Raft| server.stable.current_term;
     let latest = now.running().map(|(_, server)| term(server)).max();
     let servers = now.running().map(|(_, server)| server);
@@ -63,13 +66,13 @@ fn candidates<'a>(now: &Moment<'a, Raft>) -> Vec<&'a Raft> {
 }
 
 /// Several nodes are candidates, but a partition keeps every node from reaching an election quorum.
-fn compete_in_vain(now: &Moment<Raft>) -> Option<Claim> {
+fn compete_in_vain(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let is_split = now.running().all(|(node, _)| !now.reaches(node, now.election_quorum()));
-    (is_split && candidates(now).len() > 1).then(Claim::default)
+    (is_split && candidates(now).len() > 1).then(HeadlineFacts::default)
 }
 
 /// Every running voter has voted and every vote has arrived, but none of the candidates has won.
-fn is_split(now: &Moment<Raft>, rivals: RangeInclusive<usize>) -> Option<Claim> {
+fn is_split(now: &Present<Raft>, rivals: RangeInclusive<usize>) -> Option<HeadlineFacts> {
     let candidates = candidates(now);
     let term =
         candidates.first().filter(|_| rivals.contains(&candidates.len()))?.stable.current_term;
@@ -88,22 +91,22 @@ fn is_split(now: &Moment<Raft>, rivals: RangeInclusive<usize>) -> Option<Claim> 
         .then_some(claim)
 }
 
-fn are_rivals(now: &Moment<Raft>) -> Option<Claim> {
+fn are_rivals(now: &Present<Raft>) -> Option<HeadlineFacts> {
     compete(now, candidates(now).iter().map(|server| server.me).collect())
 }
 
-fn asks_for_votes(now: &Moment<Raft>) -> Option<Claim> {
+fn asks_for_votes(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let candidate = *candidates(now).first()?;
     let facts = facts![candidate = candidate.me, term = candidate.stable.current_term];
     let claim = now.claim(facts)?;
-    Some(Claim { count: counts::votes(now, candidate), ..claim })
+    Some(HeadlineFacts { count: counts::votes(now, candidate), ..claim })
 }
 
 /// A read is waiting for the leader to confirm its leadership.
-fn confirms_read(now: &Moment<Raft>) -> Option<Claim> {
+fn confirms_read(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (leader, server) = now.leader()?;
     let count = counts::read(now, server).filter(|it| it.is_pending)?;
-    Some(Claim { count: Some(count), ..now.claim(facts![leader])? })
+    Some(HeadlineFacts { count: Some(count), ..now.claim(facts![leader])? })
 }
 
 /// The commands in this range of a log, excluding retries of earlier entries.
@@ -118,7 +121,7 @@ pub fn news(
 
 /// The leader's commands that no server has committed, in order.
 fn uncommitted<'a>(
-    now: &Moment<Raft>,
+    now: &Present<Raft>,
     leader: &'a Raft,
 ) -> impl DoubleEndedIterator<Item = (u64, &'a Entry)> {
     let log = &leader.stable.log;
@@ -126,7 +129,7 @@ fn uncommitted<'a>(
 }
 
 /// A majority has an entry, and its leader may not commit it by counting (§5.4.2). A flexible quorum gets a plainer headline.
-fn is_of_an_older_term(now: &Moment<Raft>) -> Option<Claim> {
+fn is_of_an_older_term(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader().filter(|_| !now.cluster().quorums().are_flexible())?;
     let is_on_majority = |(index, entry): &(u64, &Entry)| {
         let count = counts::replicas(now, leader, *index);
@@ -139,14 +142,19 @@ fn is_of_an_older_term(now: &Moment<Raft>) -> Option<Claim> {
 }
 
 /// The facts and the tally of a headline about one of the leader's entries.
-fn about_entry(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Option<Claim> {
+fn about_entry(
+    now: &Present<Raft>,
+    leader: &Raft,
+    index: u64,
+    entry: &Entry,
+) -> Option<HeadlineFacts> {
     let claim =
         now.claim(facts![entry = Named(&entry.command, msg!("Entry"), Some(index)), index])?;
-    Some(Claim { count: Some(counts::replicas(now, leader, index)), ..claim })
+    Some(HeadlineFacts { count: Some(counts::replicas(now, leader, index)), ..claim })
 }
 
 /// A server without the entry could still be elected, because an election quorum has no log that is more up to date.
-fn can_be_lost(now: &Moment<Raft>, index: u64, entry: &Entry) -> bool {
+fn can_be_lost(now: &Present<Raft>, index: u64, entry: &Entry) -> bool {
     let could_win = |node: NodeId| {
         let (disk, members) = (now.witness.disk(node), now.voters());
         let voters = now.disks(|other| other.log.end() <= disk.log.end()) & members;
@@ -156,7 +164,7 @@ fn can_be_lost(now: &Moment<Raft>, index: u64, entry: &Entry) -> bool {
 }
 
 /// A removed server requests votes, because it does not know that it was removed.
-fn is_removed(now: &Moment<Raft>) -> Option<Claim> {
+fn is_removed(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let asks = |server: &Raft| {
         matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
             && !now.ghost.config(now.cluster()).members().contains(server.me)
@@ -166,13 +174,13 @@ fn is_removed(now: &Moment<Raft>) -> Option<Claim> {
 }
 
 /// The cluster is in joint consensus.
-fn is_joint(now: &Moment<Raft>) -> Option<Claim> {
+fn is_joint(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
-    leader.config().is_joint().then(Claim::default)
+    leader.config().is_joint().then(HeadlineFacts::default)
 }
 
 /// The voters have changed, and a future leader may not know of the change.
-fn members_are_undecided(now: &Moment<Raft>) -> Option<Claim> {
+fn members_are_undecided(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let before = now.ghost.config(now.cluster());
     let voters = |config: &Configuration| (config.voters, config.old_voters);
@@ -183,7 +191,7 @@ fn members_are_undecided(now: &Moment<Raft>) -> Option<Claim> {
 }
 
 /// New servers lack entries that are committed.
-fn learn_first(now: &Moment<Raft>) -> Option<Claim> {
+fn learn_first(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let hears =
         |node: NodeId| now.witness.node(node).is_some() && !now.cuts.contains(&(leader.me, node));
@@ -195,14 +203,14 @@ fn learn_first(now: &Moment<Raft>) -> Option<Claim> {
     if learners.is_empty() { None } else { now.claim(facts![learners, learn]) }
 }
 
-fn is_uncommitted(now: &Moment<Raft>) -> Option<Claim> {
+fn is_uncommitted(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let (index, entry) = uncommitted(now, leader).next()?;
     asserting(about_entry(now, leader, index, entry), claims![not committed(index)])
 }
 
 /// The last command that any server has committed, unless the leader's election is more recent.
-fn is_committed(now: &Moment<Raft>) -> Option<Claim> {
+fn is_committed(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let (index, entry) = news(&leader.stable.log, 1..=now.ghost.committed()).next_back()?;
     now.ghost.commit_term(index).filter(|term| *term >= leader.stable.current_term)?;

@@ -7,7 +7,7 @@ use super::rules::*;
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named, Number};
+use crate::protocol::headline::{Named, Number, Present};
 use crate::protocol::inspect::Variable;
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
@@ -26,17 +26,17 @@ pub const KEY_RULES: &[&Rule] = &[
 ];
 
 /// The most important moment of a step.
-pub fn find(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+pub fn find(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let all = [steps_down, wins, commits, cannot_commit, confirms_read, backs_up, is_repaired];
     all.iter().find_map(|find| find(now, step))
 }
 
 /// The server that cited a rule.
-fn server<'a>(now: &Moment<'a, Raft>, cited: Cited) -> Option<&'a Raft> {
+fn server<'a>(now: &Present<'a, Raft>, cited: Cited) -> Option<&'a Raft> {
     now.witness.node(cited.node("me")?)
 }
 
-fn wins(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn wins(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&BECOME_LEADER)?;
     let leader = server(now, cited)?;
     let count = counts::votes_of(now, leader, cited.nodes("voters")).reached();
@@ -59,7 +59,7 @@ fn wins(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A commit is news if it covers a client's write that no earlier leader has committed.
-fn commits(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn commits(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&COMMIT_MAJORITY).filter(|_| step.has_committed)?;
     let leader = server(now, cited)?;
     let counted = cited.number("index")?;
@@ -107,7 +107,7 @@ fn commits(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A quorum has an entry from an earlier term, which is not enough (§5.4.2).
-fn cannot_commit(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn cannot_commit(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&COMMIT_CURRENT_TERM)?;
     let (_, leader) = now.leader().filter(|(me, _)| Some(*me) == cited.node("me"))?;
     let index = cited.number("index")?;
@@ -129,7 +129,7 @@ fn cannot_commit(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     Some(KeyMoment { relies_on: &["commitIndex"], ..moment.with_count(count) })
 }
 
-fn confirms_read(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn confirms_read(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&STILL_LEADS)?;
     let count = counts::read_of(now, server(now, cited)?, cited.nodes("servers")).reached();
 
@@ -146,7 +146,7 @@ fn confirms_read(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
     Some(moment.with_caption(caption, &[]).with_count(count))
 }
 
-fn steps_down(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn steps_down(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let reasons = [
         (&STEP_DOWN, msg!("It led term {term}, and has learned of term {later}.")),
         (&CHECK_QUORUM_FAILS, msg!("It has not heard from a quorum for an election timeout.")),
@@ -166,7 +166,7 @@ fn follower_in_repair(step: &LastStep) -> Option<NodeId> {
 }
 
 /// Only the first rejection of a repair holds playback.
-fn backs_up(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn backs_up(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&BACK_UP)?;
     let follower = cited.node("follower")?;
 
@@ -187,7 +187,7 @@ fn backs_up(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The follower that the leader has backed up for has the leader's whole log.
-fn is_repaired(now: &Moment<Raft>, step: &LastStep) -> Option<KeyMoment> {
+fn is_repaired(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let follower = follower_in_repair(step).filter(|it| Some(*it) == step.node)?;
     let (me, leader) =
         now.leader().filter(|(me, _)| Some(*me) == step.previous.and_then(|it| it.node))?;

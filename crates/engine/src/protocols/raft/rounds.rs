@@ -5,17 +5,17 @@ use super::message::{Outcome, RaftMessage};
 use super::node::{Raft, Role};
 use super::rules::{COMMIT_CURRENT_TERM, READ_AFTER_OWN_ENTRY};
 use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::quorum_sizes::QuorumKind::{Commit, Election};
 use crate::protocol::waiting::{Focus, Part, Purpose, Round};
 use crate::translation::tr;
 
-pub fn all(now: &Moment<Raft>, focus: Focus) -> Vec<Round> {
+pub fn all(now: &Present<Raft>, focus: Focus) -> Vec<Round> {
     let of = |it| [election(now, it), entry(now, it, focus), read(now, it, focus)];
     now.running().flat_map(|(_, server)| of(server)).flatten().collect()
 }
 
-fn election(now: &Moment<Raft>, server: &Raft) -> Option<Round> {
+fn election(now: &Present<Raft>, server: &Raft) -> Option<Round> {
     let (granted, is_pre_vote) = match server.role {
         Role::PreCandidate { votes_granted, .. } => (votes_granted, true),
         Role::Candidate { votes_granted, .. } => (votes_granted, false),
@@ -36,7 +36,7 @@ fn election(now: &Moment<Raft>, server: &Raft) -> Option<Round> {
     Some(Round::new(Purpose::Candidacy, own, counts::votes(now, server)?, voters, part))
 }
 
-fn entry(now: &Moment<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
+fn entry(now: &Present<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
     let log = &leader.stable.log;
     let committed = match focus {
         Focus::Oldest => leader.commit_index.max(now.ghost.committed()),
@@ -53,7 +53,7 @@ fn entry(now: &Moment<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
     Some(replication(now, leader, index)?.with_obstacle(&COMMIT_CURRENT_TERM, says))
 }
 
-fn replication(now: &Moment<Raft>, leader: &Raft, index: u64) -> Option<Round> {
+fn replication(now: &Present<Raft>, leader: &Raft, index: u64) -> Option<Round> {
     let Role::Leader(progress) = &leader.role else { return None };
     let own = leader.stable.current_term;
 
@@ -78,7 +78,7 @@ fn replication(now: &Moment<Raft>, leader: &Raft, index: u64) -> Option<Round> {
     Some(Round::new(Purpose::Entry(index), own, counts::replicas(now, leader, index), voters, part))
 }
 
-fn read(now: &Moment<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
+fn read(now: &Present<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
     let Role::Leader(progress) = &leader.role else { return None };
     let (call, awaited) = progress.reads.waiting().find(|(call, _)| focus.admits(*call))?;
     let own = leader.stable.current_term;

@@ -6,7 +6,7 @@ use super::record::Decision;
 use super::rules::*;
 use crate::protocol::assertion::claims;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::translation::{msg, tr};
@@ -24,23 +24,23 @@ pub const KEY_RULES: &[&Rule] = &[
 ];
 
 /// The most important moment of a step, at a coordinator with a single disk.
-pub fn find<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+pub fn find<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     decides(now, step).or_else(|| is_on_disk(now, step)).or_else(|| is_blocked(now, step))
 }
 
 /// The coordinator settles on an outcome, which is not a decision until its record is durable.
-pub fn decides<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+pub fn decides<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     let moment = commits(now, step).or_else(|| aborts(now, step))?;
     Some(KeyMoment { count: votes_at(now, moment.node?), ..moment })
 }
 
 /// The decision that the citing node can act on.
-fn decision<P: Host>(now: &Moment<P>, cited: Cited) -> Option<Decision> {
+fn decision<P: Host>(now: &Present<P>, cited: Cited) -> Option<Decision> {
     let me = cited.node("me")?;
     now.witness.node(me)?.decision(now.witness.disk(me))
 }
 
-fn commits<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+fn commits<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&UNANIMITY)?;
     let is_unanimous = cited.nodes("majority").is_empty();
     if decision(now, cited) == Some(Decision::Commit) {
@@ -64,7 +64,7 @@ fn commits<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
     Some(cited.moment(says, asserts).with_caption(caption, &[]))
 }
 
-fn aborts<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+fn aborts<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     let causes = [
         (
             &ABORT_ON_NO,
@@ -103,7 +103,7 @@ fn aborts<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The fsync of the decision's record has finished.
-fn is_on_disk<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+fn is_on_disk<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&ANNOUNCE).filter(|_| step.is_fsync)?;
     let decision = decision(now, cited).filter(|_| now.witness.enforces(&PERSIST_DECISION))?;
 
@@ -114,7 +114,7 @@ fn is_on_disk<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
 
 /// Adds the caption of a decision that has just been made.
 pub fn durable<P: Host>(
-    now: &Moment<P>,
+    now: &Present<P>,
     step: &LastStep,
     moment: KeyMoment,
     decision: Decision,
@@ -141,7 +141,7 @@ pub fn durable<P: Host>(
 }
 
 /// The first participant is blocked. The others soon follow, and each of them keeps asking.
-pub fn is_blocked<P: Host>(now: &Moment<P>, step: &LastStep) -> Option<KeyMoment> {
+pub fn is_blocked<P: Host>(now: &Present<P>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&ASK_FOR_DECISION)?;
     let participant = now.witness.node(cited.node("blocked")?)?.participant()?;
     if !participant.is_blocked || step.previous.is_some_and(|it| it.rule == &ASK_FOR_DECISION) {

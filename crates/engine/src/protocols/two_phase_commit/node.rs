@@ -16,7 +16,7 @@ use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::fact::facts;
 use crate::protocol::given::{GivenState, Stated};
-use crate::protocol::headline::{Count, Headline, Moment};
+use crate::protocol::headline::{Count, Headline, Present};
 use crate::protocol::inspect::{Glyph, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -188,19 +188,19 @@ impl Protocol for TwoPhaseCommit {
         HEADLINES
     }
 
-    fn rounds(now: &Moment<Self>, _focus: Focus) -> Vec<Round> {
+    fn rounds(now: &Present<Self>, _focus: Focus) -> Vec<Round> {
         super::rounds::all(now)
     }
 
-    fn task(now: &Moment<Self>) -> Option<Task> {
+    fn task(now: &Present<Self>) -> Option<Task> {
         super::rounds::task(now)
     }
 
-    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(now: &Present<Self>, step: &LastStep) -> Option<KeyMoment> {
         moments::find(now, step)
     }
 
-    fn counts(now: &Moment<Self>) -> Vec<Count> {
+    fn counts(now: &Present<Self>) -> Vec<Count> {
         Vec::from_iter(votes(now))
     }
 

@@ -6,7 +6,7 @@ use super::host::{Host, participants};
 use super::message::CommitMessage;
 use super::rules::{NO_ABORT_AFTER_YES, RESEND_DECISION};
 use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::{Count, CountKind, Moment};
+use crate::protocol::headline::{Count, CountKind, Present};
 use crate::protocol::transaction::Status;
 use crate::protocol::waiting::{Part, Purpose, Round, Task};
 use crate::translation::{msg, tr};
@@ -20,14 +20,14 @@ const ENDING: Task = Task::new(
     msg!("The coordinator then stops resending its decision."),
 );
 
-pub fn task<P: Host>(now: &Moment<P>) -> Option<Task> {
+pub fn task<P: Host>(now: &Present<P>) -> Option<Task> {
     let mut all = now.running().filter_map(|(_, node)| node.participant());
     all.any(|it| it.status.holds_lock())
         .then_some(DECIDING)
         .or_else(|| acknowledgments(now).map(|_| ENDING))
 }
 
-pub fn all<P: Host>(now: &Moment<P>) -> Vec<Round> {
+pub fn all<P: Host>(now: &Present<P>) -> Vec<Round> {
     if task(now) == Some(ENDING) {
         return Vec::from_iter(acknowledgments(now));
     }
@@ -37,7 +37,7 @@ pub fn all<P: Host>(now: &Moment<P>) -> Vec<Round> {
     votes(now).into_iter().chain(uncertain.map(|(node, _)| decision(now, node))).collect()
 }
 
-fn votes<P: Host>(now: &Moment<P>) -> Option<Round> {
+fn votes<P: Host>(now: &Present<P>) -> Option<Round> {
     let (node, _) = coordinator(now).filter(|(_, it)| it.phase == Phase::Voting)?;
     let part = |message: &CommitMessage| match message {
         CommitMessage::Prepare => Some(Part::Request),
@@ -47,7 +47,7 @@ fn votes<P: Host>(now: &Moment<P>) -> Option<Round> {
     Some(Round::new(Purpose::Task, 0, votes_at(now, node)?, participants(now.cluster()), part))
 }
 
-fn acknowledgments<P: Host>(now: &Moment<P>) -> Option<Round> {
+fn acknowledgments<P: Host>(now: &Present<P>) -> Option<Round> {
     let (node, it) = coordinator(now).filter(|(_, it)| matches!(it.phase, Phase::Decided(_)))?;
     let part = |message: &CommitMessage| match message {
         CommitMessage::Decided(_) => Some(Part::Request),
@@ -71,7 +71,7 @@ fn acknowledgments<P: Host>(now: &Moment<P>) -> Option<Round> {
 }
 
 /// Any one node that knows the decision can end a participant's wait.
-fn decision<P: Host>(now: &Moment<P>, me: NodeId) -> Round {
+fn decision<P: Host>(now: &Present<P>, me: NodeId) -> Round {
     let part = |message: &CommitMessage| match message {
         CommitMessage::DecisionRequest => Some(Part::Request),
         CommitMessage::Decided(_) => Some(Part::Reply),

@@ -5,7 +5,7 @@ use super::parts::{EitherDisk, EitherMessage};
 use crate::protocol::Protocol;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::erased::AnyMessage;
-use crate::protocol::headline::{Count, CountKind, Moment};
+use crate::protocol::headline::{Count, CountKind, Present};
 use crate::protocol::invariant::Witness;
 use crate::protocol::waiting::{Focus, Round};
 use crate::protocols::raft::{Raft, counts, node::Persistent};
@@ -15,7 +15,7 @@ use crate::protocols::two_phase_commit::host::Host;
 use crate::protocols::two_phase_commit::record::Record;
 use crate::translation::tr;
 
-type Now<'a> = Moment<'a, TwoPhaseCommitRaft>;
+type Now<'a> = Present<'a, TwoPhaseCommitRaft>;
 
 /// To Raft, a participant looks like a server that is down and has an empty disk.
 struct Servers<'a> {
@@ -45,9 +45,9 @@ impl Witness<Raft> for Servers<'_> {
 }
 
 /// Asks a question about the servers. Raft's ghost is empty, so the answer must not depend on it.
-pub fn as_raft<T>(now: &Now, ask: impl FnOnce(&Moment<Raft>) -> T) -> T {
+pub fn as_raft<T>(now: &Now, ask: impl FnOnce(&Present<Raft>) -> T) -> T {
     let witness = &Servers { all: now.witness, empty_disk: Persistent::default() };
-    ask(&Moment { witness, ghost: &Default::default(), cuts: now.cuts })
+    ask(&Present { witness, ghost: &Default::default(), cuts: now.cuts })
 }
 
 /// The votes of the leader or the candidate with the highest term.

@@ -24,19 +24,19 @@ pub const HEADLINES: &[Headline<TwoPhaseCommitRaft>] = &[
     ("{leader} leads the coordinator's Raft group.", leads),
 ];
 
-fn takes_over(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
+fn takes_over(now: &Present<TwoPhaseCommitRaft>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader().filter(|(_, node)| node.coordinator().is_none())?;
-    Some(Claim { count: election(now), ..now.claim(facts![leader])? })
+    Some(HeadlineFacts { count: election(now), ..now.claim(facts![leader])? })
 }
 
 /// The tally is that of a candidate. A stale leader's votes are history.
-fn has_no_leader(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
+fn has_no_leader(now: &Present<TwoPhaseCommitRaft>) -> Option<HeadlineFacts> {
     let count = || election(now).filter(|it| it.known.len() < it.needed());
-    now.leader().is_none().then(|| Claim { count: count(), ..Claim::default() })
+    now.leader().is_none().then(|| HeadlineFacts { count: count(), ..HeadlineFacts::default() })
 }
 
-fn is_replicating(now: &Moment<TwoPhaseCommitRaft>) -> Option<Claim> {
+fn is_replicating(now: &Present<TwoPhaseCommitRaft>) -> Option<HeadlineFacts> {
     let (node, it) = coordinator(now)?;
     let Phase::Logging(record) = it.phase else { return None };
-    Some(Claim { count: replicas(now, node, record, None), ..is_logging(now)? })
+    Some(HeadlineFacts { count: replicas(now, node, record, None), ..is_logging(now)? })
 }

@@ -5,7 +5,7 @@ use super::node::TwoPhaseCommitRaft;
 use super::rules::COMMIT_BEFORE_ANNOUNCING;
 use crate::protocol::Protocol;
 use crate::protocol::assertion::claims;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::rule::Rule;
 use crate::protocols::raft::Raft;
@@ -16,7 +16,7 @@ use crate::protocols::two_phase_commit::record::{Decision, Record};
 use crate::protocols::two_phase_commit::rules::*;
 use crate::translation::msg;
 
-type Now<'a> = Moment<'a, TwoPhaseCommitRaft>;
+type Now<'a> = Present<'a, TwoPhaseCommitRaft>;
 
 /// The rules whose facts the moments read.
 pub const KEY_RULES: &[&Rule] = &[

@@ -6,7 +6,7 @@ use super::replica::Replica;
 use super::rules::COMMIT_BEFORE_ANNOUNCING;
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
-use crate::protocol::headline::{Count, Headline, Moment};
+use crate::protocol::headline::{Count, Headline, Present};
 use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
@@ -176,19 +176,19 @@ impl Protocol for TwoPhaseCommitRaft {
         HEADLINES
     }
 
-    fn rounds(now: &Moment<Self>, focus: Focus) -> Vec<Round> {
+    fn rounds(now: &Present<Self>, focus: Focus) -> Vec<Round> {
         super::group::rounds(now, focus)
     }
 
-    fn task(now: &Moment<Self>) -> Option<Task> {
+    fn task(now: &Present<Self>) -> Option<Task> {
         crate::protocols::two_phase_commit::rounds::task(now)
     }
 
-    fn key_moment(now: &Moment<Self>, step: &LastStep) -> Option<KeyMoment> {
+    fn key_moment(now: &Present<Self>, step: &LastStep) -> Option<KeyMoment> {
         super::moments::find(now, step)
     }
 
-    fn counts(now: &Moment<Self>) -> Vec<Count> {
+    fn counts(now: &Present<Self>) -> Vec<Count> {
         Vec::from_iter(votes(now))
     }
 

@@ -5,7 +5,7 @@ use super::rules::MAJORITY;
 use super::state::{Leading, Role};
 use super::vote::agreeing;
 use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::{Checklist, Count, CountKind, Moment, Named};
+use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::translation::{msg, tr};
 
 const NEW_LEADER: &[&str] =
@@ -13,13 +13,13 @@ const NEW_LEADER: &[&str] =
 const WRITE: &[&str] = &[msg!("Propose"), msg!("Acknowledge"), msg!("Commit"), msg!("Deliver")];
 
 /// The votes at every server that is looking for a leader, and the progress of every leader's epoch.
-pub fn all(now: &Moment<Zab>) -> Vec<Count> {
+pub fn all(now: &Present<Zab>) -> Vec<Count> {
     let counts = |server| [votes(now, server), promises(now, server), synced(now, server)];
     now.running().flat_map(|(_, server)| counts(server)).flatten().collect()
 }
 
 /// The number of servers in a quorum.
-pub fn quorum(now: &Moment<Zab>) -> usize {
+pub fn quorum(now: &Present<Zab>) -> usize {
     Zab::quorum_of(now.cluster(), !now.witness.rules_off().contains(&&MAJORITY))
 }
 
@@ -32,7 +32,7 @@ fn leading(server: &Zab) -> Option<&Leading> {
 
 /// A server's count on the way to a new leader. `done` includes those that it has not heard from.
 fn toward_leader(
-    now: &Moment<Zab>,
+    now: &Present<Zab>,
     server: &Zab,
     kind: CountKind,
     (known, done): (NodeSet, NodeSet),
@@ -47,7 +47,7 @@ fn toward_leader(
 }
 
 /// The votes that match a server's own, while it is looking for a leader. An oracle needs none.
-pub fn votes(now: &Moment<Zab>, server: &Zab) -> Option<Count> {
+pub fn votes(now: &Present<Zab>, server: &Zab) -> Option<Count> {
     let Role::Looking(looking) = &server.role else { return None };
     let own = server.notification();
     let known = Some(agreeing(&looking.votes, &own)).filter(|known| !known.is_empty())?;
@@ -62,7 +62,7 @@ pub fn votes(now: &Moment<Zab>, server: &Zab) -> Option<Count> {
 }
 
 /// The servers that have reported their acceptedEpoch to a prospective leader.
-pub fn followers(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
+pub fn followers(now: &Present<Zab>, leader: &Zab) -> Option<Count> {
     let nodes = (leading(leader)?.cepoch_senders(), following(now, leader));
     let words = (now.cluster().name(leader.me), msg!("{n} needed to pick an epoch."));
     let count = toward_leader(now, leader, CountKind::Followers, nodes, words);
@@ -70,7 +70,7 @@ pub fn followers(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
 }
 
 /// The servers that follow a leader, including the leader itself.
-pub fn following(now: &Moment<Zab>, leader: &Zab) -> NodeSet {
+pub fn following(now: &Present<Zab>, leader: &Zab) -> NodeSet {
     let follows = |server: &Zab| match &server.role {
         Role::Following(following) => following.leader == leader.me,
         Role::Leading(_) => server.me == leader.me,
@@ -80,7 +80,7 @@ pub fn following(now: &Moment<Zab>, leader: &Zab) -> NodeSet {
 }
 
 /// The servers that have promised a leader's epoch, once it has picked one.
-pub fn promises(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
+pub fn promises(now: &Present<Zab>, leader: &Zab) -> Option<Count> {
     let leading = leading(leader)?;
     let epoch = leading.epoch?;
     let nodes = (leading.promisers(), now.disks(|disk| disk.accepted_epoch == epoch));
@@ -94,7 +94,7 @@ pub fn promises(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
 }
 
 /// The servers that have acknowledged a leader's initial history.
-pub fn synced(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
+pub fn synced(now: &Present<Zab>, leader: &Zab) -> Option<Count> {
     let leading = leading(leader)?;
     let epoch = leading.epoch?;
     let nodes = (leading.acknowledged, now.disks(|disk| disk.current_epoch == epoch));
@@ -106,19 +106,19 @@ pub fn synced(now: &Moment<Zab>, leader: &Zab) -> Option<Count> {
 
 /// The ACKs of the transaction at an index of a leader's history. A leader forgets them when it
 /// commits, so from then on they are read from the disks.
-pub fn acks(now: &Moment<Zab>, leader: &Zab, index: u64) -> Option<Count> {
+pub fn acks(now: &Present<Zab>, leader: &Zab, index: u64) -> Option<Count> {
     let outstanding = leading(leader)?.outstanding.iter().find(|(at, _)| *at == index);
     let known = outstanding.map_or_else(|| holders(now, leader, index), |(_, acks)| *acks);
     acks_of(now, leader, index, known)
 }
 
 /// The servers whose disks have the transaction at an index of a leader's history.
-fn holders(now: &Moment<Zab>, leader: &Zab, index: u64) -> NodeSet {
+fn holders(now: &Present<Zab>, leader: &Zab, index: u64) -> NodeSet {
     now.disks(|disk| disk.history.get(index) == leader.stable.history.get(index))
 }
 
 /// The count of a leader that has these ACKs for one of its transactions.
-pub fn acks_of(now: &Moment<Zab>, leader: &Zab, index: u64, known: NodeSet) -> Option<Count> {
+pub fn acks_of(now: &Present<Zab>, leader: &Zab, index: u64, known: NodeSet) -> Option<Count> {
     let transaction = leader.stable.history.get(index)?;
     let what = Named(&transaction.command, msg!("entry"), Some(index)).to_string();
     let holders = holders(now, leader, index);

@@ -31,17 +31,17 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("There is no leader.", has_no_leader),
 ];
 
-fn has_no_quorum(now: &Moment<Zab>) -> Option<Claim> {
-    (now.running().count() < counts::quorum(now)).then(Claim::default)
+fn has_no_quorum(now: &Present<Zab>) -> Option<HeadlineFacts> {
+    (now.running().count() < counts::quorum(now)).then(HeadlineFacts::default)
 }
 
-fn cannot_reach_quorum(now: &Moment<Zab>) -> Option<Claim> {
+fn cannot_reach_quorum(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     now.claim(facts![leader]).filter(|_| !now.reaches(leader, counts::quorum(now)))
 }
 
 /// True if a leader can reach a quorum, and a quorum still follows it.
-pub fn has_working_leader(now: &Moment<Zab>) -> bool {
+pub fn has_working_leader(now: &Present<Zab>) -> bool {
     let quorum = counts::quorum(now);
     now.leader().is_some_and(|(node, leader)| {
         now.reaches(node, quorum) && counts::following(now, leader).len() >= quorum
@@ -50,7 +50,7 @@ pub fn has_working_leader(now: &Moment<Zab>) -> bool {
 
 /// The prospective leader of a new epoch, or the one with the most followers if there are several.
 /// It is ignored while the cluster has a working leader.
-fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(&'a Zab, &'a Leading)> {
+fn prospective<'a>(now: &Present<'a, Zab>, wanted: Phase) -> Option<(&'a Zab, &'a Leading)> {
     if has_working_leader(now) {
         return None;
     }
@@ -63,25 +63,25 @@ fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(&'a Zab, &'a
 }
 
 /// The facts of a headline about a prospective leader, with its tally.
-fn about_leader(now: &Moment<Zab>, leader: &Zab, count: Option<Count>) -> Option<Claim> {
+fn about_leader(now: &Present<Zab>, leader: &Zab, count: Option<Count>) -> Option<HeadlineFacts> {
     let epoch = leader.stable.accepted_epoch;
-    Some(Claim { count, ..now.claim(facts![leader = leader.me, epoch])? })
+    Some(HeadlineFacts { count, ..now.claim(facts![leader = leader.me, epoch])? })
 }
 
-fn waits_for_followers(now: &Moment<Zab>) -> Option<Claim> {
+fn waits_for_followers(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, _) = prospective(now, Phase::Discovery).filter(|(_, it)| it.epoch.is_none())?;
     let claim = about_leader(now, leader, counts::followers(now, leader));
     asserting(claim, claims![is elected(leader)])
 }
 
-fn asks_for_promises(now: &Moment<Zab>) -> Option<Claim> {
+fn asks_for_promises(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, _) = prospective(now, Phase::Discovery)?;
     let claim = about_leader(now, leader, counts::promises(now, leader));
     asserting(claim, claims![is in_phase(leader, discovery)])
 }
 
 /// Discovery is over, and its count stays until a follower has received the leader's history.
-fn has_promises(now: &Moment<Zab>) -> Option<Claim> {
+fn has_promises(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, leading) = prospective(now, Phase::Synchronization)?;
     let has_history = |server: &Zab| match &server.role {
         Role::Following(it) => it.leader == leader.me && it.phase > Phase::Discovery,
@@ -96,36 +96,36 @@ fn has_promises(now: &Moment<Zab>) -> Option<Claim> {
     asserting(claim, claims![is in_phase(leader, synchronization)])
 }
 
-fn synchronizes(now: &Moment<Zab>) -> Option<Claim> {
+fn synchronizes(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, _) = prospective(now, Phase::Synchronization)?;
     let claim = about_leader(now, leader, counts::synced(now, leader));
     asserting(claim, claims![is in_phase(leader, synchronization)])
 }
 
 /// A server has a quorum of votes, and its finalize timer is running.
-fn waits_for_better_vote(now: &Moment<Zab>) -> Option<Claim> {
+fn waits_for_better_vote(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let is_finalizing = |it: &&Zab| matches!(&it.role, Role::Looking(it) if it.is_finalizing);
     let servers = now.running().map(|(_, server)| server).filter(is_finalizing);
     let server = servers.max_by_key(|server| server.vote).filter(|_| !has_working_leader(now))?;
 
     let claim = now.claim(facts![candidate = server.vote.leader])?;
-    let claim = Claim { count: counts::votes(now, server), ..claim };
+    let claim = HeadlineFacts { count: counts::votes(now, server), ..claim };
     asserting(Some(claim), claims![is awaited(candidate), mentions elected()])
 }
 
 /// The tally of the server that has counted the most votes.
-fn most_votes(now: &Moment<Zab>) -> Option<Count> {
+fn most_votes(now: &Present<Zab>) -> Option<Count> {
     let all = now.running().filter_map(|(_, it)| Some((it.vote, counts::votes(now, it)?)));
     all.max_by_key(|(vote, count)| (count.known.len(), *vote)).map(|(_, count)| count)
 }
 
-fn are_voting(now: &Moment<Zab>) -> Option<Claim> {
+fn are_voting(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let count = most_votes(now).filter(|count| count.known.len() > 1)?;
-    Some(Claim { count: Some(count), ..Claim::default() })
+    Some(HeadlineFacts { count: Some(count), ..HeadlineFacts::default() })
 }
 
-fn has_no_leader(now: &Moment<Zab>) -> Option<Claim> {
-    Some(Claim { count: most_votes(now), ..Claim::default() })
+fn has_no_leader(now: &Present<Zab>) -> Option<HeadlineFacts> {
+    Some(HeadlineFacts { count: most_votes(now), ..HeadlineFacts::default() })
 }
 
 /// True if the transaction at an index is a write, and not a retry of an earlier transaction.
@@ -135,15 +135,15 @@ pub fn is_new(leader: &Zab, index: u64) -> bool {
 }
 
 /// The facts and the tally of a headline about one of the leader's transactions.
-fn about_transaction(now: &Moment<Zab>, leader: &Zab, index: u64) -> Option<Claim> {
+fn about_transaction(now: &Present<Zab>, leader: &Zab, index: u64) -> Option<HeadlineFacts> {
     let transaction = leader.stable.history.get(index)?;
     let entry = Named(&transaction.command, msg!("Entry"), Some(index));
     let claim = now.claim(facts![entry, zxid = transaction.zxid])?;
-    Some(Claim { count: counts::acks(now, leader, index), ..claim })
+    Some(HeadlineFacts { count: counts::acks(now, leader, index), ..claim })
 }
 
 /// The first transaction that the leader has proposed and not committed.
-fn is_outstanding(now: &Moment<Zab>) -> Option<Claim> {
+fn is_outstanding(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let Role::Leading(leading) = &leader.role else { return None };
     let (index, _) = leading.outstanding.iter().find(|(index, _)| is_new(leader, *index))?;
@@ -152,7 +152,7 @@ fn is_outstanding(now: &Moment<Zab>) -> Option<Claim> {
 
 /// A follower is catching up with a leader that has committed transactions in its epoch. That is
 /// more recent news than the last of those commits.
-fn is_rejoining(now: &Moment<Zab>) -> Option<Claim> {
+fn is_rejoining(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let is_behind = |server: &Zab| match &server.role {
         Role::Following(it) => it.leader == leader && it.phase != Phase::Broadcast,
@@ -163,7 +163,7 @@ fn is_rejoining(now: &Moment<Zab>) -> Option<Claim> {
 }
 
 /// The last transaction that the leader has delivered, unless the leader's election is more recent.
-fn is_committed(now: &Moment<Zab>) -> Option<Claim> {
+fn is_committed(now: &Present<Zab>) -> Option<HeadlineFacts> {
     let (_, leader) = now.leader()?;
     let index = (1..=leader.delivered).rfind(|index| is_new(leader, *index))?;
     let is_own = leader.stable.history.zxid(index).epoch == leader.stable.current_epoch;

@@ -10,7 +10,7 @@ use super::vote::{Vote, VotePart};
 use crate::protocol::assertion::{Assertion, claims};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
-use crate::protocol::headline::{Moment, Named};
+use crate::protocol::headline::{Named, Present};
 use crate::protocol::key_moment::{Cited, KeyMoment, LastStep};
 use crate::protocol::ranking::{Criterion, Ranking};
 use crate::protocol::rule::Rule;
@@ -34,19 +34,19 @@ pub const KEY_RULES: &[&Rule] = &[
 const VOTE: &[&str] = &["vote", "round"];
 
 /// The most important moment of a step.
-pub fn find(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+pub fn find(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let all =
         [steps_down, leads, starts_epoch, commits, discards, changes_vote, has_quorum_of_votes];
     all.iter().find_map(|find| find(now, step))
 }
 
 /// The server that cited a rule.
-fn server<'a>(now: &Moment<'a, Zab>, cited: Cited) -> Option<&'a Zab> {
+fn server<'a>(now: &Present<'a, Zab>, cited: Cited) -> Option<&'a Zab> {
     now.witness.node(cited.node("me")?)
 }
 
 /// A prospective leader that gives up has never led, and cites the rule without a quorum's size.
-fn steps_down(_: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn steps_down(_: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&LOSE_QUORUM).filter(|it| it.number("needed").is_some())?;
     let caption = msg!("It has not heard from a quorum of followers in time.");
     Some(cited.moment(msg!("{me} steps down."), &[]).with_caption(caption, &[]))
@@ -69,7 +69,7 @@ fn decided_by(moment: KeyMoment, step: &LastStep, says: &'static str) -> KeyMome
 
 /// False if the previous moment has shown this vote or a better one in this round, and has also
 /// shown a quorum if this step completes one.
-fn is_news_of_election(now: &Moment<Zab>, step: &LastStep, server: &Zab) -> bool {
+fn is_news_of_election(now: &Present<Zab>, step: &LastStep, server: &Zab) -> bool {
     let is_of_votes = |it: &&KeyMoment| [&BETTER_VOTE, &LATER_ROUND, &FINALIZE].contains(&it.rule);
     let Some(previous) = step.previous.filter(is_of_votes) else { return true };
     let Some(shown) = previous.node.and_then(|node| now.witness.node(node)) else { return true };
@@ -83,7 +83,7 @@ fn is_news_of_election(now: &Moment<Zab>, step: &LastStep, server: &Zab) -> bool
 
 /// A server adopts a vote that beats its own. Playback holds for the vote that beats all others,
 /// and for one that has a quorum.
-fn changes_vote(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn changes_vote(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&BETTER_VOTE).or(step.cited(&LATER_ROUND))?;
     cited.fact("better").filter(|better| **better != Value::None)?;
     let server = server(now, cited).filter(|it| is_news_of_election(now, step, it))?;
@@ -119,7 +119,7 @@ fn changes_vote(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
 type Words = (&'static str, &'static [Assertion]);
 
 /// The headline and the reason of a change of vote.
-fn describe_vote(now: &Moment<Zab>, better: Vote, beaten: Vote) -> (Words, Words) {
+fn describe_vote(now: &Present<Zab>, better: Vote, beaten: Vote) -> (Words, Words) {
     // A vote describes a history as it was when its server first voted, so it can be out of date.
     let has_transaction = |node| history(now, node).index_of(better.zxid).is_some();
     let is_newer =
@@ -164,12 +164,12 @@ fn describe_vote(now: &Moment<Zab>, better: Vote, beaten: Vote) -> (Words, Words
 }
 
 /// The history of a running server, or the one on the disk of a crashed server.
-fn history<'a>(now: &Moment<'a, Zab>, node: NodeId) -> &'a History {
+fn history<'a>(now: &Present<'a, Zab>, node: NodeId) -> &'a History {
     &now.witness.node(node).map_or_else(|| now.witness.disk(node), |it| &it.stable).history
 }
 
 /// The comparison of two votes, part by part.
-fn ranking(now: &Moment<Zab>, better: Vote, beaten: Vote) -> Ranking {
+fn ranking(now: &Present<Zab>, better: Vote, beaten: Vote) -> Ranking {
     let [winner, loser] = [better.leader, beaten.leader];
     let ids = [winner, loser].map(|node| now.cluster().name(node).to_string());
     let criteria = vec![
@@ -191,7 +191,7 @@ fn explain_wait(mut moment: KeyMoment, finalize: Cited) -> KeyMoment {
 }
 
 /// A server counts a quorum for the vote that it already has, and starts its finalize timer.
-fn has_quorum_of_votes(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn has_quorum_of_votes(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&FINALIZE)?;
     let server = server(now, cited).filter(|it| is_news_of_election(now, step, it))?;
 
@@ -207,7 +207,7 @@ fn has_quorum_of_votes(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> 
 }
 
 /// Discovery ends, because a quorum has promised the epoch.
-fn starts_epoch(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn starts_epoch(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&ADOPT_HISTORY).or(step.cited(&KEEP_HISTORY))?;
     let leader = server(now, cited)?;
 
@@ -226,7 +226,7 @@ fn starts_epoch(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// Synchronization ends, and the leader is established.
-fn leads(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn leads(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&ACTIVATE)?;
     let leader = server(now, cited)?;
     let count = counts::synced(now, leader)?;
@@ -261,7 +261,7 @@ fn leads(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The leader commits a transaction. A client's retry does not hold playback.
-fn commits(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn commits(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&COMMIT)?;
     let leader = server(now, cited)?;
     let index = leader.stable.history.index_of(zxid(cited, "zxid")?)?;
@@ -282,7 +282,7 @@ fn commits(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// A follower discards transactions. Another follower that discards the same does not hold playback.
-fn discards(now: &Moment<Zab>, step: &LastStep) -> Option<KeyMoment> {
+fn discards(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&DROP_UNKNOWN)?;
     let first = zxid(cited, "first")?;
     let is_repeat = step

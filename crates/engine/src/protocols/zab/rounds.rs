@@ -7,11 +7,11 @@ use super::node::Zab;
 use super::rules::FINALIZE;
 use super::state::{Leading, Looking, Phase, Role};
 use crate::protocol::digest::Digest;
-use crate::protocol::headline::Moment;
+use crate::protocol::headline::Present;
 use crate::protocol::waiting::{Focus, Part, Purpose, Round};
 use crate::translation::{msg, tr};
 
-pub fn all(now: &Moment<Zab>, focus: Focus) -> Vec<Round> {
+pub fn all(now: &Present<Zab>, focus: Focus) -> Vec<Round> {
     let of = |server: &Zab| match &server.role {
         Role::Looking(looking) => election(now, server, looking),
         Role::Following(_) => None,
@@ -25,7 +25,7 @@ pub fn all(now: &Moment<Zab>, focus: Focus) -> Vec<Round> {
     now.running().filter_map(|(_, server)| of(server)).collect()
 }
 
-fn election(now: &Moment<Zab>, server: &Zab, looking: &Looking) -> Option<Round> {
+fn election(now: &Present<Zab>, server: &Zab, looking: &Looking) -> Option<Round> {
     let own = server.notification();
     let part = move |message: &ZabMessage| {
         matches!(message, ZabMessage::Notification(it) if it.agrees(&own)).then_some(Part::Vote)
@@ -44,7 +44,7 @@ fn election(now: &Moment<Zab>, server: &Zab, looking: &Looking) -> Option<Round>
     Some(round.with_obstacle(&FINALIZE, says))
 }
 
-fn followers(now: &Moment<Zab>, leader: &Zab) -> Option<Round> {
+fn followers(now: &Present<Zab>, leader: &Zab) -> Option<Round> {
     let part =
         |it: &ZabMessage| matches!(it, ZabMessage::FollowerInfo { .. }).then_some(Part::Reply);
     let count = counts::followers(now, leader)?;
@@ -52,7 +52,7 @@ fn followers(now: &Moment<Zab>, leader: &Zab) -> Option<Round> {
     Some(round.with_silence(msg!("{node} is not connected.")))
 }
 
-fn promises(now: &Moment<Zab>, leader: &Zab, own: u64) -> Option<Round> {
+fn promises(now: &Present<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     let part = move |message: &ZabMessage| match message {
         ZabMessage::LeaderInfo { epoch, .. } if *epoch == own => Some(Part::Request),
         ZabMessage::AckEpoch { epoch, current_epoch, .. } if *epoch == own => {
@@ -63,7 +63,7 @@ fn promises(now: &Moment<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     Some(Round::new(Purpose::Candidacy, own, counts::promises(now, leader)?, now.voters(), part))
 }
 
-fn synchronization(now: &Moment<Zab>, leader: &Zab, own: u64) -> Option<Round> {
+fn synchronization(now: &Present<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     let part = move |message: &ZabMessage| match message {
         ZabMessage::NewLeader { epoch, .. } if *epoch == own => Some(Part::Request),
         ZabMessage::AckLeader { epoch } if *epoch == own => Some(Part::Reply),
@@ -73,7 +73,7 @@ fn synchronization(now: &Moment<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     Some(Round::new(Purpose::Candidacy, own, counts::synced(now, leader)?, now.voters(), part))
 }
 
-fn proposal(now: &Moment<Zab>, leader: &Zab, leading: &Leading, focus: Focus) -> Option<Round> {
+fn proposal(now: &Present<Zab>, leader: &Zab, leading: &Leading, focus: Focus) -> Option<Round> {
     let history = &leader.stable.history;
     let pending = leading.outstanding.first()?.0..=leading.outstanding.last()?.0;
     let index = focus.index(pending, &|at| Some(&history.get(at)?.command))?;

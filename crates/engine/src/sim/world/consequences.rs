@@ -3,7 +3,7 @@
 use super::*;
 use crate::machine::key_value::written_key;
 use crate::protocol::consequence::{Consequence, LostEntry, Overwrite};
-use crate::protocol::headline::Claim;
+use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::recovery::DURABILITY;
 use crate::sim::consequences::{Consequences, Noticed};
 use crate::sim::linearize::CallRecord;
@@ -45,7 +45,7 @@ impl World {
 
     /// The headline that describes the state, whatever the last consequence or key moment was.
     #[doc(hidden)]
-    pub fn state_headline(&self) -> (&'static str, Claim) {
+    pub fn state_headline(&self) -> (&'static str, HeadlineFacts) {
         if let Some(&Breach { invariant, .. }) = self.main_breach() {
             return Consequence::Violated { invariant, node: None }.headline(self.cluster());
         }

@@ -1,7 +1,7 @@
 //! Commands on their way between clients and the protocol: the load's commands, each node's processing, and the meter.
 
 use super::*;
-use crate::protocol::headline::Claim;
+use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::value::{Value, grouped};
 use crate::translation::{msg, tr};
 
@@ -113,7 +113,7 @@ impl World {
     }
 
     /// The headline under a load, as long as replies keep arriving.
-    pub fn speed_headline(&self) -> Option<(&'static str, Claim)> {
+    pub fn speed_headline(&self) -> Option<(&'static str, HeadlineFacts)> {
         self.leader().filter(|_| self.load.is_on())?;
         let latency = self.meter.latency()?;
         self.meter.answered_at().filter(|at| self.now <= *at + FRESH.min(latency + latency))?;
@@ -126,6 +126,6 @@ impl World {
             ("writes", Value::Word(grouped(writes))),
             ("latency", Value::Word(latency.in_millis())),
         ];
-        Some((says, Claim::of(facts)))
+        Some((says, HeadlineFacts::of(facts)))
     }
 }

@@ -15,13 +15,13 @@ use crate::services::contract;
 use crate::services::etcd::Etcd;
 use crate::services::etcd::store::Change;
 
-type Moment<'w> = contract::Moment<'w, Etcd>;
+type Present<'w> = contract::Present<'w, Etcd>;
 
 /// The most pods that a tally has room for.
 const PODS_MAX: usize = 24;
 
 /// kubectl, if it runs.
-pub fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
+pub fn kubectl<'w>(now: &Present<'w>) -> Option<&'w Kubectl> {
     match now.nodes.get(now.nodes.witness.cluster().client(ClientId::KUBECTL)?)? {
         Etcd::Kubectl(kubectl) => Some(kubectl),
         _ => None,
@@ -29,12 +29,12 @@ pub fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
 }
 
 /// The status of the cluster, as only an observer knows it.
-pub fn status(now: &Moment) -> ClusterStatus {
+pub fn status(now: &Present) -> ClusterStatus {
     ClusterStatus::new(&now.ghost.store.listed(), &now.nodes)
 }
 
 /// Tells Raft's commit of an API server's write, unless a component made that write by itself.
-pub fn is_committed(now: &Moment, change: &Change, raft: KeyMoment) -> Option<KeyMoment> {
+pub fn is_committed(now: &Present, change: &Change, raft: KeyMoment) -> Option<KeyMoment> {
     let object = Object::decode(&change.after)?;
     let is_deleted = claims![is committed(index), is deleted(me, key)];
     let is_stored = claims![is committed(index), is stored(me, key, revision)];
@@ -55,12 +55,12 @@ pub fn is_committed(now: &Moment, change: &Change, raft: KeyMoment) -> Option<Ke
 }
 
 /// The moment of a step of a component or of an API server.
-pub fn find(now: &Moment, step: &LastStep) -> Option<KeyMoment> {
+pub fn find(now: &Present, step: &LastStep) -> Option<KeyMoment> {
     creates_pods(now, step).or_else(|| picks_node(step)).or_else(|| pods_run(now, step))
 }
 
 /// A controller that retries does not hold playback again.
-fn creates_pods(now: &Moment, step: &LastStep) -> Option<KeyMoment> {
+fn creates_pods(now: &Present, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&CREATE_PODS)?;
     let missing = cited.number("wanted")? - cited.number("seen")?;
     let says = match missing {
@@ -83,7 +83,7 @@ fn picks_node(step: &LastStep) -> Option<KeyMoment> {
 }
 
 /// The API server has received the report that completes the desired state.
-fn pods_run(now: &Moment, step: &LastStep) -> Option<KeyMoment> {
+fn pods_run(now: &Present, step: &LastStep) -> Option<KeyMoment> {
     let cited = step.cited(&PASS_EVENT)?;
     let revision = cited.number("revision")?;
     let change = now.ghost.store.since(revision).next()?;
@@ -108,7 +108,7 @@ fn pods_run(now: &Moment, step: &LastStep) -> Option<KeyMoment> {
 
 /// The desired pods that the first API server knows to be running. If it believes in a container
 /// that has stopped, or has no cache, the count is the observer's.
-pub fn running_pods(now: &Moment, status: &ClusterStatus) -> Option<Count> {
+pub fn running_pods(now: &Present, status: &ClusterStatus) -> Option<Count> {
     let desired = status.desired();
     if !(1..=PODS_MAX).contains(&desired) || status.running() > desired {
         return None;
