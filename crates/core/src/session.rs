@@ -43,7 +43,6 @@ pub use warnings::dormant_rules;
 pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
 use crate::protocol::design_choice::DesignChoice;
-use crate::protocol::fact::fill;
 use crate::protocol::inspect::Vocabulary;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionSpec, OptionValue};
@@ -364,8 +363,8 @@ impl Session {
     }
     /// The current headline, as its template and with its facts filled in.
     pub fn headline(&self) -> (&'static str, String) {
-        let (says, claim) = self.world().headline();
-        (says, fill(says, &claim.facts))
+        let news = self.world().news();
+        (news.says, news.headline())
     }
     /// The scene of the previous step, or `None` at step 0.
     pub fn previous_scene(&self) -> Option<Scene> {

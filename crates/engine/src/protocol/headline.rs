@@ -21,17 +21,29 @@ use std::fmt;
 /// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
 pub type Headline<P> = (&'static str, fn(&Present<P>) -> Option<HeadlineFacts>);
 
-/// The headline of a working leader. Why? explains it by that leader's election.
-#[doc(hidden)]
-pub const LEADER_HEADLINE: &str = "{leader} is the leader.";
+/// What a headline is about, where other code has to know that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum About {
+    /// Anything else.
+    #[default]
+    Other,
+    /// A working leader. Why? explains it by that leader's election.
+    Leader,
+    /// The leader's latest commit. Why? explains it by the step that committed the counted entry.
+    Commit,
+    /// The latest state of a service's data.
+    Data,
+    /// A client's request that has no reply yet.
+    Request,
+}
 
-/// The headline of the leader's latest commit. Why? explains it by the step that committed the counted entry.
-#[doc(hidden)]
-pub const COMMITTED_HEADLINE: &str = "{entry} is committed.";
-
-/// The same for a protocol whose entries are chosen.
-#[doc(hidden)]
-pub const CHOSEN_HEADLINE: &str = "{value} is chosen.";
+impl About {
+    /// Says that the result of a headline's condition is about this.
+    pub fn of(self, facts: Option<HeadlineFacts>) -> Option<HeadlineFacts> {
+        Some(HeadlineFacts { about: self, ..facts? })
+    }
+}
 
 /// What a headline says.
 #[derive(Clone, Debug, Default)]
@@ -44,6 +56,8 @@ pub struct HeadlineFacts {
     pub asserts: &'static [Assertion],
     /// The line below it, if no single step explains it.
     pub caption: Option<Phrase>,
+    /// Its subject.
+    pub about: About,
 }
 
 impl HeadlineFacts {

@@ -6,6 +6,7 @@
 use super::assertion::Assertion;
 use super::cluster::{Cluster, NodeId, NodeSet};
 use super::fact::{Citation, Fact, fill};
+use super::headline::About;
 use super::headline::{Count, HeadlineFacts};
 use super::ranking::Ranking;
 use super::rule::Rule;
@@ -94,6 +95,7 @@ impl KeyMoment {
         (
             says,
             HeadlineFacts {
+                about: About::Other,
                 facts: self.facts.clone(),
                 count: self.count.clone(),
                 asserts,

@@ -9,6 +9,7 @@ mod key_moments;
 mod lies;
 mod link_words;
 mod members;
+mod news;
 mod node_view;
 mod preconditions;
 mod proof_state;
@@ -25,6 +26,7 @@ mod waiting;
 
 pub use connections::check_setting;
 pub use lies::Offer;
+pub use news::{News, NewsSource};
 
 use super::action::Action;
 use super::client::Clients;

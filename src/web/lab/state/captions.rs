@@ -100,8 +100,8 @@ impl Captions {
             self.actions = Ticker::default();
         }
 
-        let moment = run.session().world().key_moment().filter(|it| is_new(it.step));
-        self.time_reading(moment.map(|it| it.headline.says), at);
+        let has_moment = scene.moment.as_ref().is_some_and(|it| is_new(it.step));
+        self.time_reading(has_moment.then(|| run.session().world().news().says), at);
 
         let consequence = run.session().world().consequences().recent().last();
         let has_consequence = consequence.is_some_and(|it| is_new(it.step) && !it.is_repeat);

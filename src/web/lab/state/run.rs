@@ -168,8 +168,7 @@ impl LabRun {
 
     /// True if the current step has a consequence that the reader has not seen at another node yet.
     pub fn has_new_consequence(&self) -> bool {
-        let last = self.session.world().consequences().recent().last();
-        last.is_some_and(|it| it.step == self.session.position() && !it.is_repeat)
+        self.session.world().has_new_consequence()
     }
 
     /// Rebuilds all sentences. A run that comes from another page may have been shown in another language there.
@@ -211,7 +210,7 @@ impl LabRun {
         let is_told = self.session.stops().last().is_some_and(|stop| stop.step > step)
             || self.note().is_none();
         let headline =
-            |run: &LabRun| if is_told { run.headline() } else { run.session.scene().headline };
+            |run: &LabRun| if is_told { run.headline() } else { run.session.headline().1 };
         let now = headline(self);
         for _ in 0..HEADLINE_STEPS {
             let next = self.session.position() + 1;
@@ -229,7 +228,7 @@ impl LabRun {
 
     /// What the audience reads: the author's note, or else the headline.
     fn headline(&self) -> String {
-        self.note().map_or_else(|| self.session.scene().headline, str::to_string)
+        self.note().map_or_else(|| self.session.headline().1, str::to_string)
     }
 
     /// The author's note for the current step. It is hidden on a detour, where it would no longer be true.

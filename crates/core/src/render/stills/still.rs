@@ -223,7 +223,7 @@ fn caption_lines(session: &Session, letters: usize) -> Vec<(&'static str, String
     };
 
     // A reply that comes after a key moment says nothing about the headline.
-    let moment = session.world().key_moment().filter(|_| session.is_late_reply(&line));
+    let moment = session.world().news().key_moment().filter(|_| session.is_late_reply(&line));
     let deciding = moment.and_then(|it| session.tell(it.step, it.step).pop());
     let TraceLine { says, why, section, .. } = deciding.unwrap_or(line);
 

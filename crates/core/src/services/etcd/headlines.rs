@@ -8,14 +8,12 @@ use crate::language::{msg, tr};
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
+use crate::protocol::headline::About;
 use crate::protocol::headline::{Count, HeadlineFacts, asserting, in_words};
 use crate::protocol::waiting::Task;
 use crate::services::contract::{self, Headline, Said, Text};
 
 type Present<'w> = contract::Present<'w, Etcd>;
-
-const KUBECTL_WAITS: &str = "kubectl is waiting for a reply.";
-const REVISION: &str = "Revision {revision} is committed.";
 
 pub const HEADLINES: &[Headline<Etcd>] = &[
     ("etcd has no quorum; pods keep running.", |now| {
@@ -23,9 +21,9 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
     }),
     ("No API server, but pods keep running.", lacks_api_server),
     ("{managers} claim to be leader.", several_lead),
-    (KUBECTL_WAITS, |now| {
+    ("kubectl is waiting for a reply.", |now| {
         let kubectl = kubectl(now)?;
-        now.claim(kubectl.last.is_some() && kubectl.printed.is_none(), &[])
+        About::Request.of(now.claim(kubectl.last.is_some() && kubectl.printed.is_none(), &[]))
     }),
     ("The Deployment is committed in etcd.", is_only_committed),
     ("{node} is Unknown, but its pods still run.", is_given_up),
@@ -51,26 +49,25 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
     ("{several} clients claim to hold the lock.", |now| now.ghost.locks.several_believe(now)),
     ("{holder} holds the lock.", |now| now.ghost.locks.holder(now)),
     ("{client}'s watch has fallen behind.", is_silent),
-    (REVISION, is_committed),
+    ("Revision {revision} is committed.", |now| About::Data.of(is_committed(now))),
 ];
 
 /// Gives a headline the count of the request that Raft is working on. Without Kubernetes, Raft's
 /// own headline says more about a request in progress than the last revision does.
 pub fn with_raft(now: &Present, (says, claim): Said, raft: &dyn Fn() -> Said) -> Said {
     // The components of Kubernetes write all the time, and their writes are not counted.
-    if says != KUBECTL_WAITS && kubernetes::kubectl(now).is_some() {
+    if claim.about != About::Request && kubernetes::kubectl(now).is_some() {
         return (says, claim);
     }
 
     let (raft_says, raft_claim) = raft();
+    let is_revision = claim.about == About::Data;
     let is_in_progress = |count: &Count| count.is_pending || count.known.len() < count.needed();
     let revision_index = now.ghost.commits.last().map(|(index, _)| *index);
     match &raft_claim.count {
-        Some(count) if says == REVISION && is_in_progress(count) => (raft_says, raft_claim),
-        None if says == REVISION && has_waiting_client(now) => (raft_says, raft_claim),
-        Some(count)
-            if is_in_progress(count) || (says == REVISION && count.entry == revision_index) =>
-        {
+        Some(count) if is_revision && is_in_progress(count) => (raft_says, raft_claim),
+        None if is_revision && has_waiting_client(now) => (raft_says, raft_claim),
+        Some(count) if is_in_progress(count) || (is_revision && count.entry == revision_index) => {
             (says, HeadlineFacts { count: raft_claim.count, ..claim })
         }
         _ => (says, claim),

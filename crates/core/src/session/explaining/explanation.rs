@@ -3,7 +3,6 @@
 use super::sources::source_name;
 use crate::language::{lookup, tr};
 use crate::protocol::consequence::Consequence;
-use crate::protocol::fact::fill;
 use crate::protocol::headline::CountKind;
 use crate::protocol::rule::Rule;
 use crate::session::Session;
@@ -43,7 +42,7 @@ impl Session {
     /// of one of its programs. This replays a few steps.
     #[doc(hidden)]
     pub fn cause_of_headline(&self) -> u64 {
-        if let Some(moment) = self.world().key_moment() {
+        if let Some(moment) = self.world().news().key_moment() {
             return moment.step;
         }
 
@@ -69,22 +68,26 @@ impl Session {
     #[doc(hidden)]
     pub fn is_late_reply(&self, line: &TraceLine) -> bool {
         let (world, event) = (self.world(), &line.event);
+        if event.kind != EventKind::Deliver || !event.message.as_ref().is_some_and(|it| it.is_reply)
+        {
+            return false;
+        }
+
+        let news = world.news();
         let rules = world.protocol().profile().rules;
         let records_reply =
             |rule: &Rule| rules.iter().any(|it| it.counts.is_some_and(|it| it.through == rule));
-        let has_quorum = || match world.headline().1.count.filter(|it| it.kind != CountKind::Pods) {
+        let has_quorum = || match news.facts.count.as_ref().filter(|it| it.kind != CountKind::Pods)
+        {
             Some(count) => count.known.len() >= count.needed(),
             // A service's headline is not about the replies of the protocol below it.
-            None => world.cluster().has_programs() || caption(world).is_some(),
+            None => world.cluster().has_programs() || news.caption().is_some(),
         };
         let is_only_recorded = || line.sentences.iter().all(|it| it.rule.is_none_or(records_reply));
-        let is_late = || match world.key_moment() {
+        match news.key_moment() {
             Some(moment) => moment.step < event.step && (!event.changed || is_only_recorded()),
             None => event.node == world.leader() && is_only_recorded() && has_quorum(),
-        };
-        event.kind == EventKind::Deliver
-            && event.message.as_ref().is_some_and(|message| message.is_reply)
-            && is_late()
+        }
     }
 
     /// Explains the current step, whose line is `line`. `cause` is the line of [`Session::cause_of_headline`] if the step is
@@ -92,8 +95,8 @@ impl Session {
     #[doc(hidden)]
     pub fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
         let (world, step) = (self.world(), line.event.step);
-        let consequence = world.headline_consequence();
-        let own = consequence.and_then(|it| Some((it.step, explain(world, &it.what)?)));
+        let news = world.news();
+        let own = news.consequence().and_then(|it| Some((it.step, explain(world, &it.what)?)));
         // The message that overwrites a stale leader's entries may be the one that makes it step down.
         let own = own.map(|(at, (says, why, section))| {
             let line = cause.filter(|_| at != step).unwrap_or(line);
@@ -104,7 +107,7 @@ impl Session {
         });
         let own = own.or_else(|| explain_earlier_violation(world));
         let own = own.or_else(|| {
-            let (at, says, section) = caption(world)?;
+            let ((says, section), at) = (news.caption()?, news.deciding_step());
             let cause = cause.map(|line| at.unwrap_or(line.event.step));
             Some((cause.or(at.filter(|at| *at == step))?, (says, String::new(), section)))
         });
@@ -130,16 +133,6 @@ impl Session {
                 .then(|| tr!("Step {step}: {says}", step, says = main_sentence(line).0)),
         }
     }
-}
-
-/// The caption of the key moment or of the headline, with the step that it is about and its section.
-fn caption(world: &World) -> Option<(Option<u64>, String, &'static str)> {
-    if let Some(moment) = world.key_moment() {
-        let caption = Some(moment.caption_at(world.steps())).filter(|it| !it.is_empty())?;
-        return Some((Some(moment.step), caption, lookup(moment.rule.section)));
-    }
-    let claim = world.headline().1;
-    Some((None, fill(claim.caption?.says, &claim.facts), ""))
 }
 
 /// Keeps explaining a violation in the steps after it, until the user acts.

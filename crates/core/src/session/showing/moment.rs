@@ -6,7 +6,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Count;
 use crate::protocol::ranking::Ranking;
 use crate::protocol::rule::Rule;
-use crate::sim::world::World;
+use crate::sim::world::{News, World};
 
 /// The key moment that holds a scene's headline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,8 +34,8 @@ pub struct MomentScene {
 }
 
 impl MomentScene {
-    pub(in crate::session) fn of(world: &World) -> Option<MomentScene> {
-        let moment = world.key_moment()?;
+    pub(in crate::session) fn of(world: &World, news: &News) -> Option<MomentScene> {
+        let moment = news.key_moment()?;
         let is_now = moment.step == world.steps();
         let deciding = world.deciding_message().filter(|_| is_now);
         let next = world.in_flight().iter().filter(|it| is_now && it.sent_in == moment.step);

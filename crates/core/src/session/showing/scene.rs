@@ -468,7 +468,7 @@ pub(in crate::session) fn scene_with(
             }
         });
     let (ballots, lower_ballots) = world.ballots(BALLOTS);
-    let (says, claim) = world.headline();
+    let news = world.news();
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node, &window)).collect();
     let consequences = Consequences::of(world);
@@ -479,7 +479,8 @@ pub(in crate::session) fn scene_with(
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
     let extras = Extras { index, older_ballots, palette, ..extras };
-    let moment = MomentScene::of(world);
+    let moment = MomentScene::of(world, &news);
+    let (says, claim) = (news.says, news.facts);
     let count = claim.count.map(|count| match &moment {
         Some(moment) if moment.is_now => count,
         Some(_) => {

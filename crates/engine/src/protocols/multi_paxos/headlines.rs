@@ -25,8 +25,8 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("{value} needs a new quorum.", is_accepted_anew),
     ("{value} is not chosen yet.", is_being_accepted),
     ("{count} leaders, but only {leader} is current.", has_a_stale_leader),
-    (CHOSEN_HEADLINE, is_chosen),
-    (LEADER_HEADLINE, leads),
+    ("{value} is chosen.", |now| About::Commit.of(is_chosen(now))),
+    ("{leader} is the leader.", |now| About::Leader.of(leads(now))),
     ("{old} is a stale leader.", is_deposed),
     ("There is no leader.", otherwise),
 ];

@@ -35,8 +35,8 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("{entry} is on a majority, but not committed.", is_of_an_older_term),
     ("{entry} is not committed yet.", is_uncommitted),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
-    (COMMITTED_HEADLINE, is_committed),
-    (LEADER_HEADLINE, leads),
+    ("{entry} is committed.", |now| About::Commit.of(is_committed(now))),
+    ("{leader} is the leader.", |now| About::Leader.of(leads(now))),
     ("{old} is a stale leader.", is_deposed),
     ("There is no leader.", otherwise),
 ];

@@ -4,8 +4,6 @@ use super::*;
 use crate::protocol::command::{Origin, Replies};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::Witness;
-use crate::protocol::headline::HeadlineFacts;
-use crate::protocol::key_moment::KeyMoment;
 
 impl World {
     /// Checks every node that the step changed. True if one became leader.
@@ -58,14 +56,6 @@ impl World {
                 breaches.push(Breach { invariant, step, because });
             }
         });
-    }
-
-    /// The current headline: its template and its facts. A recent consequence comes first, then a violated invariant, then
-    /// a key moment, and then the protocol's own list.
-    pub fn headline(&self) -> (&'static str, HeadlineFacts) {
-        let consequence = || Some(self.headline_consequence()?.what.headline(self.cluster()));
-        let news = self.key_moment().map(KeyMoment::claim).or_else(consequence);
-        news.unwrap_or_else(|| self.state_headline())
     }
 
     /// The world as an observer sees it between two events.

@@ -6,7 +6,7 @@ use super::search::Search;
 use crate::language::tr;
 use crate::protocol::consequence::Consequence;
 use crate::protocol::fact::fill;
-use crate::protocol::headline::{CHOSEN_HEADLINE, COMMITTED_HEADLINE, LEADER_HEADLINE};
+use crate::protocol::headline::{About, HeadlineFacts};
 use crate::protocol::key_moment::KeyMoment;
 use crate::protocol::rule::Rule;
 use crate::session::explaining::explanation::main_sentence;
@@ -20,9 +20,10 @@ impl Search<'_> {
     pub fn of_headline(&mut self, blame: Option<&str>) -> Option<Why> {
         let history = self.history;
         let world = history.world();
+        let news = world.news();
 
         // A key moment that describes a consequence is at the same step, so both have one explanation.
-        if let Some(noticed) = world.headline_consequence()
+        if let Some(noticed) = news.consequence()
             && let Some((what, why, _)) = explain(world, &noticed.what)
         {
             let summary = Sentence { what, why, rule: None };
@@ -36,8 +37,10 @@ impl Search<'_> {
             return None;
         }
 
-        let step = world.key_moment().map(|moment| moment.step);
-        let step = step.or_else(|| election_or_commit(history)).or_else(|| last_change(history));
+        let step = news.key_moment().map(|moment| moment.step);
+        let step = step
+            .or_else(|| election_or_commit(history, &world.state_headline().1))
+            .or_else(|| last_change(history));
         let Some(line) = step.and_then(|step| self.steps.line(step)) else {
             let why = match step {
                 Some(_) => tr!("This has been true since the start of the run."),
@@ -88,20 +91,19 @@ impl Search<'_> {
 
 /// The election or the commit that the headline reports. Other headlines may have hidden it since, as they do during a
 /// partition, and the step that brought it back would not explain it.
-fn election_or_commit(history: &History) -> Option<u64> {
+fn election_or_commit(history: &History, headline: &HeadlineFacts) -> Option<u64> {
     let world = history.world();
     let leader = world.leader()?;
-    let (says, claim) = world.state_headline();
-    if says == LEADER_HEADLINE {
+    if headline.about == About::Leader {
         let leads = |past: &World| {
             leader.index() < past.cluster().size() && past.status(leader).is_some_and(|it| it.leads)
         };
         return history.last_became_true(world.steps(), &leads);
     }
 
-    let index = claim.count?.entry?;
+    let index = headline.count.as_ref()?.entry?;
     let is_committed = |past: &World| cell(past, leader, index).is_some_and(|it| it.committed);
-    if ![COMMITTED_HEADLINE, CHOSEN_HEADLINE].contains(&says) || !is_committed(world) {
+    if headline.about != About::Commit || !is_committed(world) {
         return None;
     }
     history.last_became_true(world.steps(), &is_committed)

@@ -11,6 +11,7 @@ use crate::protocol::waiting::{Focus, Purpose, Round, Task};
 use crate::protocol::window::Window;
 use crate::services::dialect::Dialect;
 use crate::session::showing::decided::is_same_entry;
+use crate::sim::world::NewsSource;
 use crate::sim::world::World;
 
 /// Something that has not happened yet.
@@ -72,24 +73,26 @@ impl Wait {
 
     fn of_headline(world: &World) -> Option<Wait> {
         // The reason for the latest election is then the same as for all the others.
-        let has_harm = !world.breaches().is_empty() || world.headline_consequence().is_some();
+        let news = world.news();
+        let has_harm =
+            matches!(news.source, NewsSource::Violation(_)) || news.consequence().is_some();
         if !has_harm && churn::goes_on(world) {
             return Some(Wait::StableLeader);
         }
 
         // If no node can take over, the missing quorum also explains why the leader has stepped down.
-        if world.key_moment().is_some_and(|it| it.rule.ends_leadership)
+        if news.key_moment().is_some_and(|it| it.rule.ends_leadership)
             && lacks_leader(world)
             && !can_elect(world)
         {
             return Some(Wait::Leader);
         }
 
-        if has_harm || world.key_moment().is_some() {
+        if !matches!(news.source, NewsSource::State) {
             return None;
         }
 
-        let count = world.headline().1.count;
+        let count = news.facts.count;
         if let Some(client) = count.as_ref().and_then(|it| it.client) {
             return Wait::of_client(world, client);
         }

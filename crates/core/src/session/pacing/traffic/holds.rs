@@ -2,7 +2,6 @@
 //!
 //! Times are in real microseconds at normal speed.
 
-use crate::protocol::fact::fill;
 use crate::session::pacing::watching::{HEADLINE_MS, HOLD_MS, SHORT_HOLD_MS};
 use crate::sim::world::World;
 
@@ -32,14 +31,11 @@ pub(super) struct Holds {
 impl Holds {
     /// Begins a hold if the world's last step is a key moment, or has a new consequence.
     pub fn begin_at(&mut self, world: &World) {
-        let consequence = world.consequences().recent().last();
-        let has_consequence =
-            consequence.is_some_and(|it| it.step == world.steps() && !it.is_repeat);
-        if !has_consequence && world.new_key_moment().is_none() {
+        if !world.has_new_consequence() && world.new_key_moment().is_none() {
             return;
         }
 
-        let (kind, _) = world.headline();
+        let kind = world.news().says;
         let length = if self.is_familiar(kind) { SHORT_HOLD_MS } else { HOLD_MS };
         self.current = Some(Hold { kind, length: length * 1_000, passed: 0 });
     }
@@ -71,7 +67,7 @@ impl Holds {
 
     /// Takes note of the headline on the screen. Returns true if it is still being read.
     pub fn show_headline(&mut self, world: &World) -> bool {
-        let headline = headline(world);
+        let headline = world.news().headline();
         if headline != self.headline {
             self.headline = headline;
             self.unread = HEADLINE_MS * 1_000;
@@ -81,7 +77,7 @@ impl Holds {
 
     /// Takes note of the headline after the next step.
     pub fn expect_headline(&mut self, next: &World) {
-        self.is_last_look = self.unread > 0 && headline(next) != self.headline;
+        self.is_last_look = self.unread > 0 && next.news().headline() != self.headline;
     }
 
     pub fn pass(&mut self, passed: u64) {
@@ -95,9 +91,4 @@ impl Holds {
             self.watched.push(kind);
         }
     }
-}
-
-fn headline(world: &World) -> String {
-    let (says, claim) = world.headline();
-    fill(says, &claim.facts)
 }
