@@ -22,8 +22,9 @@ pub struct Hints {
     pub nodes: NodeSet,
     /// True if the condition is about what clients receive.
     pub needs_reads: bool,
-    /// True if the condition is about an invariant. Two clients' reads of one key can violate it with entries that look alike.
-    pub avoids_equal_reads: bool,
+    /// True if the condition is about an invariant. Two requests for the same command can violate it with entries
+    /// that look alike.
+    pub avoids_equal_commands: bool,
 }
 
 impl Hints {
@@ -64,7 +65,7 @@ impl Hints {
             groups,
             nodes,
             needs_reads,
-            avoids_equal_reads: has_invariant && !needs_reads,
+            avoids_equal_commands: has_invariant && !needs_reads,
         }
     }
 }

@@ -183,7 +183,7 @@ impl Chooser<'_> {
             Move::Write => vec![self.write()?],
             Move::Read => {
                 let operation = Operation::Get { key: self.random.pick(&self.hints.keys) };
-                if self.hints.avoids_equal_reads
+                if self.hints.avoids_equal_commands
                     && world.clients().iter().any(|(_, it)| it.operation == operation)
                 {
                     return None;
@@ -287,6 +287,10 @@ impl Chooser<'_> {
             operation = self.random.pick(named);
         }
         Some(match client {
+            // The value depends on the number of clients, so a new client always writes a new one.
+            Some(client) if self.hints.avoids_equal_commands => {
+                Action::Request { client, operation, to }
+            }
             Some(_) => Action::Request { client: self.client(), operation, to },
             None => Action::Propose { proposer: to, value: operation, round: None },
         })
