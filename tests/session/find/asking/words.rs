@@ -149,7 +149,9 @@ fn shows(id: &str, run: &Run) -> bool {
     };
 
     match words[..] {
-        ["next-leader" | "ever-leader" | "become-primary", name] => leads(end, node(name)),
+        // The search is cut short here, so its run may not have been shrunk to end at the election.
+        ["next-leader", name] => run.worlds[1..].iter().any(|it| leads(it, node(name))),
+        ["ever-leader" | "become-primary", name] => leads(end, node(name)),
         ["next-leader-any"] => run.nodes().any(|it| leads(end, it)),
         ["vote-for", candidate, voter] => text(end, node(voter), "votedFor") == candidate,
         ["step-down", name] => {
@@ -190,6 +192,10 @@ fn shows(id: &str, run: &Run) -> bool {
         ["be-overwritten", index, which] => {
             run.removed().iter().any(|it| run.is_same(it, &entry(index, which)))
         }
+        // Without its rule, a follower deletes an entry and stores the same one again in a single step.
+        ["be-overwritten-uncommitted"] if run.has_step("even without a conflict") => {
+            run.committed().is_empty()
+        }
         ["be-overwritten-uncommitted"] => {
             let committed = run.committed();
             run.removed()
@@ -227,6 +233,12 @@ fn shows(id: &str, run: &Run) -> bool {
         ["replicas-differ"] => {
             let stored = run.at_end("stored").into_iter().zip(run.at_end("register"));
             stored.collect::<BTreeSet<_>>().len() > 1
+        }
+        // The register without consensus shows its timestamps only in its sentences.
+        ["go-back"] if run.has_step("previous timestamp") => {
+            let last = run.session.tell(end.steps(), end.steps()).remove(0).text();
+            let (new, old) = last.split_once("previous timestamp").unwrap_or_default();
+            is_older(&Some(new.replace(". ", " ")), &Some(old.trim_end_matches('.').to_string()))
         }
         ["go-back"] => run.nodes().any(|node| {
             // Only a write of an older value brings back a state of the past, or one that a peer has left behind.
