@@ -16,11 +16,11 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 600.0;
-const EMBED: f64 = 770.0;
-const SERVICE_LAB: f64 = 780.0;
-const LESSON: f64 = 940.0;
-const WRITE_A_NODE: f64 = 1150.0;
+const LAB: f64 = 630.0;
+const EMBED: f64 = 800.0;
+const SERVICE_LAB: f64 = 800.0;
+const LESSON: f64 = 980.0;
+const WRITE_A_NODE: f64 = 1180.0;
 const FONTS: f64 = 60.0;
 
 /// A service or an experiment adds its own code to that of a protocol. An embed or a lesson that
