@@ -143,7 +143,7 @@ fn a_rule_that_is_off_but_unused_offers_its_setting() {
         page.screenshot("ask-needs").await?;
 
         page.open(&format!("#/lab/raft?{state}")).await?;
-        page.press_button("Settings").await?;
+        page.act("sheet settings").await?;
         page.press_labeled(".settings summary", "1 off").await?;
         page.sees(".needs", "only if an fsync takes time").await?;
         page.give_focus(".needs button").await?;

@@ -57,7 +57,7 @@ fn a_reload_stays_in_presenter_mode_although_no_step_was_taken() {
         page.until("the address", "location.hash.includes('present=1')").await?;
 
         page.refresh().await?;
-        page.reach_control("[data-do=present]", "").await?;
+        page.until("a presentation", "document.querySelector('.presenting .big')").await?;
         page.keys(Key::Escape + "").await?;
         page.until("the address", "!location.hash.includes('present=1')").await?;
         page.assert_no_console_errors().await
