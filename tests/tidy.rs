@@ -63,7 +63,7 @@ const SESSION_LAYERS: Layers = &[
     &["reporting"],
 ];
 const RENDER_LAYERS: Layers =
-    &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts"]];
+    &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts", "test_support"]];
 
 /// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
 /// but gathers the titles that the protocols and Multi-Raft declare. The parser reads the
@@ -136,12 +136,15 @@ fn may_import(from: &str, to: &str) -> bool {
         to.0 < from.0 || to == from
     };
 
+    // The test of a part needs a whole picture to look at, whether it is inline or in a file of its own.
+    let is_test = from.ends_with("/tests.rs");
+
     if let Some(paths) = inside("web/lab/") {
         descends(LAB_LAYERS, paths)
     } else if let Some(paths) = inside("session/") {
-        descends(SESSION_LAYERS, paths)
+        is_test || descends(SESSION_LAYERS, paths)
     } else if let Some(paths) = inside("render/") {
-        descends(RENDER_LAYERS, paths)
+        is_test || descends(RENDER_LAYERS, paths)
     } else if let Some(paths) = inside("web/") {
         // An item that `lab.rs` re-exports would hide the room that it comes from.
         descends(WEB_LAYERS, paths) && !(from.starts_with("web/lab/") && to == "web/lab.rs")
