@@ -100,33 +100,24 @@ impl Captions {
             self.actions = Ticker::default();
         }
 
-        let has_moment = scene.moment.as_ref().is_some_and(|it| is_new(it.step));
-        self.time_reading(has_moment.then(|| run.session().world().news().says), at);
-
-        let consequence = run.session().world().consequences().recent().last();
-        let has_consequence = consequence.is_some_and(|it| is_new(it.step) && !it.is_repeat);
-        let news = match &scene.moment {
-            Some(it) if it.holds && is_new(it.step) => {
-                Some(format!("{} {}", scene.headline, it.caption))
+        let mut spoken = action;
+        if scene.extras.deciding_step.is_some_and(is_new) {
+            let news = run.session().world().news();
+            // Only the first of each kind gets time to be read, because a stalled cluster repeats them endlessly.
+            if !self.kinds.contains(&news.says) {
+                self.kinds.push(news.says);
+                self.moment_read_at = at + reading_ms(self.shown());
             }
-            _ if has_consequence && scene.consequences.holds_headline => {
-                Some(scene.headline.clone())
+            if news.holds() {
+                let caption = self.moment.as_deref().unwrap_or_default();
+                spoken = Some(format!("{} {caption}", scene.headline).trim_end().to_string());
             }
-            _ => action,
-        };
-        self.speech.follow(news, at).then_some(self.speech.shown.as_str())
-    }
-
-    /// Only the first key moment of each kind gets time to be read, because a stalled cluster repeats them endlessly.
-    fn time_reading(&mut self, new_moment: Option<&'static str>, at: f64) {
-        if let Some(kind) = new_moment.filter(|it| !self.kinds.contains(it)) {
-            self.kinds.push(kind);
-            self.moment_read_at = at + reading_ms(self.shown());
         }
 
         let read_at =
             if self.moment.is_some() { self.moment_read_at } else { self.actions.read_at };
         self.is_being_read = at < read_at;
+        self.speech.follow(spoken, at).then_some(self.speech.shown.as_str())
     }
 }
 

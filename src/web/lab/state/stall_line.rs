@@ -101,9 +101,8 @@ impl LabState {
         let scene = &self.run.shown.scene;
         let is_by_hand =
             self.run.stall_line.is_stepping || scene.network_manual || scene.timers_manual;
-        let is_news = scene.moment.as_ref().is_some_and(|it| it.is_now)
-            || scene.consequences.holds_headline
-            || !scene.broken.is_empty();
+        let news = self.run.session().world().news();
+        let is_news = news.is_harm() || news.deciding_step() == Some(scene.step);
         self.inquiry.stalls != Stalls::Always || scene.step == 0 || is_by_hand || is_news
     }
 

@@ -96,28 +96,29 @@ impl Session {
     pub fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
         let (world, step) = (self.world(), line.event.step);
         let news = world.news();
-        let own = news.consequence().and_then(|it| Some((it.step, explain(world, &it.what)?)));
-        // The message that overwrites a stale leader's entries may be the one that makes it step down.
-        let own = own.map(|(at, (says, why, section))| {
-            let line = cause.filter(|_| at != step).unwrap_or(line);
-            match line.step_down().filter(|_| line.event.step == at) {
-                Some(first) => (at, (format!("{} {says}", first.what), why, section)),
-                None => (at, (says, why, section)),
+        let told = cause.unwrap_or(line);
+
+        let (about, says, why, section) = if let Some(noticed) = news.consequence()
+            && let Some((mut says, why, section)) = explain(world, &noticed.what)
+        {
+            // The message that overwrites a stale leader's entries may be the one that makes it step down.
+            let deciding = [line, told].into_iter().find(|it| it.event.step == noticed.step);
+            if let Some(first) = deciding.and_then(TraceLine::step_down) {
+                says = format!("{} {says}", first.what);
             }
-        });
-        let own = own.or_else(|| explain_earlier_violation(world));
-        let own = own.or_else(|| {
-            let ((says, section), at) = (news.caption()?, news.deciding_step());
-            let cause = cause.map(|line| at.unwrap_or(line.event.step));
-            Some((cause.or(at.filter(|at| *at == step))?, (says, String::new(), section)))
-        });
-        let (about, (says, why, section)) = own.unwrap_or_else(|| {
-            let line = cause.unwrap_or(line);
-            let (says, why, section) = main_sentence(line);
-            let breach = world.main_breach().filter(|it| it.step == line.event.step);
+            (noticed.step, says, why, section)
+        } else if let Some(breach) = earlier_violation(world) {
+            (breach.step, violation(breach), String::new(), "")
+        } else if let Some((says, section)) = news.caption()
+            && (cause.is_some() || news.deciding_step() == Some(step))
+        {
+            (news.deciding_step().unwrap_or(told.event.step), says, String::new(), section)
+        } else {
+            let (says, why, section) = main_sentence(told);
+            let breach = world.main_breach().filter(|it| it.step == told.event.step);
             let why = breach.map_or_else(|| why.to_string(), violation);
-            (line.event.step, (says.to_string(), why, section))
-        });
+            (told.event.step, says.to_string(), why, section)
+        };
         let is_violation = world.breaches().iter().any(|it| it.step == about);
         let why = if is_violation { self.with_blame(&why) } else { why };
 
@@ -135,12 +136,11 @@ impl Session {
     }
 }
 
-/// Keeps explaining a violation in the steps after it, until the user acts.
-fn explain_earlier_violation(world: &World) -> Option<(u64, (String, String, &'static str))> {
-    let breach = world.main_breach().filter(|it| it.step < world.steps())?;
+/// A violation keeps the explanation in the steps after it, until the user acts.
+fn earlier_violation(world: &World) -> Option<&Breach> {
     let mut recent = world.consequences().recent().iter();
     let is_recent = recent.any(|it| matches!(*it.what, Consequence::Violated { .. }));
-    is_recent.then(|| (breach.step, (violation(breach), String::new(), "")))
+    world.main_breach().filter(|it| is_recent && it.step < world.steps())
 }
 
 fn violation(breach: &Breach) -> String {

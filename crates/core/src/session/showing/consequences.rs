@@ -9,7 +9,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::fact::fill;
 use crate::protocol::invariant;
 use crate::protocol::value::Value;
-use crate::sim::world::World;
+use crate::sim::world::{News, World};
 
 /// The maximum number of entries or keys that a sentence lists.
 const LISTED: usize = 3;
@@ -80,7 +80,7 @@ impl LostWrite {
 }
 
 impl Consequences {
-    pub(in crate::session) fn of(world: &World) -> Consequences {
+    pub(in crate::session) fn of(world: &World, news: &News) -> Consequences {
         let record = world.consequences();
         let lost = world.clients().iter().filter_map(|(client, state)| {
             record.lost_in(CallId { client, sequence: state.sequence })?;
@@ -88,8 +88,8 @@ impl Consequences {
             state.heard.is_none().then(|| LostWrite { client: client.to_string(), command })
         });
         Consequences {
-            marks: record.recent().iter().filter_map(|it| mark(world, &it.what)).collect(),
-            holds_headline: world.headline_consequence().is_some(),
+            marks: marks(world).collect(),
+            holds_headline: news.consequence().is_some(),
             lost: lost.collect(),
             rules_off: world.rules_off().iter().map(|rule| rule.id).collect(),
             unsafe_quorums: unsafe_quorums(world),
@@ -122,6 +122,10 @@ impl Consequences {
             Mark::Tag { .. } => None,
         }
     }
+}
+
+pub(super) fn marks(world: &World) -> impl Iterator<Item = Mark> {
+    world.consequences().recent().iter().filter_map(|it| mark(world, &it.what))
 }
 
 fn too_many_liars(world: &World) -> Option<String> {

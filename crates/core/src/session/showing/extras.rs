@@ -81,6 +81,9 @@ pub struct Extras {
     /// The name and the length of the end of its log that a leader keeps in memory.
     #[doc(hidden)]
     pub recent_log: Option<(&'static str, u64)>,
+    /// The step that decided the headline, unless the headline only describes the state.
+    #[doc(hidden)]
+    pub deciding_step: Option<u64>,
     /// The results that a waiting client has received from each node, if they differ.
     #[doc(hidden)]
     pub differing_replies: Vec<(NodeId, String)>,

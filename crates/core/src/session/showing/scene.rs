@@ -471,14 +471,15 @@ pub(in crate::session) fn scene_with(
     let news = world.news();
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node, &window)).collect();
-    let consequences = Consequences::of(world);
+    let consequences = Consequences::of(world, &news);
     let profile = world.protocol().profile();
     let leadership = profile.leadership();
     let extras =
         Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off), window);
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
-    let extras = Extras { index, older_ballots, palette, ..extras };
+    let extras =
+        Extras { index, older_ballots, palette, deciding_step: news.deciding_step(), ..extras };
     let moment = MomentScene::of(world, &news);
     let (says, claim) = (news.says, news.facts);
     let count = claim.count.map(|count| match &moment {

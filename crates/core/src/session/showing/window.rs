@@ -1,6 +1,6 @@
 //! Chooses the parts of long logs that a moving picture can show.
 
-use super::consequences::{Consequences, Mark};
+use super::consequences::{Mark, marks};
 use crate::protocol::value::Value;
 use crate::protocol::window::Window;
 use crate::sim::world::World;
@@ -31,8 +31,8 @@ pub(in crate::session) fn of(world: &World) -> Window {
     }
 
     places.extend(next_indexes(world));
-    places.extend(Consequences::of(world).marks.iter().filter_map(|mark| match mark {
-        Mark::Entry { index, .. } => Some(*index),
+    places.extend(marks(world).filter_map(|mark| match mark {
+        Mark::Entry { index, .. } => Some(index),
         Mark::Tag { .. } => None,
     }));
 

@@ -95,6 +95,19 @@ impl<'w> News<'w> {
         }
     }
 
+    /// True if playback holds at the deciding step, which it does not for a repetition.
+    #[doc(hidden)]
+    pub fn holds(&self) -> bool {
+        self.key_moment().is_some_and(|it| it.holds)
+            || self.consequence().is_some_and(|it| !it.is_repeat)
+    }
+
+    /// True if the headline reports harm, whose explanation goes before that of a wait.
+    #[doc(hidden)]
+    pub fn is_harm(&self) -> bool {
+        !matches!(self.source, NewsSource::State | NewsSource::KeyMoment(_, None))
+    }
+
     /// The step that decided the headline. That of a state has to be searched for in the history.
     pub fn deciding_step(&self) -> Option<u64> {
         match self.source {

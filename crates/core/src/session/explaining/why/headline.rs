@@ -37,16 +37,16 @@ impl Search<'_> {
             return None;
         }
 
-        let step = news.key_moment().map(|moment| moment.step);
-        let step = step
-            .or_else(|| election_or_commit(history, &world.state_headline().1))
+        let step = news
+            .deciding_step()
+            .or_else(|| election_or_commit(history, &news.facts))
             .or_else(|| last_change(history));
         let Some(line) = step.and_then(|step| self.steps.line(step)) else {
             let why = match step {
                 Some(_) => tr!("This has been true since the start of the run."),
                 None => tr!("No single step made this true."),
             };
-            let answer = Sentence { what: state_headline(world), why: why.to_string(), rule: None };
+            let answer = Sentence { what: news.headline(), why: why.to_string(), rule: None };
             return Some(Why::new(vec![answer], None));
         };
 

@@ -74,9 +74,7 @@ impl Wait {
     fn of_headline(world: &World) -> Option<Wait> {
         // The reason for the latest election is then the same as for all the others.
         let news = world.news();
-        let has_harm =
-            matches!(news.source, NewsSource::Violation(_)) || news.consequence().is_some();
-        if !has_harm && churn::goes_on(world) {
+        if !news.is_harm() && churn::goes_on(world) {
             return Some(Wait::StableLeader);
         }
 
