@@ -130,10 +130,12 @@ pub fn list(page: &Path) -> Result<String, Failure> {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
     }
     screens.add("with=present/learn", "", &["present_after_learn"], &[]);
-    let services = entries().filter(|entry| entry.on.is_some()).map(|it| (it.name, it.name));
-    for (lab, service) in services.chain(READY_LABS.iter().map(|it| (it.name, it.service))) {
+    for service in entries().filter(|entry| entry.on.is_some()).map(|it| it.name) {
         let chunk = format!("console_after_{service}");
-        screens.add(&format!("with=console/{lab}"), "", &[&chunk], &[]);
+        let ready = READY_LABS.iter().filter(|it| it.service == service).map(|it| it.name);
+        for lab in ready.chain([service]) {
+            screens.add(&format!("with=console/{lab}"), "", &[&chunk], &[]);
+        }
     }
     for (tag, _) in LANGUAGES.iter().filter(|(tag, _)| *tag != ENGLISH) {
         screens.add(&format!("lang={tag}"), "", &[], &language_files(tag));

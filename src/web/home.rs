@@ -221,7 +221,7 @@ fn entrances() -> Html {
         "#/lab/raft",
         tr!("Experiment in a lab"),
         tr!("Crash nodes, cut links and rewind."),
-        labs.map(|(name, title, _)| link(format!("#/lab/{name}"), title)).collect(),
+        labs.map(|(name, title, _)| link(site::lab_address(name), title)).collect(),
     );
 
     let tools = [

@@ -19,11 +19,14 @@ pub struct Entry {
 /// The address of the story editor.
 pub const STORY: &str = "#/lab/raft?story=1";
 
-/// The lab of a protocol, or that of a service whose servers have already elected a leader.
+/// The address at which the menus open the lab of a protocol or a service.
+pub(crate) fn lab_address(name: &str) -> String {
+    format!("#/lab/{}", ReadyLab::of_service(name).map_or(name, |lab| lab.name))
+}
+
 fn lab(entry: &ProtocolEntry) -> Entry {
-    let name = ReadyLab::of_service(entry.name).map_or(entry.name, |lab| lab.name);
     Entry {
-        address: format!("#/lab/{name}"),
+        address: lab_address(entry.name),
         title: lookup(entry.title),
         description: lookup(entry.description),
         keywords: catalog::about::keywords().of(entry.name).unwrap_or_default(),
@@ -71,7 +74,7 @@ const PAIRED_LABS: [[&str; 2]; 3] = [
 /// The columns of the Labs menu, each with its heading. A protocol that no table above names gets an entry of its own.
 pub fn lab_menu() -> [(&'static str, Vec<Entry>); 4] {
     let consensus = CONSENSUS_LABS
-        .map(|(name, title, about)| entry(&format!("#/lab/{name}"), title, lookup(about), ""));
+        .map(|(name, title, about)| entry(&lab_address(name), title, lookup(about), ""));
 
     let is_placed = |name: &str| {
         CONSENSUS_LABS.iter().any(|it| it.0 == name) || PAIRED_LABS.iter().any(|it| it[1] == name)

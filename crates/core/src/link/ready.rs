@@ -1,4 +1,4 @@
-//! The labs that open with three servers and a leader, so that the first command gets a reply.
+//! The labs that open with three servers. A service also has a leader, so that its first command gets a reply.
 
 /// A lab that has already run the beginning of a scenario. Its route is that of its service's lab,
 /// with a parameter that has its name.
@@ -8,9 +8,9 @@ pub struct ReadyLab {
     /// The last part of its address.
     pub name: &'static str,
     pub title: &'static str,
-    /// The service that it runs.
+    /// The service or the protocol that it runs.
     pub service: &'static str,
-    /// The scenario that elects the leader.
+    /// The scenario that it opens with.
     pub scenario: &'static str,
 }
 
@@ -23,7 +23,9 @@ pub const KUBERNETES: ReadyLab = ReadyLab {
 };
 
 /// All of these labs. The first one of a service is the one that the menu lists for that service.
-pub static READY_LABS: [ReadyLab; 3] = [
+pub static READY_LABS: [ReadyLab; 4] = [
+    // Five servers would open with 20 votes in flight.
+    ReadyLab { name: "zab-3", title: "ZAB", service: "zab", scenario: "cluster zab 3\nseed 7\n" },
     ReadyLab {
         name: "etcd-3",
         title: "etcd",
@@ -63,7 +65,7 @@ mod tests {
     use crate::session::opening::open::open_scenario;
 
     #[test]
-    fn every_ready_lab_has_elected_a_leader_among_three_servers() {
+    fn every_ready_lab_has_three_servers_and_a_service_has_elected_a_leader() {
         for lab in &READY_LABS {
             let address = format!("#/lab/{}", lab.name);
             let Route::Lab { protocol, query } = Route::parse(&address) else {
@@ -76,7 +78,8 @@ mod tests {
             assert!(opened.problems.is_empty(), "{address}");
             assert_eq!(opened.session.protocol(), protocol);
             assert_eq!(scene.members().count(), 3, "{address}");
-            assert!(scene.leader().is_some() && scene.messages.is_empty(), "{address}");
+            let has_elected = scene.leader().is_some() && scene.messages.is_empty();
+            assert_eq!(has_elected, scene.service.is_some(), "{address}");
         }
     }
 }
