@@ -235,8 +235,14 @@ impl History {
     #[doc(hidden)]
     pub fn next_world(&self) -> Option<World> {
         let mut world = self.world.clone();
-        self.branches.replay_step(self.current, &mut world, false)?;
+        self.step_ahead(&mut world)?;
         Some(world)
+    }
+
+    /// Takes the current branch's next step in a copy of its world.
+    #[doc(hidden)]
+    pub fn step_ahead(&self, copy: &mut World) -> Option<Event> {
+        self.branches.replay_step(self.current, copy, false)
     }
 
     /// Performs an action at the present step, and returns its event if it is one.

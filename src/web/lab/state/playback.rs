@@ -189,6 +189,8 @@ impl Playback {
 
     /// Brings the messages up to date with the run.
     fn follow(&mut self, run: &LabRun) {
+        // A replay has its own time limit, and its author's text may describe each message.
+        self.traffic.is_unhurried = self.is_replaying() || self.reduced_motion;
         self.traffic.follow(run.session());
         match self.is_running() {
             true if self.reduced_motion => self.traffic.stand_still(),

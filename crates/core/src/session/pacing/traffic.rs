@@ -4,6 +4,7 @@
 //! Traffic only decides when the next step is taken, and never which step that is, so pacing cannot change a run. Real
 //! times are in microseconds.
 
+mod haste;
 mod holds;
 mod trip;
 
@@ -17,6 +18,7 @@ use crate::session::showing::scene::{MessageScene, Scene, message_scene, scene};
 use crate::sim::event::EventKind;
 use crate::sim::network::Packet;
 use crate::sim::world::World;
+use haste::Haste;
 use holds::Holds;
 
 /// The real time between two messages on one link.
@@ -69,6 +71,9 @@ pub struct Traffic {
     /// True while the cluster is healthy and has nothing to show but heartbeats.
     is_calm: bool,
     holds: Holds,
+    haste: Haste,
+    /// True if a long way to a key moment takes its full time.
+    pub is_unhurried: bool,
     /// The tempo of the last frame, or `None` while playback is paused.
     tempo: Option<Tempo>,
     /// True once it is known whether the next step changes the tally or the headline.
@@ -108,11 +113,20 @@ impl Traffic {
         let world = session.world();
         let before = self.followed.replace((world.steps(), world.actions()));
         let has_moved = before != self.followed;
+
+        // At the highest speed, no way is long enough to be worth the search for its end.
+        if self.tempo.is_some_and(Tempo::shows_cards) && !self.is_unhurried {
+            self.haste.follow(session);
+        } else {
+            self.haste = Haste::default();
+        }
+        self.trips.iter_mut().for_each(|trip| trip.haste = self.haste.factor);
+
         if has_moved {
             self.holds.end();
             let is_new_step = before.is_none_or(|(step, _)| step != world.steps());
             if is_new_step && self.tempo.is_none_or(Tempo::has_holds) {
-                self.holds.begin_at(world);
+                self.holds.begin_at(world, self.haste.factor > 1);
             }
 
             self.follow_trips(session);
@@ -164,6 +178,7 @@ impl Traffic {
                     .contains(&(packet.sent, packet.due));
 
             let mut trip = Trip::new(message, is_routine);
+            trip.haste = self.haste.factor;
             trip.is_docked = docks && packet.sent_in == world.steps() && !world.network_manual();
             trip.follow(Some(packet), world, (false, false));
             trip.join_replies(&self.trips);
@@ -180,11 +195,11 @@ impl Traffic {
     /// ahead of it, and does not leave before its cause has touched its sender.
     fn time_until_departure(&self, trip: &Trip) -> u64 {
         let ahead = self.trips.iter().rfind(|it| it.has_link_of(trip));
-        let behind = ahead.map_or(0, |ahead| ahead.time_until_ahead_by(LINK_SPACING));
+        let behind = ahead.map_or(0, |it| it.time_until_ahead_by(LINK_SPACING / trip.haste));
         let cause = self.trips.iter().find(|it| Some(it.message.number) == self.next_arrival);
         let landing = cause.filter(|it| !it.is_in_flight()).map_or(0, Trip::time_until_landing);
 
-        behind.max(landing).min(WAIT_MAX)
+        behind.max(landing).min(WAIT_MAX / trip.haste)
     }
 
     /// Finds out whether the next step changes the tally, or replaces a headline that is still being read.
@@ -242,7 +257,7 @@ impl Traffic {
     fn time_until_turn(&self, tempo: Tempo) -> u64 {
         let gap = if tempo.skips_heartbeats { self.gap.1 } else { self.gap.0 };
         let arrival = self.awaited(tempo).map_or(0, Trip::time_of_arrival);
-        gap.max(self.holds.reading_time().saturating_sub(arrival))
+        gap.div_ceil(self.haste.factor).max(self.holds.reading_time().saturating_sub(arrival))
     }
 
     /// The real time until the next step may be taken.
@@ -264,7 +279,8 @@ impl Traffic {
         let turn = self.time_until_turn(tempo);
         self.holds.pass(watched);
         if !is_holding {
-            self.gap = (self.gap.0.saturating_sub(watched), self.gap.1.saturating_sub(watched));
+            let idle = watched * self.haste.factor;
+            self.gap = (self.gap.0.saturating_sub(idle), self.gap.1.saturating_sub(idle));
         }
 
         let stays_docked = self.hold().is_some();

@@ -56,6 +56,12 @@ impl World {
         (says, facts)
     }
 
+    /// True if playback holds at the last step. This is cheap, unlike [`World::news`].
+    #[doc(hidden)]
+    pub fn has_just_decided(&self) -> bool {
+        self.has_new_consequence() || self.new_key_moment().is_some()
+    }
+
     /// True if the last step has a consequence that has not happened at another node before.
     #[doc(hidden)]
     pub fn has_new_consequence(&self) -> bool {

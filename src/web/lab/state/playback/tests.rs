@@ -1,6 +1,7 @@
 //! What a viewer sees of a run that plays. The frames are simulated, so nothing here depends on the machine's speed.
 
 mod key_moments;
+mod pacing;
 
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;

@@ -19,7 +19,7 @@ struct Hold {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Holds {
     current: Option<Hold>,
-    /// The kind of each full-length hold that the viewer has watched.
+    /// The kind of each hold that the viewer has watched to its end.
     watched: Vec<&'static str>,
     headline: String,
     /// How much longer the headline must stay.
@@ -29,14 +29,15 @@ pub(super) struct Holds {
 }
 
 impl Holds {
-    /// Begins a hold if the world's last step is a key moment, or has a new consequence.
-    pub fn begin_at(&mut self, world: &World) {
-        if !world.has_new_consequence() && world.new_key_moment().is_none() {
+    /// Begins a hold if the world's last step is a key moment, or has a new consequence. In a hurried
+    /// series of key moments, only the last one gets the full time.
+    pub fn begin_at(&mut self, world: &World, is_hurried: bool) {
+        if !world.has_just_decided() {
             return;
         }
 
         let kind = world.news().says;
-        let length = if self.is_familiar(kind) { SHORT_HOLD_MS } else { HOLD_MS };
+        let length = if is_hurried || self.is_familiar(kind) { SHORT_HOLD_MS } else { HOLD_MS };
         self.current = Some(Hold { kind, length: length * 1_000, passed: 0 });
     }
 

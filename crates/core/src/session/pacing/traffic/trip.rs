@@ -40,6 +40,8 @@ pub struct Trip {
     progress: u64,
     /// How long the message waits before it departs.
     pub(super) wait: u64,
+    /// How many times faster than usual it moves, except in an arrival that is counted.
+    pub(super) haste: u64,
     fate: Fate,
     /// True if a key moment has sent it, and it stays with its sender until the hold ends.
     pub(crate) is_docked: bool,
@@ -62,6 +64,7 @@ impl Trip {
             message,
             progress: 0,
             wait: 0,
+            haste: 1,
             fate: Fate::InFlight,
             is_docked: false,
             is_counted: false,
@@ -190,7 +193,7 @@ impl Trip {
 
     /// The real time at normal speed until it has been on its way for this long.
     pub(super) fn time_until_ahead_by(&self, lead: u64) -> u64 {
-        (self.wait + lead).saturating_sub(self.progress * TRAVEL / WAITING)
+        (self.wait + lead).saturating_sub(self.progress * self.first_leg() / WAITING)
     }
 
     /// Lets the message go on to its receiver, because it arrives in the next step.
@@ -206,9 +209,14 @@ impl Trip {
         !self.is_routine || (follows_heartbeats && !self.is_hidden && !self.message.is_reply)
     }
 
+    /// How long it takes from its sender to its waiting place.
+    fn first_leg(&self) -> u64 {
+        TRAVEL / self.haste
+    }
+
     /// How long it takes from its waiting place to its receiver.
     fn last_leg(&self) -> u64 {
-        1_000 * if self.is_counted { COUNTED_ARRIVAL_MS } else { ARRIVAL_MS }
+        1_000 * if self.is_counted { COUNTED_ARRIVAL_MS } else { ARRIVAL_MS / self.haste }
     }
 
     /// The progress at which its step is taken. Arrivals overlap, unless they change the tally.
@@ -221,7 +229,7 @@ impl Trip {
     }
 
     fn time_until_waiting(&self) -> u64 {
-        self.wait + (WAITING.saturating_sub(self.progress) * TRAVEL).div_ceil(WAITING)
+        self.wait + (WAITING.saturating_sub(self.progress) * self.first_leg()).div_ceil(WAITING)
     }
 
     /// How long it still takes from its waiting place to this progress.
@@ -271,7 +279,7 @@ impl Trip {
         }
 
         let arriving = passed.saturating_sub(turn.max(self.time_until_waiting()));
-        let traveled = WAITING.min(self.progress + (passed * WAITING).div_ceil(TRAVEL));
+        let traveled = WAITING.min(self.progress + (passed * WAITING).div_ceil(self.first_leg()));
         let beyond = (arriving * (WHOLE - WAITING)).div_ceil(self.last_leg());
         self.progress = self.progress.max(limit.min(traveled.max(self.progress) + beyond));
     }
