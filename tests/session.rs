@@ -12,6 +12,7 @@ mod custom;
 mod descriptions;
 mod find;
 mod history;
+mod holding;
 mod hostile;
 mod link;
 mod mermaid;

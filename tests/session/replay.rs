@@ -65,7 +65,8 @@ fn on_links(scene: &Scene, random: &mut ChaCha8Rng) -> Vec<String> {
 fn on_messages(scene: &Scene) -> Vec<String> {
     statements(scene.messages.iter().flat_map(|message| {
         let number = message.number;
-        let verbs = ["deliver", "drop", "duplicate"].map(|verb| format!("{verb} #{number}"));
+        let hold = if message.is_held { "release" } else { "hold" };
+        let verbs = ["deliver", "drop", "duplicate", hold].map(|verb| format!("{verb} #{number}"));
         verbs.into_iter().chain([format!("delay #{number} by 20ms")])
     }))
 }

@@ -107,7 +107,9 @@ export type EventKind =
   | "corrupt"
   | "tell"
   | "byzantine"
-  | "change";
+  | "change"
+  | "hold"
+  | "release";
 
 /** A step with its explanation, as printed by `quorarium run --json`. */
 export interface Step {

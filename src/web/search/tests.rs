@@ -77,6 +77,7 @@ const WISHES: &[(&str, &str)] = &[
     ("how do I drop a message?", "Drop a message"),
     ("lose a packet", "Drop a message"),
     ("delay an AppendEntries message", "Delay a message"),
+    ("hold a message", "Hold or release a message"),
     ("duplicate a message", "Duplicate a message"),
     ("see what a message contains", "Inspect a message"),
     ("slow down", "Slow down the animation"),

@@ -47,8 +47,10 @@ fn is_true(session: &Session, world: &World, roll_call: &RollCall, row: &Row) ->
         (from, to) == (me, Endpoint::Node(counter)) && row.says.contains(kind)
     };
     type Fits<'a> = &'a dyn Fn(Endpoint, Endpoint, &str) -> bool;
-    let flies =
-        |fits: Fits| world.labels().any(|it| it.sent_in == step && fits(it.from, it.to, it.kind));
+    let flies = |fits: Fits, is_held: bool| {
+        let mut sent = world.in_flight().iter().filter(|it| it.sent_in == step);
+        sent.any(|it| fits(it.from, it.to, it.body.kind()) && world.is_held(it) == is_held)
+    };
     let arrived = |fits: Fits| {
         cited(&|it| {
             it.kind == EventKind::Deliver
@@ -86,8 +88,10 @@ fn is_true(session: &Session, world: &World, roll_call: &RollCall, row: &Row) ->
         Fate::RepliesCut => was_cut(node, counter),
         Fate::AwaitsFsync => !host.disk.is_synced(),
         Fate::RequestUnsent => !world.host(counter).disk.is_synced(),
-        Fate::RequestInFlight => flies(&is_request),
-        Fate::ReplyInFlight => flies(&is_reply),
+        Fate::RequestInFlight => flies(&is_request, false),
+        Fate::RequestHeld => flies(&is_request, true),
+        Fate::ReplyInFlight => flies(&is_reply, false),
+        Fate::ReplyHeld => flies(&is_reply, true),
         Fate::RequestLost => was_lost(&is_request),
         Fate::ReplyLost => was_lost(&is_reply),
         Fate::Received => is(EventKind::Deliver, node),

@@ -10,7 +10,7 @@ const RAFT: &str = "cluster raft 5; timeout B; run 20ms";
 
 /// Each scenario with a part of its cause, and the start of its remedy. `RAFT` stands for a cluster that B leads.
 #[rustfmt::skip]
-const STUCK: [(&str, &str, &str); 26] = [
+const STUCK: [(&str, &str, &str); 28] = [
     ("RAFT; partition A B | C D E; request x=1 to B", "c1 does not retry by itself.", "Retry c1's request"),
     ("RAFT; crash A; crash B; crash C", "A, B and C are down.", "Restart A"),
     ("cluster raft 5; set no-op off; timeout B; run 20ms; request x=1; run until all.log.length = 1; crash B", "an entry from an earlier term", "Write at"),
@@ -18,6 +18,8 @@ const STUCK: [(&str, &str, &str); 26] = [
     ("RAFT; pause B; request x=1 to B", "B, which is paused.", "Retry c1's request"),
     ("RAFT; timers manual; crash B", "Timers are manual, so no new election starts.", "Trigger A's election timeout"),
     ("RAFT; network manual; request x=1", "messages are waiting.", "Deliver automatically"),
+    ("cluster raft 2; set order fifo; timeout A; settle; request x=1; step; hold B->A", "message from B to A is held.", "Release B's"),
+    ("cluster raft 3; timers manual; timeout A; settle; request x=1; hold all", "2 messages are held.", "Send a heartbeat from A"),
     ("cluster paxos 5", "No running proposer has a proposal in progress.", "Propose X at P1"),
     ("cluster paxos 5; propose P1 X; crash P1", "P1 is down.", "Propose Y at P2"),
     ("cluster paxos 5; partition P1 A1 A2 | P2 A3 A4 A5 L1; propose P1 X", "A partition separates P1, A1 and A2", "Heal the network"),

@@ -28,6 +28,10 @@ worded! {
         Drop = "drop",
         /// A copy of each is put beside it.
         Duplicate = "duplicate",
+        /// They stay in flight until they are released.
+        Hold = "hold",
+        /// They are no longer held.
+        Release = "release",
     }
 }
 

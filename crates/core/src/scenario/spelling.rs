@@ -38,7 +38,8 @@ const SYNONYMS: [(&str, &str); 9] = [
 const REPEATABLE: [&str; 6] = ["crash", "restart", "pause", "resume", "wipe", "byzantine"];
 
 /// The statements that accept several links or message numbers, and then apply to each in turn.
-const ON_MESSAGES: [&str; 5] = ["deliver", "drop", "duplicate", "delay", "change"];
+const ON_MESSAGES: [&str; 7] =
+    ["deliver", "drop", "duplicate", "delay", "hold", "release", "change"];
 
 /// The words of each statement that a line stands for, in their standard spelling.
 pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diagnostic> {
@@ -138,7 +139,7 @@ fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
             let words = lists::without_trailing_commas(links::spread(plain(words)));
             quantity::standardize(links::numbered(arrows(words)))?
         }
-        "cut" | "heal" | "deliver" | "drop" | "duplicate" | "move" => {
+        "cut" | "heal" | "deliver" | "drop" | "duplicate" | "hold" | "release" | "move" => {
             arrows(lists::names(links::spread(plain(words))))
         }
         "curve" => plain(words),
@@ -185,7 +186,9 @@ fn lowercase_keywords(verb: &str, words: &mut [Token]) {
             }
             "vary" => at == 0 || (lower == "by" && at + 1 == last),
             "series" => at > 0 && lower.contains('=') && !lower.starts_with("leader="),
-            "deliver" | "drop" | "duplicate" | "delay" => lower == "all" || lower == "by",
+            "deliver" | "drop" | "duplicate" | "delay" | "hold" | "release" => {
+                lower == "all" || lower == "by"
+            }
             "add" | "backup" | "timeout" | "elect" | "branch" | "switch" => at == 1,
             // The second of the four words in `to C from A` is a node.
             "split" | "transfer" => at < last && (verb, at, last) != ("transfer", 1, 3),

@@ -110,6 +110,10 @@ pub enum Action {
     Byzantine(NodeId),
     /// A Byzantine node changes one of its messages in flight.
     Change(u64, Box<Lie>),
+    /// A message stays in flight until it is released, or is delivered by hand.
+    Hold(u64),
+    /// A held message can arrive again.
+    Release(u64),
 }
 
 /// A change to a message. It is kept as text, because only the protocol knows its own messages.

@@ -65,6 +65,10 @@ pub enum EventKind {
     Byzantine,
     /// A Byzantine node changed one of its messages.
     Change,
+    /// A message was held in flight.
+    Hold,
+    /// A held message was released.
+    Release,
 }
 
 impl EventKind {
@@ -111,6 +115,8 @@ impl EventKind {
             EventKind::Tell => "tell",
             EventKind::Byzantine => "byzantine",
             EventKind::Change => "change",
+            EventKind::Hold => "hold",
+            EventKind::Release => "release",
         }
     }
 }

@@ -5,6 +5,7 @@ mod after_event;
 mod connections;
 mod consequences;
 mod effects;
+mod holding;
 mod key_moments;
 mod lies;
 mod link_words;
@@ -234,6 +235,8 @@ pub struct World {
     /// The node that leads in the highest epoch. It is cached because it is needed several times per event.
     leader: Option<NodeId>,
     in_flight: Vec<Packet>,
+    /// The numbers of the messages that were held and not released. Some may no longer be in flight.
+    on_hold: Vec<u64>,
     links: Links,
     clients: Clients,
     /// The latest request that a coordinator has received to commit or abort the transaction.
@@ -330,6 +333,7 @@ impl World {
             hosts,
             leader: None,
             in_flight: Vec::new(),
+            on_hold: Vec::new(),
             links: Links::default(),
             clients: Clients::default(),
             request_to_decide: None,

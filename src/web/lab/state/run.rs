@@ -321,6 +321,9 @@ impl LabRun {
             )
             .to_string();
         }
+        if self.shown.scene.messages.iter().any(|it| it.is_held) {
+            return tr!("A message is held. Click it, and then Release.").to_string();
+        }
         let ask = match self.shown.scene.workload {
             Workload::Requests => tr!("Send a request or trigger a timeout"),
             Workload::Proposals(_) => tr!("Propose a value"),

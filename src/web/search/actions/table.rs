@@ -236,9 +236,17 @@ pub static ACTIONS: &[Action] = &[
         how: msg!(
             "Click the message and then Delay, or press L. You can also drag it back toward its sender."
         ),
-        phrases: "hold back a message, slow down a message, delay a packet, reorder messages, make a message arrive late",
+        phrases: "slow down a message, delay a packet, reorder messages, make a message arrive late",
         does: "open {message}",
         control: ".target [data-do^='do delay']",
+        ..IN_A_LAB
+    },
+    Action {
+        title: msg!("Hold or release a message"),
+        how: msg!("Click the message and then Hold. It stays in flight until you click Release."),
+        phrases: "hold a message, hold back a message, release a message, freeze a message, keep a message in flight",
+        does: "open {message}",
+        control: ".target :is([data-do^='do hold'], [data-do^='do release'])",
         ..IN_A_LAB
     },
     Action {

@@ -139,12 +139,14 @@ impl<'a> Trials<'a> {
         let is_new = |cut: &_| self.start.links().cuts().all(|it| it != *cut);
         let cuts: Vec<_> = world.links().cuts().filter(is_new).collect();
         let healing = (!cuts.is_empty()).then_some(Action::Heal(cuts));
+        let held = world.held_messages().filter(|it| !self.start.is_held(it));
+        let repairs = wakings.chain(healing).chain(held.map(|it| Action::Release(it.number)));
 
         let is_allowed = |action: &Action| {
             let statement = run.statement_of(action);
             statement.is_some_and(|it| self.tasks.iter().any(|task| allows(task, &it)))
         };
-        wakings.chain(healing).filter(|it| world.check(it).is_ok() && is_allowed(it)).collect()
+        repairs.filter(|it| world.check(it).is_ok() && is_allowed(it)).collect()
     }
 
     /// Plays moves on a copy, skipping the impossible ones, and then lets it run. Returns what it did if that reached the goals.

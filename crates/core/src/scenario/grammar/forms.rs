@@ -189,6 +189,12 @@ pub const ROWS: &[&[Row]] = &[
         form("delay A->B KIND by 20ms or delay A->B C->D KIND by 20ms", delay,
             "Delays the message by the given duration. Messages are selected in the same way as for `deliver`.",
             "timeout A\ndelay A->B RequestVote by 20ms\nrun 30ms"),
+        form("hold A->B KIND all, hold A->B C->D KIND, hold #41 or hold all", |words| Ok(Statement::Message(MessageVerb::Hold, selector(words)?)),
+            "Keeps the oldest matching message that is not held yet in flight, until you release, deliver or drop it. `run` and `settle` pass over it. On a FIFO link, the later messages wait behind it. It is still lost if its link is cut or its connection breaks.",
+            "timeout A\nhold A->B RequestVote\nsettle\nexpect inFlight = 1"),
+        form("release A->B KIND all, release A->B C->D KIND, release #41 or release all", |words| Ok(Statement::Message(MessageVerb::Release, selector(words)?)),
+            "Releases the oldest matching message that is held, and any that it waits behind. It arrives at its original time, or next if that time has passed.",
+            "timeout A\nhold all\nrun 20ms\nrelease A->B\nsettle\nexpect leader = A"),
     ],
     &[
         form("crash A", |words| on_node(NodeVerb::Crash, words),

@@ -397,6 +397,8 @@ pub fn statement(
         Action::Deliver(number) => message(MessageVerb::Deliver, number),
         Action::Drop(number) => message(MessageVerb::Drop, number),
         Action::Duplicate(number) => message(MessageVerb::Duplicate, number),
+        Action::Hold(number) => message(MessageVerb::Hold, number),
+        Action::Release(number) => message(MessageVerb::Release, number),
         Action::Delay(number, by) => {
             Statement::Delay { messages: Selector::Number(*number), by: *by }
         }

@@ -172,6 +172,7 @@ impl Traffic {
             let seems_routine =
                 message.card.is_heartbeat || packet.made_in > world.last_notable_step();
             let is_routine = seems_routine
+                && !message.is_held
                 && !world.network_manual()
                 && !telling
                     .get_or_insert_with(|| world.telling_flights().0)

@@ -27,6 +27,8 @@ pub fn is_noticed(kind: EventKind) -> bool {
         EventKind::Lose
             | EventKind::Duplicate
             | EventKind::Delay
+            | EventKind::Hold
+            | EventKind::Release
             | EventKind::Change
             | EventKind::Cut
             | EventKind::Heal

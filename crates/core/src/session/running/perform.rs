@@ -118,6 +118,8 @@ impl Session {
                 MessageVerb::Deliver => Action::Deliver(number),
                 MessageVerb::Drop => Action::Drop(number),
                 MessageVerb::Duplicate => Action::Duplicate(number),
+                MessageVerb::Hold => Action::Hold(number),
+                MessageVerb::Release => Action::Release(number),
             }),
             Statement::Delay { messages, by } => {
                 self.messages(messages, |number| Action::Delay(number, *by))
@@ -311,7 +313,17 @@ impl Session {
         selector: &Selector,
         action: impl Fn(u64) -> Action,
     ) -> Result<(), Diagnostic> {
-        let numbers = resolve::messages(self.world(), selector)?;
+        let mut numbers = resolve::messages(self.world(), selector)?;
+        // A held message stays the oldest on its link, and would hide the others from these two verbs.
+        if let Selector::Link { link, kind, all: false } = selector
+            && matches!(action(numbers[0]), Action::Hold(_) | Action::Release(_))
+        {
+            let every = Selector::Link { link: link.clone(), kind: kind.clone(), all: true };
+            let mut matching = resolve::messages(self.world(), &every)?.into_iter();
+            let possible = matching.find(|it| self.world().check(&action(*it)).is_ok());
+            numbers[0] = possible.unwrap_or(numbers[0]);
+        }
+
         let all = matches!(selector, Selector::All | Selector::Link { all: true, .. });
         for number in numbers {
             let action = action(number);

@@ -350,6 +350,9 @@ pub struct MessageScene {
     pub due: Micros,
     /// True if its Byzantine sender has changed it.
     pub is_changed: bool,
+    /// True if it is held, or waits behind a held message.
+    #[doc(hidden)]
+    pub is_held: bool,
     /// The values that its Byzantine sender has changed.
     #[doc(hidden)]
     pub falsified: Vec<Falsified>,
@@ -623,6 +626,7 @@ pub(in crate::session) fn message_scene(world: &World, packet: &Packet) -> Messa
         sent,
         due,
         is_changed: packet.is_changed,
+        is_held: world.is_held(packet),
         falsified: Vec::new(),
     };
 

@@ -206,6 +206,7 @@ impl Recorder {
             }
             Action::Retry { client, .. } => Some(RecordedAction::AskAgain(*client)),
             Action::Delay(..) | Action::Clock(..) | Action::Wait(_) => None,
+            Action::Hold(_) | Action::Release(_) => None,
             other => Some(RecordedAction::Move(other.clone())),
         }
     }

@@ -61,6 +61,8 @@ impl World {
             Action::Drop(number) => self.drop_message(self.place_of(*number)),
             Action::Duplicate(number) => self.duplicate_message(self.place_of(*number)),
             Action::Delay(number, by) => self.delay_message(self.place_of(*number), *by),
+            Action::Hold(number) => self.hold_message(self.place_of(*number)),
+            Action::Release(number) => self.release_message(self.place_of(*number)),
             Action::Fire(node, timer) => self.fire(*node, *timer, true),
             Action::Sync(node) => self.complete_sync(*node, true),
             Action::Crash(node) => self.crash_event(*node),

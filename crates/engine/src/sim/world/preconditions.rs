@@ -77,6 +77,12 @@ impl World {
                 self.cluster().name(node)
             )),
             (Action::Deliver(_), Some(_)) => self.check_order_of_arrival(packet),
+            (Action::Hold(_), _) if self.is_held(packet) => {
+                Err(format!("message #{number} is already held"))
+            }
+            (Action::Release(_), _) if !self.is_held(packet) => {
+                Err(format!("message #{number} is not held"))
+            }
             (Action::Change(_, lie), _) => self.changed_body(packet, lie).map(drop),
             _ => Ok(()),
         }
@@ -91,6 +97,8 @@ impl World {
             | Action::Drop(number)
             | Action::Duplicate(number)
             | Action::Delay(number, _)
+            | Action::Hold(number)
+            | Action::Release(number)
             | Action::Change(number, _) => self.check_message(action, *number),
             Action::Byzantine(node) => self.check_byzantine(*node),
             Action::Fire(node, timer) => self.check_timer(*node, *timer),

@@ -304,7 +304,7 @@ impl World {
 
     /// The next action of `settle`: the lowest-numbered message arrives, or, if none can, the oldest sync completes.
     pub fn next_to_settle(&self) -> Option<Action> {
-        let deliverable = self.in_flight.iter().filter(|packet| !self.is_receiver_paused(packet));
+        let deliverable = self.in_flight.iter().filter(|packet| self.can_arrive(packet));
         if let Some(number) = deliverable.map(|packet| packet.number).min() {
             return Some(Action::Deliver(number));
         }
@@ -492,6 +492,7 @@ impl World {
             (packet.number, packet.due, packet.order, packet.doomed).hash(&mut digest);
             packet.body.feed(&mut digest);
         }
+        self.held_messages().for_each(|packet| packet.number.hash(&mut digest));
         self.links.hash(&mut digest);
         self.cluster().byzantine().iter().for_each(|node| node.hash(&mut digest));
         self.locals.iter().for_each(|local| local.hash(&mut digest));

@@ -142,11 +142,16 @@ impl World {
         let (mut least, mut first) = ((Micros(u64::MAX), LAST), None);
         for (position, packet) in self.in_flight.iter().enumerate() {
             let key = (packet.due, packet.order);
-            if key.0 <= least.0 && key < least && !self.is_receiver_paused(packet) {
+            if key.0 <= least.0 && key < least && self.can_arrive(packet) {
                 (least, first) = (key, Some(position));
             }
         }
         first.map(|position| (least, Due::Message(position)))
+    }
+
+    /// True if the message arrives without any further action.
+    pub(super) fn can_arrive(&self, packet: &Packet) -> bool {
+        !self.is_receiver_paused(packet) && !self.is_held(packet)
     }
 
     /// A paused process handles nothing: its messages wait.

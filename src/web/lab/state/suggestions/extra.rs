@@ -38,10 +38,10 @@ pub fn manual_step(scene: &Scene) -> Option<String> {
     deliver(scene).or_else(|| time_out(scene))?.action.ok()
 }
 
-/// Suggests delivering the first message, if messages are delivered manually.
+/// Suggests delivering the first message that is not held, if messages are delivered manually.
 fn deliver(scene: &Scene) -> Option<Suggestion> {
     let MessageScene { number, kind, from, to, .. } =
-        scene.messages.first().filter(|_| scene.network_manual)?;
+        scene.messages.iter().find(|it| scene.network_manual && !it.is_held)?;
     let target = format!("{kind} {} → {}", scene.name_of(from), scene.name_of(to));
     Some(Suggestion::new(icons::DELIVER, tr!("Deliver"), target, format!("do deliver #{number}")))
 }

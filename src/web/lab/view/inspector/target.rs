@@ -312,10 +312,22 @@ fn status(scene: &Scene, node: &NodeScene) -> Html {
 fn of_message(state: &LabState, message: &MessageScene) -> Menu {
     let (scene, number) = (&state.run.shown.scene, message.number);
     let due = message.due.saturating_sub(scene.now);
+    let arrives = if message.is_held {
+        tr!("when you release it").to_string()
+    } else if scene.network_manual {
+        tr!("when you deliver it").to_string()
+    } else {
+        tr!("in {due}", due)
+    };
+
     let acts = [
         act(icon::DELIVER, tr!("Deliver"), Some("D"), format!("deliver #{number}")),
         act(icon::CROSS, tr!("Drop"), Some("X"), format!("drop #{number}")),
         act(icon::CLOCK, tr!("Delay 20 ms"), Some("L"), format!("delay #{number} by 20ms")),
+        match message.is_held {
+            true => act(icon::PLAY, tr!("Release"), None, format!("release #{number}")),
+            false => act(icon::PAUSE, tr!("Hold"), None, format!("hold #{number}")),
+        },
         act(icon::COPY, tr!("Duplicate"), Some("U"), format!("duplicate #{number}")),
     ];
     Menu {
@@ -335,12 +347,12 @@ fn of_message(state: &LabState, message: &MessageScene) -> Menu {
                 }) }
                 <div>
                     <dt>{ tr!("arrives") }</dt>
-                    <dd>{ if scene.network_manual { tr!("when you deliver it").to_string() } else { tr!("in {due}", due) } }</dd>
+                    <dd>{ arrives }</dd>
                 </div>
             </dl>
             </>
         },
-        acts: acts.into_iter().take(if message.can_duplicate { 4 } else { 3 }).collect(),
+        acts: acts.into_iter().take(if message.can_duplicate { 5 } else { 4 }).collect(),
         more: None,
     }
 }

@@ -238,6 +238,7 @@ fn messages(scene: &Scene) -> Table {
         let fields: Vec<_> =
             message.fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
         let arrives = match scene.network_manual {
+            _ if message.is_held => tr!("when you release it").to_string(),
             true => tr!("when you deliver it").to_string(),
             false => tr!("at {time}", time = message.due),
         };

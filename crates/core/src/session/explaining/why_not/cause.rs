@@ -141,6 +141,7 @@ pub(super) fn fault(world: &World, action: &Action) -> Option<String> {
     Some(match action {
         Action::Restart(node) | Action::Resume(node) => stopped(world, *node),
         Action::Heal(_) => cut(world),
+        Action::Release(_) => held(world)?,
         Action::NetworkManual(_) => match world.in_flight().len() {
             0 => tr!("Delivery is manual.").to_string(),
             1 => tr!("Delivery is manual, and one message is waiting.").to_string(),
@@ -189,6 +190,18 @@ pub(super) fn stopped(world: &World, node: NodeId) -> String {
         (false, 1) => tr!("{node} is down.", node = nodes),
         (false, _) => tr!("{nodes} are down.", nodes),
     }
+}
+
+/// Names the held message, or counts them, because a list would not fit below the headline.
+fn held(world: &World) -> Option<String> {
+    let first = world.held_messages().next()?;
+    let (from, to) = (world.endpoint_name(first.from), world.endpoint_name(first.to));
+    let kind = first.body.kind();
+
+    Some(match world.held_messages().count() {
+        1 => tr!("The {kind} message from {from} to {to} is held.", kind, from, to),
+        count => tr!("{count} messages are held.", count),
+    })
 }
 
 fn cut(world: &World) -> String {

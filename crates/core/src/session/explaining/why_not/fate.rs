@@ -36,6 +36,8 @@ pub enum Fate {
     /// No node is counting, and this one has the entry.
     HasEntry,
     LacksEntry,
+    RequestHeld,
+    ReplyHeld,
 }
 
 /// The symbol of a fate.
@@ -55,6 +57,8 @@ impl Fate {
             Fate::Silent
             | Fate::RequestUnsent
             | Fate::RequestInFlight
+            | Fate::RequestHeld
+            | Fate::ReplyHeld
             | Fate::Received
             | Fate::AwaitsFsync
             | Fate::ReplyInFlight => Mark::Waiting,
@@ -75,6 +79,7 @@ impl Fate {
             Fate::RequestInFlight => {
                 (tr!("request in flight"), msg!("The {kind} to {node} is in flight."))
             }
+            Fate::RequestHeld => (tr!("request held"), msg!("The {kind} to {node} is held.")),
             Fate::RequestLost => (tr!("request lost"), msg!("The {kind} to {node} was lost.")),
             Fate::Received => (tr!("received"), msg!("{node} received the {kind}.")),
             Fate::Rejected => (tr!("rejected"), msg!("{node} rejected it.")),
@@ -86,6 +91,7 @@ impl Fate {
                 msg!("{node} received it, but crashed before it was on disk."),
             ),
             Fate::ReplyInFlight => (tr!("reply in flight"), msg!("{node}'s {kind} is in flight.")),
+            Fate::ReplyHeld => (tr!("reply held"), msg!("{node}'s {kind} is held.")),
             Fate::ReplyLost => (tr!("reply lost"), msg!("{node}'s {kind} was lost.")),
             Fate::NotCounted => (tr!("not counted"), msg!("{node}'s {kind} did not count.")),
             Fate::AlreadyDown => (tr!("already down"), msg!("{node} was already down.")),

@@ -98,7 +98,9 @@ pub(super) fn repairs(world: &World) -> Vec<Fix> {
         world.host(*node).disk.syncing.as_ref().is_some_and(|it| it.due > world.now() + SLOW_FSYNC)
     };
     let syncs = world.cluster().nodes().filter(is_slow).map(Action::Sync);
-    possible(world, modes.into_iter().flatten().chain(nodes).chain([heal]).chain(syncs))
+    let releases = world.held_messages().map(|it| Action::Release(it.number));
+    let faults = releases.chain(nodes).chain([heal]).chain(syncs);
+    possible(world, modes.into_iter().flatten().chain(faults))
 }
 
 /// The requests that give the cluster something to do about a wait.
@@ -217,6 +219,11 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
             Some(node) => tr!("reconnect {node}", node = name(&node)),
             None => tr!("heal the network").to_string(),
         },
+        Action::Release(number) => {
+            let message = world.labels().find(|it| it.number == *number)?;
+            let (from, to) = (world.endpoint_name(message.from), world.endpoint_name(message.to));
+            tr!("release {from}'s {kind} to {to}", from, kind = message.kind, to)
+        }
         Action::NetworkManual(_) => tr!("deliver automatically").to_string(),
         Action::TimersManual(_) => tr!("let the timers run").to_string(),
         Action::Fire(node, timer) if world.timer_kind(*timer) == TimerKind::Heartbeat => {

@@ -159,13 +159,13 @@ fn fate_in_round(
             _ => fault,
         })
     };
-    let flying = |part, fate| {
+    let flying = |part, moving, held| {
         // A resend that the network is going to lose as well is no progress.
         let mut hopeful = world.in_flight().iter().filter(|it| !it.doomed || furthest.is_none());
         hopeful.find_map(|it| {
             let leg = Leg::of(round, it.from, it.to, &it.body)?;
             (leg.voter == voter && leg.part == part).then_some(Evidence {
-                fate,
+                fate: if world.is_held(it) { held } else { moving },
                 step: Some(it.sent_in),
                 kind: leg.kind,
             })
@@ -174,14 +174,14 @@ fn fate_in_round(
 
     // A leader resends an entry that was rejected, but a rejected vote or ballot is final.
     let is_final = round.count.entry.is_none() && round.count.kind != CountKind::PreVotes;
-    flying(Part::Reply, Fate::ReplyInFlight)
+    flying(Part::Reply, Fate::ReplyInFlight, Fate::ReplyHeld)
         .or_else(|| {
             stopped_at(Fate::Rejected).filter(|_| is_final || round.count.rejected.contains(voter))
         })
         .or_else(fault)
         .or_else(|| fsync(world, round, voter))
         .or_else(|| stopped_at(Fate::ReplyLost))
-        .or_else(|| flying(Part::Request, Fate::RequestInFlight))
+        .or_else(|| flying(Part::Request, Fate::RequestInFlight, Fate::RequestHeld))
         .or(furthest)
         .unwrap_or(Evidence::new(Fate::Silent, None))
 }

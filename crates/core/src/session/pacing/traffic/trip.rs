@@ -49,7 +49,7 @@ pub struct Trip {
     pub(super) is_counted: bool,
     /// True if it only keeps the cluster alive, and changes nothing.
     is_routine: bool,
-    /// True while it has been delayed, or must be delivered by hand.
+    /// True while it is delayed or held, or must be delivered by hand.
     is_parked: bool,
     /// True for a routine message that is left out, because its link already shows one.
     is_hidden: bool,
@@ -78,8 +78,8 @@ impl Trip {
     /// The messages of a scene at a simulated time. At the scene's own time, they are at their waiting
     /// places. Later, as on the even clock of a comparison, they are as far as that time has taken them.
     pub(crate) fn at_rest(scene: &Scene, clock: Micros) -> Vec<Trip> {
-        let is_moving = clock > scene.now && !scene.network_manual;
         let at_rest = |message: &MessageScene| {
+            let is_moving = clock > scene.now && !scene.network_manual && !message.is_held;
             let whole = u128::from(message.due.saturating_sub(message.sent).0.max(1));
             let done = u128::from(clock.saturating_sub(message.sent).0).min(whole);
             let progress =
@@ -157,14 +157,19 @@ impl Trip {
         if let Some(packet) = packet {
             let longest = *world.latency(packet.from, packet.to).end();
             self.message.due = packet.due;
+            self.message.is_held = world.is_held(packet);
             if packet.is_changed {
                 self.message = message_scene(world, packet);
+            }
+            if packet.is_changed || self.message.is_held {
                 (self.is_routine, self.is_hidden) = (false, false);
             }
             self.is_parked = world.network_manual()
+                || self.message.is_held
                 || packet.due.saturating_sub(world.now()) > longest
                 || packet.to.node().is_some_and(|node| world.host(node).paused);
         } else if self.is_in_flight() {
+            self.message.is_held = false;
             self.is_parked = false;
             if self.is_counted && was_next {
                 self.progress = WHOLE;
