@@ -290,6 +290,11 @@ fn shape(scene: &Scene, token: Placed, area: Option<Bounds>) -> Shape {
 
     let beside = Point::new(width / 2 + 50, 0);
     parts.extend(times(stack).map(|it| Shape::text("times", "ht", beside, Anchor::Start, it)));
+    if stack.all.iter().any(|it| it.message.is_held) {
+        let corner = Point::new(-width / 2 - 20, -height / 2 - 20);
+        parts.push(Shape::new("held", "held", corner, Form::Circle { radius: Length(75) }));
+        parts.push(Shape::path("held-bars", corner, "M-2-3v6M2-3v6"));
+    }
     if is_struck {
         let to = Point::new(width / 2 + 40, -height / 2);
         let from = Point::new(-to.x.0, -to.y.0);
