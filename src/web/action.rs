@@ -30,6 +30,8 @@ pub enum UiAction {
     Seek(u64),
     /// Goes to the next headline if true, or to the previous one if false.
     Headline(bool),
+    /// Jumps to the next key moment.
+    Skip,
     /// Goes to the last recorded step.
     End,
     /// Starts or pauses playback.
@@ -152,6 +154,7 @@ impl UiAction {
             ("back", "") => UiAction::StepBy(-1),
             ("by", steps) => UiAction::StepBy(steps.parse().ok()?),
             ("seek", step) => UiAction::Seek(step.parse().ok()?),
+            ("skip", "") => UiAction::Skip,
             ("end", "") => UiAction::End,
             ("headline", "next") => UiAction::Headline(true),
             ("headline", "before") => UiAction::Headline(false),

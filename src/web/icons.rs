@@ -10,6 +10,8 @@ pub const LAST: &str = "M6 6l6 6-6 6M13 6l6 6-6 6";
 pub const BACK: &str = "M7 5v14M18 6v12l-8-6z";
 /// One step forward.
 pub const FORWARD: &str = "M17 5v14M6 6v12l8-6z";
+/// Skip to the next key moment, which is a dot on the timeline.
+pub const SKIP: &str = "M2 7l5 5-5 5M8 7l5 5-5 5M17 12a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0";
 /// Play.
 pub const PLAY: &str = "M8 5v14l11-7z";
 /// Pause.

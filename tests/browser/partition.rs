@@ -147,7 +147,7 @@ fn space_presses_no_button_that_the_page_focuses_late() {
 }
 
 #[test]
-fn a_fresh_lab_has_at_most_twenty_controls_and_its_main_action() {
+fn a_fresh_lab_has_at_most_21_controls_and_its_main_action() {
     in_every_lab(async |page, lab| {
         // "Why?" and the timeline need a step.
         lab.open(page).await?;
@@ -155,7 +155,7 @@ fn a_fresh_lab_has_at_most_twenty_controls_and_its_main_action() {
         let script = format!("return {CONTROLS}.map(it => it.ariaLabel ?? it.textContent)");
         let names: Vec<String> = page.evaluate(&script).await?.convert()?;
         let main_action = usize::from(page.count(".acts-now > button").await? == 5);
-        assert!((19..=20).contains(&(names.len() - main_action)), "{names:#?}");
+        assert!((20..=21).contains(&(names.len() - main_action)), "{names:#?}");
         Ok(())
     });
 }

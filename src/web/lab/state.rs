@@ -252,6 +252,14 @@ impl LabState {
         }
     }
 
+    fn skip(&mut self) {
+        let Some(step) = self.run.session().next_key_moment() else {
+            self.refusal = tr!("No key moment is coming up. Act on the cluster first.").to_string();
+            return;
+        };
+        self.playback.skip_to(&mut self.run, step);
+    }
+
     /// Applies an action that no longer depends on the selection or on a key.
     fn apply_resolved(&mut self, action: UiAction) {
         let (run, playback, options) = (&mut self.run, &mut self.playback, &mut self.view_options);
@@ -270,6 +278,7 @@ impl LabState {
             UiAction::Seek(step) => playback.seek(run, step),
             UiAction::End => playback.seek(run, run.session().last_step()),
             UiAction::Headline(is_forward) => playback.go_to_headline(run, is_forward),
+            UiAction::Skip => self.skip(),
             UiAction::TogglePlay => self.toggle_play(),
             UiAction::Speed(speed) => playback.set_speed(speed),
             UiAction::Faster(by) => playback.set_speed(playback.speed().further(by)),

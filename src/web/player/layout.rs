@@ -7,7 +7,7 @@ use super::{Layout, Playhead, dialogs};
 use crate::web::action::CommonTask;
 use crate::web::widgets::dialog::notice;
 use crate::web::widgets::root::Root;
-use crate::web::widgets::transport::{play_button, transport};
+use crate::web::widgets::transport::{Jumps, play_button, transport};
 use quorarium_core::language::tr;
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ impl Player {
             };
             html! {
                 <footer class="dock">
-                    { transport(play_button("play", playhead.is_playing, None), true, &playhead.speeds, own) }
+                    { transport(play_button("play", playhead.is_playing, None), Jumps::ToEnds, &playhead.speeds, own) }
                     { timeline }
                 </footer>
             }

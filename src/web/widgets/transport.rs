@@ -43,17 +43,25 @@ impl Speeds {
     }
 }
 
-/// The playback controls and the speed, followed by the page's own controls. `has_ends` adds buttons for the start and the
-/// end of the run. `play` is a [`play_button`].
-pub fn transport(play: Html, has_ends: bool, speeds: &Speeds, own: Html) -> Html {
+/// The buttons that move by more than a step.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Jumps {
+    None,
+    ToEnds,
+    ToKeyMoment,
+}
+
+/// The playback controls and the speed, followed by the page's own controls. `play` is a [`play_button`].
+pub fn transport(play: Html, jumps: Jumps, speeds: &Speeds, own: Html) -> Html {
     html! {
         <div class="transport">
             <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
-                if has_ends { { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") } }
+                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") } }
                 { step_button("ib b", false) }
                 { play }
                 { step_button("ib b", true) }
-                if has_ends { { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") } }
+                if jumps == Jumps::ToKeyMoment { { button("ib b skip-ahead", tr!("Skip to the next key moment"), icon::SKIP, "skip") } }
+                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") } }
             </div>
             { speeds.menu() }
             { own }

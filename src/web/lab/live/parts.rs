@@ -14,7 +14,7 @@ use crate::web::widgets::dialog::notice;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
-use crate::web::widgets::transport::{Speeds, play_button, transport};
+use crate::web::widgets::transport::{Jumps, Speeds, play_button, transport};
 use quorarium_core::language::tr;
 use quorarium_core::link::View;
 use quorarium_core::render::target::Target;
@@ -46,9 +46,11 @@ impl LabParts<'_> {
         }
         let rest = || html! { <>{ status(state) }if has_acts { { acts(state, !self.lab.has_story) } }{ controls() }</> };
         let play = play_button("play", playback.is_running(), playback.hold());
+        // A lesson has its own way forward.
+        let jumps = if self.lab.has_story { Jumps::ToKeyMoment } else { Jumps::None };
         html! {
             <footer class="dock lab-bar">
-                { transport(play, false, &Speeds::usual(playback.speed()), Html::default()) }
+                { transport(play, jumps, &Speeds::usual(playback.speed()), Html::default()) }
                 if has_timeline { { self.timeline() } }
                 { self.in_turn(Part::Transport, rest) }
             </footer>

@@ -39,6 +39,7 @@ fn refers_to_step(action: &UiAction) -> bool {
             UiAction::StepBy(_)
                 | UiAction::Seek(_)
                 | UiAction::Headline(_)
+                | UiAction::Skip
                 | UiAction::Statement(_)
                 | UiAction::Lie(_)
                 | UiAction::Story(_)

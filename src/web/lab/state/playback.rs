@@ -345,6 +345,23 @@ impl Playback {
         self.replay_from(run, from);
     }
 
+    /// Jumps ahead to a key moment. If the run is playing, it holds there and then goes on.
+    pub(super) fn skip_to(&mut self, run: &mut LabRun, step: u64) {
+        while run.session().position() < step && run.session_mut().step() {}
+        run.forget_after(0);
+        self.tour = None;
+
+        let ends_command = self.command_end.is_some_and(|last| last <= step);
+        if !self.is_playing || ends_command || self.must_pause(run) {
+            return self.stop_at(run);
+        }
+        self.show(run);
+        self.captions = Captions::after(&run.shown.scene);
+        self.traffic.clear();
+        self.traffic.follow(run.session());
+        self.traffic.stand_still();
+    }
+
     /// Replays the steps after `from`. A long replay plays only its last few seconds at normal speed.
     pub fn replay_from(&mut self, run: &mut LabRun, from: u64) {
         self.replay_last(REPLAY_MS, run, from);

@@ -51,7 +51,7 @@ impl StallLine {
             UiAction::StepBy(_) | UiAction::Seek(_) | UiAction::Headline(_) => {
                 self.is_stepping = true
             }
-            UiAction::TogglePlay | UiAction::End | UiAction::Statement(_) => {
+            UiAction::TogglePlay | UiAction::End | UiAction::Skip | UiAction::Statement(_) => {
                 self.is_stepping = false
             }
             _ => {}

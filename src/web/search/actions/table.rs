@@ -59,6 +59,13 @@ pub static ACTIONS: &[Action] = &[
         ..IN_A_LAB
     },
     Action {
+        title: msg!("Skip to the next key moment"),
+        how: msg!("Click the second button to the right of Play."),
+        phrases: "skip, skip ahead, next key moment, jump to the next decision",
+        does: "skip",
+        ..IN_A_LAB
+    },
+    Action {
         title: msg!("Undo, or step back"),
         how: msg!(
             "Click the button to the left of Play, or press the left arrow key. You can also drag along the timeline."

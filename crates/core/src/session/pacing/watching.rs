@@ -35,6 +35,9 @@ const IDLE_SPEED: u64 = 150;
 /// The longest that an idle period is shown, in real milliseconds.
 const IDLE_MS_MAX: u64 = 2_000;
 
+/// The most steps that are searched for a key moment to skip to.
+const SKIPPED_MAX: usize = 2_000;
+
 /// The shortest latency of the default network.
 pub const LATENCY: Micros = Micros(500);
 
@@ -86,4 +89,19 @@ pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
 
     let step = shown.partition_point(|at| *at <= start).saturating_sub(1);
     (step as u64).max(from)
+}
+
+impl Session {
+    /// The next step at which playback holds. The search uses a copy, so an idle run does not grow.
+    #[doc(hidden)]
+    pub fn next_key_moment(&self) -> Option<u64> {
+        let mut ahead = self.world().clone();
+        for _ in 0..SKIPPED_MAX {
+            let event = self.context.history.step_ahead(&mut ahead)?;
+            if ahead.has_just_decided() {
+                return Some(event.step);
+            }
+        }
+        None
+    }
 }

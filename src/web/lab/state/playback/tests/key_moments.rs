@@ -238,6 +238,27 @@ fn headline_navigation_stops_at_each_key_moment_of_the_branch() {
 }
 
 #[test]
+fn skipping_visits_each_key_moment_and_leaves_an_idle_run_alone() {
+    for is_playing in [true, false] {
+        let mut viewer = Viewer::new("cluster zab 3");
+        viewer.lab.playback.is_playing = is_playing;
+        let mut visited = Vec::new();
+        while viewer.leader().is_none() {
+            viewer.lab.apply(UiAction::Skip);
+            assert_eq!(viewer.lab.refusal, "");
+            viewer.watch(1.0);
+            assert_eq!(viewer.is_holding(), is_playing);
+            visited.push(viewer.lab.run.step());
+        }
+        assert_eq!(visited, viewer.lab.run.session().key_moments());
+
+        viewer.lab.apply(UiAction::Skip);
+        assert!(viewer.lab.refusal.starts_with("No key moment"));
+        assert_eq!(visited.last(), Some(&viewer.lab.run.session().last_step()));
+    }
+}
+
+#[test]
 fn a_run_that_has_played_to_its_end_rests_on_its_outcome() {
     let mut viewer = Viewer::new("cluster pbft 4\nrequest x=1");
     viewer.until(|it| !it.lab.playback.is_moving());
