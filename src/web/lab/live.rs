@@ -64,7 +64,7 @@ pub struct LiveLab {
     stage_watch: Option<SizeWatch>,
     focus: Focus,
     pointer: Pointer,
-    _listeners: [EventListener; 5],
+    _listeners: [EventListener; 6],
 }
 
 impl LiveLab {
@@ -87,6 +87,7 @@ impl LiveLab {
                 listen("pointerdown", LiveLab::take_pointer),
                 listen("pointermove", LiveLab::take_pointer),
                 listen("pointerup", LiveLab::take_pointer),
+                browser::on(&gloo_utils::window(), "mousedown", pointer::keep_selection),
             ],
             state,
             appearance: Appearance::default(),
@@ -140,7 +141,7 @@ impl LiveLab {
     fn take_pointer(&mut self, event: &Event) -> bool {
         self.focus.follows_keys &= event.type_() == "pointermove";
         self.state.playback.hovered = pointer::hovered(event, self.state.playback.hovered);
-        match self.pointer.point(event, &self.drawing, self.zoom(), &self.state.run.shown.scene) {
+        match self.pointer.point(event, &self.drawing, self.zoom(), &self.state) {
             Pointed::Nothing => return false,
             Pointed::Moved => {}
             Pointed::Action(action) => self.handle.dispatch().emit(action),

@@ -1,14 +1,15 @@
-//! Handles pointer gestures: dragging a message, Shift-dragging a line around nodes, and swiping.
+//! Handles pointer gestures: dragging a message, drawing a loop around nodes, and swiping.
 
 use super::drag::{self, Dragged};
 use super::drawing::Drawing;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
 use crate::web::dom_events;
+use crate::web::lab::state::LabState;
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Form, Point, Shape};
-use quorarium_core::session::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, PointerEvent};
+use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 #[derive(Default)]
 pub struct Pointer {
@@ -103,12 +104,21 @@ impl Pointer {
     }
 
     /// Handles a pointer down, move or up event. The drawing is magnified by `zoom`.
-    pub fn point(&mut self, event: &Event, drawing: &Drawing, zoom: f64, scene: &Scene) -> Pointed {
+    pub fn point(
+        &mut self,
+        event: &Event,
+        drawing: &Drawing,
+        zoom: f64,
+        state: &LabState,
+    ) -> Pointed {
+        let scene = &state.run.shown.scene;
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return Pointed::Nothing };
         match event.type_().as_str() {
             "pointerdown" => {
                 self.ignores_click = false;
-                self.drag = begin(pointer, drawing, zoom);
+                let is_loop =
+                    pointer.shift_key() || state.view_options.sheet == Some(Sheet::Partition);
+                self.drag = begin(pointer, drawing, zoom, is_loop);
                 self.touch = Touch::begin(pointer);
                 Pointed::Nothing
             }
@@ -144,7 +154,16 @@ pub fn hovered(event: &Event, before: Option<u64>) -> Option<u64> {
     }
 }
 
-fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Drag> {
+/// Keeps a press in the picture with Shift from extending the page's selection, which no style prevents.
+pub fn keep_selection(event: &Event) {
+    let Some(target) = dom_events::element(event.target()) else { return };
+    let has_shift = event.dyn_ref().is_some_and(MouseEvent::shift_key);
+    if has_shift && target.closest(".stage").is_ok_and(|found| found.is_some()) {
+        event.prevent_default();
+    }
+}
+
+fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64, is_loop: bool) -> Option<Drag> {
     let stage = drawing.stage.cast::<Element>()?;
     let target = dom_events::element(pointer.target())?;
     if pointer.button() != 0 || !stage.contains(Some(&target)) {
@@ -152,7 +171,7 @@ fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Drag> {
     }
     let pressed = dom_events::key_of(pointer.target()).and_then(|key| key.parse().ok());
     let message = match pressed {
-        _ if pointer.shift_key() => None,
+        _ if is_loop => None,
         Some(Target::Message(number)) => Some(number),
         _ => return None,
     };
@@ -200,9 +219,10 @@ impl Drag {
 
     /// Converts a line around nodes to a `partition` statement. Returns `None` if all nodes are on the same side.
     fn partition(&self, drawing: &Drawing, scene: &Scene) -> Option<String> {
-        let nodes = &scene.nodes;
-        let places: Vec<Point> =
-            (0..nodes.len()).filter_map(|place| drawing.place(Target::Node(place))).collect();
+        // A service's picture leaves out the clients that are not in use.
+        let drawn = |(place, node)| Some((node, drawing.place(Target::Node(place))?));
+        let (nodes, places): (Vec<&NodeScene>, Vec<Point>) =
+            scene.nodes.iter().enumerate().filter_map(drawn).unzip();
         let is_in = drag::inside(&self.line, &places);
         let group = |wanted: bool| {
             let named = nodes.iter().zip(&is_in).filter(|(_, is_in)| **is_in == wanted);
