@@ -86,9 +86,35 @@ fn a_request_is_sent_to_a_node_by_button_and_by_key() {
     });
 }
 
-/// With Shift a line drawn around nodes makes a partition.
+#[test]
+fn a_held_message_stays_through_a_skip_until_it_is_released() {
+    in_raft_lab(async |page, lab| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.lab_of(lab.name, "do timeout A").await?;
+        page.press(".stage .msg.cap .bx").await?;
+        page.press_labeled(".target button", "Hold").await?;
+
+        page.press_labeled(".dock button", "Skip to the next key moment").await?;
+        page.sees(".headline", "A wins term 1.").await?;
+        assert_eq!(page.count(".stage .msg .held").await?, 1);
+
+        page.press_labeled(".target button", "Release").await?;
+        page.until("no held message", "!document.querySelector('.stage .msg .held')").await?;
+        page.assert_no_console_errors().await
+    });
+}
+
 #[test]
 fn drawing_a_line_around_nodes_partitions_them() {
+    draw_a_loop(true);
+}
+
+#[test]
+fn the_partition_menu_offers_a_loop_without_shift() {
+    draw_a_loop(false);
+}
+
+fn draw_a_loop(has_shift: bool) {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
@@ -98,13 +124,22 @@ fn drawing_a_line_around_nodes_partitions_them() {
         // The line starts below the node, because the top node can be at the stage's edge.
         let corners = [(-70, 52), (-70, -48), (70, -48), (70, 52), (-70, 52)];
         let (first_x, first_y) = corners[0];
-        let mut chain = page.action_chain().move_to(x + first_x, y + first_y).key_down(Key::Shift);
+        let mut chain = page.action_chain().move_to(x + first_x, y + first_y);
+        if has_shift {
+            // Shift would extend the selection from this click.
+            page.press(".headline").await?;
+            chain = chain.key_down(Key::Shift);
+        } else {
+            page.press_labeled(".dock button", "Partition").await?;
+            page.press_labeled(".sheet button", "draw a loop").await?;
+        }
         chain = chain.click_and_hold();
         for (by_x, by_y) in corners {
             chain = chain.move_to(x + by_x, y + by_y);
         }
         chain.release().key_up(Key::Shift).perform().await?;
         page.changed(&before, "a line").await?;
+        assert!(page.is_true("getSelection().isCollapsed").await?);
         let told = page.told().await?;
         assert!(
             page.is_true("document.querySelector('.stage .barrier') !== null").await?,
