@@ -13,6 +13,7 @@ pub fn compile(checkout: &Path, out: &Path) -> Result<(), Failure> {
 
     let mut files = static_pages::manual(&readme, &docs).map_err(Failure::invalid)?;
     files.push(static_pages::answers(&questions).map_err(Failure::invalid)?);
+    files.extend(read_all(&checkout.join("docs"), "svg")?);
 
     fs::create_dir_all(out).map_err(|error| Failure::of_path(out, error))?;
     for (name, text) in files {

@@ -1,5 +1,6 @@
 //! The manual: it agrees with the code, and every link of the published pages leads somewhere.
 
+mod labeled_picture;
 mod lists;
 mod numbers;
 mod reading;

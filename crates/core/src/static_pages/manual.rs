@@ -134,6 +134,7 @@ mod tests {
             ("[a](../src/lib.rs#L3)", "<p>a (<code>src/lib.rs</code> in the repository)</p>"),
             ("`#/lab/raft?k=1&v=tables`", "<a href=\"../../#/lab/raft?k=1&amp;v=tables\"><code>"),
             ("[`#/find`](#b)", "<p><a href=\"#b\"><code>#/find</code></a></p>"),
+            ("![A b](a.svg)", "<img src=\"a.svg\" alt=\"A b\" />"),
             ("`#/learn/ID`", "<p><code>#/learn/ID</code></p>"),
             ("`#/lab/raft?file=a`", "<p><code>#/lab/raft?file=a</code></p>"),
         ] {

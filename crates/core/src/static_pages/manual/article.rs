@@ -137,9 +137,12 @@ fn published<'a>(
                 }
             },
             Event::End(TagEnd::Link) => out.extend(link_end.take().map(markup)),
-            Event::Start(Tag::Image { dest_url, .. }) => {
+            // Only the SVG files beside the pages are published.
+            Event::Start(Tag::Image { dest_url, .. })
+                if dest_url.contains('/') || !dest_url.ends_with(".svg") =>
+            {
                 return Err(format!(
-                    "the manual cannot show the image {dest_url}: describe it in words"
+                    "the manual cannot show the image {dest_url}: use an SVG file in docs/"
                 ));
             }
             Event::Code(code) => {
