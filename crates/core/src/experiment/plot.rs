@@ -7,7 +7,7 @@ use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
 use crate::language::{lookup, tr};
-use crate::render::parts::pen::{Pen, fitted};
+use crate::render::parts::pen::{PixelPen, fitted};
 use crate::render::{Form, Frame, Shape};
 use crate::scenario::statement::Statement;
 use std::fmt::Write;
@@ -69,8 +69,8 @@ impl Axis {
 }
 
 /// Draws the handle that the reader drags to change the parameter.
-pub(super) fn handle(pen: &mut Pen, (x, y): (i32, i32), (width, height): (i32, i32)) {
-    let mut parts = Pen::default();
+pub(super) fn handle(pen: &mut PixelPen, (x, y): (i32, i32), (width, height): (i32, i32)) {
+    let mut parts = PixelPen::default();
     parts.circle("reach", x, y + 8, 22);
     parts.rect("grip", (x - width / 2, y - height / 2), (width, height), 10);
     parts.path("arrows", x, y, "M-3-4l-4 4l4 4M3-4l4 4l-4 4");
@@ -88,7 +88,7 @@ struct Drawing<'a> {
     chosen: Option<usize>,
     width: i32,
     height: i32,
-    pen: Pen,
+    pen: PixelPen,
     cloud: String,
     marks: Vec<Mark>,
 }
@@ -150,7 +150,7 @@ impl Experiment {
             chosen,
             width,
             height,
-            pen: Pen::default(),
+            pen: PixelPen::default(),
             cloud: String::new(),
             marks: Vec::new(),
         };
@@ -451,7 +451,7 @@ impl Drawing<'_> {
         }
         for (row, (name, (series, leader))) in rows.into_iter().enumerate() {
             let y = 22 + pitch * row as i32 + pitch / 2;
-            self.pen.text("series", 0, y + 5, &fitted(&name, left - 6));
+            self.pen.text("series", 0, y + 5, &fitted(&name, 10 * (left - 6)));
             if experiment.run_at((series, leader)).is_none() {
                 self.pen.text("title", left, y + 5, &tr!("No server in {whom}.", whom));
             }

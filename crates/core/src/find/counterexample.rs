@@ -7,7 +7,7 @@ use crate::protocol::inspect::Glyph;
 use crate::render::layouts::stage::{self, Seen, StageParams};
 use crate::render::parts::layout::Beside;
 use crate::render::parts::node::{kind_of, outline};
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
@@ -42,8 +42,8 @@ pub struct Figure {
 impl Figure {
     /// Draws a node in a square of 52 pixels. A step without a node becomes a dot with the class `dot_class`.
     #[doc(hidden)]
-    pub fn draw(figure: Option<&Figure>, dot_class: &str) -> Pen {
-        let (mut pen, mut parts) = (Pen::default(), Pen::default());
+    pub fn draw(figure: Option<&Figure>, dot_class: &str) -> PixelPen {
+        let (mut pen, mut parts) = (PixelPen::default(), PixelPen::default());
         match figure {
             Some(Figure { name, glyph, hue, .. }) => {
                 parts.add("body", 26, 26, outline(glyph.unwrap_or(Glyph::Circle), 210));

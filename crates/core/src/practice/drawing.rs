@@ -3,7 +3,7 @@
 use super::problem::{Figure, LogRow, Node, Operation, Side};
 use crate::language::tr;
 use crate::protocol::epoch::Epoch;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MUTED};
 use crate::render::{Form, hue};
 
@@ -57,7 +57,7 @@ fn logs(flow: &mut Flow, rows: &[LogRow], is_indexed: bool) {
             flow.pen.text("aside", 0, top + 34, &row.note);
         }
         for (index, cell) in (0..).zip(&row.cells) {
-            let mut pen = Pen::default();
+            let mut pen = PixelPen::default();
             pen.rect(if cell.is_some() { "box" } else { "gap" }, (0, 0), (pitch - 4, ROW - 4), 5);
             cell.iter().for_each(|cell| pen.centred("figures", pitch / 2 - 2, 25, &cell.text));
             let class = term_class(cell.as_ref().map_or(0, |cell| cell.term));
@@ -123,7 +123,7 @@ fn zigzag(tooth: &str, length: i32) -> String {
     format!("M0 0{}", tooth.repeat((length / 12).max(0) as usize))
 }
 
-fn node(pen: &mut Pen, x: i32, y: i32, node: &Node) {
+fn node(pen: &mut PixelPen, x: i32, y: i32, node: &Node) {
     pen.circle(if node.crashed { "host stopped" } else { "host" }, x, y, 23);
     pen.centred(if node.crashed { "nametag stopped" } else { "nametag" }, x, y + 6, &node.name);
     let note = if node.crashed && node.note.is_empty() { tr!("crashed") } else { &node.note };

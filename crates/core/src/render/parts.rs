@@ -1,6 +1,5 @@
 //! The parts of which every picture is made, such as nodes, logs, messages and tallies, and the places that they take.
 
-pub(super) mod area;
 pub(super) mod attachment;
 pub(super) mod client;
 pub mod count;

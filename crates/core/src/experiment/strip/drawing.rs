@@ -7,7 +7,7 @@ use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
 use crate::render::parts::node;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape};
 
 /// The positions of a strip's parts, in pixels.
@@ -102,11 +102,11 @@ impl Strip {
         at.left + (f64::from(at.right - at.left) * (time / self.total()).min(1.0)).round() as i32
     }
 
-    fn diagram(&self, at: Layout) -> Pen {
+    fn diagram(&self, at: Layout) -> PixelPen {
         let Layout { left, right, upper, lower, half, is_large, .. } = at;
         let x = |time: f64| self.x(at, time);
         let y = |node: NodeId| if node == self.leader { upper } else { lower };
-        let mut pen = Pen::default();
+        let mut pen = PixelPen::default();
         self.sum(&mut pen, at);
         let follower = self.pieces.iter().map(|it| it.to).find(|it| *it != self.leader);
         for (node, glyph, role) in [
@@ -168,7 +168,7 @@ impl Strip {
     }
 
     /// Draws the terms of the sum, each above its piece if there is room.
-    fn sum(&self, pen: &mut Pen, at: Layout) {
+    fn sum(&self, pen: &mut PixelPen, at: Layout) {
         let x = |time: f64| self.x(at, time);
         let (class, room) = if at.is_large { ("term large", 124) } else { ("term", 62) };
         let mut terms = vec![(x(0.0) - room / 2, "0".to_string(), tr!("client").to_string())];
@@ -197,7 +197,7 @@ impl Strip {
     }
 }
 
-fn arrow(pen: &mut Pen, class: &str, from: (i32, i32), to: (i32, i32)) {
+fn arrow(pen: &mut PixelPen, class: &str, from: (i32, i32), to: (i32, i32)) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = (dx * dx + dy * dy).isqrt().max(1);
     let (dx, dy) = (dx * 14 / length, dy * 14 / length);

@@ -4,7 +4,7 @@ use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::language::tr;
 use crate::protocol::invariant;
 use crate::render::Form;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
 
 /// The width of a step, and the distance from its top to the line, in pixels.
@@ -127,7 +127,7 @@ impl Diagram<'_> {
         cell.pen.centred("lab2 m", middle, 12, &step.to_string());
         let mut figure = Figure::draw(shown.figure.as_ref(), "network");
         if let Some(Figure { badge: Some(badge), hue, .. }) = &shown.figure {
-            let (mut parts, width) = (Pen::default(), 10 + 7 * badge.chars().count() as i32);
+            let (mut parts, width) = (PixelPen::default(), 10 + 7 * badge.chars().count() as i32);
             parts.rect("", (36, -2), (width, 18), 9);
             parts.centred("", 36 + width / 2, 11, badge);
             figure.group(&format!("bdg {hue}"), parts, None, "");

@@ -7,7 +7,7 @@ use crate::language::tr;
 use crate::live::style_sheets;
 use crate::render::parts::count::wrapped;
 use crate::render::parts::node::shortened;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MARGIN};
 use crate::render::stills::still;
 use crate::render::{Form, Frame, Point, Shape};
@@ -87,7 +87,7 @@ pub fn draw(
     let lanes = plan.lanes.max(1) as i32;
     let pitch = room.map_or(LANE.1, |room| (room / lanes).clamp(LANE.0, LANE.1));
     let bottom = height.map_or(top + lanes * pitch + note_lines * LINE, |height| height as i32);
-    let mut pen = Pen::default();
+    let mut pen = PixelPen::default();
     let class = if account.culprit.is_some() { "call-verdict violated" } else { "call-verdict" };
     let class = if finding.is_none() || history.calls.is_empty() { "call-hint" } else { class };
     (1..).zip(&verdict).for_each(|(row, line)| pen.text(class, 0, row * LINE - 4, line));
@@ -116,7 +116,7 @@ pub(crate) fn draw_all(history: &ClientHistory, account: &Account, width: u32) -
     let dotted: Vec<&Bar> = account.order.iter().filter_map(|call| plan.bar(*call)).collect();
     let across = left + room + 2;
 
-    let mut pen = Pen::default();
+    let mut pen = PixelPen::default();
     let parts = lane_shapes(history, account, (&plan, &dotted), (left, across, LANE.1));
     pen.add("", left, TOP, Form::Group { parts });
 
@@ -133,13 +133,13 @@ fn name_width(history: &ClientHistory) -> i32 {
     if history.calls.iter().all(|call| (1..100).contains(&call.client.0)) { 28 } else { 56 }
 }
 
-fn time_arrow(pen: &mut Pen, right: i32, bottom: i32) {
+fn time_arrow(pen: &mut PixelPen, right: i32, bottom: i32) {
     pen.before("call-note", right - 30, bottom - 4, tr!("time"));
     pen.path("call-time", right - 25, bottom - 8, "M0 0h24m-6-4 6 4-6 4");
 }
 
 /// Draws a numbered dot on the lower edge of a bar.
-fn dot(pen: &mut Pen, (x, edge): (i32, i32), number: usize) {
+fn dot(pen: &mut PixelPen, (x, edge): (i32, i32), number: usize) {
     pen.circle("call-dot", x, edge + 2, 7);
     pen.centred("call-number", x, edge + 5, &number.to_string());
 }
@@ -285,7 +285,7 @@ fn lane_shapes(
     (plan, dotted): (&Plan, &[&Bar]),
     (left, across, pitch): (i32, i32, i32),
 ) -> Vec<Shape> {
-    let (mut pen, dots) = (Pen::default(), plan::dots(dotted));
+    let (mut pen, dots) = (PixelPen::default(), plan::dots(dotted));
     let top = |bar: &Bar| bar.lane as i32 * pitch;
     for bar in (0..plan.lanes).filter_map(|lane| plan.bars.iter().find(|bar| bar.lane == lane)) {
         pen.line("call-lane", (0, top(bar) + BAR / 2), (across - left, top(bar) + BAR / 2));
@@ -307,7 +307,7 @@ fn lane_shapes(
             call if !history.is_checked(call) => " unchecked",
             _ => "",
         };
-        let (mut parts, y, length) = (Pen::default(), top(bar), bar.to - bar.from);
+        let (mut parts, y, length) = (PixelPen::default(), top(bar), bar.to - bar.from);
         if history.end(bar.call).is_some() {
             parts.rect("call-bar", (bar.from, y), (length, BAR), 4);
             parts.centred("call-label", bar.from + length / 2, y + 14, &bar.label);

@@ -3,7 +3,7 @@
 
 use crate::language::{lookup, msg, tr};
 use crate::protocol::epoch::Epoch;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape, hue};
 
 /// A moment of the run.
@@ -32,7 +32,7 @@ pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
         let away = one.min(other).min(DEPTH) * (edges[1] - edges[0]) / (2 * DEPTH + 1);
         if one <= other { edges[0] + away } else { edges[1] - away }
     };
-    let mut pen = Pen::default();
+    let mut pen = PixelPen::default();
     for (place, (edge, value)) in edges.into_iter().zip(values).enumerate() {
         pen.line("edge", (left, edge), (width, edge));
         pen.text("value", 0, edge + if left > 0 { 8 } else { [-10, 22][place] }, value);

@@ -1,7 +1,5 @@
 //! The stage for a protocol with member roles. Proposers face the acceptors across the network, and a table shows what each
 //! acceptor did with each ballot. The tally follows the table.
-//!
-//! Lengths in this module are in whole pixels.
 
 mod counted;
 mod key;
@@ -39,7 +37,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     labels::draw(&plan, layout, &mut pen);
     table::draw(&plan, layout, seen.before, &mut pen);
 
-    let area = plan.tally.bounds();
+    let area = plan.tally;
     pen.0.extend((plan.tally.left > plan.rows.right).then(|| tally::divider(area)));
     pen.0.extend(scene.count.iter().map(|count| tally::shape(scene, count, area)));
     pen.0.extend(key::shapes(&plan));
@@ -58,7 +56,7 @@ fn accepted(ballot: &BallotRow) -> usize {
 
 /// Shortens a value to fit into a cell. Values such as `value_X` and `value_Y` differ at the end, so the last word is kept.
 fn abbreviated(value: &str, width: i32) -> String {
-    let letters = ((width - 4) * 10 / 75).max(1) as usize;
+    let letters = ((width - 40) / 75).max(1) as usize;
     let last = value.rsplit(['_', ' ']).find(|word| !word.is_empty());
     node::shortened(last.filter(|_| value.chars().count() > letters).unwrap_or(value), letters)
 }

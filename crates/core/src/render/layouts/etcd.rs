@@ -1,8 +1,6 @@
 //! The stages for etcd. On its own, etcd has Raft's ring with its keys and leases beside it. Under
 //! Kubernetes, a request crosses the network from the components on the left, through the API
 //! servers, to the members, whose logs stand beside or below the network.
-//!
-//! Lengths in this module are in whole pixels.
 
 mod keys;
 mod kubernetes;
@@ -19,7 +17,7 @@ use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::partition;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
-use crate::render::{Frame, Shape, px};
+use crate::render::{Frame, Shape};
 use crate::services::etcd::view::View;
 use crate::session::showing::scene::Scene;
 use keys::KEYS;
@@ -81,7 +79,7 @@ fn beside_kubernetes(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
     }
 
     kubernetes::explain(&mut key);
-    pen.0.extend(key.shape(px(plan.whole.left).0, px(plan.whole.right).0, plan.frame));
+    pen.0.extend(key.shape(plan.whole.left, plan.whole.right, plan.frame));
     pen.0
 }
 

@@ -1,7 +1,5 @@
 //! The stage for ZooKeeper, and for a lock on etcd. Beside the cluster, each client has a row with
 //! its belief, its session and its own node. The service's tree is above the rows.
-//!
-//! Lengths in this module are in whole pixels.
 
 mod client_rows;
 mod data;

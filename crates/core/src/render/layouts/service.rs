@@ -7,9 +7,8 @@ pub(in crate::render) mod program;
 
 use super::ring::RING;
 use super::stage::{Seen, Stage};
-use crate::render::parts::area::Area;
 use crate::render::parts::layout::service::ServiceLayout;
-use crate::render::parts::layout::{Beside, Layout};
+use crate::render::parts::layout::{Beside, Bounds, Layout, tenths};
 use crate::render::parts::pen::Pen;
 use crate::render::parts::tally;
 use crate::render::parts::target::Target;
@@ -34,15 +33,15 @@ const WITH_LOGS: Frame = Frame { width: 540, height: 220 };
 const WITH_PARTITION: u32 = 250;
 
 /// The greatest height of a band that even a low picture has room for.
-const LOW_BAND: i32 = 120;
+const LOW_BAND: i32 = 1_200;
 
 /// The height of the tally's line above the data.
-const TALLY: i32 = 42;
+const TALLY: i32 = 420;
 
-/// What a service adds to its protocol's picture. Lengths are in pixels.
+/// What a service adds to its protocol's picture.
 pub(in crate::render) struct Data {
     /// Draws as much of the data as fits into an area.
-    pub draw: fn(&Scene, Option<Target>, Area, &mut Pen),
+    pub draw: fn(&Scene, Option<Target>, Bounds, &mut Pen),
     /// The height of the lines that a picture should not leave out.
     pub least_height: fn(&Scene) -> i32,
     /// True if the data matters more than the logs, in a picture that has no room for both.
@@ -77,16 +76,16 @@ pub(in crate::render) fn layout_with_data(
     frame: Frame,
     beside: Beside,
 ) -> Layout {
-    let whole = Area { left: 0, top: 0, right: frame.width as i32, bottom: frame.height as i32 };
-    let least = (data.least_height)(scene) + 6;
+    let whole = Bounds::of(frame);
+    let least = (data.least_height)(scene) + 60;
     let band = least.max(whole.height() / 4);
-    let height = (whole.height() - band).max(1) as u32;
+    let height = ((whole.height() - band) / 10).max(1) as u32;
     let has_room_for_band = match scene.sides().is_empty() {
         true => height >= WITH_LOGS.height || band <= LOW_BAND,
         false => height >= WITH_PARTITION,
     };
     if frame.is_narrow() && has_room_for_band {
-        let area = Area { top: height as i32, ..whole };
+        let area = Bounds { top: tenths(height), ..whole };
         return lay_out(data, scene, Frame { height, ..frame }, beside, Some(area));
     }
 
@@ -94,21 +93,27 @@ pub(in crate::render) fn layout_with_data(
     let width = frame.width - column.min(frame.width * 3 / 5);
     let has_logs = width >= WITH_LOGS.width || !(frame.is_narrow() || (data.outranks_logs)(scene));
     let cluster = Frame { width, ..frame };
-    let area = Area { left: width as i32, ..whole };
+    let area = Bounds { left: tenths(width), ..whole };
     if has_logs {
         return lay_out(data, scene, cluster, beside, Some(area));
     }
 
     let has_tally = beside == Beside::All && area.height() >= least + TALLY;
     let top = if has_tally { TALLY } else { 0 };
-    let mut layout = lay_out(data, scene, cluster, Beside::Nothing, Some(Area { top, ..area }));
+    let mut layout = lay_out(data, scene, cluster, Beside::Nothing, Some(Bounds { top, ..area }));
     if let Some(own) = &mut layout.service {
-        own.tally = has_tally.then_some(Area { bottom: top, ..area });
+        own.tally = has_tally.then_some(Bounds { bottom: top, ..area });
     }
     layout
 }
 
-fn lay_out(data: &Data, scene: &Scene, frame: Frame, beside: Beside, area: Option<Area>) -> Layout {
+fn lay_out(
+    data: &Data,
+    scene: &Scene,
+    frame: Frame,
+    beside: Beside,
+    area: Option<Bounds>,
+) -> Layout {
     let numbering = Numbering::of(scene);
     let ring = (RING.layout)(&numbering.cluster(data, scene), frame, beside);
     let programs = program::place(data, scene, &ring);
@@ -137,7 +142,7 @@ pub(in crate::render) fn beside(
     numbering.restore_keys(&mut shapes);
 
     if let Some((area, count)) = own.tally.zip(cluster.count.as_ref()) {
-        shapes.push(tally::shape(&cluster, count, inside(area).bounds()));
+        shapes.push(tally::shape(&cluster, count, inside(area)));
     }
     if let Some(area) = own.data {
         let mut pen = Pen::default();
@@ -149,13 +154,13 @@ pub(in crate::render) fn beside(
 }
 
 /// An area without its margins.
-fn inside(area: Area) -> Area {
-    let margin = if area.width() >= COLUMN as i32 { 16 } else { 8 };
-    Area {
+fn inside(area: Bounds) -> Bounds {
+    let margin = if area.width() >= tenths(COLUMN) { 160 } else { 80 };
+    Bounds {
         left: area.left + margin,
-        top: area.top + 4,
+        top: area.top + 40,
         right: area.right - margin,
-        bottom: area.bottom - 2,
+        bottom: area.bottom - 20,
     }
 }
 
@@ -168,7 +173,7 @@ pub(in crate::render) fn column(
     stage_height: u32,
 ) -> (Vec<Shape>, Frame) {
     let height = (stage_height * 58 / 100).min(COLUMN_HEIGHT_MAX);
-    let area = Area { left: 0, top: 0, right: COLUMN as i32, bottom: height as i32 };
+    let area = Bounds::of(Frame { width: COLUMN, height });
 
     let mut pen = Pen::default();
     (data.draw)(scene, selected, inside(area), &mut pen);

@@ -12,7 +12,6 @@ use super::stage::{Seen, Stage};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::transaction::{ParticipantView, Status};
-use crate::render::parts::area::Area;
 use crate::render::parts::docks::{Dock, Docks};
 use crate::render::parts::key::{Key, SWATCH, Sample};
 use crate::render::parts::layout::{Beside, Bounds, Layout, count};
@@ -20,7 +19,7 @@ use crate::render::parts::node::latest_view;
 use crate::render::parts::sign::{PADLOCK, Sign};
 use crate::render::parts::table::has_logs;
 use crate::render::parts::{client, count, partition, rows, tally};
-use crate::render::{Frame, Point, Shape, px};
+use crate::render::{Frame, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
 
 pub static TRANSACTION: Stage = Stage {
@@ -71,21 +70,20 @@ fn face_each_other(scene: &Scene, layout: &mut Layout) {
 
     let (left, right): (Vec<usize>, Vec<usize>) =
         (0..scene.nodes.len()).partition(|node| scene.coordinates(&scene.nodes[*node]));
-    let (width, height) =
-        ((network.right - network.left) / 10, (network.bottom - network.top) / 10);
+    let (width, height) = (network.width(), network.height());
     let radius =
-        (height * 3 / 10 / count(left.len().max(right.len()))).min(width / 14).clamp(11, 34);
-    layout.radius = px(radius).0;
-    let outer = layout.outer() / 10;
+        (height * 3 / 10 / count(left.len().max(right.len()))).min(width / 14).clamp(110, 340);
+    layout.radius = radius;
+    let outer = layout.outer();
     // A wide network keeps room for the clients next to the participants, and for the badges next to the servers.
-    let (inset, spare) = if width >= 440 { (outer + 34, width / 12) } else { (outer + 6, 0) };
-    let margin = (outer + 14).max((height - 150 * count(left.len().max(right.len()) - 1)) / 2);
+    let (inset, spare) = if width >= 4_400 { (outer + 340, width / 12) } else { (outer + 60, 0) };
+    let margin = (outer + 140).max((height - 1_500 * count(left.len().max(right.len()) - 1)) / 2);
     let whole =
-        Area { left: inset, top: margin, right: width - inset - spare, bottom: height - margin };
+        Bounds { left: inset, top: margin, right: width - inset - spare, bottom: height - margin };
     let depth = whole.width() / 5;
     let columns = [
-        (left, Area { right: whole.left + depth, ..whole }, false),
-        (right, Area { left: whole.right - depth, ..whole }, true),
+        (left, Bounds { right: whole.left + depth, ..whole }, false),
+        (right, Bounds { left: whole.right - depth, ..whole }, true),
     ];
     for (nodes, area, opens_left) in columns {
         for (row, node) in nodes.iter().enumerate() {

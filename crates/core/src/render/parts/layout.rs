@@ -1,6 +1,9 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
+mod bounds;
 pub(in crate::render) mod service;
+
+pub use bounds::Bounds;
 
 use super::client::Spot;
 use super::docks::Docks;
@@ -189,60 +192,6 @@ impl Rows {
     }
 }
 
-/// A rectangle that something is drawn in, in tenths of a pixel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Bounds {
-    /// Left edge.
-    pub left: i32,
-    /// Upper edge.
-    pub top: i32,
-    /// Right edge.
-    pub right: i32,
-    /// Lower edge.
-    pub bottom: i32,
-}
-
-impl Bounds {
-    /// The rectangle of this size around a place.
-    pub fn around(middle: Point, width: i32, height: i32) -> Bounds {
-        let (x, y) = (middle.x.0, middle.y.0);
-        Bounds {
-            left: x - width / 2,
-            top: y - height / 2,
-            right: x + width / 2,
-            bottom: y + height / 2,
-        }
-    }
-
-    /// True if all of it is in a picture.
-    pub fn is_in(&self, frame: Frame) -> bool {
-        let (right, bottom) = (tenths(frame.width), tenths(frame.height));
-        self.left >= 0 && self.top >= 0 && self.right <= right && self.bottom <= bottom
-    }
-
-    /// True if the two share more than an edge.
-    pub fn meets(&self, other: &Bounds) -> bool {
-        self.left < other.right
-            && other.left < self.right
-            && self.top < other.bottom
-            && other.top < self.bottom
-    }
-
-    /// True if a straight line passes through the rectangle.
-    pub(in crate::render) fn is_crossed_by(&self, from: Point, to: Point) -> bool {
-        let (x, y) = (to.x.0 - from.x.0, to.y.0 - from.y.0);
-        let middle = Point::new(from.x.0 + x / 2, from.y.0 + y / 2);
-        let is_left = |corner_x: i32, corner_y: i32| {
-            i64::from(x) * i64::from(corner_y - from.y.0)
-                < i64::from(y) * i64::from(corner_x - from.x.0)
-        };
-        let Bounds { left, top, right, bottom } = *self;
-        self.meets(&Bounds::around(middle, x.abs(), y.abs()))
-            && (is_left(left, top) != is_left(right, bottom)
-                || is_left(left, bottom) != is_left(right, top))
-    }
-}
-
 /// The distance from the edge of a figure to that of everything that is drawn around it.
 pub(in crate::render) const AROUND: i32 = 110;
 
@@ -255,6 +204,38 @@ pub(in crate::render) fn outer_radius(radius: i32) -> i32 {
 }
 
 impl Layout {
+    /// A layout without links, in which every node is still in the corner.
+    pub(in crate::render) fn blank(
+        frame: Frame,
+        beside: Beside,
+        nodes: usize,
+        radius: i32,
+    ) -> Layout {
+        Layout {
+            frame,
+            beside,
+            places: vec![Point::new(radius, radius); nodes],
+            radius,
+            links: Vec::new(),
+            rows: Rows::between(0, 0, 1),
+            captions: vec![None; nodes],
+            ends: vec![None; nodes],
+            is_row: false,
+            ports: Vec::new(),
+            lettered: Vec::new(),
+            without_figure: NodeSet::EMPTY,
+            partition: Areas::default(),
+            clients: Vec::new(),
+            docks: Docks::Anywhere,
+            service: None,
+        }
+    }
+
+    /// The coordinates of a node's center.
+    pub(in crate::render) fn center(&self, node: usize) -> (i32, i32) {
+        (self.places[node].x.0, self.places[node].y.0)
+    }
+
     /// True for the start page's picture, which has no clients, no badges, and cards only for broadcasts.
     pub(in crate::render) fn is_calm(&self) -> bool {
         self.beside == Beside::Writes
@@ -409,15 +390,6 @@ pub fn along(from: Point, to: Point, forward: i32) -> Point {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_line_crosses_only_the_rectangles_that_it_passes_through() {
-        let (from, to) = (Point::new(0, 0), Point::new(1_000, 1_000));
-        let is_crossed = |x, y| Bounds::around(Point::new(x, y), 200, 100).is_crossed_by(from, to);
-        assert!(is_crossed(500, 500) && is_crossed(600, 500));
-        assert!(!is_crossed(700, 500) && !is_crossed(1_200, 1_200));
-        assert!(Bounds::around(from, 20, 20).is_crossed_by(Point::new(0, -50), Point::new(0, 50)));
-    }
 
     #[test]
     fn a_way_is_walked_forward() {

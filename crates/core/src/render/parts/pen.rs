@@ -1,30 +1,36 @@
-//! Draws plots, and what stands beside the nodes of a service, in whole pixels.
+//! Collects the shapes of a table or a chart, which need no keys of their own.
 
 use super::node;
 use super::target::Target;
-use crate::render::{Anchor, Form, Point, Shape, px};
+use crate::render::{Anchor, Form, Length, Point, Shape};
 
-pub fn at(x: i32, y: i32) -> Point {
-    Point { x: px(x), y: px(y) }
-}
+/// The pen for the picture of a cluster. Its lengths are in tenths of a pixel, like all others there.
+pub type Pen = ScaledPen<1>;
+
+/// The pen for charts and for the text of stills, whose public sizes and positions are in whole pixels.
+pub type PixelPen = ScaledPen<10>;
 
 /// A text, or as much of it as fits into a width.
 pub fn fitted(text: &str, width: i32) -> String {
-    node::shortened(text, (width * 10 / 75).max(1) as usize)
+    node::shortened(text, (width / 75).max(1) as usize)
 }
 
 /// Like [`fitted`], for the interface's font at 12 pixels.
 pub fn fitted_words(text: &str, width: i32) -> String {
-    node::shortened(text, (width * 10 / 65).max(1) as usize)
+    node::shortened(text, (width / 65).max(1) as usize)
 }
 
 /// Shapes in the making. Those that cannot be pressed have their places in the list as keys.
 #[derive(Default)]
-pub struct Pen(pub Vec<Shape>);
+pub struct ScaledPen<const TENTHS: i32>(pub Vec<Shape>);
 
-impl Pen {
+impl<const TENTHS: i32> ScaledPen<TENTHS> {
+    pub fn at(x: i32, y: i32) -> Point {
+        Point::new(x * TENTHS, y * TENTHS)
+    }
+
     pub fn add(&mut self, class: &str, x: i32, y: i32, form: Form) {
-        self.0.push(Shape::new(format!("part{}", self.0.len()), class, at(x, y), form));
+        self.0.push(Shape::new(format!("part{}", self.0.len()), class, Self::at(x, y), form));
     }
 
     pub fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
@@ -54,11 +60,11 @@ impl Pen {
     }
 
     pub fn line(&mut self, class: &str, from: (i32, i32), to: (i32, i32)) {
-        self.add(class, from.0, from.1, Form::Line { to: at(to.0, to.1) });
+        self.add(class, from.0, from.1, Form::Line { to: Self::at(to.0, to.1) });
     }
 
     pub fn circle(&mut self, class: &str, x: i32, y: i32, radius: i32) {
-        self.add(class, x, y, Form::Circle { radius: px(radius) });
+        self.add(class, x, y, Form::Circle { radius: Length(radius * TENTHS) });
     }
 
     pub fn rect(
@@ -72,12 +78,12 @@ impl Pen {
             class,
             x,
             y,
-            Form::Rect { width: px(width.max(0)), height: px(height.max(0)), corner: px(corner) },
+            Form::rect(width.max(0) * TENTHS, height.max(0) * TENTHS, corner * TENTHS),
         );
     }
 
     /// Shapes that belong together. With a target they can be pressed, and are called by their words and by what they are.
-    pub fn group(&mut self, class: &str, parts: Pen, target: Option<Target>, what: &str) {
+    pub fn group(&mut self, class: &str, parts: Self, target: Option<Target>, what: &str) {
         let mut label = String::new();
         for part in &parts.0 {
             if let Form::Text { text, .. } = &part.form {

@@ -4,7 +4,7 @@ use super::still;
 use crate::live::current_styles;
 use crate::render::markup::svg;
 use crate::render::parts::count::wrapped;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Form, Frame, Shape};
 
 /// The blank border around a still, in pixels.
@@ -35,7 +35,7 @@ pub const SMALL: Font = Font("lab2", 66, 20);
 
 /// A column that grows downward. Its shapes are placed relative to its top left corner.
 pub struct Flow {
-    pub pen: Pen,
+    pub pen: PixelPen,
     pub width: i32,
     /// The bottom of what was added last. For a text, this is its last baseline.
     pub height: i32,
@@ -43,7 +43,7 @@ pub struct Flow {
 
 impl Flow {
     pub fn new(width: i32) -> Flow {
-        Flow { pen: Pen::default(), width, height: 0 }
+        Flow { pen: PixelPen::default(), width, height: 0 }
     }
 
     /// Adds a paragraph. A word that is longer than a line is broken, so that nothing is cut off.
@@ -114,7 +114,7 @@ impl Flow {
     /// Adds the background and returns the still as SVG. `style` is the common sheet, and `own_style` adds to it.
     pub fn finish(self, class: &str, label: &str, style: &str, own_style: &str) -> String {
         let (width, height) = (self.width + 2 * MARGIN, self.height + 2 * MARGIN);
-        let mut paper = Pen::default();
+        let mut paper = PixelPen::default();
         paper.rect("paper", (0, 0), (width, height), 0);
         paper.add(class, MARGIN, MARGIN, Form::Group { parts: self.pen.0 });
         let frame = Frame { width: width as u32, height: height as u32 };

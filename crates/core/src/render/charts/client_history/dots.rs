@@ -6,7 +6,7 @@
 use super::plan::{Bar, Plan};
 use super::{Account, BAR, LANE, LINE, VERDICT_LETTER, label, lane_shapes, lines, name_width};
 use crate::language::tr;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Form, Frame, Shape};
 use crate::session::past::client_history::ClientHistory;
 use std::collections::BTreeMap;
@@ -154,7 +154,7 @@ impl<'a> Board<'a> {
     pub fn shapes(&self, dots: &Dots) -> Vec<Shape> {
         let Feedback { words, culprit, is_valid } = self.feedback(dots);
         let (across, bottom) = (self.frame.width as i32, self.frame.height as i32);
-        let mut pen = Pen::default();
+        let mut pen = PixelPen::default();
 
         let account = Account { culprit, ..Account::new(self.history, None) };
         let sizes = (self.left, across, self.pitch);

@@ -4,7 +4,7 @@ use super::{Chip, Look, Station};
 use crate::protocol::inspect::Glyph;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
-use crate::render::parts::pen::{Pen, at};
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Anchor, Form, Point, Shape};
 
 /// The distance between the centers of two chips.
@@ -35,16 +35,16 @@ pub struct Spot(pub (i32, i32), pub Anchor, pub Fixed, pub i32);
 #[derive(Default)]
 pub struct Board {
     /// The arrows of each look. The stronger ones come later, because arrows can share a part of their course.
-    arrows: [Pen; 3],
+    arrows: [PixelPen; 3],
     /// The boxes and the texts.
-    pub pen: Pen,
+    pub pen: PixelPen,
     chips: Vec<Shape>,
 }
 
 impl Board {
     pub fn shapes(mut self) -> Vec<Shape> {
         let layers = self.arrows.into_iter().chain([self.pen]).enumerate();
-        let group = |(layer, pen): (usize, Pen)| {
+        let group = |(layer, pen): (usize, PixelPen)| {
             Shape::new(format!("layer{layer}"), "", Point::default(), Form::Group { parts: pen.0 })
         };
         let mut shapes: Vec<Shape> = layers.map(group).collect();
@@ -120,7 +120,12 @@ impl Board {
             let name =
                 Shape::text("name", "", Point::new(0, 43), Anchor::Middle, initials(&chip.name));
             let (parts, (x, y)) = (vec![outline("aura"), outline("face"), name], place(slot));
-            self.chips.push(Shape::new(&*chip.key, &*chip.class, at(x, y), Form::Group { parts }));
+            self.chips.push(Shape::new(
+                &*chip.key,
+                &*chip.class,
+                PixelPen::at(x, y),
+                Form::Group { parts },
+            ));
         }
         if shown < slots {
             let (x, y) = place(shown);

@@ -6,7 +6,7 @@ use crate::fleet::{StoreId, store_name};
 use crate::language::tr;
 use crate::protocol::inspect::Glyph;
 use crate::render::parts::node::{kind_of, outline};
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape, hue, px};
 
 pub const FRAME: Frame = Frame { width: 308, height: 84 };
@@ -29,12 +29,13 @@ pub fn role(moment: &Moment, range: &RangeStatus, store: StoreId) -> (Glyph, &'s
 /// Draws the replicas. The history records only one term per range (the leader's, or else the highest), so a replica that
 /// is not known to be in that term gets no color.
 pub fn shapes(moment: &Moment, range: &RangeStatus) -> Vec<Shape> {
-    let (mut pen, room) = (Pen::default(), FRAME.width as i32 / range.replicas.len().max(1) as i32);
+    let (mut pen, room) =
+        (PixelPen::default(), FRAME.width as i32 / range.replicas.len().max(1) as i32);
     for (place, store) in (0..).zip(range.replicas.iter()) {
         let ((glyph, role), x) = (role(moment, range, store), place * room + room / 2);
         let has_term = range.leader.map_or(range.candidates, Into::into) == store.into();
         let kind = if role == state(Health::Down) { "down" } else { kind_of(glyph) };
-        let mut node = Pen::default();
+        let mut node = PixelPen::default();
         node.add("body", x, 32, outline(glyph, px(22.min(room / 2 - 3)).0));
         node.centred("nm", x, 38, &store_name(store));
         pen.group(

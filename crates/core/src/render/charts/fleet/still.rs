@@ -6,7 +6,7 @@ use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{StoreId, store_name};
 use crate::language::tr;
 use crate::protocol::value::grouped;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MARGIN};
 use std::fmt::Write;
 
@@ -105,7 +105,7 @@ pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: R
 }
 
 /// Draws a store's request rate as a bar and a number. `most` is the rate of the busiest store.
-fn load(pen: &mut Pen, (x, y): (i32, i32), width: i32, requests: u32, most: u32) {
+fn load(pen: &mut PixelPen, (x, y): (i32, i32), width: i32, requests: u32, most: u32) {
     let full = width - 104;
     pen.rect("follows", (x, y - 8), (full, 6), 3);
     pen.rect("leads", (x, y - 8), ((full as u32 * requests / most) as i32, 6), 3);

@@ -8,7 +8,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::render::Shape;
-use crate::render::parts::pen::Pen;
+use crate::render::parts::pen::PixelPen;
 use std::fmt::Write;
 
 /// The height of the plot, and the margins around the curve.
@@ -66,7 +66,7 @@ pub fn shapes(moment: &Moment, window: Window, width: i32) -> Vec<Shape> {
             let _ = write!(line, "H{}V{last}", x(*at));
         }
     }
-    let mut pen = Pen::default();
+    let mut pen = PixelPen::default();
     pen.line("axis", (LEFT, BOTTOM), (width - RIGHT, BOTTOM));
     pen.path("hill", 0, 0, &format!("{line}H{}V{BOTTOM}z", x(fleet.now())));
     pen.path("ridge", 0, 0, &format!("{line}H{}", x(fleet.now())));
@@ -104,7 +104,13 @@ impl Phase {
 }
 
 /// Marks the changes in the stores' health, and labels the phases that follow the loss of a store.
-fn annotate(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn(Micros) -> i32) {
+fn annotate(
+    pen: &mut PixelPen,
+    moment: &Moment,
+    window: Window,
+    most: u32,
+    x: &dyn Fn(Micros) -> i32,
+) {
     let fleet = moment.session.fleet();
     let (history, timeout) = (fleet.history(), fleet.options().election_timeout());
     let mut free = 0;

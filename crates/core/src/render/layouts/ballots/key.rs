@@ -4,7 +4,7 @@ use super::plan::{Footer, Plan};
 use crate::language::tr;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::sign::Sign;
-use crate::render::{Form, Length, Point, Shape, px};
+use crate::render::{Form, Length, Point, Shape};
 
 /// The least width at which the looks of the network and of the table each stand under their own part.
 const IN_TWO_PARTS: u32 = 1_100;
@@ -19,7 +19,7 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
     cells.add(Sample::Cell("ok"), tr!("chosen"));
     cells.add(Sample::Cell("hol"), tr!("accepted, not chosen"));
 
-    let [left, split, right] = [plan.whole.left, plan.rows.left, plan.whole.right].map(|x| px(x).0);
+    let [left, split, right] = [plan.whole.left, plan.rows.left, plan.whole.right];
     if plan.frame.width < IN_TWO_PARTS {
         add_replies(&mut cells);
         return cells.shape(left, right, plan.frame).into_iter().collect();

@@ -5,18 +5,17 @@ use super::plan::Plan;
 use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Glyph, NodeView};
-use crate::render::parts::area::{Area, center};
-use crate::render::parts::layout::{Layout, count};
+use crate::render::parts::layout::{Bounds, Layout, count};
 use crate::render::parts::node::shortened;
 use crate::render::parts::pen::{Pen, fitted_words};
 use crate::render::parts::tally;
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
 
 /// The width of a value in a label.
-const VALUE: i32 = 72;
+const VALUE: i32 = 720;
 
 /// The least width of a network that has a title above each of its columns.
-const WITH_TITLES: i32 = 210;
+const WITH_TITLES: i32 = 2_100;
 
 pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
     if !plan.is_ring && plan.network.width() >= WITH_TITLES {
@@ -29,7 +28,7 @@ pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
         }
 
         let Some(area) = plan.label(layout, index) else { continue };
-        let x = center(layout, index).0;
+        let x = layout.center(index).0;
         let is_adopting = plan.scene.moment.as_ref().is_some_and(|it| it.node == Some(index));
         match (node.view.as_deref().and_then(wish), knowledge(node)) {
             (_, Some(knows)) if !plan.has_asides => line(&knows, x, area, pen),
@@ -43,16 +42,16 @@ pub fn draw(plan: &Plan, layout: &Layout, pen: &mut Pen) {
 }
 
 fn titles(plan: &Plan, layout: &Layout, pen: &mut Pen) {
-    let y = plan.whole.top + 13;
+    let y = plan.whole.top + 130;
     if !plan.has_asides {
         let has_learners = plan.left.iter().any(|node| *node > plan.acceptors[0]);
         let left = if has_learners { tr!("Proposers, learners") } else { tr!("Proposers") };
-        pen.text("lab2", plan.network.left + 6, y, left);
+        pen.text("lab2", plan.network.left + 60, y, left);
     }
 
-    let right = plan.acceptors.iter().map(|node| center(layout, *node).0).max().unwrap_or(0);
-    let y = if plan.is_aligned { plan.rows.top - 10 } else { y };
-    pen.before("lab2", (right + 28).min(plan.network.right - 2), y, tr!("Acceptors"));
+    let right = plan.acceptors.iter().map(|node| layout.center(*node).0).max().unwrap_or(0);
+    let y = if plan.is_aligned { plan.rows.top - 100 } else { y };
+    pen.before("lab2", (right + 280).min(plan.network.right - 20), y, tr!("Acceptors"));
 }
 
 /// Draws a node's role and knowledge to its left. A proposer's card takes that place while it has one.
@@ -71,15 +70,15 @@ fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
         return;
     }
 
-    let (x, y) = center(layout, index);
-    let right = x - layout.outer() / 10 - 6;
+    let (x, y) = layout.center(index);
+    let right = x - layout.outer() - 60;
     let role = node.part.map_or("", |part| lookup(part.name));
     match knowledge(node) {
         Some(knows) => {
-            pen.before("role", right, y - 2, role);
-            pen.before("lab2", right, y + 14, &fitted_words(&knows, right - plan.whole.left));
+            pen.before("role", right, y - 20, role);
+            pen.before("lab2", right, y + 140, &fitted_words(&knows, right - plan.whole.left));
         }
-        None => pen.before("role", right, y + 5, role),
+        None => pen.before("role", right, y + 50, role),
     }
 }
 
@@ -119,35 +118,35 @@ fn wish(view: &NodeView) -> Option<(Option<String>, String)> {
 }
 
 fn width_of(words: &str) -> i32 {
-    count(words.chars().count()) * 65 / 10
+    count(words.chars().count()) * 65
 }
 
 /// The left end of a label of this width, which is centered below its node as far as its area allows.
-fn start(width: i32, x: i32, area: Area) -> i32 {
+fn start(width: i32, x: i32, area: Bounds) -> i32 {
     (x - width / 2).min(area.right - width).max(area.left)
 }
 
-fn line(words: &str, x: i32, area: Area, pen: &mut Pen) {
-    let words = fitted_words(words, area.width() + 2);
+fn line(words: &str, x: i32, area: Bounds, pen: &mut Pen) {
+    let words = fitted_words(words, area.width() + 20);
     let width = width_of(&words);
-    pen.centred("lab2 wish", start(width, x, area) + width / 2, area.bottom - 6, &words);
+    pen.centred("lab2 wish", start(width, x, area) + width / 2, area.bottom - 60, &words);
 }
 
 /// Draws both values of a proposer that has adopted one, on a highlight while that is the key moment.
-fn adoption((wanted, proposes): (&str, &str), is_lit: bool, x: i32, area: Area, pen: &mut Pen) {
+fn adoption((wanted, proposes): (&str, &str), is_lit: bool, x: i32, area: Bounds, pen: &mut Pen) {
     let first = width_of(wanted);
-    let width = first + 4 + width_of(proposes) * 21 / 20;
-    if width > area.width() + 2 {
+    let width = first + 40 + width_of(proposes) * 21 / 20;
+    if width > area.width() + 20 {
         return line(proposes, x, area, pen);
     }
 
     let left = start(width, x, area);
     if is_lit {
-        let band = Area { left: left - 6, right: left + width + 6, ..area };
-        pen.0.push(tally::highlight("decisive-wish".to_string(), band.bounds()));
+        let band = Bounds { left: left - 60, right: left + width + 60, ..area };
+        pen.0.push(tally::highlight("decisive-wish".to_string(), band));
     }
-    pen.before("wish", left + first, area.bottom - 6, wanted);
-    pen.text("wish strong", left + first + 4, area.bottom - 6, proposes);
+    pen.before("wish", left + first, area.bottom - 60, wanted);
+    pen.text("wish strong", left + first + 40, area.bottom - 60, proposes);
 }
 
 /// Draws a ballot's number in its color, centered below a point.
@@ -158,11 +157,11 @@ pub fn badge(
     room: i32,
     pen: &mut Pen,
 ) {
-    let number = shortened(number, ((room - 8) * 10 / 72) as usize);
-    let width = count(number.chars().count()) * 72 / 10 + 14;
+    let number = shortened(number, ((room - 80) / 72) as usize);
+    let width = count(number.chars().count()) * 72 + 140;
 
     let mut parts = Pen::default();
-    parts.rect("", (x - width / 2, top - 1), (width, 21), 10);
-    parts.centred("", x, top + 14, &number);
+    parts.rect("", (x - width / 2, top - 10), (width, 210), 100);
+    parts.centred("", x, top + 140, &number);
     pen.group(&format!("bdg {}", scene.hue(epoch)), parts, None, "");
 }

@@ -2,50 +2,48 @@
 //! during a run.
 
 use super::acceptors;
-use crate::render::parts::area::{Area, blank_layout, center};
 use crate::render::parts::docks::{Dock, Docks, Side};
-use crate::render::parts::layout::{Beside, Layout, count};
+use crate::render::parts::layout::{Beside, Bounds, Layout, count, tenths};
 use crate::render::parts::node::is_long;
-use crate::render::parts::pen::at;
 use crate::render::parts::tally;
-use crate::render::{Frame, Point, px};
+use crate::render::{Frame, Point};
 use crate::session::showing::scene::Scene;
 
 /// The space for the ballot numbers above the rows, and for the verdicts below them.
-pub const HEAD: i32 = 28;
-pub const FOOT: i32 = 20;
+pub const HEAD: i32 = 280;
+pub const FOOT: i32 = 200;
 
 /// The height of the legend of the quorums.
-const LEGEND: i32 = 76;
+const LEGEND: i32 = 760;
 
 /// The width of the mark for hidden ballots.
-const FOLD: i32 = 22;
+const FOLD: i32 = 220;
 
 /// The least width of a table, which holds two ballots and the column of counted replies.
-const TABLE_MIN: i32 = 156;
+const TABLE_MIN: i32 = 1_560;
 
 /// The width of a tally beside the table, and the least width of a picture that has room for it.
-const TALLY_WIDTH: i32 = tally::COLUMN_LEAST / 10;
-const WITH_TALLY_BESIDE: i32 = 860;
+const TALLY_WIDTH: i32 = tally::COLUMN_LEAST;
+const WITH_TALLY_BESIDE: i32 = 8_600;
 
 /// The height of a tally above the table.
-const TALLY_HEIGHT: i32 = tally::LINE / 10 + 4;
+const TALLY_HEIGHT: i32 = tally::LINE + 40;
 
 /// The width left of a proposer for its card, and the least width of a network that has room for it.
-const ASIDE: i32 = 172;
-const WITH_ASIDE: i32 = 560;
+const ASIDE: i32 = 1_720;
+const WITH_ASIDE: i32 = 5_600;
 
 /// The height of the strip for the shared card under the network.
-const SHARED_DOCK: i32 = 46;
+const SHARED_DOCK: i32 = 460;
 
 /// The least width of a picture whose network has room for that strip, and the height of the strip under a narrower one.
 const WITH_DOCK_IN_NETWORK: u32 = 480;
-const LOW_DOCK: i32 = 36;
+const LOW_DOCK: i32 = 360;
 
 /// The least and the greatest width of the label below a node, and the height that it takes there.
-const LABEL_MIN: i32 = 104;
-const LABEL: i32 = 190;
-const BELOW: i32 = 36;
+const LABEL_MIN: i32 = 1_040;
+const LABEL: i32 = 1_900;
+const BELOW: i32 = 360;
 
 /// What takes the last lines of the picture.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,12 +68,12 @@ impl Footer {
 pub struct Plan<'s> {
     pub scene: &'s Scene,
     pub frame: Frame,
-    pub whole: Area,
+    pub whole: Bounds,
     /// The part of the picture with the nodes.
-    pub network: Area,
+    pub network: Bounds,
     /// The rows of the table, without its head, its foot and the names of its rows.
-    pub rows: Area,
-    pub tally: Area,
+    pub rows: Bounds,
+    pub tally: Bounds,
     pub footer: Footer,
     /// The width before the rows, for their names and for the mark of hidden ballots.
     pub gutter: i32,
@@ -93,13 +91,13 @@ pub struct Plan<'s> {
 
 impl<'s> Plan<'s> {
     pub fn new(scene: &'s Scene, frame: Frame) -> Plan<'s> {
-        let mut whole = Area::within(frame);
+        let mut whole = Bounds::within(frame);
         let is_stacked = whole.is_stacked(frame);
         let footer = Footer::of(scene, frame, is_stacked);
         match footer {
             Footer::Key => {}
-            Footer::Legend => whole.bottom = frame.height as i32 - LEGEND,
-            Footer::Dock => whole.bottom = frame.height as i32 - LOW_DOCK,
+            Footer::Legend => whole.bottom = tenths(frame.height) - LEGEND,
+            Footer::Dock => whole.bottom = tenths(frame.height) - LOW_DOCK,
         }
 
         let acceptors: Vec<usize> = acceptors(scene).collect();
@@ -109,8 +107,11 @@ impl<'s> Plan<'s> {
         let is_aligned = !is_ring && !is_stacked;
 
         let longest = acceptors.iter().map(|it| scene.nodes[*it].name.chars().count()).max();
-        let gutter =
-            if is_aligned { FOLD } else { (9 * count(longest.unwrap_or(0)) + 12).clamp(FOLD, 84) };
+        let gutter = if is_aligned {
+            FOLD
+        } else {
+            (90 * count(longest.unwrap_or(0)) + 120).clamp(FOLD, 840)
+        };
 
         // A lesson that outlines quorums and counts nothing needs the tally's line for the legend.
         let is_blank = footer == Footer::Legend && scene.extras.hides_count;
@@ -125,11 +126,12 @@ impl<'s> Plan<'s> {
 
         // The labels of the left column matter more than the size of its nodes, if they can fit at all.
         let gaps = count(left.len().max(1)) - 1;
-        let spare = network.height() - SHARED_DOCK - 66 - 44 * gaps;
-        let with_labels = Some(spare / (2 * gaps + 2)).filter(|radius| !is_ring && *radius >= 14);
-        let largest = (network.width() / 15).max(16).min(with_labels.unwrap_or(32)).clamp(14, 32);
+        let spare = network.height() - SHARED_DOCK - 660 - 440 * gaps;
+        let with_labels = Some(spare / (2 * gaps + 2)).filter(|radius| !is_ring && *radius >= 140);
+        let largest =
+            (network.width() / 15).max(160).min(with_labels.unwrap_or(320)).clamp(140, 320);
         Plan {
-            radius: (pitch * if is_ring { 4 } else { 3 } / 10).clamp(14, largest),
+            radius: (pitch * if is_ring { 4 } else { 3 } / 10).clamp(140, largest),
             has_asides: is_aligned && network.width() >= WITH_ASIDE,
             scene,
             frame,
@@ -159,7 +161,7 @@ impl<'s> Plan<'s> {
 
     pub fn layout(&self) -> Layout {
         let size = self.scene.nodes.len();
-        let mut layout = blank_layout(self.frame, Beside::All, size, self.radius);
+        let mut layout = Layout::blank(self.frame, Beside::All, size, self.radius);
         match self.is_ring {
             true => layout.places = (0..size).map(|node| self.in_ring(node)).collect(),
             false => self.place_in_columns(&mut layout),
@@ -171,16 +173,21 @@ impl<'s> Plan<'s> {
             layout.links.extend((from + 1..size).filter(is_linked).map(|to| (from, to)));
 
             let label = self.label(&layout, from);
-            layout.lettered.extend(label.map(Area::bounds));
+            layout.lettered.extend(label);
         }
 
-        let Area { left, top, bottom, .. } = self.rows;
-        let table =
-            Area { left: left - self.gutter, top: top - HEAD, bottom: bottom + FOOT, ..self.rows };
-        let titles = Area { bottom: self.whole.top + 18, ..self.whole };
-        let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
-        layout.lettered.extend([table, self.tally, key].map(Area::bounds));
-        layout.lettered.extend((!self.is_ring).then(|| titles.bounds()));
+        let Bounds { left, top, bottom, .. } = self.rows;
+        let table = Bounds {
+            left: left - self.gutter,
+            top: top - HEAD,
+            bottom: bottom + FOOT,
+            ..self.rows
+        };
+        let titles = Bounds { bottom: self.whole.top + 180, ..self.whole };
+        let key =
+            Bounds { top: self.whole.bottom, bottom: tenths(self.frame.height), ..self.whole };
+        layout.lettered.extend([table, self.tally, key]);
+        layout.lettered.extend((!self.is_ring).then_some(titles));
         layout.docks = self.docks(&layout);
         layout
     }
@@ -188,7 +195,7 @@ impl<'s> Plan<'s> {
     /// An acceptor's row says what its card would, so it needs no dock of its own.
     fn docks(&self, layout: &Layout) -> Docks {
         if self.has_own_docks() {
-            let between = (0, px(self.network.right).0);
+            let between = (0, self.network.right);
             let dock = |node: usize| Dock {
                 has_label: true,
                 ..Dock::beside(layout.places[node], layout.outer(), Side::Left, between)
@@ -199,28 +206,23 @@ impl<'s> Plan<'s> {
         }
 
         // Acceptors that stand beside their rows reach down to the end of the network.
-        let first = self.acceptors.iter().map(|node| center(layout, *node).0).min().unwrap_or(0);
+        let first = self.acceptors.iter().map(|node| layout.center(*node).0).min().unwrap_or(0);
         let right = if self.is_aligned { first - self.radius } else { self.network.right };
         let area = match self.footer {
-            Footer::Key => Area { right, ..self.network },
-            Footer::Dock => Area {
-                left: 0,
-                top: 0,
-                right: self.frame.width as i32,
-                bottom: self.frame.height as i32,
-            },
+            Footer::Key => Bounds { right, ..self.network },
+            Footer::Dock => Bounds::of(self.frame),
             // The outlines are the subject of such a picture, and their legend leaves no room for a card.
             Footer::Legend => return Docks::AtNodes(Vec::new()),
         };
-        Docks::Shared(Dock::under(area.bounds()))
+        Docks::Shared(Dock::under(area))
     }
 
     fn place_in_columns(&self, layout: &mut Layout) {
-        let reach = self.radius + 12;
-        let top = self.whole.top + 18;
+        let reach = self.radius + 120;
+        let top = self.whole.top + 180;
         let level = match self.is_aligned {
             true => self.rows,
-            false => Area { top, bottom: self.floor(), ..self.network },
+            false => Bounds { top, bottom: self.floor(), ..self.network },
         };
 
         // The first and the last node of the left column are level with those of the acceptors, as far as their labels allow.
@@ -243,7 +245,7 @@ impl<'s> Plan<'s> {
             let is_tight = heights.windows(2).any(|pair| pair[1] - pair[0] < 2 * self.radius);
             let aside = if is_tight { 2 * reach } else { 0 };
             for (row, (node, y)) in nodes.iter().zip(heights).enumerate() {
-                layout.places[*node] = at(x + inward * aside * count(row % 2), y);
+                layout.places[*node] = Point::new(x + inward * aside * count(row % 2), y);
             }
         }
     }
@@ -252,8 +254,8 @@ impl<'s> Plan<'s> {
     fn in_ring(&self, node: usize) -> Point {
         let area = self.network;
         let size = self.scene.nodes.len();
-        let level = Area {
-            top: area.top + self.radius + 12,
+        let level = Bounds {
+            top: area.top + self.radius + 120,
             bottom: self.floor() - self.radius - BELOW,
             ..area
         };
@@ -262,34 +264,34 @@ impl<'s> Plan<'s> {
         let height = if size > 1 { 2_000 * count(node) / (count(size) - 1) - 1_000 } else { 0 };
 
         // The margins hold the badges and the servers' messages to themselves.
-        let across = area.width() / 2 - self.radius - (area.width() / 6).max(38);
+        let across = area.width() / 2 - self.radius - (area.width() / 6).max(380);
         let aside = across * (1_000_000 - height * height).isqrt() / 1_000;
         let x = area.across(50) + if node % 2 == 1 { aside } else { -aside };
-        at(x, level.top + level.height() * (height + 1_000) / 2_000)
+        Point::new(x, level.top + level.height() * (height + 1_000) / 2_000)
     }
 
     /// The area for a label below a node that proposes or learns, unless another node is in the way.
-    pub fn label(&self, layout: &Layout, node: usize) -> Option<Area> {
+    pub fn label(&self, layout: &Layout, node: usize) -> Option<Bounds> {
         if !self.is_ring && self.acceptors.contains(&node) {
             return None;
         }
 
-        let (x, y) = center(layout, node);
+        let (x, y) = layout.center(node);
         let share = if self.is_ring { 30 } else { 60 };
         let width = (self.network.width() * share / 100).clamp(LABEL_MIN, LABEL);
         let left = (x - width / 2).min(self.network.right - width).max(self.whole.left);
-        let top = y + self.radius + 14;
-        let area = Area { left, top, right: left + width, bottom: top + 20 };
+        let top = y + self.radius + 140;
+        let area = Bounds { left, top, right: left + width, bottom: top + 200 };
 
         let edge = self.radius * 9 / 10;
         let is_in_the_way = |other: usize| {
-            let (x, y) = center(layout, other);
+            let (x, y) = layout.center(other);
 
             // The badge of a proposer or a server reaches beyond its figure.
-            let aside = edge + if self.is_ring { 40 } else { 0 };
+            let aside = edge + if self.is_ring { 400 } else { 0 };
             let figure =
-                Area { left: x - aside, top: y - edge - 8, right: x + aside, bottom: y + edge };
-            figure.bounds().meets(&area.bounds())
+                Bounds { left: x - aside, top: y - edge - 80, right: x + aside, bottom: y + edge };
+            figure.meets(&area)
         };
         let has_name_below = is_long(&self.scene.nodes[node].name, layout.radius);
         let is_free = !has_name_below && !(0..layout.places.len()).any(is_in_the_way);
@@ -299,31 +301,31 @@ impl<'s> Plan<'s> {
 
 /// The network, the rows and the tally of a narrow picture, from the top down: network, tally, table.
 /// `line` is the height of the tally.
-fn stacked(whole: Area, gutter: i32, line: i32, acceptors: i32) -> (Area, Area, Area) {
+fn stacked(whole: Bounds, gutter: i32, line: i32, acceptors: i32) -> (Bounds, Bounds, Bounds) {
     let bottom = whole.bottom - FOOT;
-    let height = (acceptors * 36).min(whole.height() * 3 / 10);
-    let rows = Area { left: whole.left + gutter, top: bottom - height, bottom, ..whole };
-    let tally = Area { top: rows.top - HEAD - line, bottom: rows.top - HEAD, ..whole };
-    (Area { bottom: tally.top, ..whole }, rows, tally)
+    let height = (acceptors * 360).min(whole.height() * 3 / 10);
+    let rows = Bounds { left: whole.left + gutter, top: bottom - height, bottom, ..whole };
+    let tally = Bounds { top: rows.top - HEAD - line, bottom: rows.top - HEAD, ..whole };
+    (Bounds { bottom: tally.top, ..whole }, rows, tally)
 }
 
 /// The network, the rows and the tally of a wide picture. The tally is right of the table if there is room, or else above it.
-fn side_by_side(whole: Area, gutter: i32, line: i32, acceptors: i32) -> (Area, Area, Area) {
-    let is_beside = whole.width() >= WITH_TALLY_BESIDE && whole.height() >= 200;
-    let right = whole.right - if is_beside { TALLY_WIDTH + 10 } else { 0 };
+fn side_by_side(whole: Bounds, gutter: i32, line: i32, acceptors: i32) -> (Bounds, Bounds, Bounds) {
+    let is_beside = whole.width() >= WITH_TALLY_BESIDE && whole.height() >= 2_000;
+    let right = whole.right - if is_beside { TALLY_WIDTH + 100 } else { 0 };
 
     // The table needs about 400 pixels to spell out the reports.
-    let wanted = (whole.width() * 33 / 100).max(400).min((right - whole.left) * 55 / 100);
+    let wanted = (whole.width() * 33 / 100).max(4_000).min((right - whole.left) * 55 / 100);
     let split = right - wanted.max(TABLE_MIN + gutter);
     let tally = match is_beside {
-        true => Area { left: whole.right - TALLY_WIDTH, ..whole },
-        false => Area { left: split + 4, bottom: whole.top + line, ..whole },
+        true => Bounds { left: whole.right - TALLY_WIDTH, ..whole },
+        false => Bounds { left: split + 40, bottom: whole.top + line, ..whole },
     };
 
     let top = if is_beside { whole.top } else { tally.bottom } + HEAD;
     let room = whole.bottom - FOOT - top;
-    let height = room.min(acceptors * 135);
+    let height = room.min(acceptors * 1_350);
     let top = top + (room - height) / 2;
-    let rows = Area { left: split + gutter, top, right, bottom: top + height };
-    (Area { right: split, ..whole }, rows, tally)
+    let rows = Bounds { left: split + gutter, top, right, bottom: top + height };
+    (Bounds { right: split, ..whole }, rows, tally)
 }

@@ -8,23 +8,22 @@ use super::{abbreviated, counted};
 use crate::language::tr;
 use crate::protocol::inspect::{BallotCell, BallotRow, LogCell};
 use crate::protocol::sort::sort_by_number;
-use crate::render::parts::area::Area;
-use crate::render::parts::layout::{Layout, count};
+use crate::render::parts::layout::{Bounds, Layout, count};
 use crate::render::parts::node::shortened;
-use crate::render::parts::pen::{Pen, at, fitted_words};
+use crate::render::parts::pen::{Pen, fitted_words};
 use crate::render::parts::rows::memory_tag;
 use crate::render::parts::target::Target;
 use crate::render::parts::{sign, tally};
-use crate::render::{Form, Point, Shape, px};
+use crate::render::{Form, Point, Shape};
 use crate::session::showing::scene::Scene;
 
 /// The least and the greatest width of a ballot's column, unless it spells out the reports.
-const NARROWEST: i32 = 62;
-const WIDEST: i32 = 128;
+const NARROWEST: i32 = 620;
+const WIDEST: i32 = 1_280;
 
 /// The widths that a column needs for short and for full reports.
-const WITH_REPORTS: i32 = 130;
-const WITH_FULL_REPORTS: i32 = 232;
+const WITH_REPORTS: i32 = 1_300;
+const WITH_FULL_REPORTS: i32 = 2_320;
 
 /// The most ballots that are shown.
 const MOST: i32 = 5;
@@ -47,7 +46,7 @@ pub fn draw(plan: &Plan, layout: &Layout, before: Option<&Scene>, pen: &mut Pen)
     let signs = table.sign_column();
     table.signs(signs, pen);
 
-    let columns = columns(scene, Area { right: signs.left, ..rows });
+    let columns = columns(scene, Bounds { right: signs.left, ..rows });
     for (ballot, area) in &columns {
         let form = Form::Group { parts: table.column(ballot, *area).0 };
         pen.0.push(Shape::new(
@@ -60,18 +59,18 @@ pub fn draw(plan: &Plan, layout: &Layout, before: Option<&Scene>, pen: &mut Pen)
 
     match scene.ballots.len() + scene.lower_ballots - columns.len() {
         0 if columns.is_empty() => {
-            pen.text("lab2", rows.left + 4, rows.top - 10, tr!("No proposals yet"));
+            pen.text("lab2", rows.left + 40, rows.top - 100, tr!("No proposals yet"));
         }
         0 => {}
         hidden => {
             let mark = if hidden < 100 { format!("+{hidden}") } else { "…".to_string() };
-            pen.before("lab2 heading", rows.left + 2, rows.top - 10, &mark);
+            pen.before("lab2 heading", rows.left + 20, rows.top - 100, &mark);
         }
     }
 }
 
 /// The ballots that fit into an area, with their columns. The counted ballot, or else the highest, takes the spare width.
-fn columns(scene: &Scene, area: Area) -> Vec<(&BallotRow, Area)> {
+fn columns(scene: &Scene, area: Bounds) -> Vec<(&BallotRow, Bounds)> {
     let ballots =
         shown(scene, (1 + (area.width() - WITH_REPORTS) / NARROWEST).clamp(2, MOST) as usize);
     let wide =
@@ -82,7 +81,7 @@ fn columns(scene: &Scene, area: Area) -> Vec<(&BallotRow, Area)> {
 
     // Values in large type matter more than the reports' longer words.
     let values = ballots.iter().filter_map(|it| it.value.as_deref());
-    let wanted = values.map(|value| large_width(value) + 6).max().unwrap_or_default();
+    let wanted = values.map(|value| large_width(value) + 60).max().unwrap_or_default();
     let has_room = wanted <= WIDEST && area.width() - others * wanted >= WITH_REPORTS;
     let narrow = if has_room { narrow.max(wanted) } else { narrow };
 
@@ -90,14 +89,14 @@ fn columns(scene: &Scene, area: Area) -> Vec<(&BallotRow, Area)> {
     let column = |ballot| {
         let width = if Some(ballot) == wide { area.width() - others * narrow } else { narrow };
         left += width;
-        (ballot, Area { left: left - width, right: left, ..area })
+        (ballot, Bounds { left: left - width, right: left, ..area })
     };
     ballots.into_iter().map(column).collect()
 }
 
 /// The width of a cell that has this text in large type.
 fn large_width(text: &str) -> i32 {
-    10 * count(text.chars().count()) + 8
+    100 * count(text.chars().count()) + 80
 }
 
 /// The center and the radius of the sign in a node's row, if that node is an acceptor.
@@ -113,23 +112,23 @@ impl<'a> Table<'a> {
         Table { plan, before: None, order, lit: Vec::new() }
     }
 
-    fn sign_column(&self) -> Area {
+    fn sign_column(&self) -> Bounds {
         let rows = self.plan.rows;
-        Area { left: rows.right - if rows.width() >= 300 { 50 } else { 30 }, ..rows }
+        Bounds { left: rows.right - if rows.width() >= 3_000 { 500 } else { 300 }, ..rows }
     }
 
     fn sign_place(&self, acceptor: usize) -> (Point, i32) {
         let row = self.row_of(acceptor, self.sign_column());
-        let radius = (row.height() / 2 - 3).clamp(7, 14).min(row.width() / 2 - 3);
-        (at(row.across(50), row.row(0, 1)), px(radius).0)
+        let radius = (row.height() / 2 - 30).clamp(70, 140).min(row.width() / 2 - 30);
+        (Point::new(row.across(50), row.row(0, 1)), radius)
     }
 
     /// An acceptor's row within a column.
-    fn row_of(&self, acceptor: usize, column: Area) -> Area {
+    fn row_of(&self, acceptor: usize, column: Bounds) -> Bounds {
         let row = self.order.iter().position(|it| *it == acceptor).unwrap_or_default();
         let y = column.row(row, self.order.len());
         let half = column.pitch(self.order.len()) / 2;
-        Area { top: y - half, bottom: y + half, ..column }
+        Bounds { top: y - half, bottom: y + half, ..column }
     }
 
     /// Draws the lines between the rows, the highlights, the trays of crashed acceptors, and the names that no node provides.
@@ -143,33 +142,33 @@ impl<'a> Table<'a> {
                 pen.line("between", (row.left, row.top), (row.right, row.top));
             }
 
-            let height = (row.height() - 2).min(54);
-            let band = Area { top: y - height / 2, bottom: y + height / 2, ..row };
+            let height = (row.height() - 20).min(540);
+            let band = Bounds { top: y - height / 2, bottom: y + height / 2, ..row };
             if !node.up {
-                pen.rect("tray", (band.left, band.top), (band.width(), band.height()), 8);
+                pen.rect("tray", (band.left, band.top), (band.width(), band.height()), 80);
             }
             if self.lit.contains(acceptor) {
-                pen.0.push(tally::highlight(format!("decisive{acceptor}"), band.bounds()));
+                pen.0.push(tally::highlight(format!("decisive{acceptor}"), band));
             }
 
             if !plan.is_aligned {
-                let name = shortened(&node.name, (plan.gutter / 9) as usize);
-                pen.row_name(row.left - plan.gutter + 2, y + 5, &name);
+                let name = shortened(&node.name, (plan.gutter / 90) as usize);
+                pen.row_name(row.left - plan.gutter + 20, y + 50, &name);
             }
         }
     }
 
     /// Draws the column of the counted replies.
-    fn signs(&self, area: Area, pen: &mut Pen) {
+    fn signs(&self, area: Bounds, pen: &mut Pen) {
         let scene = self.plan.scene;
         let Some(tally) = &scene.count else { return };
-        if area.width() >= 50 {
+        if area.width() >= 500 {
             let title = if tally.is_observed { tr!("on disk") } else { tr!("counted") };
             pen.before(
                 "axis spoiler",
                 area.right,
-                area.top - 10,
-                &fitted_words(title, area.width() + 4),
+                area.top - 100,
+                &fitted_words(title, area.width() + 40),
             );
         }
 
@@ -181,17 +180,17 @@ impl<'a> Table<'a> {
         }
     }
 
-    fn column(&self, ballot: &BallotRow, area: Area) -> Pen {
+    fn column(&self, ballot: &BallotRow, area: Bounds) -> Pen {
         let scene = self.plan.scene;
-        let cells = Area { right: area.right.min(area.left + WIDEST), ..area };
+        let cells = Bounds { right: area.right.min(area.left + WIDEST), ..area };
         let x = cells.across(50);
 
         let mut pen = Pen::default();
         badge(
             scene,
             (ballot.epoch, &ballot.number),
-            (x, area.top - HEAD + 5),
-            cells.width() - 6,
+            (x, area.top - HEAD + 50),
+            cells.width() - 60,
             &mut pen,
         );
 
@@ -209,9 +208,9 @@ impl<'a> Table<'a> {
         }
 
         if ballot.chosen && !scene.extras.hides_count {
-            let value = abbreviated(ballot.value.as_deref().unwrap_or_default(), 60);
+            let value = abbreviated(ballot.value.as_deref().unwrap_or_default(), 600);
             let words = tr!("{value} is chosen", value);
-            let words = if 7 * count(words.chars().count()) <= cells.width() {
+            let words = if 70 * count(words.chars().count()) <= cells.width() {
                 &words
             } else {
                 tr!("chosen")
@@ -219,7 +218,7 @@ impl<'a> Table<'a> {
             pen.centred(
                 &format!("sum small {}", scene.ballot_look(ballot)),
                 x,
-                area.bottom + 14,
+                area.bottom + 140,
                 words,
             );
         }
@@ -227,12 +226,12 @@ impl<'a> Table<'a> {
     }
 
     /// Draws an accepted value, with a halo if the last step has added it.
-    fn accepted(&self, ballot: &BallotRow, cell: &BallotCell, area: Area, pen: &mut Pen) {
+    fn accepted(&self, ballot: &BallotRow, cell: &BallotCell, area: Bounds, pen: &mut Pen) {
         let scene = self.plan.scene;
         let x = area.across(50);
         let y = area.row(0, 1);
-        let width = (area.width() - 6).min(96);
-        let height = (area.height() - 6).min(38);
+        let width = (area.width() - 60).min(960);
+        let height = (area.height() - 60).min(380);
 
         let was_accepted = |before: &Scene| {
             let mut same =
@@ -240,14 +239,19 @@ impl<'a> Table<'a> {
             same.any(|it| (it.acceptor, it.accept) == (cell.acceptor, cell.accept))
         };
         if self.lit.is_empty() && self.before.is_some_and(|before| !was_accepted(before)) {
-            pen.rect("glow", (x - width / 2 - 3, y - height / 2 - 3), (width + 6, height + 6), 7);
+            pen.rect(
+                "glow",
+                (x - width / 2 - 30, y - height / 2 - 30),
+                (width + 60, height + 60),
+                70,
+            );
         }
 
         let value = ballot.value.as_deref().unwrap_or_default();
-        let is_large = height >= 30 && large_width(value) <= width;
+        let is_large = height >= 300 && large_width(value) <= width;
         let mut parts = Pen::default();
-        parts.rect("c", (-width / 2, -height / 2), (width, height), 4);
-        parts.centred(if is_large { "v large" } else { "v" }, 0, 5, &abbreviated(value, width));
+        parts.rect("c", (-width / 2, -height / 2), (width, height), 40);
+        parts.centred(if is_large { "v large" } else { "v" }, 0, 50, &abbreviated(value, width));
 
         // A click on a value asks why it is not chosen. It is in no log, so its index is 0.
         let key = match ballot.chosen {
@@ -256,12 +260,12 @@ impl<'a> Table<'a> {
         };
         let class = format!("cell {} {}", scene.ballot_look(ballot), scene.hue(ballot.epoch));
         let form = Form::Group { parts: parts.0 };
-        pen.0.push(Shape::new(key, class, at(x, y), form));
+        pen.0.push(Shape::new(key, class, Point::new(x, y), form));
     }
 }
 
 /// Says how an acceptor has replied to a ballot that it has not accepted, in as many words as fit.
-fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Area, pen: &mut Pen) {
+fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut Pen) {
     let y = area.row(0, 1);
     let is_full = area.width() >= WITH_FULL_REPORTS;
     let has_room = area.width() >= WITH_REPORTS;
@@ -280,54 +284,54 @@ fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Area, pen: &mut Pe
 
     let class =
         format!("reply{}{}", if is_full { " full" } else { "" }, if is_lit { " lit" } else { "" });
-    let left = area.left + if is_full { 16 } else { 6 };
+    let left = area.left + if is_full { 160 } else { 60 };
     match outcome {
         // Without its word, a report in a narrow column would look like an acceptance.
-        Outcome::Reports(Some(report)) if !has_room && area.height() >= 30 => {
+        Outcome::Reports(Some(report)) if !has_room && area.height() >= 300 => {
             let x = area.across(50);
-            pen.centred(&class, x, y - 3, &fitted_words(tr!("reports"), area.width()));
+            pen.centred(&class, x, y - 30, &fitted_words(tr!("reports"), area.width()));
             pen.centred(
                 &format!("{class} strong"),
                 x,
-                y + 12,
+                y + 120,
                 &abbreviated(&report.label, area.width()),
             );
         }
         Outcome::Reports(Some(report)) => {
             let class = if is_lit { format!("{class} strong") } else { class };
             let start =
-                if has_room { left + if is_full { 130 } else { 50 } } else { area.left + 2 };
+                if has_room { left + if is_full { 1_300 } else { 500 } } else { area.left + 20 };
             if has_room {
-                pen.text(&class, left, y + 5, &shortened(words, if is_full { 18 } else { 7 }));
+                pen.text(&class, left, y + 50, &shortened(words, if is_full { 18 } else { 7 }));
             }
-            chip(scene, report, Area { left: start, right: area.right - 2, ..area }, pen);
+            chip(scene, report, Bounds { left: start, right: area.right - 20, ..area }, pen);
         }
         Outcome::Writing if has_room => {
-            pen.0.push(Shape { key: format!("memory{y}"), ..memory_tag(at(left + 8, y)) });
-            pen.text(&class, left + 22, y + 5, &fitted_words(words, area.right - left - 22));
+            pen.0.push(Shape { key: format!("memory{y}"), ..memory_tag(Point::new(left + 80, y)) });
+            pen.text(&class, left + 220, y + 50, &fitted_words(words, area.right - left - 220));
         }
-        _ if has_room => pen.text(&class, left, y + 5, &fitted_words(words, area.right - left)),
-        _ => pen.centred(&class, area.across(50), y + 5, &fitted_words(words, area.width())),
+        _ if has_room => pen.text(&class, left, y + 50, &fitted_words(words, area.right - left)),
+        _ => pen.centred(&class, area.across(50), y + 50, &fitted_words(words, area.width())),
     }
 }
 
 /// Draws a reported proposal at the start of an area, in the color of its own ballot. Its number is left out before its value.
-fn chip(scene: &Scene, report: &LogCell, area: Area, pen: &mut Pen) {
-    let value = abbreviated(&report.label, area.width() - 8);
-    let width_of = |text: &str| count(text.chars().count()) * 75 / 10 + 12;
+fn chip(scene: &Scene, report: &LogCell, area: Bounds, pen: &mut Pen) {
+    let value = abbreviated(&report.label, area.width() - 80);
+    let width_of = |text: &str| count(text.chars().count()) * 75 + 120;
     let whole = format!("{} {value}", report.number);
     let text = if width_of(&whole) <= area.width() { whole } else { value };
 
-    let height = (area.height() - 6).min(26);
-    let is_large = height == 26 && large_width(&text) <= area.width();
+    let height = (area.height() - 60).min(260);
+    let is_large = height == 260 && large_width(&text) <= area.width();
     let width = if is_large { large_width(&text) } else { width_of(&text).min(area.width()) };
     let y = area.row(0, 1);
     let mut parts = Pen::default();
-    parts.rect("c", (area.left, y - height / 2), (width, height), 4);
+    parts.rect("c", (area.left, y - height / 2), (width, height), 40);
     parts.centred(
         if is_large { "v large" } else { "v" },
         area.left + width / 2,
-        y + 4 + i32::from(is_large),
+        y + if is_large { 55 } else { 44 },
         &text,
     );
 

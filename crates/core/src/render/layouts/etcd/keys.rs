@@ -8,8 +8,7 @@ use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
-use crate::render::parts::area::Area;
-use crate::render::parts::layout::count;
+use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::pen::{Pen, fitted, fitted_words};
 use crate::render::parts::target::Target;
@@ -29,14 +28,14 @@ pub(in crate::render) static KEYS: Data = Data {
 };
 
 /// The widths of a revision on the ruler, and of a column of numbers.
-const TICK: i32 = 32;
-const NUMBER: i32 = 36;
+const TICK: i32 = 320;
+const NUMBER: i32 = 360;
 
 /// The heights of the ruler, the names of the columns, a key, and a line of text.
-const RULER: i32 = 26;
-const COLUMNS: i32 = 17;
-const ROW: i32 = 22;
-const NOTE: i32 = 18;
+const RULER: i32 = 260;
+const COLUMNS: i32 = 170;
+const ROW: i32 = 220;
+const NOTE: i32 = 180;
 
 enum Line<'s> {
     Title(&'static str, &'static str),
@@ -52,7 +51,7 @@ enum Line<'s> {
 
 /// Draws the store after the selected entry, or else after all committed entries. Once a leader
 /// has lost committed entries, it draws what the cluster serves instead.
-fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) {
+fn draw(scene: &Scene, selected: Option<Target>, area: Bounds, pen: &mut Pen) {
     let view = view(scene);
     let has_lost_entries = scene.broken.contains(&LEADER_COMPLETENESS);
     let served = view.served.as_ref().filter(|_| has_lost_entries);
@@ -80,7 +79,7 @@ fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) {
     let has_leases = keys.iter().any(|key| key.lease > 0);
     let table = Table { scene, revision, has_leases };
     for (line, area) in &placed {
-        let base = area.bottom - 5;
+        let base = area.bottom - 50;
         match line {
             Line::Title(title, note) => lines::title(title, note, *area, pen),
             Line::Ruler => ruler(scene, latest, revision, *area, pen),
@@ -89,7 +88,7 @@ fn draw(scene: &Scene, selected: Option<Target>, area: Area, pen: &mut Pen) {
             Line::Lease(leader, id, left) => lease(scene, *leader, *id, *left, *area, pen),
             Line::Client(name, text) => {
                 pen.text("verdict m", area.left, base, name);
-                pen.text("remark", area.left + 22, base, &shortened(text, area.width() - 22));
+                pen.text("remark", area.left + 220, base, &shortened(text, area.width() - 220));
             }
             Line::Note(text) => {
                 pen.text("lab2", area.left, base, &fitted_words(text, area.width()))
@@ -164,7 +163,7 @@ fn add_clients<'s>(scene: &'s Scene, lines: &mut Lines<Line<'s>>) {
 /// Shortens a request and its result to a width, at the request's expense. A result that only fits alone is shown alone.
 fn shortened(text: &str, width: i32) -> String {
     let Some((request, result)) = text.split_once(": ") else { return fitted_words(text, width) };
-    let room = width - 7 * count(result.chars().count() + 2);
+    let room = width - 70 * count(result.chars().count() + 2);
     match room < width / 3 {
         true => fitted_words(result, width),
         false => format!("{}: {result}", fitted_words(request, room)),
@@ -172,31 +171,31 @@ fn shortened(text: &str, width: i32) -> String {
 }
 
 /// Draws the time that a lease has left according to a leader.
-fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Area, pen: &mut Pen) {
+fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Bounds, pen: &mut Pen) {
     let ttl = view(scene).store.lease(id).map_or(1, |it| it.ttl.0);
-    let width = (area.width() - 170).clamp(24, 200);
-    lines::bar((area.left, area.top + 4), (width, 10), (100 * left.0.min(ttl) / ttl) as i32, pen);
+    let width = (area.width() - 1_700).clamp(240, 2_000);
+    lines::bar((area.left, area.top + 40), (width, 100), (100 * left.0.min(ttl) / ttl) as i32, pen);
 
     let member = &scene.nodes[leader.index()].name;
     let says = tr!("lease {id}: {left} ms at {member}", id, left = left.0 / 1_000, member);
     let says = fitted_words(&says, area.width() - width);
-    pen.text("lab2", area.left + width + 6, area.bottom - 5, &says);
+    pen.text("lab2", area.left + width + 60, area.bottom - 50, &says);
 }
 
 /// Draws the revisions around the one that is shown. Each one represents the entry that created it.
-fn ruler(scene: &Scene, store: &Store, shown: u64, area: Area, pen: &mut Pen) {
-    let Area { left, top, right, .. } = area;
-    pen.text("lab2", left, top + 16, tr!("revision"));
+fn ruler(scene: &Scene, store: &Store, shown: u64, area: Bounds, pen: &mut Pen) {
+    let Bounds { left, top, right, .. } = area;
+    pen.text("lab2", left, top + 160, tr!("revision"));
 
     // A restore can bump the revision to a number with many digits.
-    let tick = TICK.max(8 * count(store.revision().to_string().len()) + 4);
-    let room = ((right - left - 52) / tick).max(1) as u64;
+    let tick = TICK.max(80 * count(store.revision().to_string().len()) + 40);
+    let room = ((right - left - 520) / tick).max(1) as u64;
     let last = store.revision().min((shown + room / 2).max(room));
     for (place, revision) in (last.saturating_sub(room) + 1..=last).enumerate() {
-        let x = left + 54 + tick * count(place);
+        let x = left + 540 + tick * count(place);
         let mut parts = Pen::default();
-        parts.rect("c", (x, top), (tick - 3, RULER - 2), 4);
-        parts.centred("m", x + tick / 2 - 1, top + 16, &revision.to_string());
+        parts.rect("c", (x, top), (tick - 30, RULER - 20), 40);
+        parts.centred("m", x + tick / 2 - 10, top + 160, &revision.to_string());
         let (class, what) = match revision {
             _ if revision == shown => ("cell item now", tr!("displayed revision")),
             _ if revision < store.compacted => ("cell item compacted", tr!("compacted revision")),
@@ -215,13 +214,13 @@ struct Table<'s> {
 
 impl Table<'_> {
     /// Draws a key and a value, followed by as many of the numbers as there is room for.
-    fn row(&self, class: &str, texts: [&str; 2], numbers: [&str; 4], area: Area, pen: &mut Pen) {
-        let fitting = ((area.width() - 120) / NUMBER).clamp(0, 3 + i32::from(self.has_leases));
-        let wide = area.width() - 6 - NUMBER * fitting;
+    fn row(&self, class: &str, texts: [&str; 2], numbers: [&str; 4], area: Bounds, pen: &mut Pen) {
+        let fitting = ((area.width() - 1_200) / NUMBER).clamp(0, 3 + i32::from(self.has_leases));
+        let wide = area.width() - 60 - NUMBER * fitting;
         let key = wide * 58 / 100;
-        let base = area.bottom - if area.height() < ROW { 4 } else { 7 };
-        pen.text(class, area.left + 4, base, &fitted(texts[0], key - 2));
-        pen.text(class, area.left + 4 + key, base, &fitted(texts[1], wide - key));
+        let base = area.bottom - if area.height() < ROW { 40 } else { 70 };
+        pen.text(class, area.left + 40, base, &fitted(texts[0], key - 20));
+        pen.text(class, area.left + 40 + key, base, &fitted(texts[1], wide - key));
 
         for (column, text) in (0..fitting).zip(numbers) {
             let x = area.right - NUMBER * (fitting - column) + NUMBER / 2;
@@ -229,13 +228,13 @@ impl Table<'_> {
         }
     }
 
-    fn columns(&self, hidden: usize, area: Area, pen: &mut Pen) {
+    fn columns(&self, hidden: usize, area: Bounds, pen: &mut Pen) {
         let title = if hidden > 0 { tr!("+{hidden} more", hidden) } else { tr!("key").to_string() };
         let numbers = ["create", "mod", if self.has_leases { "lease" } else { "ver" }, "ver"];
         self.row("lab2", [&title, tr!("value")], numbers, area, pen);
     }
 
-    fn key(&self, key: &KeyValue, area: Area, pen: &mut Pen) {
+    fn key(&self, key: &KeyValue, area: Bounds, pen: &mut Pen) {
         let third = if self.has_leases { key.lease } else { key.version };
         let text = |number: u64| match number {
             0 => String::new(),

@@ -5,19 +5,17 @@ use super::entry_of;
 use super::plan::Plan;
 use crate::language::{lookup, msg, tr};
 use crate::render::layouts::timeline::{Lane, Span};
-use crate::render::parts::area::{Area, center};
 use crate::render::parts::key::{Key, Sample};
-use crate::render::parts::layout::{Layout, count};
+use crate::render::parts::layout::{Bounds, Layout, count};
 use crate::render::parts::node;
 use crate::render::parts::pen::{Pen, fitted, fitted_words};
-use crate::render::px;
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
 use crate::services::etcd::view::View;
 
 /// The width of the narrowest pod, with its gap.
-const POD_MIN: i32 = 9;
+const POD_MIN: i32 = 90;
 
 pub(super) fn draw(
     plan: &Plan,
@@ -28,11 +26,11 @@ pub(super) fn draw(
 ) {
     let nodes = &plan.scene.nodes;
     for api in &plan.apis {
-        let ((x, _), Some(area)) = (center(layout, *api), plan.api_label(layout, *api)) else {
+        let ((x, _), Some(area)) = (layout.center(*api), plan.api_label(layout, *api)) else {
             continue;
         };
-        pen.centred("lab2", x, area.top + 11, tr!("API server"));
-        pen.centred("lab2", x, area.top + 25, &fitted_words(&state(plan, *api), area.width()));
+        pen.centred("lab2", x, area.top + 110, tr!("API server"));
+        pen.centred("lab2", x, area.top + 250, &fitted_words(&state(plan, *api), area.width()));
     }
     let lit = selected.map(|index| plan.view.revision_at(index));
     let lit =
@@ -45,24 +43,24 @@ pub(super) fn draw(
             Some(it) if *it == KUBELET => Some(&*node.name),
             _ => (scheduler == Some(program)).then_some(""),
         };
-        let (y, has_two_lines) = (area.row(0, 1), area.height() >= 34);
+        let (y, has_two_lines) = (area.row(0, 1), area.height() >= 340);
         let role = node.program.map_or("", |it| lookup(it.role));
         let lines = match (host, has_two_lines) {
-            _ if area.width() < 70 => Vec::new(),
-            (None, true) => vec![(y - 3, role.to_string()), (y + 11, state(plan, *program))],
-            (None, false) => vec![(y + 4, state(plan, *program))],
-            (Some(_), true) if area.width() >= 116 => {
-                vec![(y - 6, format!("{role}, {}", state(plan, *program)))]
+            _ if area.width() < 700 => Vec::new(),
+            (None, true) => vec![(y - 30, role.to_string()), (y + 110, state(plan, *program))],
+            (None, false) => vec![(y + 40, state(plan, *program))],
+            (Some(_), true) if area.width() >= 1_160 => {
+                vec![(y - 60, format!("{role}, {}", state(plan, *program)))]
             }
-            (Some(_), true) => vec![(y - 6, role.to_string())],
+            (Some(_), true) => vec![(y - 60, role.to_string())],
             (Some(_), false) => Vec::new(),
         };
         for (y, line) in &lines {
             pen.before("lab2", area.right, *y, &fitted_words(line, area.width()));
         }
         if let Some(host) = host {
-            let top = if lines.is_empty() { y - 9 } else { y - 1 };
-            pods(plan, status, host, lit.as_ref(), Area { top, bottom: top + 18, ..area }, pen);
+            let top = if lines.is_empty() { y - 90 } else { y - 10 };
+            pods(plan, status, host, lit.as_ref(), Bounds { top, bottom: top + 180, ..area }, pen);
         }
     }
 }
@@ -77,7 +75,7 @@ fn pods(
     status: &ClusterStatus,
     node: &str,
     lit: Option<&Id>,
-    area: Area,
+    area: Bounds,
     pen: &mut Pen,
 ) {
     let is_here = |pod: &Object| *pod.node == *node;
@@ -88,16 +86,21 @@ fn pods(
     );
     let mut width = area.width();
     if POD_MIN * count(all.len()) > width {
-        width -= 26;
+        width -= 260;
         let hidden = all.split_off((width / POD_MIN) as usize).len();
-        pen.text("lab2", area.left, area.bottom - 5, &format!("+{hidden}"));
+        pen.text("lab2", area.left, area.bottom - 50, &format!("+{hidden}"));
     }
-    let pitch = (width / count(all.len().max(1))).min(48);
+    let pitch = (width / count(all.len().max(1))).min(480);
     for (place, pod) in all.iter().enumerate() {
-        let (x, mut parts) = (area.right + 3 - pitch * count(all.len() - place), Pen::default());
-        parts.rect("c", (x, area.top), (pitch - 3, area.height()), area.height() / 2);
-        if pitch >= 34 {
-            parts.centred("m", x + pitch / 2 - 1, area.bottom - 5, &fitted(&pod.owner, pitch - 8));
+        let (x, mut parts) = (area.right + 30 - pitch * count(all.len() - place), Pen::default());
+        parts.rect("c", (x, area.top), (pitch - 30, area.height()), area.height() / 2);
+        if pitch >= 340 {
+            parts.centred(
+                "m",
+                x + pitch / 2 - 10,
+                area.bottom - 50,
+                &fitted(&pod.owner, pitch - 80),
+            );
         }
         let (class, state) = match status.containers.get(&pod.id).filter(|it| is_here(it)) {
             Some(_) if place >= wanted => {
@@ -123,9 +126,9 @@ pub(super) fn explain(key: &mut Key) {
     let looks = [("cell pod runs", tr!("running pod")), ("cell pod", tr!("not running"))];
     for (class, meaning) in looks {
         let (mut pen, mut parts) = (Pen::default(), Pen::default());
-        parts.rect("c", (0, -6), (22, 12), 6);
+        parts.rect("c", (0, -60), (220, 120), 60);
         pen.group(class, parts, None, "");
-        key.add(Sample::Own(pen.0, px(22).0), meaning);
+        key.add(Sample::Own(pen.0, 220), meaning);
     }
 }
 

@@ -7,9 +7,8 @@ use crate::protocol::command::{CommandKind, written};
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::{LogCell, NodeView};
 use crate::render::Shape;
-use crate::render::parts::area::Area;
 use crate::render::parts::key::{Key, Sample};
-use crate::render::parts::layout::count;
+use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node::{self, latest_view};
 use crate::render::parts::pen::{Pen, fitted, fitted_words};
 use crate::render::parts::tally;
@@ -18,19 +17,19 @@ use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::showing::scene::NodeScene;
 
 /// The least width of an entry with its gap, and the width of the marks for hidden entries.
-const ENTRY: i32 = 92;
-const FOLD: i32 = 32;
+const ENTRY: i32 = 920;
+const FOLD: i32 = 320;
 
 /// The height of the line of indexes.
-const INDEXES: i32 = 14;
+const INDEXES: i32 = 140;
 
 /// The least height of a row whose member is described above its entries.
-const WITH_LINE: i32 = 54;
+const WITH_LINE: i32 = 540;
 
 /// The geometry of the logs.
 struct Grid {
     /// The area of the entries, without the marks for hidden ones.
-    area: Area,
+    area: Bounds,
     rows: usize,
     /// The number of entries in a row, and the index of the first.
     slots: u64,
@@ -45,16 +44,16 @@ impl Grid {
         let logs = plan.logs;
         let rows = plan.members.len();
         let top = logs.top + INDEXES;
-        let area = Area { top, bottom: logs.bottom.min(top + 84 * count(rows)), ..logs };
+        let area = Bounds { top, bottom: logs.bottom.min(top + 840 * count(rows)), ..logs };
         let has_line = area.pitch(rows) >= WITH_LINE;
         let longest =
             plan.members.iter().map(|it| plan.scene.nodes[*it].name.chars().count()).max();
-        let names = if has_line { 0 } else { 9 * count(longest.unwrap_or(0).min(6)) + 8 };
-        let roles = if !has_line && logs.width() >= 440 { 66 } else { 0 };
-        let has_tail = logs.width() >= 220;
+        let names = if has_line { 0 } else { 90 * count(longest.unwrap_or(0).min(6)) + 80 };
+        let roles = if !has_line && logs.width() >= 4_400 { 660 } else { 0 };
+        let has_tail = logs.width() >= 2_200;
         let (left, right) =
             (logs.left + names + roles + FOLD, logs.right - if has_tail { FOLD } else { 0 });
-        let area = Area { left, right, ..area };
+        let area = Bounds { left, right, ..area };
         Grid {
             area,
             rows,
@@ -66,17 +65,17 @@ impl Grid {
     }
 
     /// The area of the entries in a row.
-    fn row(&self, row: usize) -> Area {
+    fn row(&self, row: usize) -> Bounds {
         let (y, pitch) = (self.area.row(row, self.rows), self.area.pitch(self.rows));
-        let (y, height) = if self.has_line { (y + 6, pitch - 26) } else { (y, pitch - 4) };
-        let half = height.min(40) / 2;
-        Area { top: y - half, bottom: y + half, ..self.area }
+        let (y, height) = if self.has_line { (y + 60, pitch - 260) } else { (y, pitch - 40) };
+        let half = height.min(400) / 2;
+        Bounds { top: y - half, bottom: y + half, ..self.area }
     }
 
-    fn cell(&self, row: usize, index: u64) -> Area {
+    fn cell(&self, row: usize, index: u64) -> Bounds {
         let pitch = self.area.width() / self.slots as i32;
         let left = self.area.left + pitch * (index - self.first) as i32;
-        Area { left, right: left + pitch - 4, ..self.row(row) }
+        Bounds { left, right: left + pitch - 40, ..self.row(row) }
     }
 }
 
@@ -99,7 +98,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut K
     let is_in_view = (ending_at(usual)..ending_at(usual) + grid.slots).contains(&focused);
     grid.first = ending_at(if is_in_view { usual } else { focused });
     if let Some(counted) = counted {
-        pen.0.push(tally::shape(plan.scene, counted, plan.tally.bounds()));
+        pen.0.push(tally::shape(plan.scene, counted, plan.tally));
         pen.0.extend(highlights(plan, &grid, counted));
     }
 
@@ -121,9 +120,10 @@ fn highlights(plan: &Plan, grid: &Grid, counted: &Count) -> Vec<Shape> {
     let Some(index) = counted.entry.filter(|it| in_view.contains(it)) else { return Vec::new() };
 
     let band = |(row, _)| {
-        let Area { left, top, right, bottom } = grid.cell(row, index);
-        let area = Area { left: left - 3, top: top - 3, right: right + 3, bottom: bottom + 3 };
-        tally::highlight(format!("decisive{row}"), area.bounds())
+        let Bounds { left, top, right, bottom } = grid.cell(row, index);
+        let area =
+            Bounds { left: left - 30, top: top - 30, right: right + 30, bottom: bottom + 30 };
+        tally::highlight(format!("decisive{row}"), area)
     };
     let rows = plan.members.iter().enumerate();
     rows.filter(|(_, member)| tally::is_decisive(plan.scene, counted, id(**member)))
@@ -136,38 +136,38 @@ fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
     let (node, area, left) = (&plan.scene.nodes[member], grid.row(row), plan.logs.left);
     let (y, name) = (area.row(0, 1), node::shortened(&node.name, 6));
     if !node.up {
-        let size = (plan.logs.right - area.left + FOLD + 2, area.height() + 4);
-        pen.rect("tray", (area.left - FOLD - 2, area.top - 2), size, 6);
+        let size = (plan.logs.right - area.left + FOLD + 20, area.height() + 40);
+        pen.rect("tray", (area.left - FOLD - 20, area.top - 20), size, 60);
     }
     let role = if node.paused { tr!("paused") } else { node::role_name(node) };
     let revision = notes(plan.scene, member).pop();
     if grid.has_line {
-        let x = left + 9 * count(name.chars().count()) + 9;
+        let x = left + 90 * count(name.chars().count()) + 90;
         let words = revision
             .filter(|_| grid.has_tail)
             .map_or(role.to_string(), |it| format!("{role}, {it}"));
-        pen.row_name(left, area.top - 6, &name);
-        pen.text("lab2", x, area.top - 6, &fitted_words(&words, plan.logs.right - x));
+        pen.row_name(left, area.top - 60, &name);
+        pen.text("lab2", x, area.top - 60, &fitted_words(&words, plan.logs.right - x));
     } else {
-        pen.row_name(left, y + 5, &name);
-        if plan.logs.width() >= 440 {
-            let (x, revision) = (area.left - FOLD - 66, revision.filter(|_| area.height() >= 24));
-            pen.text("lab2", x, if revision.is_some() { y - 2 } else { y + 4 }, role);
-            revision.iter().for_each(|it| pen.text("lab2", x, y + 11, &fitted_words(it, 64)));
+        pen.row_name(left, y + 50, &name);
+        if plan.logs.width() >= 4_400 {
+            let (x, revision) = (area.left - FOLD - 660, revision.filter(|_| area.height() >= 240));
+            pen.text("lab2", x, if revision.is_some() { y - 20 } else { y + 40 }, role);
+            revision.iter().for_each(|it| pen.text("lab2", x, y + 110, &fitted_words(it, 640)));
         }
     }
     let Some(view) = latest_view(node) else { return };
     let last = view.log.last().map_or(view.covered, |it| it.index);
     if last == 0 {
-        pen.text("lab2", area.left, y + 4, tr!("empty log"));
+        pen.text("lab2", area.left, y + 40, tr!("empty log"));
     }
     let later = (last + 1).saturating_sub(grid.first + grid.slots) * u64::from(grid.has_tail);
     for (hidden, x) in [(last.min(grid.first - 1), area.left - FOLD), (later, area.right)] {
         if hidden > 0 {
             let mut parts = Pen::default();
-            parts.rect("c", (x, area.top), (FOLD - 3, area.height()), 4);
+            parts.rect("c", (x, area.top), (FOLD - 30, area.height()), 40);
             let mark = if hidden < 100 { format!("+{hidden}") } else { "…".to_string() };
-            parts.centred("w", x + FOLD / 2 - 2, y + 4, &mark);
+            parts.centred("w", x + FOLD / 2 - 20, y + 40, &mark);
             pen.group("cell folded", parts, None, "");
         }
     }
@@ -211,13 +211,13 @@ fn is_on_disk(node: &NodeScene, entry: &LogCell) -> bool {
 /// Draws one index on all members.
 fn column(plan: &Plan, grid: &Grid, index: u64, is_focused: bool, pen: &mut Pen) {
     let class = if is_focused { "verdict m" } else { "axis m" };
-    pen.centred(class, grid.cell(0, index).across(50), grid.area.top - 2, &index.to_string());
+    pen.centred(class, grid.cell(0, index).across(50), grid.area.top - 20, &index.to_string());
     let mut needs_stop = is_focused;
     for (row, member) in plan.members.iter().enumerate() {
         let (node, area, mut parts) =
             (&plan.scene.nodes[*member], grid.cell(row, index), Pen::default());
         let (Some(view), y) = (latest_view(node), area.row(0, 1)) else { continue };
-        parts.rect("c", (area.left, area.top), (area.width(), area.height()), 4);
+        parts.rect("c", (area.left, area.top), (area.width(), area.height()), 40);
         let found = find(view, index);
         let Some(cell) = found.filter(|cell| is_on_disk(node, cell)) else {
             let says = match found {
@@ -226,16 +226,16 @@ fn column(plan: &Plan, grid: &Grid, index: u64, is_focused: bool, pen: &mut Pen)
                 None if is_focused && view.covered + view.log.len() as u64 > 0 => tr!("missing"),
                 None => continue,
             };
-            parts.centred("lab2", area.across(50), y + 4, &fitted_words(says, area.width()));
+            parts.centred("lab2", area.across(50), y + 40, &fitted_words(says, area.width()));
             pen.group("cell none", parts, None, "");
             continue;
         };
-        let number = 8 * count(cell.number.len()) + 6;
-        let room = area.width() - number - 2;
+        let number = 80 * count(cell.number.len()) + 60;
+        let room = area.width() - number - 20;
         let says = short_label(cell, room);
 
-        parts.text("n", area.left + 4, y + 4, &cell.number);
-        parts.centred("v", area.left + number + room / 2, y + 4, &says);
+        parts.text("n", area.left + 40, y + 40, &cell.number);
+        parts.centred("v", area.left + number + room / 2, y + 40, &says);
         let known = if cell.committed { tr!(", known to be committed") } else { "" };
         pen.group(
             &plan.scene.cell_class(cell),

@@ -2,25 +2,23 @@
 
 use super::{id, view};
 use crate::protocol::service::Program;
-use crate::render::Frame;
-use crate::render::parts::area::{Area, blank_layout, center};
-use crate::render::parts::layout::{Beside, Layout, Port, count};
+use crate::render::parts::layout::{Beside, Bounds, Layout, Port, count, tenths};
 use crate::render::parts::node::is_long;
-use crate::render::parts::pen::at;
 use crate::render::parts::tally;
+use crate::render::{Frame, Point};
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
 use crate::session::showing::scene::Scene;
 
 /// The heights of the tally as a column and as a line.
-const TALLY_COLUMN: i32 = 170;
-const TALLY_LINE: i32 = tally::LINE / 10 + 2;
+const TALLY_COLUMN: i32 = 1_700;
+const TALLY_LINE: i32 = tally::LINE + 20;
 
 pub struct Plan<'s> {
     pub scene: &'s Scene,
     pub view: &'s View,
     pub frame: Frame,
-    pub whole: Area,
+    pub whole: Bounds,
     pub members: Vec<usize>,
     /// The components in the left column.
     pub programs: Vec<usize>,
@@ -29,13 +27,13 @@ pub struct Plan<'s> {
     bystanders: Vec<usize>,
     /// kubectl, which is drawn as a terminal.
     pub kubectl: usize,
-    pub terminal: Area,
+    pub terminal: Bounds,
     radius: i32,
     /// The area of the notes before the programs, and that around the centers of the members.
-    notes: Area,
-    curve: Area,
-    pub tally: Area,
-    pub logs: Area,
+    notes: Bounds,
+    curve: Bounds,
+    pub tally: Bounds,
+    pub logs: Bounds,
 }
 
 impl<'s> Plan<'s> {
@@ -45,49 +43,49 @@ impl<'s> Plan<'s> {
         };
         let programs = those(&|it| it.server == Some(&API_SERVER) && *it != KUBECTL);
 
-        let whole = Area::within(frame);
+        let whole = Bounds::within(frame);
         let (mut network, mut logs) = split(whole, frame);
-        let reach = (network.width() * 16 / 100).min(170);
+        let reach = (network.width() * 16 / 100).min(1_700);
         let right =
-            if frame.is_narrow() { whole.right } else { (network.right - reach - 96).min(480) };
+            if frame.is_narrow() { whole.right } else { (network.right - reach - 960).min(4_800) };
         let terminal =
-            Area { right, bottom: whole.top + (network.height() / 5).clamp(48, 96), ..whole };
-        let mut below = terminal.bottom + 6;
+            Bounds { right, bottom: whole.top + (network.height() / 5).clamp(480, 960), ..whole };
+        let mut below = terminal.bottom + 60;
 
         // Logs beside a narrow network are too narrow for the tally, which then spans the picture.
         let members = scene.members_by_side();
-        let is_roomy = logs.height() - TALLY_COLUMN >= 60 * count(members.len());
+        let is_roomy = logs.height() - TALLY_COLUMN >= 600 * count(members.len());
         let tally = if frame.is_narrow() && !whole.is_stacked(frame) {
             below += TALLY_LINE;
-            Area { top: below - TALLY_LINE, bottom: below, ..whole }
+            Bounds { top: below - TALLY_LINE, bottom: below, ..whole }
         } else {
-            Area { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
+            Bounds { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
         };
         logs.top = tally.bottom;
         if frame.is_narrow() {
             network.top = below;
         }
 
-        let column = Area { top: below, ..network };
-        let largest = (network.width() / 16).clamp(16, 26);
-        let radius = (column.pitch(programs.len()) * 2 / 5).clamp(15, largest);
+        let column = Bounds { top: below, ..network };
+        let largest = (network.width() / 16).clamp(160, 260);
+        let radius = (column.pitch(programs.len()) * 2 / 5).clamp(150, largest);
         let notes = match network.width() {
-            width if !frame.is_narrow() => (width / 5).min(170),
-            ..340 => 38,
-            _ => 72,
+            width if !frame.is_narrow() => (width / 5).min(1_700),
+            ..3_400 => 380,
+            _ => 720,
         };
-        let far = network.right - radius - 24;
+        let far = network.right - radius - 240;
 
         Plan {
             view: view(scene),
             apis: those(&|it| *it == API_SERVER),
             bystanders: those(&|it| !COMPONENTS.contains(&it)),
-            notes: Area { right: column.left + notes, ..column },
-            curve: Area {
+            notes: Bounds { right: column.left + notes, ..column },
+            curve: Bounds {
                 left: far - reach,
-                top: network.top + radius + 12,
+                top: network.top + radius + 120,
                 right: far,
-                bottom: network.bottom - radius - 14,
+                bottom: network.bottom - radius - 140,
             },
             scene,
             frame,
@@ -103,20 +101,20 @@ impl<'s> Plan<'s> {
     }
 
     /// The area before the program in a row.
-    pub fn note(&self, row: usize) -> Area {
+    pub fn note(&self, row: usize) -> Bounds {
         let (y, half) =
             (self.notes.row(row, self.programs.len()), self.notes.pitch(self.programs.len()) / 2);
-        Area { top: y - half, bottom: y + half, ..self.notes }
+        Bounds { top: y - half, bottom: y + half, ..self.notes }
     }
 
     /// The area for the label below an API server, if it has room.
-    pub fn api_label(&self, layout: &Layout, api: usize) -> Option<Area> {
-        let (x, y) = center(layout, api);
+    pub fn api_label(&self, layout: &Layout, api: usize) -> Option<Bounds> {
+        let (x, y) = layout.center(api);
         let top = y
             + self.radius
-            + if is_long(&self.scene.nodes[api].name, layout.radius) { 26 } else { 10 };
-        let area = Area { left: x - 32, top, right: x + 32, bottom: top + 28 };
-        let is_free = |node: usize| node == api || !layout.body(node).meets(&area.bounds());
+            + if is_long(&self.scene.nodes[api].name, layout.radius) { 260 } else { 100 };
+        let area = Bounds { left: x - 320, top, right: x + 320, bottom: top + 280 };
+        let is_free = |node: usize| node == api || !layout.body(node).meets(&area);
         (0..layout.places.len())
             .all(is_free)
             .then_some(area)
@@ -125,46 +123,50 @@ impl<'s> Plan<'s> {
 
     pub fn layout(&self, beside: Beside) -> Layout {
         let (scene, size, radius) = (self.scene, self.scene.nodes.len(), self.radius);
-        let mut layout = blank_layout(self.frame, beside, size, radius);
+        let mut layout = Layout::blank(self.frame, beside, size, radius);
         layout.links = self.links();
         let is_hidden = |at: &usize| scene.nodes[*at].is_unused() || *at == self.kubectl;
         layout.without_figure = (0..size).filter(is_hidden).map(id).collect();
         for (row, member) in self.members.iter().enumerate() {
             layout.places[*member] = self.curve.on_curve(row, self.members.len(), true);
         }
-        let x = self.notes.right + radius + 10;
+        let x = self.notes.right + radius + 100;
         for (row, program) in self.programs.iter().enumerate() {
-            layout.places[*program] = at(x, self.notes.row(row, self.programs.len()));
+            layout.places[*program] = Point::new(x, self.notes.row(row, self.programs.len()));
         }
         let middle = (x + self.curve.left + self.curve.width() / 3) / 2;
         for (row, api) in self.apis.iter().enumerate() {
-            layout.places[*api] = at(middle, self.notes.row(row + 1, self.apis.len() + 2));
+            layout.places[*api] = Point::new(middle, self.notes.row(row + 1, self.apis.len() + 2));
         }
         // These clients stand above and below the API servers, starting with the one nearest to the members.
         for (place, client) in (0..).zip(&self.bystanders) {
             let y = if place % 2 == 0 {
-                self.notes.bottom - radius - 4
+                self.notes.bottom - radius - 40
             } else {
-                self.notes.top + radius + 4
+                self.notes.top + radius + 40
             };
-            let aside = [0, -1, 1][(place / 2 % 3) as usize] * (2 * radius + 6);
-            layout.places[*client] = at(middle + aside, y);
+            let aside = [0, -1, 1][(place / 2 % 3) as usize] * (2 * radius + 60);
+            layout.places[*client] = Point::new(middle + aside, y);
         }
 
         let kubectl = self.kubectl;
-        layout.places[kubectl] = at(self.terminal.across(50), self.terminal.row(0, 1));
+        layout.places[kubectl] = Point::new(self.terminal.across(50), self.terminal.row(0, 1));
         for api in &self.apis {
-            let port = at((middle - 12).min(self.terminal.right - 14), self.terminal.bottom + 2);
+            let port = Point::new(
+                (middle - 120).min(self.terminal.right - 140),
+                self.terminal.bottom + 20,
+            );
             let other = layout.exit(*api, port);
             layout.ports.push(Port { from: kubectl, to: *api, at: port, rise: 0 });
             layout.ports.push(Port { from: *api, to: kubectl, at: other, rise: 0 });
         }
 
-        let labels: Vec<Area> =
+        let labels: Vec<Bounds> =
             self.apis.iter().filter_map(|it| self.api_label(&layout, *it)).collect();
-        let key = Area { top: self.whole.bottom, bottom: self.frame.height as i32, ..self.whole };
+        let key =
+            Bounds { top: self.whole.bottom, bottom: tenths(self.frame.height), ..self.whole };
         let all = [self.notes, self.tally, self.logs, self.terminal, key].into_iter().chain(labels);
-        layout.lettered = all.map(Area::bounds).collect();
+        layout.lettered = all.collect();
         layout
     }
 
@@ -193,11 +195,11 @@ impl<'s> Plan<'s> {
 }
 
 /// Divides the picture into the network and the panel with the tally and the logs.
-fn split(whole: Area, frame: Frame) -> (Area, Area) {
+fn split(whole: Bounds, frame: Frame) -> (Bounds, Bounds) {
     if whole.is_stacked(frame) {
         let top = whole.bottom - whole.height() * 32 / 100;
-        return (Area { bottom: top - 6, ..whole }, Area { top, ..whole });
+        return (Bounds { bottom: top - 60, ..whole }, Bounds { top, ..whole });
     }
     let left = whole.across(if frame.is_narrow() { 70 } else { 67 });
-    (Area { right: left - 6, ..whole }, Area { left, ..whole })
+    (Bounds { right: left - 60, ..whole }, Bounds { left, ..whole })
 }

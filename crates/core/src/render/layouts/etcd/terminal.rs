@@ -9,8 +9,8 @@ use crate::render::parts::pen::{Pen, fitted};
 use crate::render::parts::target::Target;
 
 /// The width of a letter of code, rounded up, and the height of a line.
-const LETTER: i32 = 8;
-const LINE: i32 = 18;
+const LETTER: i32 = 80;
+const LINE: i32 = 180;
 
 /// The last command, and what kubectl has printed.
 pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
@@ -18,14 +18,14 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
     let (left, top, width, height) = (area.left, area.top, area.width(), area.height());
     let mut parts = Pen::default();
     let (node, state) = (&plan.scene.nodes[kubectl], plan.view.kubectl.as_ref());
-    let (x, room, is_large) = (left + 14, width - 24, height >= 76);
-    let (first, second) = (top + height * 22 / 100 + 7, top + height * 66 / 100 + 7);
-    parts.rect("c", (left, top), (width, height), 10);
+    let (x, room, is_large) = (left + 140, width - 240, height >= 760);
+    let (first, second) = (top + height * 22 / 100 + 70, top + height * 66 / 100 + 70);
+    parts.rect("c", (left, top), (width, height), 100);
     let command = state.and_then(|it| it.last.as_ref()).map(|(last, _)| last.operation.to_string());
     let line = format!("$ kubectl {}", command.as_deref().unwrap_or("_"));
     let line = command.clone().filter(|_| LETTER * count(line.len()) > room).unwrap_or(line);
     parts.text(
-        if 10 * count(line.len()) <= room { "m large" } else { "m" },
+        if 100 * count(line.len()) <= room { "m large" } else { "m" },
         x,
         first,
         &fitted(&line, room),
@@ -39,29 +39,29 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
             if command.is_some() { tr!("waiting") } else { tr!("Click here to type.") },
         ),
         Some(printed) if !printed.text.contains(' ') => {
-            let (letter, high, class) = if is_large && room > 260 {
-                (14, 38, "m printed large")
+            let (letter, high, class) = if is_large && room > 2_600 {
+                (140, 380, "m printed large")
             } else {
-                (LETTER, 20, "m printed")
+                (LETTER, 200, "m printed")
             };
-            let wide = letter * count(printed.text.len()) + 16;
-            parts.rect("marker", (x, second - 5 - high / 2), (wide, high), 6);
-            parts.centred(class, x + wide / 2, second - 5 + high / 5, &printed.text);
+            let wide = letter * count(printed.text.len()) + 160;
+            parts.rect("marker", (x, second - 50 - high / 2), (wide, high), 60);
+            parts.centred(class, x + wide / 2, second - 50 + high / 5, &printed.text);
             let after = tr!("after {time} ms", time = printed.after.0.div_ceil(1_000));
-            parts.text("m", x + wide + 12, second, &fitted(&after, room - wide - 4));
+            parts.text("m", x + wide + 120, second, &fitted(&after, room - wide - 40));
         }
         Some(printed) => {
             let lines = match printed.is_error {
                 true => wrapped(&printed.text, (room / LETTER) as usize),
                 false => printed.text.split(", ").map(str::to_string).collect(),
             };
-            let most = ((top + height - first - 8) / LINE).max(1);
+            let most = ((top + height - first - 80) / LINE).max(1);
             for (place, line) in (1..=most).zip(&lines) {
                 let more = if place == most && count(lines.len()) > most { " …" } else { "" };
                 parts.text(
                     "m",
                     x,
-                    first + LINE * place + 2,
+                    first + LINE * place + 20,
                     &fitted(&format!("{line}{more}"), room),
                 );
             }

@@ -5,7 +5,7 @@ use super::{events, tree, view};
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::layouts::service::lines;
-use crate::render::parts::area::Area;
+use crate::render::parts::layout::Bounds;
 use crate::render::parts::pen::{Pen, fitted_words};
 use crate::render::parts::sign::PADLOCK;
 use crate::services::recipe::Lock;
@@ -13,39 +13,39 @@ use crate::services::recipe::view::{Column, Session};
 use crate::session::showing::scene::Scene;
 
 /// The side of a client's square.
-const SQUARE: i32 = 24;
+const SQUARE: i32 = 240;
 
 /// The widths of a session's bars, of the padlock before a node, and of the watchers after it.
-const BARS: i32 = 34;
-const LOCK: i32 = 14;
-const WATCHERS: i32 = 39;
+const BARS: i32 = 340;
+const LOCK: i32 = 140;
+const WATCHERS: i32 = 390;
 
 /// The left edge of the padlock, which the client's own node follows.
-pub(super) fn own_node_left(row: Area) -> i32 {
-    row.right - WATCHERS - (row.width() * 28 / 100 - 5).clamp(50, 110) - LOCK
+pub(super) fn own_node_left(row: Bounds) -> i32 {
+    row.right - WATCHERS - (row.width() * 28 / 100 - 50).clamp(500, 1_100) - LOCK
 }
 
-pub(super) fn draw(scene: &Scene, column: &Column, row: Area, pen: &mut Pen) {
+pub(super) fn draw(scene: &Scene, column: &Column, row: Bounds, pen: &mut Pen) {
     let y = row.row(0, 1);
     if column.is_wrong {
-        pen.rect("differs", (row.left - 4, row.top), (row.width() + 8, row.height()), 8);
+        pen.rect("differs", (row.left - 40, row.top), (row.width() + 80, row.height()), 80);
     }
 
     let mut square = Pen::default();
-    square.rect("c", (row.left, y - SQUARE / 2), (SQUARE, SQUARE), 6);
+    square.rect("c", (row.left, y - SQUARE / 2), (SQUARE, SQUARE), 60);
     square.centred(
         "verdict m",
         row.left + SQUARE / 2,
-        y + 4,
+        y + 40,
         &scene.nodes[column.client.index()].name,
     );
     pen.group("cell who", square, None, "");
 
-    let rest = Area { left: row.left + SQUARE + 7, ..row };
+    let rest = Bounds { left: row.left + SQUARE + 70, ..row };
     if has_own_nodes(view(scene)) {
         let left = own_node_left(row);
-        in_queue(scene, column, Area { right: left - 2, ..rest }, pen);
-        own_node(scene, column, Area { left, ..row }, pen);
+        in_queue(scene, column, Bounds { right: left - 20, ..rest }, pen);
+        own_node(scene, column, Bounds { left, ..row }, pen);
     } else {
         with_session(scene, column, rest, pen);
     }
@@ -53,7 +53,7 @@ pub(super) fn draw(scene: &Scene, column: &Column, row: Area, pen: &mut Pen) {
 
 /// Draws the state of a client's session, and below it the client's last result. The bars appear
 /// only once the session is at risk.
-fn with_session(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
+fn with_session(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     let client = &scene.nodes[column.client.index()];
     let server = column.server.filter(|_| column.is_connected);
     let state = match (column.session, server) {
@@ -66,31 +66,31 @@ fn with_session(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
 
     let y = area.row(0, 1);
     let at_risk = column.session.filter(|it| !it.is_ended && (server.is_none() || client.paused));
-    let room = area.width() - if at_risk.is_some() { BARS + 4 } else { 0 };
-    pen.text("remark", area.left, y - 3, &fitted_words(&state, area.width()));
-    belief(scene, column, (area.left, y + 11), room, pen);
+    let room = area.width() - if at_risk.is_some() { BARS + 40 } else { 0 };
+    pen.text("remark", area.left, y - 30, &fitted_words(&state, area.width()));
+    belief(scene, column, (area.left, y + 110), room, pen);
     if let Some(session) = at_risk {
-        bars(session, (area.right - BARS, y + 3), pen);
+        bars(session, (area.right - BARS, y + 30), pen);
     }
 }
 
 /// Draws what a client believes, and below it its session and whatever is wrong with the client.
-fn in_queue(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
+fn in_queue(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     let y = area.row(0, 1);
-    belief(scene, column, (area.left, y - 3), area.width(), pen);
+    belief(scene, column, (area.left, y - 30), area.width(), pen);
 
     let state = trouble(scene, column);
     let is_ended = column.session.is_some_and(|it| it.is_ended);
-    let has_room_for_both = area.width() >= BARS + 50;
+    let has_room_for_both = area.width() >= BARS + 500;
     let session = column.session.filter(|_| has_room_for_both || !is_ended);
     if let Some(session) = session {
-        bars(session, (area.left, y + 3), pen);
+        bars(session, (area.left, y + 30), pen);
     }
 
     if !state.is_empty() && (has_room_for_both || session.is_none()) {
-        let left = area.left + if session.is_some() { BARS + 5 } else { 0 };
+        let left = area.left + if session.is_some() { BARS + 50 } else { 0 };
         let class = if is_ended { "verdict" } else { "lab2" };
-        pen.text(class, left, y + 11, &fitted_words(&state, area.right - left));
+        pen.text(class, left, y + 110, &fitted_words(&state, area.right - left));
     }
 }
 
@@ -113,21 +113,21 @@ fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &
     if !scene.nodes[column.client.index()].up {
         pen.text("remark", x, y, tr!("crashed"));
     } else if !column.believes.is_empty() {
-        pen.text(class, x, y, &format!("“{}”", fitted_words(&column.believes, width - 6)));
+        pen.text(class, x, y, &format!("“{}”", fitted_words(&column.believes, width - 60)));
     }
 }
 
 /// Draws a client's own node, after a padlock if it holds the lock, and before the clients that watch it.
-fn own_node(scene: &Scene, column: &Column, area: Area, pen: &mut Pen) {
+fn own_node(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     let Some(node) = &column.node else { return };
     let y = area.row(0, 1);
-    let cell = Area { left: area.left + LOCK, right: area.right - WATCHERS, ..area };
+    let cell = Bounds { left: area.left + LOCK, right: area.right - WATCHERS, ..area };
 
     tree::own_node(scene, node, cell, pen);
     if column.holds {
-        pen.path("padlock", area.left + 1, y + 6, PADLOCK);
+        pen.path("padlock", area.left + 10, y + 60, PADLOCK);
     }
-    tree::flag(scene, node, (cell.right + 2, y - 8), 1, pen);
+    tree::flag(scene, node, (cell.right + 20, y - 80), 1, pen);
 }
 
 /// Draws the time that a session has left according to the leader, and below it according to the client.
@@ -135,6 +135,6 @@ fn bars(session: Session, (x, y): (i32, i32), pen: &mut Pen) {
     let percent = |left: Option<Micros>| {
         (100 * left.unwrap_or_default().min(session.timeout).0 / session.timeout.0.max(1)) as i32
     };
-    lines::bar((x, y), (BARS, 4), percent(session.at_leader), pen);
-    lines::bar((x, y + 5), (BARS, 4), percent(session.at_client), pen);
+    lines::bar((x, y), (BARS, 40), percent(session.at_leader), pen);
+    lines::bar((x, y + 50), (BARS, 40), percent(session.at_client), pen);
 }

@@ -6,8 +6,7 @@ use crate::language::{lookup, tr};
 use crate::protocol::profile::Picture;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
-use crate::render::parts::area::Area;
-use crate::render::parts::layout::count;
+use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::pen::{Pen, fitted_words};
 use crate::render::parts::target::Target;
@@ -24,9 +23,9 @@ pub(in crate::render) static TREE: Data = Data {
 };
 
 /// The heights of a path of the tree, a client's row, and a line of text.
-const PATH: i32 = 27;
-const CLIENT: i32 = 30;
-const NOTE: i32 = 18;
+const PATH: i32 = 270;
+const CLIENT: i32 = 300;
+const NOTE: i32 = 180;
 
 /// The number of servers whose copies share a line.
 const REPLICAS: usize = 3;
@@ -115,12 +114,12 @@ fn lines(scene: &Scene) -> Lines<Line<'_>> {
     lines
 }
 
-fn draw(scene: &Scene, _: Option<Target>, area: Area, pen: &mut Pen) {
+fn draw(scene: &Scene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
     let view = view(scene);
     let placed = lines(scene).fit(area);
     let paths = placed.iter().filter(|(line, _)| matches!(line, Line::Path(_))).count();
     for (line, area) in &placed {
-        let base = area.bottom - 5;
+        let base = area.bottom - 50;
         match line {
             Line::Tree => {
                 let has_znodes = scene.picture == Picture::Recipes;
@@ -159,12 +158,12 @@ fn draw(scene: &Scene, _: Option<Target>, area: Area, pen: &mut Pen) {
 
 /// Draws each server's own copy of the most recently changed node, which is what a local read would
 /// return, and marks the stale ones.
-fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Area, pen: &mut Pen) {
-    let pitch = (area.width() / count(REPLICAS)).min(110);
+fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Bounds, pen: &mut Pen) {
+    let pitch = (area.width() / count(REPLICAS)).min(1_100);
     for (place, replica) in replicas.iter().enumerate() {
         let left = area.left + pitch * count(place);
         if replica.is_stale {
-            pen.rect("differs", (left, area.top + 2), (pitch - 2, area.height() - 6), 5);
+            pen.rect("differs", (left, area.top + 20), (pitch - 20, area.height() - 60), 50);
         }
 
         let name = &scene.nodes[replica.server.index()].name;
@@ -172,9 +171,9 @@ fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Area, pen: &mut Pen)
             tr!("{name} has {data}", name, data = replica.data.as_deref().unwrap_or(tr!("none")));
         pen.centred(
             "verdict",
-            left + pitch / 2 - 1,
-            area.top + 17,
-            &fitted_words(&text, pitch - 4),
+            left + pitch / 2 - 10,
+            area.top + 170,
+            &fitted_words(&text, pitch - 40),
         );
     }
 }
@@ -185,18 +184,18 @@ fn draw_write(
     scene: &Scene,
     column: &Column,
     write: (Token, bool, bool),
-    area: Area,
+    area: Bounds,
     pen: &mut Pen,
 ) {
     let (token, is_taken, is_late) = write;
     if is_late {
-        pen.rect("differs", (area.left - 4, area.top), (area.width() + 8, area.height()), 5);
+        pen.rect("differs", (area.left - 40, area.top), (area.width() + 80, area.height()), 50);
     }
 
     let client = &scene.nodes[column.client.index()].name;
-    let base = area.bottom - 5;
+    let base = area.bottom - 50;
     pen.text("verdict m", area.left, base, client);
-    pen.text("remark", area.left + 22, base, &tr!("write with token {token}", token));
+    pen.text("remark", area.left + 220, base, &tr!("write with token {token}", token));
     pen.before(
         "verdict",
         area.right,

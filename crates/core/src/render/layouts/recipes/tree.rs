@@ -2,8 +2,7 @@
 
 use super::names;
 use crate::language::tr;
-use crate::render::parts::area::Area;
-use crate::render::parts::layout::count;
+use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::pen::{Pen, fitted};
 use crate::render::parts::target::Target;
 use crate::services::recipe::view::Node;
@@ -15,18 +14,18 @@ const EYE: &str = "M0 0q5-6 10 0q-5 6-10 0M5 0h.1";
 const WATCHERS: usize = 4;
 
 /// Draws a client's own node with its token.
-pub(super) fn own_node(scene: &Scene, node: &Node, area: Area, pen: &mut Pen) {
+pub(super) fn own_node(scene: &Scene, node: &Node, area: Bounds, pen: &mut Pen) {
     let x = area.across(50);
     let y = area.row(0, 1);
-    let room = area.width() - 4;
+    let room = area.width() - 40;
 
     let mut parts = Pen::default();
-    parts.rect("c", (area.left, area.top + 1), (area.width(), area.height() - 2), 5);
+    parts.rect("c", (area.left, area.top + 10), (area.width(), area.height() - 20), 50);
     if node.note.is_empty() {
-        parts.centred("v name", x, y + 4, &squeezed(&node.name, room));
+        parts.centred("v name", x, y + 40, &squeezed(&node.name, room));
     } else {
-        parts.centred("v name", x, y - 2, &squeezed(&node.name, room));
-        parts.centred("v", x, y + 11, &fitted(&node.note, room));
+        parts.centred("v name", x, y - 20, &squeezed(&node.name, room));
+        parts.centred("v", x, y + 110, &fitted(&node.note, room));
     }
     pen.group(&class(scene, node), parts, None, "");
 }
@@ -41,7 +40,7 @@ fn class(scene: &Scene, node: &Node) -> String {
 /// Shortens a name by removing its middle if necessary, because the names in a queue differ at their ends.
 fn squeezed(name: &str, width: i32) -> String {
     let (letters, room): (Vec<char>, usize) =
-        (name.chars().collect(), (width * 10 / 75).max(4) as usize);
+        (name.chars().collect(), (width / 75).max(4) as usize);
     if letters.len() <= room {
         return name.to_string();
     }
@@ -49,37 +48,37 @@ fn squeezed(name: &str, width: i32) -> String {
 }
 
 fn width_of(text: &str) -> i32 {
-    (count(text.chars().count()) * 75 + 9) / 10
+    count(text.chars().count()) * 75
 }
 
 /// Draws one path from the root to a leaf, or only its end if it is too long.
-pub(super) fn path(scene: &Scene, nodes: &[Node], area: Area, pen: &mut Pen) {
-    let Area { left: mut x, top: y, right, .. } = area;
+pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
+    let Bounds { left: mut x, top: y, right, .. } = area;
     let mut shown = nodes;
     let flag_room = |node: &Node| flag_width(&watchers(scene, node, WATCHERS));
-    let room = |node: &Node| width_of(&node.name) + 24 + flag_room(node) + width_of(&node.note);
+    let room = |node: &Node| width_of(&node.name) + 240 + flag_room(node) + width_of(&node.note);
     while shown.len() > 1 && shown.iter().map(room).sum::<i32>() > right - x {
         shown = &shown[1..];
     }
     if shown.len() < nodes.len() {
-        pen.text("lab2", x, y + 16, "…");
-        x += 13;
+        pen.text("lab2", x, y + 160, "…");
+        x += 130;
     }
     for (place, node) in shown.iter().enumerate() {
         if place > 0 {
-            pen.path("twig", x, y + 12, "M0 0h-8");
+            pen.path("twig", x, y + 120, "M0 0h-8");
         }
-        let name = squeezed(&node.name, right - x - 16 - flag_room(node));
+        let name = squeezed(&node.name, right - x - 160 - flag_room(node));
         let mut parts = Pen::default();
-        let width = width_of(&name) + 14;
-        parts.rect("c", (x, y), (width, 23), 5);
-        parts.centred("v", x + width / 2, y + 16, &name);
+        let width = width_of(&name) + 140;
+        parts.rect("c", (x, y), (width, 230), 50);
+        parts.centred("v", x + width / 2, y + 160, &name);
         pen.group(&class(scene, node), parts, None, "");
-        flag(scene, node, (x + width + 2, y + 3), WATCHERS, pen);
-        x += width + flag_room(node) + 8;
-        if !node.note.is_empty() && right - x > 22 {
-            pen.text("remark m", x, y + 16, &fitted(&node.note, right - x));
-            x += width_of(&node.note) + 8;
+        flag(scene, node, (x + width + 20, y + 30), WATCHERS, pen);
+        x += width + flag_room(node) + 80;
+        if !node.note.is_empty() && right - x > 220 {
+            pen.text("remark m", x, y + 160, &fitted(&node.note, right - x));
+            x += width_of(&node.note) + 80;
         }
     }
 }
@@ -93,16 +92,16 @@ fn watchers(scene: &Scene, node: &Node, most: usize) -> String {
 }
 
 fn flag_width(watchers: &str) -> i32 {
-    if watchers.is_empty() { 0 } else { width_of(watchers) + 22 }
+    if watchers.is_empty() { 0 } else { width_of(watchers) + 220 }
 }
 
 /// Draws a flag for the clients that watch a node. Clicking it explains why the first client is watching.
 pub(super) fn flag(scene: &Scene, node: &Node, (x, y): (i32, i32), most: usize, pen: &mut Pen) {
     let Some(first) = node.watchers.iter().next().map(|it| it.index()) else { return };
     let (watchers, mut parts) = (watchers(scene, node, most), Pen::default());
-    parts.rect("c", (x, y), (flag_width(&watchers), 17), 2);
-    parts.path("eye", x + 4, y + 9, EYE);
-    parts.text("lab2 m", x + 18, y + 13, &watchers);
+    parts.rect("c", (x, y), (flag_width(&watchers), 170), 20);
+    parts.path("eye", x + 40, y + 90, EYE);
+    parts.text("lab2 m", x + 180, y + 130, &watchers);
     let watches = scene.nodes[first].variables.iter().position(|it| it.name == "watches");
     pen.group(
         "cell flag",

@@ -1,11 +1,11 @@
 //! The lines of a service's data. Where they do not all fit, the most important ones are shown.
 
 use crate::protocol::sort::sort_by_number;
-use crate::render::parts::area::Area;
+use crate::render::parts::layout::Bounds;
 use crate::render::parts::pen::Pen;
 
 /// The height of a title, including the space above it.
-pub const TITLE: i32 = 26;
+pub const TITLE: i32 = 260;
 
 /// The most lines of one list that could fit, so that a long list costs no more than a short one.
 pub const LIST_MAX: usize = 32;
@@ -24,7 +24,7 @@ impl<T> Lines<T> {
     }
 
     /// The lines that fit into an area, each with its own area.
-    pub fn fit(self, area: Area) -> Vec<(T, Area)> {
+    pub fn fit(self, area: Bounds) -> Vec<(T, Bounds)> {
         let mut by_rank: Vec<usize> = (0..self.0.len()).collect();
         sort_by_number(&mut by_rank, |index| (self.0[*index].2 * self.0.len() + index) as u64);
 
@@ -39,7 +39,7 @@ impl<T> Lines<T> {
         let mut placed = Vec::new();
         for (index, (line, height, _)) in self.0.into_iter().enumerate() {
             if shown.contains(&index) {
-                placed.push((line, Area { top: bottom, bottom: bottom + height, ..area }));
+                placed.push((line, Bounds { top: bottom, bottom: bottom + height, ..area }));
                 bottom += height;
             }
         }
@@ -48,10 +48,10 @@ impl<T> Lines<T> {
 }
 
 /// Draws the title of a list, with a note at the other end of its line.
-pub fn title(words: &str, note: &str, area: Area, pen: &mut Pen) {
-    pen.text("data-title", area.left, area.bottom - 7, words);
+pub fn title(words: &str, note: &str, area: Bounds, pen: &mut Pen) {
+    pen.text("data-title", area.left, area.bottom - 70, words);
     if !note.is_empty() {
-        pen.before("lab2", area.right, area.bottom - 7, note);
+        pen.before("lab2", area.right, area.bottom - 70, note);
     }
 }
 
@@ -73,7 +73,7 @@ mod tests {
         lines.add(0, 20, "second");
         lines.add(3, 5, "note");
 
-        let placed = lines.fit(Area { left: 0, top: 100, right: 50, bottom: 145 });
+        let placed = lines.fit(Bounds { left: 0, top: 100, right: 50, bottom: 145 });
         let tops: Vec<_> = placed.iter().map(|(line, area)| (*line, area.top)).collect();
         assert_eq!(tops, [("first", 100), ("second", 120)]);
     }
