@@ -1,5 +1,6 @@
 //! Measures the texts of a picture with the page's own style sheets and fonts.
 
+use crate::support::generated;
 use quorarium::render::layout::Bounds;
 use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::render::{Anchor, Form, Frame, Point, Shape, svg};
@@ -50,12 +51,12 @@ pub struct Fonts {
     styles: RefCell<BTreeMap<String, Option<Style>>>,
 }
 
+fn read(name: &str) -> Vec<u8> {
+    wuff::decompress_woff2(&fs::read(format!("static/fonts/{name}.woff2")).unwrap()).unwrap()
+}
+
 impl Fonts {
     pub fn new() -> Fonts {
-        let read = |name: &str| {
-            wuff::decompress_woff2(&fs::read(format!("static/fonts/{name}.woff2")).unwrap())
-                .unwrap()
-        };
         Fonts { inter: read("inter"), mono: read("jetbrains-mono"), styles: RefCell::default() }
     }
 
@@ -156,4 +157,43 @@ fn texts_have_the_size_of_their_style_and_the_width_of_their_font() {
     assert!(width("lab2", "WWWWW") > 3 * width("lab2", "iiiii"));
     assert_eq!(text("lab2", "x", "stage").unwrap().size, 12.0);
     assert!(text("lab2 wait", "x", "stage no-waits").is_none());
+}
+
+#[test]
+fn the_table_of_advances_has_the_widths_of_the_shipped_fonts() {
+    const EM: f32 = 200.0;
+    let advances = |name: &str| {
+        let file = read(name);
+        let font = FontRef::new(&file).unwrap();
+        let at = |weight: f32, glyph| {
+            let location = font.axes().location([("wght", weight), ("opsz", 14.0)]);
+            font.glyph_metrics(Size::new(EM), &location).advance_width(glyph).unwrap().round()
+                as u16
+        };
+        let letters = font.charmap().mappings();
+        BTreeMap::from_iter(
+            letters.map(|(code, glyph)| (code, [at(400.0, glyph), at(700.0, glyph)])),
+        )
+    };
+    let mono = advances("jetbrains-mono")[&u32::from('0')][0];
+    let mut inter = advances("inter-extended");
+    inter.extend(advances("inter"));
+
+    let mut runs = String::new();
+    for run in Vec::from_iter(inter).chunk_by(|one, next| one.0 + 1 == next.0) {
+        let widths = Vec::from_iter(run.iter().map(|(_, widths)| widths));
+        runs += &format!("    ('\\u{{{:x}}}', &{widths:?}),\n", run[0].0);
+    }
+    let table = format!("//! The widths of the letters in `static/fonts/`. `UPDATE_GOLDEN=1 cargo test advances` writes this file.
+
+/// The number of parts in an em, and the width of every letter of JetBrains Mono.
+pub const EM: i64 = {EM};
+pub const MONO: i64 = {mono};
+
+/// Each run of letters in Inter, with their widths at the weights 400 and 700.
+#[rustfmt::skip]
+pub const INTER: &[(char, &[[u8; 2]])] = &[
+{runs}];
+");
+    generated::check("crates/core/src/render/parts/font/advances.rs", &table);
 }

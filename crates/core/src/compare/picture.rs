@@ -7,6 +7,7 @@ use crate::language::{fill_in, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
 use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::parts::font::Font;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
@@ -25,9 +26,6 @@ pub const SCRIPT_SIDES: (i32, i32) = (100, 28);
 
 /// The margins on a screen that is too narrow for the label.
 pub const NARROW_SIDES: (i32, i32) = (16, 16);
-
-/// A generous average width of a letter in the 12-pixel interface font, in tenths of a pixel.
-pub(super) const LETTER: i32 = 66;
 
 /// A time scale across a picture.
 #[derive(Clone, Copy)]
@@ -159,7 +157,7 @@ pub(super) fn leaders(scale: Scale, run: &Run, end: Micros, top: i32) -> Vec<Sha
         let width = (scale.x(to) - scale.x(from) - 20).max(10);
         let form = Form::Rect { width: Length(width), height: Length(height), corner: px(4) };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        if let Some(text) = texts.iter().find(|text| LETTER * letters(text) + 140 <= width) {
+        if let Some(text) = texts.iter().find(|text| Font::STRONG.width(text) + 140 <= width) {
             let at = Point::new(80, height / 2 + 42);
             parts.push(Shape::text("word", "", at, Anchor::Start, text.clone()));
         }
@@ -204,14 +202,10 @@ pub(super) fn leaders(scale: Scale, run: &Run, end: Micros, top: i32) -> Vec<Sha
     shapes
 }
 
-pub(super) fn letters(text: &str) -> i32 {
-    i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1_000)
-}
-
 /// Marks an instant with a line down from the band, a check mark, and a label.
 fn safe_mark(scale: Scale, at: Micros, says: String) -> Shape {
     let tick = "M-4 45.3l2.7 2.9 5-5.7".to_string();
-    let is_right = scale.x(at) - 160 - LETTER * letters(&says) < 0;
+    let is_right = scale.x(at) - 160 - Font::TITLE.width(&says) < 0;
     let (x, anchor) = if is_right { (160, Anchor::Start) } else { (-160, Anchor::End) };
     let parts = vec![
         Shape::new(
@@ -293,7 +287,7 @@ pub fn script(comparison: &Comparison, at: Micros, width: u32) -> Vec<Shape> {
             Shape::new("back", "bg", Point::default(), Form::Circle { radius: px(10) }),
             Shape::new("sign", "fg", Point::default(), Form::Path { data: group.sign.to_string() }),
         ];
-        let half = LETTER * letters(&group.says) / 2;
+        let half = Font::STRONG.width(&group.says) / 2;
         let middle = x.clamp(half.min(x), (pixels(width) * 10 - half).max(x));
         let row = ends.iter().position(|end| *end < middle - half).filter(|_| !is_narrow);
         if let Some(row) = row {
@@ -389,7 +383,7 @@ mod tests {
                 let Form::Group { parts } = &shape.form else { continue };
                 for part in parts {
                     let Form::Text { text, .. } = &part.form else { continue };
-                    let (middle, half) = (shape.at.x.0 + part.at.x.0, LETTER * letters(text) / 2);
+                    let (middle, half) = (shape.at.x.0 + part.at.x.0, Font::STRONG.width(text) / 2);
                     let (from, to) = (middle - half, middle + half);
                     assert!(from >= 0 && to <= right, "{text} at {width}");
                     let is_free = |(y, start, end): &(i32, i32, i32)| {

@@ -72,7 +72,7 @@ fn context(comparison: &Comparison, at: Micros) -> String {
 fn header(flow: &mut Flow, run: &Run) {
     flow.text(TITLE, &run.title);
     let sent = tr!("{count} messages", count = run.session.sent());
-    if picture::letters(&run.title) * TITLE.1 / 10 + 100 < flow.width {
+    if TITLE.1.pixels(&run.title) + SMALL.1.pixels(&sent) + MARGIN < flow.width {
         flow.pen.before(SMALL.0, flow.width, flow.height, &sent);
     } else {
         flow.text(SMALL, &sent);

@@ -1,12 +1,13 @@
 //! A run on the common clock: which node was the leader, and how far the watched command or the transaction has come.
 
-use super::picture::{Scale, leaders, letters, script_scale};
+use super::picture::{Scale, leaders, script_scale};
 use super::report::milliseconds;
 use super::transaction::{Locks, Period};
 use super::{Comparison, Run};
 use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::past::command_outcome::Copies;
 
@@ -15,9 +16,6 @@ pub const HEIGHT: u32 = 88;
 
 /// The top of the bar of the command, and its height, in whole pixels.
 const BAR: (i32, i32) = (34, 38);
-
-/// The width of a letter of that bar, in tenths of a pixel.
-const BAR_LETTER: i32 = 84;
 
 /// Draws the leaders, the watched command below them, and a vertical line for each move and for the instant `at`.
 /// Whatever happens after `at` is left out, because it would give the answer away. The axis is that of the script.
@@ -153,7 +151,7 @@ fn bar(
     let mut parts = vec![Shape::new("part", "", Point::default(), form)];
     // Leave room for the ticks at both ends.
     let room = width - 360;
-    if let Some(text) = says.iter().find(|text| BAR_LETTER * letters(text) <= room) {
+    if let Some(text) = says.iter().find(|text| Font::inter(150, 600).width(text) <= room) {
         let at = Point::new(200, BAR.1 * 5 + 50);
         parts.push(Shape::text("word", "", at, Anchor::Start, text.clone()));
     }
@@ -177,7 +175,6 @@ pub fn described(comparison: &Comparison, run: &Run, nodes: usize) -> String {
 mod tests {
     use super::*;
     use crate::compare::COMPARISONS;
-    use crate::compare::picture::LETTER;
 
     #[test]
     fn what_is_written_stays_inside_its_bar_at_every_width() {
@@ -198,7 +195,7 @@ mod tests {
                         };
                         for part in &parts[1..] {
                             let Form::Text { text, .. } = &part.form else { continue };
-                            assert!(LETTER * letters(text) <= width.0, "{text} in {}", shape.key);
+                            assert!(Font::STRONG.width(text) <= width.0, "{text} in {}", shape.key);
                         }
                     }
                 }

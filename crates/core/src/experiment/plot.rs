@@ -7,8 +7,9 @@ use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
 use crate::language::{lookup, tr};
-use crate::render::parts::pen::{PixelPen, fitted};
-use crate::render::{Form, Frame, Shape};
+use crate::render::parts::font::Font;
+use crate::render::parts::pen::PixelPen;
+use crate::render::{Form, Frame, Shape, px};
 use crate::scenario::statement::Statement;
 use std::fmt::Write;
 
@@ -242,10 +243,13 @@ impl Drawing<'_> {
             self.pen.centred("m", x, bottom + 27, &number);
         }
         let x = |value: usize| across.at(experiment.values[value].number().unwrap_or_default());
+        let room = px(self.width - right - 16).0;
         let mut labels = Vec::new();
         for (place, series) in experiment.series.iter().enumerate() {
             let own = || experiment.points.iter().zip(points).filter(move |(it, _)| it.0 == place);
-            let name: Label = wrapped(lookup(&series.name), self.width - right)
+            let name: Label = Font::TITLE
+                .wrap_words(lookup(&series.name), room)
+                .into_iter()
                 .map(|it| ("series", it))
                 .collect();
             let (mut words, mut line_end) = (name.clone(), None);
@@ -272,10 +276,11 @@ impl Drawing<'_> {
                         Some([first, last]) => tr!("{first} to {last}:", first, last),
                         None => String::new(),
                     };
-                words.extend(wrapped(&range, self.width).map(|it| ("title", it)));
-                words.extend(
-                    wrapped(&curve.formula.text, self.width - right - 12).map(|it| ("m", it)),
-                );
+                if !range.is_empty() {
+                    words.push(("title", range));
+                }
+                let formula = Font::CODE.wrap_words(&curve.formula.text, room);
+                words.extend(formula.into_iter().map(|it| ("m", it)));
             }
             let last_dot =
                 own().filter_map(|(_, it)| it.median()).next_back().map(|it| up.at(it.1));
@@ -451,7 +456,7 @@ impl Drawing<'_> {
         }
         for (row, (name, (series, leader))) in rows.into_iter().enumerate() {
             let y = 22 + pitch * row as i32 + pitch / 2;
-            self.pen.text("series", 0, y + 5, &fitted(&name, 10 * (left - 6)));
+            self.pen.text("series", 0, y + 5, &Font::TITLE.fit(&name, px(left - 6).0));
             if experiment.run_at((series, leader)).is_none() {
                 self.pen.text("title", left, y + 5, &tr!("No server in {whom}.", whom));
             }
@@ -497,20 +502,6 @@ impl Drawing<'_> {
             }
         }
     }
-}
-
-/// Wraps a text into lines that fit a width.
-fn wrapped(text: &str, width: i32) -> impl Iterator<Item = String> + use<> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if (line.len() + 1 + word.len()) as i32 * 72 <= width * 10 => {
-                *line = format!("{line} {word}")
-            }
-            _ => lines.push(word.to_string()),
-        }
-    }
-    lines.into_iter()
 }
 
 #[cfg(test)]

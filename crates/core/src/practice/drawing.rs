@@ -3,12 +3,14 @@
 use super::problem::{Figure, LogRow, Node, Operation, Side};
 use crate::language::tr;
 use crate::protocol::epoch::Epoch;
+use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MUTED};
 use crate::render::{Form, hue};
 
-/// The width of one character in a cell, a table or a bar, in pixels.
-const LETTER: i32 = 8;
+/// The fonts of a name, and of other words.
+const NAME: Font = Font::inter(160, 650);
+const WORDS: Font = Font::inter(140, 400);
 
 /// The height of a row, and the space that a node takes in a network.
 const ROW: i32 = 44;
@@ -22,10 +24,6 @@ pub fn term_class(term: u64) -> String {
     hue(Epoch { number: term, proposer: None })
 }
 
-fn width_of(text: &str) -> i32 {
-    text.chars().count() as i32 * LETTER
-}
-
 /// Adds the figure to a flow.
 pub fn draw(flow: &mut Flow, figure: &Figure) {
     match figure {
@@ -37,10 +35,14 @@ pub fn draw(flow: &mut Flow, figure: &Figure) {
 }
 
 fn logs(flow: &mut Flow, rows: &[LogRow], is_indexed: bool) {
-    let name_width = |row: &LogRow| (width_of(&row.label) * 5 / 4).max(width_of(&row.note) * 7 / 8);
+    let name_width = |row: &LogRow| NAME.pixels(&row.label).max(WORDS.pixels(&row.note));
     let left = rows.iter().map(name_width).max().unwrap_or_default().max(36) + 12;
     let length = rows.iter().map(|row| row.cells.len()).max().unwrap_or_default().max(1) as i32;
-    let texts = rows.iter().flat_map(|row| &row.cells).flatten().map(|cell| width_of(&cell.text));
+    let texts = rows
+        .iter()
+        .flat_map(|row| &row.cells)
+        .flatten()
+        .map(|cell| Font::mono(140).pixels(&cell.text));
     let pitch = (texts.max().unwrap_or_default() + 18).max(ROW).min((flow.width - left) / length);
     if is_indexed {
         flow.height += 24;
@@ -70,7 +72,8 @@ fn logs(flow: &mut Flow, rows: &[LogRow], is_indexed: bool) {
 fn table(flow: &mut Flow, columns: &[String], rows: &[Vec<String>]) {
     let lines = || [columns].into_iter().chain(rows.iter().map(Vec::as_slice));
     let width = |column: usize| {
-        lines().filter_map(|line| line.get(column)).map(|it| width_of(it)).max().unwrap_or(0) + 20
+        let font = if column == 0 { NAME } else { WORDS };
+        font.widest(lines().filter_map(|line| line.get(column))) / 10 + 24
     };
     let total: i32 = (0..columns.len()).map(width).sum();
     if total > flow.width {
@@ -94,7 +97,8 @@ fn table(flow: &mut Flow, columns: &[String], rows: &[Vec<String>]) {
 
 /// Draws the sides next to each other if they fit, and otherwise one below the other, with the cut between them.
 fn network(flow: &mut Flow, sides: &[Side]) {
-    let wanted = |side: &Side| (side.nodes.len() as i32 * NODE.0).max(width_of(&side.label)) + 24;
+    let wanted =
+        |side: &Side| (side.nodes.len() as i32 * NODE.0).max(NAME.pixels(&side.label) + 4) + 24;
     let is_stacked = sides.iter().map(|side| wanted(side) + CUT).sum::<i32>() - CUT > flow.width;
     let (mut x, mut y) = (0, flow.height);
     for (index, side) in sides.iter().enumerate() {
@@ -141,7 +145,7 @@ fn history(flow: &mut Flow, operations: &[Operation]) {
     times.sort_unstable();
     times.dedup();
     let has_pending = operations.iter().any(|it| it.end.is_none());
-    let left = operations.iter().map(|it| width_of(&it.client)).max().unwrap_or(0) * 5 / 4 + 14;
+    let left = operations.iter().map(|it| NAME.pixels(&it.client)).max().unwrap_or(0) + 14;
     let (right, gaps) = (flow.width - 2, (times.len() as i32 - i32::from(!has_pending)).max(1));
     let x =
         |time: u32| left + times.partition_point(|it| *it < time) as i32 * (right - left) / gaps;
@@ -150,7 +154,7 @@ fn history(flow: &mut Flow, operations: &[Operation]) {
         Some(_) => it.label.clone(),
         None => tr!("{operation} (no reply)", operation = it.label),
     };
-    let fits = |it: &Operation| width_of(&label(it)) + 6 <= span(it).1 - span(it).0;
+    let fits = |it: &Operation| WORDS.pixels(&label(it)) + 10 <= span(it).1 - span(it).0;
     let shares_lanes = operations.iter().all(fits);
     let mut lanes: Vec<Vec<&Operation>> = Vec::new();
     for operation in operations {

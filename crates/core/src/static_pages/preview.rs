@@ -9,8 +9,9 @@ use crate::render::charts::fleet::still::Room;
 use crate::render::charts::fleet::{self, Moment};
 use crate::render::layouts::stage::{self, Seen, StageParams};
 use crate::render::markup::stylesheet::{Theme, stylesheet};
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::Beside;
-use crate::render::stills::flow::{Flow, Font, MARGIN};
+use crate::render::stills::flow::{Flow, MARGIN, TextStyle};
 use crate::render::{Frame, Shape};
 use crate::session::Session;
 use crate::session::running::fleet::FleetSession;
@@ -25,8 +26,8 @@ const TYPICAL: &str = "raft-replication";
 /// The size that Open Graph recommends.
 const SIZE: Frame = Frame { width: 1_200, height: 630 };
 
-const TITLE: Font = Font("preview-title", 280, 64);
-const SUBTITLE: Font = Font("preview-subtitle", 150, 44);
+const TITLE: TextStyle = TextStyle("preview-title", Font::inter(540, 650), 64);
+const SUBTITLE: TextStyle = TextStyle("preview-subtitle", Font::inter(280, 400), 44);
 const STYLE: &str = ".preview-title{font-size:54px;font-weight:650;letter-spacing:-.03em}\
                      .preview-subtitle{font-size:28px;fill:var(--ink-2)}";
 

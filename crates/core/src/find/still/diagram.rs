@@ -4,8 +4,9 @@ use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::language::tr;
 use crate::protocol::invariant;
 use crate::render::Form;
+use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
-use crate::render::stills::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
+use crate::render::stills::flow::{BODY, Flow, MARGIN, SMALL, STRONG, TextStyle};
 
 /// The width of a step, and the distance from its top to the line, in pixels.
 const STEP: i32 = 134;
@@ -16,7 +17,7 @@ const FORK: i32 = 28;
 const ENDING_MIN: i32 = 270;
 const BRANCH_MIN: i32 = STEP + ENDING_MIN;
 
-const WHAT: Font = Font("what", 70, 17);
+const WHAT: TextStyle = TextStyle("what", Font::inter(130, 400), 17);
 
 #[derive(Clone, Copy, PartialEq)]
 enum Branch {
@@ -127,14 +128,18 @@ impl Diagram<'_> {
         cell.pen.centred("lab2 m", middle, 12, &step.to_string());
         let mut figure = Figure::draw(shown.figure.as_ref(), "network");
         if let Some(Figure { badge: Some(badge), hue, .. }) = &shown.figure {
-            let (mut parts, width) = (PixelPen::default(), 10 + 7 * badge.chars().count() as i32);
+            let (mut parts, width) = (PixelPen::default(), 10 + Font::CODE.pixels(badge));
             parts.rect("", (36, -2), (width, 18), 9);
             parts.centred("", 36 + width / 2, 11, badge);
             figure.group(&format!("bdg {hue}"), parts, None, "");
         }
         cell.pen.add("step", middle - 26, AXIS - 26, Form::Group { parts: figure.0 });
         cell.height = AXIS + 30;
-        let font = if step == self.found.parts { Font("what bold", 74, 17) } else { WHAT };
+        let font = if step == self.found.parts {
+            TextStyle("what bold", Font::inter(130, 600), 17)
+        } else {
+            WHAT
+        };
         cell.centered(font, self.found.summary(shown, branch == Branch::On));
         for invariant in
             shown.line.event.broke.iter().filter(|_| step < self.found.off.len() as u64)
@@ -143,7 +148,7 @@ impl Diagram<'_> {
                 "The invariant {invariant} is violated.",
                 invariant = invariant::title(invariant)
             );
-            cell.centered(Font("what bold off", 74, 17), &says);
+            cell.centered(TextStyle("what bold off", Font::inter(130, 600), 17), &says);
         }
         cell.height += 16;
         cell

@@ -5,16 +5,16 @@ mod plan;
 
 use crate::language::tr;
 use crate::live::style_sheets;
-use crate::render::parts::count::wrapped;
+use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MARGIN};
 use crate::render::stills::still;
-use crate::render::{Form, Frame, Point, Shape};
+use crate::render::{Form, Frame, Point, Shape, px};
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
 use crate::sim::linearize::Finding;
-use plan::{Bar, LETTER, PADDING, Plan};
+use plan::{Bar, PADDING, Plan};
 use std::collections::BinaryHeap;
 
 /// The styles of the shapes.
@@ -27,11 +27,8 @@ const LANE: (i32, i32) = (31, 40);
 /// The number of lanes in a picture whose height is free.
 const LANES_MAX: usize = 10;
 
-/// The height of a line of text, and the average widths of letters in tenths of a pixel.
+/// The height of a line of text.
 const LINE: i32 = 17;
-const VERDICT_LETTER: i32 = 68;
-const NOTE_LETTER: i32 = 61;
-const NAME_LETTER: i32 = 80;
 
 /// The width that the word "time" and its arrow take in the last line.
 const TIME: i32 = 76;
@@ -65,11 +62,11 @@ pub fn draw(
     height: Option<u32>,
 ) -> Drawn {
     let (account, across) = (Account::new(history, finding), width as i32);
-    let verdict = lines(&account.verdict, across * 10 / VERDICT_LETTER);
+    let verdict = lines(&account.verdict, Font::TITLE, across);
     // A narrow picture keeps two lines free, so that the bars stay in place when the verdict changes.
     let top = verdict.len().max(if width < 560 { 2 } else { 1 }) as i32 * LINE + 8;
     let left = name_width(history);
-    let letters = ((across - left - PADDING) * 10 / LETTER).clamp(8, 44) as usize;
+    let letters = ((across - left - PADDING) * 10 / Font::CODE.digits(1)).clamp(8, 44) as usize;
     let wanted = by_importance(history, finding, &account);
     // The notes below the lanes depend on the calls that are shown, and may in turn take the room of a lane.
     let mut note_lines = 1;
@@ -78,7 +75,7 @@ pub fn draw(
         let lanes = room.map_or(LANES_MAX, |room| (room / LANE.0).max(1) as usize);
         let mut labeled = wanted.iter().map(|call| (*call, label(history, *call, letters)));
         let plan = Plan::new(history, &mut labeled, across - left - 1, lanes);
-        let notes = lines(&notes(history, &account, &plan), (across - TIME) * 10 / NOTE_LETTER);
+        let notes = lines(&notes(history, &account, &plan), Font::LABEL, across - TIME);
         if notes.len() as i32 <= note_lines {
             break (plan, notes, room);
         }
@@ -108,8 +105,7 @@ pub fn draw(
 pub(crate) fn draw_all(history: &ClientHistory, account: &Account, width: u32) -> Drawn {
     const TOP: i32 = 4;
     let calls = 0..history.calls.len();
-    let longest = calls.clone().map(|call| history.client(call).chars().count()).max();
-    let left = longest.unwrap_or(0) as i32 * NAME_LETTER / 10 + PADDING;
+    let left = Font::TITLE.widest(calls.clone().map(|call| history.client(call))) / 10 + PADDING;
 
     let labels = calls.map(|call| label(history, call, 44)).collect();
     let (plan, room) = Plan::of_all(history, labels, width as i32 - left - 2);
@@ -144,11 +140,10 @@ fn dot(pen: &mut PixelPen, (x, edge): (i32, i32), number: usize) {
     pen.centred("call-number", x, edge + 5, &number.to_string());
 }
 
-/// Breaks a text into lines of at most this many letters, but not between a call and its result.
-fn lines(text: &str, letters: i32) -> Vec<String> {
-    let letters = letters.max(8) as usize;
-    let lines = wrapped(&text.replace(" → ", "\0→\0"), letters);
-    lines.iter().map(|line| shortened(&line.replace('\0', " "), letters)).collect()
+/// Breaks a text into lines of at most this many pixels, but not between a call and its result.
+fn lines(text: &str, font: Font, width: i32) -> Vec<String> {
+    let lines = font.wrap(&text.replace(" → ", "\0→\0"), px(width.max(60)).0);
+    lines.iter().map(|line| line.replace('\0', " ")).collect()
 }
 
 /// The history of a run up to its present step, with its verdict, as a standalone picture. `style` is a sheet from

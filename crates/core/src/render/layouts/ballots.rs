@@ -16,9 +16,10 @@ use super::stage::{Seen, Stage};
 use crate::language::tr;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::render::Shape;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::Layout;
 use crate::render::parts::pen::Pen;
-use crate::render::parts::{node, partition, tally};
+use crate::render::parts::{partition, tally};
 use crate::session::showing::scene::Scene;
 use plan::Plan;
 
@@ -56,9 +57,11 @@ fn accepted(ballot: &BallotRow) -> usize {
 
 /// Shortens a value to fit into a cell. Values such as `value_X` and `value_Y` differ at the end, so the last word is kept.
 fn abbreviated(value: &str, width: i32) -> String {
-    let letters = ((width - 40) / 75).max(1) as usize;
-    let last = value.rsplit(['_', ' ']).find(|word| !word.is_empty());
-    node::shortened(last.filter(|_| value.chars().count() > letters).unwrap_or(value), letters)
+    let room = width - 40;
+    if Font::VALUE.width(value) <= room {
+        return value.to_string();
+    }
+    Font::VALUE.fit(value.rsplit(['_', ' ']).find(|word| !word.is_empty()).unwrap_or(value), room)
 }
 
 /// Describes all ballots as text.

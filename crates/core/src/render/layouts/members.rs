@@ -9,6 +9,7 @@ use crate::protocol::headline::in_words;
 use crate::protocol::inspect::{MemberGroup, MembersView};
 use crate::protocol::quorum_sizes::QuorumKind;
 use crate::render::parts::docks::Docks;
+use crate::render::parts::font::Font;
 use crate::render::parts::key::{self, Footer};
 use crate::render::parts::layout::{AROUND, Beside, Bounds, Layout, Rows, count, tenths};
 use crate::render::parts::node::latest_view;
@@ -264,7 +265,7 @@ fn entry(
             )
         }
     };
-    let fits = 66 * count(text.chars().count()) + 60 <= width;
+    let fits = Font::STRONG.width(&text) + 60 <= width;
     let base = Point::new(width / 2, heights.cell / 2 + 46);
     let seen_text = if fits { text.as_str() } else { "" };
     parts.push(Shape::text("label", "w", base, Anchor::Middle, seen_text));
@@ -328,14 +329,14 @@ fn bracket(
     );
     let data = ends + &nodes.iter().map(prong).collect::<String>();
     let (have, of) = (group.counted.len(), group.nodes.len());
-    let (size, height, letter) = match heights.bracket {
-        900.. if !is_narrow => ("", 480, 240),
-        480.. => ("small", 310, 155),
-        _ => ("tiny", 170, 95),
+    let (size, height) = match heights.bracket {
+        900.. if !is_narrow => ("", 480),
+        480.. => ("small", 310),
+        _ => ("tiny", 170),
     };
     let base = top + depth + height + if heights.bracket < 900 { 10 } else { 90 };
     let number = if is_asked { tr!("{have} of {of}", have, of) } else { of.to_string() };
-    let side = letter * count(number.chars().count()) / 2 + 130;
+    let side = Font::inter(height, 650).width(&number) / 2 + 130;
     // The number is centered on its bracket, as long as the words after it stay inside the picture.
     let is_one_line = size == "tiny";
     let words = if is_one_line {

@@ -8,7 +8,7 @@ use super::stage::Stage;
 use crate::protocol::cluster::NodeSet;
 use crate::render::parts::docks::{Dock, Docks};
 use crate::render::parts::layout::{
-    AROUND, Beside, Bounds, Layout, Rows, SMALL, count, letters, outer_radius, tenths,
+    AROUND, Beside, Bounds, Layout, Rows, SMALL, count, outer_radius, tenths,
 };
 use crate::render::parts::partition::{self, Areas};
 use crate::render::parts::{client, node, rivals, rows, table};
@@ -95,7 +95,7 @@ fn usual_radius(scene: &Scene, rows: Rows, frame: Frame) -> i32 {
 /// Half the width, and the height, of the longest name that stands below its node.
 fn long_name(scene: &Scene) -> (i32, i32) {
     let long_names = scene.nodes.iter().filter(|it| node::is_long(&it.name, 200));
-    long_names.map(|it| (40 * letters(&it.name), NAME)).max().unwrap_or_default()
+    long_names.map(|it| (node::NAME_BELOW.width(&it.name) / 2, NAME)).max().unwrap_or_default()
 }
 
 /// Lays out the nodes of a network without a partition.

@@ -10,8 +10,8 @@ use super::ballots;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::profile::Picture;
 use crate::render::marks::emphasis;
-use crate::render::parts::count::wrapped;
-use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count};
 use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::{links, tally};
 use crate::render::{Anchor, Form, Point, Shape};
@@ -19,13 +19,12 @@ use crate::session::explaining::why_not::{Fate, Mark, RollCall, Row};
 use crate::session::showing::scene::Scene;
 use room::Room;
 
-/// The width of a letter of a label, the height of its line, and its distance from its mark.
-const LETTER: i32 = 70;
+/// The height of a label's line, and its distance from its mark.
 const LINE: i32 = 130;
 const GAP: i32 = 70;
 
-/// The number of letters in a line of a label that has to be wrapped.
-const WRAPPED: usize = 12;
+/// The width of a label that has to be wrapped.
+const WRAPPED: i32 = 840;
 
 /// The width that the logs keep beside the labels.
 const LOGS: i32 = 1_600;
@@ -61,7 +60,8 @@ pub fn make_room(scene: &Scene, call: &RollCall, layout: &mut Layout) {
         return;
     }
 
-    let widths = call.rows.iter().map(|row| width(&wrapped(row.label, WRAPPED)));
+    let widths =
+        call.rows.iter().map(|row| Font::TITLE.widest(Font::TITLE.wrap_words(row.label, WRAPPED)));
     let right = layout.rows.log.1 - widths.max().unwrap_or_default() - GAP;
     if right - layout.rows.log.0 >= LOGS {
         layout.rows.log.1 = right;
@@ -135,10 +135,6 @@ pub fn mark(key: &str, fate: Fate, hue: &str, at: Point, radius: i32) -> Shape {
 
 fn has_sign_column(layout: &Layout) -> bool {
     layout.is_ring() && layout.beside == Beside::All
-}
-
-fn width(lines: &[String]) -> i32 {
-    LETTER * lines.iter().map(|it| letters(it)).max().unwrap_or_default()
 }
 
 /// The marks that have been placed so far.
@@ -216,18 +212,18 @@ impl Marks<'_> {
     /// Writes a label before its mark, or else below it.
     fn label(&mut self, row: &Row, mark: Bounds) {
         let whole = vec![row.label.to_string()];
-        let narrow = wrapped(row.label, WRAPPED);
+        let narrow = Font::TITLE.wrap_words(row.label, WRAPPED);
         let middle = (mark.top + mark.bottom) / 2;
         let choices = [
             (&whole, mark.left - GAP, middle),
             (&narrow, mark.left - GAP, middle),
             (&whole, mark.right, mark.bottom + LINE * 2 / 3),
-            (&whole, mark.left + width(&whole), mark.bottom + LINE * 2 / 3),
+            (&whole, mark.left + Font::TITLE.widest(&whole), mark.bottom + LINE * 2 / 3),
         ];
 
         let mut spots = choices.into_iter().map(|(lines, right, y)| {
-            let center = Point::new(right - width(lines) / 2, y);
-            (lines, Bounds::around(center, width(lines), LINE * count(lines.len())))
+            let center = Point::new(right - Font::TITLE.widest(lines) / 2, y);
+            (lines, Bounds::around(center, Font::TITLE.widest(lines), LINE * count(lines.len())))
         });
         let Some((lines, spot)) = spots.find(|(_, spot)| self.room.is_free(*spot)) else { return };
         self.room.take(spot);

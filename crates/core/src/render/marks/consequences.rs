@@ -4,7 +4,7 @@
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
-use crate::render::parts::count::wrapped;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count, tenths};
 use crate::render::parts::rows::struck_word_key;
 use crate::render::parts::table::Tally;
@@ -13,9 +13,8 @@ use crate::render::{Anchor, Form, Frame, Length, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
 
-/// The height of a tag, the width of a letter in it, and its padding.
+/// The height of a tag and its padding.
 const TAG: i32 = 240;
-const LETTER: i32 = 74;
 const PADDING: i32 = 80;
 
 /// The maximum number of letters of a command and of a label.
@@ -170,15 +169,14 @@ impl Room<'_> {
 pub(in crate::render) fn text_bounds(shape: &Shape, Point { x, y }: Point) -> Option<Bounds> {
     let Form::Text { text, anchor } = &shape.form else { return None };
     let has = |class: &str| shape.has_class(class);
-    let (height, letter) = match () {
-        () if has("of") && has("tiny") => (140, 92),
-        () if has("of") => (380, 215),
-        () if has("sum") || has("nm") => (170, 150),
-        () if has("m") || has("lab2") => (100, LETTER),
-        () => (120, 86),
+    let font = match () {
+        () if has("of") && has("tiny") => Font::inter(180, 650),
+        () if has("of") => Font::inter(480, 650),
+        () if has("sum") || has("nm") => Font::inter(240, 700),
+        () if has("m") || has("lab2") => Font::VALUE,
+        () => Font::inter(150, 650),
     };
-
-    let width = letter * count(text.chars().count());
+    let (width, height) = (font.width(text), font.size * 4 / 5);
     let left = match anchor {
         Anchor::Start => x.0,
         Anchor::Middle => x.0 - width / 2,
@@ -229,12 +227,12 @@ struct Tag<'a> {
 
 impl Tag<'_> {
     fn command_width(&self) -> i32 {
-        let letters = |command: &str| count(command.chars().count().min(COMMAND));
-        self.struck.map_or(0, |(command, _)| 76 * letters(command) + 3 * PADDING)
+        let Some((command, _)) = self.struck else { return 0 };
+        Font::VALUE.width(&node::shortened(command, COMMAND)) + 3 * PADDING
     }
 
     fn width(&self) -> i32 {
-        self.command_width() + LETTER * count(self.label.chars().count().min(LABEL)) + 2 * PADDING
+        self.command_width() + Font::STRONG.width(&node::shortened(self.label, LABEL)) + 2 * PADDING
     }
 
     fn shape(&self, scene: &Scene, place: usize, at: Point) -> Shape {
@@ -274,7 +272,7 @@ fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
     if table.tally != Tally::Column || !scene.tallies().is_empty() {
         return None;
     }
-    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 21);
+    let lines = Font::inter(140, 400).wrap(&node::shortened(&lost.sentence(), 120), CARD - 300);
     let height = 660 + 200 * count(lines.len());
     let form = Form::Rect { width: Length(CARD), height: Length(height), corner: Length(140) };
     let text = |line: usize, class, y, text: String| {

@@ -1,16 +1,16 @@
 //! Places and draws the clients of a protocol, each with its last command and the reply.
 
-use super::layout::{Bounds, Layout, count, length, letters, tenths};
-use super::node::{self, shortened};
+use super::font::Font;
+use super::layout::{Bounds, Layout, count, length, tenths};
+use super::node::{self};
 use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::sort::sort_by_number;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{ClientScene, Scene};
 
-/// The side of a client's square, and the width of a letter of its status.
+/// The side of a client's square.
 pub(in crate::render) const SQUARE: i32 = 280;
-const LETTER: i32 = 66;
 
 /// The height of a line of clients.
 pub(in crate::render) const LINE: i32 = 320;
@@ -45,11 +45,10 @@ impl Spot {
 
     /// As much of a status as fits. Of a command and its reply, that may be only the reply.
     pub(in crate::render) fn fitted(self, status: &str) -> String {
-        match (self.room / LETTER) as usize {
-            ..4 => String::new(),
-            _ if LETTER * letters(status) <= self.room => status.to_string(),
-            fit => shortened(status.split_once(": ").map_or(status, |(_, reply)| reply), fit),
+        if Font::LABEL.width(status) <= self.room {
+            return status.to_string();
         }
+        Font::LABEL.fit(status.split_once(": ").map_or(status, |(_, reply)| reply), self.room)
     }
 
     /// Draws a status, relative to the center of the square.
@@ -149,9 +148,9 @@ pub(in crate::render) fn client(
         Shape::text("name", "nm", Point::new(0, 42), Anchor::Middle, &*client.name),
     ];
     let (command, reply) = (written(&client.command), client.heard.as_deref());
-    let matching = client.matching.map(|(have, all)| match room / LETTER {
-        ..15 => tr!("{have} of {all}", have, all),
-        _ => tr!("{have} of {all} matching", have, all),
+    let matching = client.matching.map(|(have, all)| {
+        let long = tr!("{have} of {all} matching", have, all);
+        if Font::LABEL.width(&long) <= room { long } else { tr!("{have} of {all}", have, all) }
     });
     let otherwise = if client.is_rejected { tr!("rejected") } else { tr!("waiting") };
     let reply = reply.or(matching.as_deref()).unwrap_or(otherwise);

@@ -3,6 +3,7 @@
 
 pub use crate::deprecated::count::*;
 
+use super::font::wrap_where;
 use super::layout::{Beside, Layout, Rows};
 use super::sign::{self, Sign};
 use super::table::Tally;
@@ -148,15 +149,5 @@ pub(in crate::render) fn enough(scene: &Scene, counted: &Count) -> String {
 
 /// Wraps a text at spaces into lines of at most this many characters.
 pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= letters => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_string()),
-        }
-    }
-    lines
+    wrap_where(text, &|line| line.chars().count() <= letters)
 }

@@ -1,7 +1,8 @@
 //! Draws the nodes and the clients with everything around them, and tells marks which places to keep clear.
 
 use super::client::{self, Spot};
-use super::layout::{Bounds, Layout, tenths};
+use super::font::Font;
+use super::layout::{Bounds, Layout, count, tenths};
 use super::node::{self, Attention};
 use super::viewpoint::StageParams;
 use super::{key, links};
@@ -9,6 +10,9 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::render::{Anchor, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+
+/// The font of the speed meter.
+pub(super) const METER: Font = Font::inter(140, 600);
 
 /// The figures, which lie over the links and under the messages.
 pub(in crate::render) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<Shape> {
@@ -47,7 +51,7 @@ fn meter(scene: &Scene, layout: &Layout) -> Option<Shape> {
         None => (140, scene.clients.len()),
     };
     let corner = Point::new(tenths(frame.width) - 160, tenths(frame.height) - rise);
-    let fits = 180 * clients + 9 * text.len() < frame.width as usize;
+    let fits = 1_800 * count(clients) + METER.width(text) < corner.x.0;
     fits.then(|| Shape::text("meter", class, corner, Anchor::End, text))
 }
 

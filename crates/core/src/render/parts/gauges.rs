@@ -2,11 +2,12 @@
 //! the messages that synchronize it with a new leader.
 
 use super::attachment::Attachment;
+use super::font::Font;
 use super::layout::{Layout, tenths};
 use super::node::{latest_view, time_left};
 use super::rows::is_free_below;
 use super::table::has_logs;
-use super::{text_width, values};
+use super::values;
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
@@ -17,8 +18,7 @@ use crate::session::showing::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 const BAR: i32 = 60;
 const SPACE: i32 = 60;
 
-/// The size of a label, in percent, and the least width that is worth one.
-const LABEL_SIZE: i32 = 90;
+/// The least width that is worth a label.
 const LABEL_LEAST: i32 = 330;
 
 /// The height that a label needs between two rows.
@@ -94,12 +94,12 @@ fn line(
         if right - x >= LABEL_LEAST && (room >= LINE || !has_logs) {
             // Like the captions, the labels are redrawn less often than the bars.
             let key = Attachment::Caption.key(format_args!("{index}-{number}"));
-            let label = text_width::fitted(&label, LABEL_SIZE, right - x);
+            let label = Font::LABEL.fit(&label, right - x);
             let at = Point::new(x, y + 42);
 
             // A countdown's digits differ in width, and must not move the next gauge.
             let widest = label.replace(|it: char| it.is_ascii_digit(), "0");
-            x += text_width::width(&widest, LABEL_SIZE) + 2 * SPACE;
+            x += Font::LABEL.width(&widest) + 2 * SPACE;
             all.push(Shape::text(key, "lab2 gauged", at, Anchor::Start, label));
         }
     }

@@ -4,13 +4,13 @@ mod looks;
 
 pub(in crate::render) use looks::of_cluster;
 
-use super::layout::{letters, tenths};
+use super::font::Font;
+use super::layout::tenths;
 use super::sign::{self, Sign};
 use crate::language::tr;
 use crate::render::{Anchor, Form, Frame, Point, Shape};
 
-/// The width of a letter, and the space between two items.
-const LETTER: i32 = 62;
+/// The space between two items.
 const SPACE: i32 = 140;
 
 /// The size of a sample of a cell.
@@ -75,7 +75,7 @@ impl Key {
 
     /// The width of all items, with the space before each.
     fn width(&self) -> i32 {
-        self.0.iter().map(|item| SPACE + item.start + LETTER * letters(&item.words)).sum()
+        self.0.iter().map(|item| SPACE + item.start + Font::LABEL.width(&item.words)).sum()
     }
 
     /// Draws the items as notes, which come and go while the key holds still.
@@ -88,7 +88,7 @@ impl Key {
     pub fn shape(self, left: i32, right: i32, frame: Frame) -> Option<Shape> {
         let (mut x, mut items, mut spoken) = (left, Vec::new(), Vec::new());
         for Item { class, mut parts, start, words } in self.0 {
-            let end = x + start + LETTER * letters(&words);
+            let end = x + start + Font::LABEL.width(&words);
             if end > right {
                 break;
             }

@@ -366,11 +366,6 @@ pub fn count(things: usize) -> i32 {
     i32::try_from(things).unwrap_or_default()
 }
 
-/// The number of letters in a text.
-pub(in crate::render) fn letters(text: &str) -> i32 {
-    count(text.chars().count())
-}
-
 /// The whole length of a vector.
 pub fn length(x: i32, y: i32) -> i32 {
     // Exact, since sums of squares are whole; and a processor's own square root is no code to download.

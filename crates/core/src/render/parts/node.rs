@@ -2,7 +2,8 @@
 
 use super::attachment::Attachment;
 use super::docks::Docks;
-use super::layout::{Bounds, Layout, SMALL, count, letters};
+use super::font::Font;
+use super::layout::{Bounds, Layout, SMALL, count};
 use super::selection::{self, Mark};
 use super::table::{ROLES, ROLES_SHORT};
 use crate::language::{lookup, tr};
@@ -25,14 +26,12 @@ pub struct Attention {
     pub is_tab_stop: bool,
 }
 
-/// The classes of a name, with the height and the width of a letter in tenths of a pixel.
-const SIZES: [(&str, i32, i32); 5] = [
-    ("nm large", 340, 235),
-    ("nm", 240, 165),
-    ("nm medium", 190, 130),
-    ("nm small", 150, 100),
-    ("nm tiny", 120, 80),
-];
+/// The classes of a name, each with its font size.
+const SIZES: [(&str, i32); 5] =
+    [("nm large", 340), ("nm", 240), ("nm medium", 190), ("nm small", 150), ("nm tiny", 120)];
+
+/// The font of a name below its figure.
+pub(in crate::render) const NAME_BELOW: Font = Font::inter(120, 700);
 
 /// The minimum radius of a figure with an icon above its name.
 const WITH_ICON: i32 = 195;
@@ -77,9 +76,9 @@ pub(in crate::render) fn figure_in(
     ];
     let icon = icon(node, radius).filter(|_| radius >= WITH_ICON);
     let name = match size(&node.name, radius) {
-        Some((class, height, _)) => {
+        Some((class, height)) => {
             let base = height * 36 / 100 + if icon.is_some() { radius / 4 } else { 0 };
-            Shape::text("name", *class, Point::new(0, base), Anchor::Middle, &*node.name)
+            Shape::text("name", class, Point::new(0, base), Anchor::Middle, &*node.name)
         }
         // A long name goes below the figure.
         None => {
@@ -142,12 +141,13 @@ fn halo(figure: Glyph, layout: &Layout) -> Shape {
 }
 
 /// The largest font size at which a name fits in a figure, or `None` if the name is too long.
-fn size(name: &str, radius: i32) -> Option<&'static (&'static str, i32, i32)> {
-    let letters = count(name.chars().count());
-    let smallest = SIZES[SIZES.len() - 1].1;
-    SIZES.iter().find(|(_, height, letter)| {
-        letters * letter <= 2 * radius - 60 && *height <= (radius * 4 / 5).max(smallest)
-    })
+fn size(name: &str, radius: i32) -> Option<(&'static str, i32)> {
+    // Narrow letters count as digits, so that P1 and P2 get the same size.
+    let width = |font: Font| font.width(name).max(font.digits(count(name.chars().count())));
+    let highest = (radius * 4 / 5).max(NAME_BELOW.size);
+    SIZES
+        .into_iter()
+        .find(|(_, size)| *size <= highest && width(Font::inter(*size, 700)) <= 2 * radius - 50)
 }
 
 /// True if a name is too long for its figure and goes below it.
@@ -157,8 +157,7 @@ pub fn is_long(name: &str, radius: i32) -> bool {
 
 /// The bounds of a node's badge, and of its name if the name is below the figure.
 pub fn labels(place: usize, node: &NodeScene, layout: &Layout) -> impl Iterator<Item = Bounds> {
-    let badge =
-        badge_text(node, layout).map(|text| badge_bounds(place, text.chars().count(), layout));
+    let badge = badge_text(node, layout).map(|text| badge_bounds(place, text, layout));
     badge.into_iter().chain(name_below(place, node, layout))
 }
 
@@ -166,7 +165,7 @@ fn name_below(place: usize, node: &NodeScene, layout: &Layout) -> Option<Bounds>
     let at = layout.places[place];
     let middle = Point::new(at.x.0, at.y.0 + layout.outer() + BELOW - 45);
     is_long(&node.name, layout.radius)
-        .then(|| Bounds::around(middle, 80 * letters(&node.name), 140))
+        .then(|| Bounds::around(middle, NAME_BELOW.width(&node.name), 140))
 }
 
 /// The bounds of a figure with its arc.
@@ -182,8 +181,8 @@ pub(in crate::render) fn claims(
     layout: &Layout,
 ) -> Vec<Bounds> {
     let longest = scene.nodes.iter().max_by_key(|it| it.name.len()).unwrap_or(node);
-    let letters = scene.vocabulary.number(10, &longest.name).chars().count();
-    let badge = (!is_crowded(layout)).then(|| badge_bounds(place, letters, layout));
+    let text = scene.vocabulary.number(10, &longest.name);
+    let badge = (!is_crowded(layout)).then(|| badge_bounds(place, &text, layout));
     [Some(surroundings(place, layout)), badge, name_below(place, node, layout)]
         .into_iter()
         .flatten()
@@ -198,12 +197,12 @@ pub fn latest_view(node: &NodeScene) -> Option<&NodeView> {
 /// The width of the widest badge.
 #[deprecated(note = "no layout depends on this width any more")]
 pub fn badge_width(scene: &Scene) -> i32 {
-    let badges = scene.nodes.iter().filter_map(latest_view).map(|view| view.badge.chars().count());
-    2 * half_badge(badges.max().unwrap_or_default().max(scene.vocabulary.sample.len()))
+    let badges = scene.nodes.iter().filter_map(latest_view).map(|view| half_badge(&view.badge));
+    2 * badges.fold(half_badge(scene.vocabulary.sample), i32::max)
 }
 
-fn half_badge(letters: usize) -> i32 {
-    60 + 40 * count(letters)
+fn half_badge(text: &str) -> i32 {
+    68 + Font::CODE.width(text) / 2
 }
 
 /// The CSS classes for a node's shape and color.
@@ -285,9 +284,9 @@ fn badge_text<'n>(node: &'n NodeScene, layout: &Layout) -> Option<&'n str> {
     (!has_long_name && !is_crowded(layout)).then_some(&view.badge)
 }
 
-fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
+fn badge_bounds(place: usize, text: &str, layout: &Layout) -> Bounds {
     let (half, Point { x, y }, area) =
-        (half_badge(letters), layout.places[place], layout.area_of(place));
+        (half_badge(text), layout.places[place], layout.area_of(place));
     // In a ring, the badge stands outside the timer's arc.
     let middle = if layout.is_ring() {
         let is_at_bottom = y.0 + 2 * layout.outer() > area.bottom
@@ -332,7 +331,7 @@ pub(in crate::render) fn badge_in(
     layout: &Layout,
 ) -> Option<Shape> {
     let text = badge_text(node, layout)?;
-    let Bounds { left, top, right, .. } = badge_bounds(place, text.chars().count(), layout);
+    let Bounds { left, top, right, .. } = badge_bounds(place, text, layout);
     let half = (right - left) / 2;
     let parts = vec![
         Shape::new("back", "", Point::new(-half, -105), Form::rect(2 * half, 210, 105)),
@@ -380,13 +379,14 @@ pub fn caption(
     let is_bold = node.view.as_deref().is_none_or(stands_out);
     // The second line must end before the entries begin.
     let width = if layout.is_ring() { layout.rows.table.roles } else { ROLES + 160 };
-    let fit = ((width - 80) / 60) as usize;
-    let is_small = width < ROLES && (width <= ROLES_SHORT || 88 * letters(role_name(node)) > width);
+    let room = width - 40;
+    let font = |size| Font::inter(size, if is_bold { 650 } else { 400 });
+    let is_small = width <= ROLES_SHORT || font(150).width(role_name(node)) > room;
     let class = ["role", "role now", "role small", "role now small"];
     let class = class[usize::from(is_bold) + 2 * usize::from(is_small)];
-    let role = shortened(role_name(node), if is_small { ((width - 60) / 60) as usize } else { 14 });
-    let (more_class, more) = status(node, scene, clock, fit);
-    let has_room = width >= ROLES || more.chars().count() <= fit;
+    let role = font(if is_small { 120 } else { 150 }).fit(role_name(node), room);
+    let (more_class, more) = status(node, scene, clock, room);
+    let has_room = width >= ROLES || Font::LABEL.width(&more) <= room;
     let has_more = !more.is_empty() && layout.rows.pitch >= 440 && has_room;
     let base = if has_more { -20 } else { 45 };
     let mut parts = vec![Shape::text("role", class, Point::new(0, base), anchor, role)];
@@ -396,14 +396,14 @@ pub fn caption(
             more_class,
             Point::new(0, 145),
             anchor,
-            shortened(&more, fit),
+            Font::LABEL.fit(&more, room),
         ));
     }
     Some(Shape::new(Attachment::Caption.key(place), "", at, Form::Group { parts }))
 }
 
-/// The line below a node's role, with its class. A countdown is cut down to its number if it has more than `fit` letters.
-fn status(node: &NodeScene, scene: &Scene, clock: Micros, fit: usize) -> (&'static str, String) {
+/// The line below a node's role, with its class. A countdown is cut down to its number if it is wider than `room`.
+fn status(node: &NodeScene, scene: &Scene, clock: Micros, room: i32) -> (&'static str, String) {
     let is_idle = node.synced && !node.paused;
     if let Some(local) = node.local.as_ref().filter(|_| is_idle) {
         return ("lab2", local.clone());
@@ -412,7 +412,7 @@ fn status(node: &NodeScene, scene: &Scene, clock: Micros, fit: usize) -> (&'stat
         let left = time_left(node, timer, clock).div_ceil(1_000);
         // The longest countdown decides, so that the words do not come and go while it runs.
         let longest = tr!("timeout in {left} ms", left = timer.longest.0.div_ceil(1_000));
-        return match longest.chars().count() <= fit {
+        return match Font::LABEL.width(&longest) <= room {
             true => ("lab2 wait", tr!("timeout in {left} ms", left)),
             false => ("lab2 wait", tr!("{left} ms", left)),
         };

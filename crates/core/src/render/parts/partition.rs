@@ -8,7 +8,8 @@ mod tests;
 pub(in crate::render) use areas::{Areas, grouped, sort_rows};
 
 use super::count::{share, subject};
-use super::layout::{Beside, Bounds, Layout, count, letters, tenths};
+use super::font::Font;
+use super::layout::{Beside, Bounds, Layout, tenths};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::Count;
@@ -17,8 +18,7 @@ use crate::session::showing::partition::{QuorumKind, Side};
 use crate::session::showing::scene::Scene;
 use areas::Labels;
 
-/// The width of a letter in a small label, and the height of a line of the legend.
-const LETTER: i32 = 68;
+/// The height of a line of the legend.
 const LINE: i32 = 200;
 
 /// The size of a side's swatch in the legend.
@@ -126,7 +126,7 @@ fn label(scene: &Scene, side: &Side) -> String {
 
 /// The width of a side's label in one line, with its margin.
 fn label_width(scene: &Scene, side: &Side) -> i32 {
-    120 + LETTER * letters(&label(scene, side))
+    120 + Font::TITLE.width(&label(scene, side))
 }
 
 fn named_label(scene: &Scene, side: &Side) -> String {
@@ -137,7 +137,7 @@ fn named_label(scene: &Scene, side: &Side) -> String {
 /// legend's height in pixels. Entries that would take more than four lines are left out.
 fn legend(scene: &Scene, sides: &[Side], frame: Frame) -> (Vec<(i32, i32, String)>, u32) {
     let margin = if frame.is_narrow() { 120 } else { 280 };
-    let width = |text: &str| LETTER * count(text.chars().count());
+    let width = |text: &str| Font::TITLE.width(text);
     let title = tr!("Network partition");
     let (mut x, mut line) = (margin + width(title) + 200, 0);
     let mut texts = vec![(margin, 0, title.to_string())];
@@ -197,7 +197,7 @@ fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
         return parts.push(line(from, to));
     }
     let title = tr!("Network partition");
-    let half = LETTER * count(title.chars().count()) / 2 + 140;
+    let half = Font::TITLE.width(title) / 2 + 140;
     let (middle, y) = ((from.x.0 + to.x.0) / 2, from.y.0);
     parts
         .extend([line(from, Point::new(middle - half, y)), line(Point::new(middle + half, y), to)]);
@@ -238,7 +238,7 @@ fn label_above(
         Shape::text("", class, Point::new(x, bounds.top + 170), anchor, text)
     };
     let full = label(scene, side);
-    let is_too_long = left + LETTER * letters(&full) > tenths(layout.frame.width);
+    let is_too_long = left + Font::TITLE.width(&full) > tenths(layout.frame.width);
     let shown = verdict(scene, side).filter(|_| is_too_long).map_or(full, str::to_string);
     parts.push(text("side-label", is_left, shown));
 
@@ -247,7 +247,7 @@ fn label_above(
     let lines: Vec<String> = counts.iter().map(|it| count_line(scene, it)).collect();
     let shortest = counts.first().map(|it| share(it));
     let choices = [Some(lines.join(", ")), lines.first().cloned(), shortest];
-    let fitting = choices.into_iter().flatten().find(|it| 62 * letters(it) <= room);
+    let fitting = choices.into_iter().flatten().find(|it| Font::STRONG.width(it) <= room);
     if let Some(line) = fitting.filter(|it| !it.is_empty()) {
         parts.push(text("subject small", !is_left, line));
     }
@@ -268,7 +268,7 @@ fn large_label(
     if let Some(verdict) = verdict(scene, side) {
         let at = Point::new(x, base);
         parts.push(Shape::text("", "side-label large", at, Anchor::Start, verdict));
-        x += 125 * letters(verdict) + 150;
+        x += Font::inter(200, 650).width(verdict) + 150;
     }
     let at = Point::new(x, base);
     parts.push(Shape::text("", "side-label", at, Anchor::Start, size(scene, side)));

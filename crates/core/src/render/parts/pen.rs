@@ -1,6 +1,6 @@
 //! Collects the shapes of a table or a chart, which need no keys of their own.
 
-use super::node;
+use super::font::Font;
 use super::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
@@ -10,14 +10,12 @@ pub type Pen = ScaledPen<1>;
 /// The pen for charts and for the text of stills, whose public sizes and positions are in whole pixels.
 pub type PixelPen = ScaledPen<10>;
 
-/// A text, or as much of it as fits into a width.
-pub fn fitted(text: &str, width: i32) -> String {
-    node::shortened(text, (width / 75).max(1) as usize)
-}
-
-/// Like [`fitted`], for the interface's font at 12 pixels.
-pub fn fitted_words(text: &str, width: i32) -> String {
-    node::shortened(text, (width / 65).max(1) as usize)
+/// The class and the font of the name at the start of a row.
+pub fn row_name_style(name: &str) -> (&'static str, Font) {
+    match name.chars().count() {
+        ..=2 => ("rowname small", Font::inter(170, 700)),
+        _ => ("rowname tiny", Font::inter(120, 700)),
+    }
 }
 
 /// Shapes in the making. Those that cannot be pressed have their places in the list as keys.
@@ -47,12 +45,7 @@ impl<const TENTHS: i32> ScaledPen<TENTHS> {
 
     /// The name at the start of a row.
     pub fn row_name(&mut self, x: i32, y: i32, name: &str) {
-        self.text(
-            if name.chars().count() > 2 { "rowname tiny" } else { "rowname small" },
-            x,
-            y,
-            name,
-        );
+        self.text(row_name_style(name).0, x, y, name);
     }
 
     pub fn path(&mut self, class: &str, x: i32, y: i32, data: &str) {

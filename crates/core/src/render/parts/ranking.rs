@@ -1,8 +1,9 @@
 //! Why a candidate wins an election in which the nodes rank the votes: two columns with each node's
 //! rank and vote, and below the rows the comparison of the two votes of a key moment.
 
-use super::layout::{Beside, Bounds, Layout, Rows, count, letters, tenths};
-use super::node::{latest_view, shortened};
+use super::font::Font;
+use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
+use super::node::latest_view;
 use super::tally;
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
@@ -21,8 +22,8 @@ const LOGS: i32 = 2_400;
 const LOGS_NARROW: i32 = 1_700;
 const LOGS_LEAST: i32 = 700;
 
-/// The width of a letter in a column.
-const LETTER: i32 = 108;
+/// The font of a rank. A name in the other column is measured in it too.
+const RANK: Font = Font::mono(170);
 
 /// The most rows that leave room for the comparison, and the least frame and table that have it.
 const ROWS_MOST: usize = 3;
@@ -128,10 +129,10 @@ fn deciding(ranking: &Ranking) -> Option<&Criterion> {
 /// Draws a text in the middle of an area's height, in a small font if the usual one does not fit.
 fn value(key: String, class: &str, x: i32, area: Bounds, words: &str) -> Shape {
     let width = area.right - area.left;
-    let is_small = LETTER * letters(words) > width || area.bottom - area.top < 220;
+    let is_small = RANK.width(words) > width || area.bottom - area.top < 220;
     let size = if is_small { "small" } else { "" };
     let y = (area.top + area.bottom) / 2 + if is_small { 44 } else { 62 };
-    let words = shortened(words, (width / 72).max(1) as usize);
+    let words = Font::CODE.fit(words, width);
     Shape::text(key, format!("{class} {size}"), Point::new(x, y), Anchor::Middle, words)
 }
 
@@ -171,7 +172,7 @@ fn candidate(scene: &Scene, place: usize, vote: &VoteView, area: Bounds) -> Vec<
     let key = format!("candidate{place}");
 
     let width = area.right - area.left;
-    let has_short_names = scene.nodes.iter().all(|node| 2 * LETTER * letters(&node.name) <= width);
+    let has_short_names = scene.nodes.iter().all(|node| 2 * RANK.width(&node.name) <= width);
     if !has_short_names {
         return vec![value(key, class, area.left + width / 2, area, current)];
     }
@@ -180,7 +181,7 @@ fn candidate(scene: &Scene, place: usize, vote: &VoteView, area: Bounds) -> Vec<
     if let Some(old) = old {
         let x = area.left + width / 4;
         let y = (area.top + area.bottom) / 2;
-        let reach = LETTER * letters(old) / 2 + 25;
+        let reach = RANK.width(old) / 2 + 25;
         let line = Form::Line { to: Point::new(x + reach, y) };
         all.push(value("abandoned".to_string(), "votes-for abandoned", x, area, old));
         all.push(Shape::new("abandoning", "abandoning", Point::new(x - reach, y), line));

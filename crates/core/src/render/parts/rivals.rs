@@ -1,8 +1,8 @@
 //! The tallies of candidates that compete: one column for each, after the logs.
 
 use super::count::{share, signs};
-use super::layout::{Beside, Layout, count, letters};
-use super::node::shortened;
+use super::font::Font;
+use super::layout::{Beside, Layout, count};
 use super::table::Tally;
 use crate::language::tr;
 use crate::protocol::headline::Count;
@@ -80,9 +80,8 @@ pub(in crate::render) fn shapes(
     for (place, counted) in (0..columns).zip(tallies) {
         let left = start + 2 * GAP + width * place;
         let (middle, whole) = ((width - GAP) / 2, tr!("for {node}", node = counted.what));
-        let fit = width / 68;
-        let subject =
-            if letters(&whole) <= fit { whole } else { shortened(&counted.what, fit as usize) };
+        let fits = Font::STRONG.width(&whole) <= width - GAP;
+        let subject = if fits { whole } else { Font::STRONG.fit(&counted.what, width - GAP) };
         let class = if width >= 720 { "sum" } else { "sum small" };
         let parts = vec![
             Shape::new("plate", "plate", Point::default(), Form::rect(width - GAP, height, 90)),

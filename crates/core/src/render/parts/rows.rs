@@ -11,8 +11,9 @@ mod synchronization;
 
 pub(in crate::render) use entry::{glow, memory_tag, struck_word_key};
 
-use super::layout::{Beside, Layout, Rows, count, letters};
-use super::node::{latest_view, shortened};
+use super::font::Font;
+use super::layout::{Beside, Layout, Rows, count};
+use super::node::latest_view;
 use super::selection::{self, Mark::Selected};
 use super::table::{TERM_LABEL, Tally};
 use super::target::Target;
@@ -24,7 +25,7 @@ use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
-use columns::{Column, Font, GAP};
+use columns::{CellStyle, Column, GAP};
 use entry::Slot;
 
 /// The icon of a disk.
@@ -79,16 +80,9 @@ pub(in crate::render) fn row(
     height: i32,
     mut parts: Vec<Shape>,
 ) -> Shape {
-    let ((class, letters), node) = (rows.table.names, &scene.nodes[place]);
-    let rise = if class == "rowname" {
-        87
-    } else if class.ends_with("small") {
-        62
-    } else {
-        44
-    };
-    let (at, name) =
-        (Point::new(rows.table.left, height / 2 + rise), shortened(&node.name, letters));
+    let ((class, font, room), node) = (rows.table.names, &scene.nodes[place]);
+    let at = Point::new(rows.table.left, height / 2 + font.size * 365 / 1_000);
+    let name = font.fit(&node.name, room);
     parts.insert(0, Shape::text("name", class, at, Anchor::Start, name));
     let class = match (node.up, node.is_byzantine) {
         (false, _) => "row gone",
@@ -231,7 +225,7 @@ struct Logs<'a> {
     real: Option<&'a Scene>,
     layout: &'a Layout,
     seen: Seen<'a>,
-    font: Font,
+    font: CellStyle,
     columns: Vec<Column>,
     /// The end of the space for the entries.
     right: i32,
@@ -371,7 +365,7 @@ impl Logs<'_> {
 
         // The leader's next index is usually one past the last entry.
         let next = self.last_index() + 1;
-        let half = 36 * letters(&next.to_string());
+        let half = Font::LABEL.width(&next.to_string()) / 2;
         let has_next = next > 1
             && self.scene.leadership.pointers.is_some()
             && half <= columns::SPARE / 2
@@ -445,9 +439,9 @@ impl Logs<'_> {
             parts.extend(slot.struck(scene, mark, has_word.then_some(STRUCK_WORD)));
         }
         if let Some(view) = node.view.as_ref().filter(|_| self.shows_variables()) {
-            let letters = usize::try_from((self.right - rows.log.0) / 76).unwrap_or_default();
-            let (at, says) = (Point::new(rows.log.0, height / 2 + 44), view.card.join(", "));
-            parts.push(Shape::text("card", "lab2 m", at, Anchor::Start, shortened(&says, letters)));
+            let at = Point::new(rows.log.0, height / 2 + 44);
+            let says = Font::CODE.fit(&view.card.join(", "), self.right - rows.log.0);
+            parts.push(Shape::text("card", "lab2 m", at, Anchor::Start, says));
         }
         row(scene, place, rows, height, parts)
     }
@@ -456,7 +450,7 @@ impl Logs<'_> {
     fn on_disk(&self, end: i32) -> Vec<Shape> {
         let (rows, words) = (self.layout.rows, tr!("on disk"));
         let (middle, room) = (rows.cell() / 2, self.right - end);
-        let widths = [280 + 66 * letters(words), 200, 0];
+        let widths = [280 + Font::STRONG.width(words), 200, 0];
         let width = widths.into_iter().find(|it| *it <= room).unwrap_or_default();
         let mut parts = vec![
             tray(rows, rows.cell(), end + width),

@@ -1,7 +1,8 @@
 //! Divides the picture of a ring between the network, the table of logs, the tally and the key.
 
+use super::font::Font;
 use super::key::{self, Footer};
-use super::layout::{Beside, Bounds, Rows, count, letters, tenths};
+use super::layout::{Beside, Bounds, Rows, count, tenths};
 use super::{ranking, tally};
 use crate::protocol::profile::Picture;
 use crate::render::Frame;
@@ -17,8 +18,8 @@ pub(crate) struct Table {
     /// The left and the right edge.
     pub left: i32,
     pub right: i32,
-    /// The class of the nodes' names, and the number of their letters that are shown.
-    pub names: (&'static str, usize),
+    /// The class, the font and the greatest width of the nodes' names.
+    pub names: (&'static str, Font, i32),
     /// The width of the roles.
     pub roles: i32,
     /// The height of an entry.
@@ -211,14 +212,15 @@ fn columns(
     };
 
     let right = if beside == Beside::All { mark - table.sign - 80 } else { table.right };
-    let longest = scene.nodes.iter().map(|node| letters(&node.name)).max().unwrap_or(1);
-    let longest = longest.min(if room < 2_600 { 5 } else { 10 });
-    let (class, names) = match () {
-        () if longest > 2 || pitch < 240 => ("rowname tiny", 78 * longest + 70),
-        () if room < 4_000 || pitch < 560 => ("rowname small", 120 * longest + 70),
-        () => ("rowname", 170 * longest + 110),
+    let names = || scene.nodes.iter().map(|node| &node.name);
+    let (class, size, gap) = match () {
+        () if names().any(|it| it.chars().count() > 2) || pitch < 240 => ("rowname tiny", 120, 70),
+        () if room < 4_000 || pitch < 560 => ("rowname small", 170, 60),
+        () => ("rowname", 240, 100),
     };
-    let role = table.left + names;
+    let font = Font::inter(size, 700);
+    let widest = font.widest(names()).min(font.digits(if room < 2_600 { 5 } else { 10 }));
+    let role = table.left + widest + gap;
     table.roles = match right - role {
         _ if !has_logs(beside) => 0,
         2_700.. if scene.extras.is_on_slide => ROLES_SHORT,
@@ -228,7 +230,7 @@ fn columns(
         3_000.. if !table.is_stacked => ROLES_SHORT,
         _ => 0,
     };
-    table.names = (class, longest as usize);
+    table.names = (class, font, widest);
     table.is_on_slide = scene.extras.is_on_slide;
     table.cell = cell_height(pitch, frame, table.is_on_slide);
     let left = if frame.is_narrow() { 160 } else { 280 };

@@ -1,11 +1,11 @@
 //! Draws a tally into a rectangle: who counts, the number, what is counted, a bar with the
 //! threshold, and the phases. Every part has a fixed place, so nothing moves when the count changes.
 
-use super::count::{enough, needed, share, subject, wrapped};
-use super::layout::{Bounds, count, letters};
-use super::node::{latest_view, shortened};
-use super::text_width;
-use crate::language::lookup;
+use super::count::{enough, needed, share, subject};
+use super::font::Font;
+use super::layout::{Bounds, count};
+use super::node::latest_view;
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::PhaseState;
@@ -27,10 +27,6 @@ const COLUMN_LOWEST: i32 = 1_700;
 
 /// The space between a column's left edge and its words.
 const INDENT: i32 = 180;
-
-/// The width of a letter in the usual font and in the small one.
-const LETTER: i32 = 72;
-const LETTER_SMALL: i32 = 63;
 
 /// The greatest and the least distance between two phases.
 const PHASE: i32 = 290;
@@ -87,17 +83,13 @@ fn text(key: &str, class: &str, at: Point, words: impl Into<String>) -> Shape {
 
 /// Draws words in the usual font if they fit, and otherwise in the small one.
 fn fitted(key: &str, class: &str, at: Point, words: &str, width: i32) -> Shape {
-    match LETTER * letters(words) <= width {
+    let weight = if matches!(class, "counter" | "phase now") { 650 } else { 400 };
+    match Font::inter(140, weight).width(words) <= width {
         true => text(key, class, at, words),
-        false => text(key, &format!("{class} small"), at, cut(words, width)),
+        false => {
+            text(key, &format!("{class} small"), at, Font::inter(120, weight).fit(words, width))
+        }
     }
-}
-
-/// As much of a text as fits into a width in the small font.
-fn cut(words: &str, width: i32) -> String {
-    // An ellipsis is as wide as two letters.
-    let fit = width / LETTER_SMALL;
-    shortened(words, (fit - i32::from(letters(words) > fit)).max(1) as usize)
 }
 
 /// Says how many are enough, as a label and not as a sentence.
@@ -108,7 +100,7 @@ fn requirement(scene: &Scene, counted: &Count) -> String {
 fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape> {
     let at = |y| Point::new(0, y);
     let number = share(counted);
-    let size = if 215 * letters(&number) <= width { "of" } else { "of small" };
+    let size = if Font::inter(480, 650).width(&number) <= width { "of" } else { "of small" };
     let mut parts = vec![
         fitted("title", "counter", at(240), &scene.tally_title(counted), width),
         text("number", size, at(740), number),
@@ -119,10 +111,10 @@ fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape>
     let (checklist_top, most_lines) = if height >= 3_400 { (2_200, 3) } else { (1_920, 2) };
     let words = requirement(scene, counted);
     let mut class = "enough";
-    let mut lines = wrapped(&words, (width / LETTER) as usize);
+    let mut lines = Font::inter(140, 400).wrap(&words, width);
     if lines.len() > most_lines {
         class = "enough small";
-        lines = wrapped(&words, (width / LETTER_SMALL) as usize);
+        lines = Font::LABEL.wrap(&words, width);
     }
     for (row, words) in (0..).zip(lines.into_iter().take(most_lines)) {
         parts.push(text(&format!("enough{row}"), class, at(1_470 + 180 * row), words));
@@ -139,13 +131,12 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     const UPPER: i32 = 140;
     const LOWER: i32 = 295;
     const SPACE: i32 = 100;
-    const PHASE_SIZE: i32 = 96;
-    let small = |words: &str| LETTER_SMALL * letters(words);
+    let small = |words: &str| Font::LABEL.width(words);
 
     let number = share(counted);
     let is_long = width >= LINE_LONG;
-    let (size, letter, base) = if is_long { ("of small", 145, 280) } else { ("of tiny", 92, 170) };
-    let number_width = letter * letters(&number).max(6);
+    let (size, height, base) = if is_long { ("of small", 290, 280) } else { ("of tiny", 180, 170) };
+    let number_width = Font::inter(height, 650).width(&tr!("{have} of {all}", have = 0, all = 0));
     let left = number_width + SPACE;
     let room = width - left;
     let bar_area = match is_long {
@@ -154,7 +145,8 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
     };
 
     // Without a threshold, the reason matters more than the label.
-    let title = cut(&scene.tally_title(counted), if is_long { bar_area.left - left } else { room });
+    let title = Font::STRONG
+        .fit(&scene.tally_title(counted), if is_long { bar_area.left - left } else { room });
     let mut label = subject(scene, counted);
     let mut requirement = Some(requirement(scene, counted));
     let too_long = requirement.take_if(|it| small(&label) + SPACE + small(it) > room);
@@ -166,7 +158,7 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
         text("number", size, Point::new(0, base), number),
         bar(scene, counted, bar_area),
         text("title", "counter small", Point::new(left, UPPER), &*title),
-        text("label", "tally-label small", Point::new(left, LOWER), cut(&label, room)),
+        text("label", "tally-label small", Point::new(left, LOWER), Font::LABEL.fit(&label, room)),
     ];
     let at_end = Point::new(width, LOWER);
     parts.extend(
@@ -175,8 +167,8 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
 
     let (_, phases) = phases(scene, counted);
     if let Some((name, state)) = current(&phases) {
-        let start = width - text_width::width(name, PHASE_SIZE) - 160;
-        if start >= bar_area.right.max(left + small(&title)) + SPACE {
+        let start = width - Font::STRONG.width(name) - 160;
+        if start >= bar_area.right.max(left + Font::STRONG.width(&title)) + SPACE {
             let at = Point::new(160, 0);
             let words = text("name", &format!("{} small", class_of(state)), at, name);
             let form = Form::Group { parts: vec![phase_mark(state), words] };
@@ -254,7 +246,7 @@ fn checklist(scene: &Scene, counted: &Count, top: i32, width: i32, room: i32) ->
         Shape::new(format!("phase{row}"), "", at, Form::Group { parts })
     };
 
-    let mut parts = vec![text("title", "axis", Point::default(), cut(title, width))];
+    let mut parts = vec![text("title", "axis", Point::default(), Font::LABEL.fit(title, width))];
     parts.retain(|_| !title.is_empty());
     parts.extend((1..).zip(phases).map(item));
     Some(Shape::new("checklist", "checklist", Point::new(0, top), Form::Group { parts }))

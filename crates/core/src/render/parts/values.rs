@@ -1,7 +1,7 @@
 //! Each node's state machine. It stands below the node's log, or in a column after the logs if the rows are too close.
 
-use super::layout::{Layout, Rows, letters};
-use super::node::shortened;
+use super::font::Font;
+use super::layout::{Layout, Rows};
 use super::rows::{glow, is_free_below};
 use super::table::TERM_LABEL;
 use crate::language::tr;
@@ -12,8 +12,7 @@ use crate::session::showing::scene::{NodeScene, Scene};
 /// The width from which a stage shows the values, even if no lesson asks for them.
 const ROOMY: u32 = 1_600;
 
-/// The width of a letter, the padding of a value, and the gap before it.
-const LETTER: i32 = 78;
+/// The padding of a value, and the gap before it.
 const PADDING: i32 = 140;
 const GAP: i32 = 80;
 
@@ -60,21 +59,22 @@ pub(in crate::render) fn hides_term_labels(scene: &Scene, layout: &Layout) -> bo
 
 /// The width of the word before a value that is below a log.
 fn title_width() -> i32 {
-    62 * letters(tr!("state")) + GAP
+    Font::LABEL.width(tr!("state")) + GAP
 }
 
-/// The most letters of a value. It does not depend on the values, so that a new key takes no entry out of the picture.
-fn most_letters(layout: &Layout) -> i32 {
+/// The greatest width of a value. It does not depend on the values, so that a new key takes no entry out of the picture.
+fn widest(layout: &Layout) -> i32 {
     let room = layout.rows.log.1 - layout.rows.log.0;
     match is_below(layout.rows) {
-        true => (room - title_width() - PADDING) / LETTER,
-        false => (room / 3 / LETTER).clamp(5, 19),
+        true => room - title_width() - PADDING,
+        false => (room / 3).clamp(Font::VALUE.digits(5), Font::VALUE.digits(19)),
     }
 }
 
 /// The pairs of a node's state machine, such as "x = 1, y = 2". If they do not all fit, it is the one that was written last.
 fn text(node: &NodeScene, layout: &Layout) -> String {
-    let most = most_letters(layout).max(1) as usize;
+    let room = widest(layout);
+    let most = (room / Font::VALUE.digits(1)).max(1) as usize;
     let (equals, comma) = if most < 12 { ("=", " ") } else { (" = ", ", ") };
     let pair = |(key, value): &(&String, &Value)| format!("{key}{equals}{value}");
     let pairs = pairs(node);
@@ -82,29 +82,29 @@ fn text(node: &NodeScene, layout: &Layout) -> String {
     if all.is_empty() {
         let has_snapshot =
             node.view.as_ref().is_some_and(|it| it.received_snapshot > it.committed());
-        return shortened(if has_snapshot { tr!("not loaded yet") } else { "–" }, most);
+        return Font::VALUE.fit(if has_snapshot { tr!("not loaded yet") } else { "–" }, room);
     }
     let mut written = node.view.iter().flat_map(|view| &view.log).rev().filter(|it| it.committed);
     let key = written.find_map(|cell| Some(cell.label.split_once('=')?.0));
     match pairs.iter().find(|(known, _)| Some(known.as_str()) == key).map(pair) {
-        Some(latest) if all.chars().count() > most && pairs.len() > 1 => {
-            let more = if latest.chars().count() < most { "…" } else { "" };
-            shortened(&format!("{more}{latest}"), most)
+        Some(latest) if Font::VALUE.width(&all) > room && pairs.len() > 1 => {
+            let more = if Font::VALUE.width(&format!("…{latest}")) <= room { "…" } else { "" };
+            Font::VALUE.fit(&format!("{more}{latest}"), room)
         }
-        _ => shortened(&all, most),
+        _ => Font::VALUE.fit(&all, room),
     }
 }
 
 /// The width that the values take from the logs.
 pub(in crate::render) fn column_width(scene: &Scene, layout: &Layout) -> i32 {
     let is_column = is_shown(scene, layout) && !is_below(layout.rows);
-    if is_column { GAP + PADDING / 2 + LETTER * most_letters(layout) } else { 0 }
+    if is_column { GAP + PADDING / 2 + widest(layout) } else { 0 }
 }
 
 /// The width that a node's value takes from the line below its log.
 pub(in crate::render) fn width_below(scene: &Scene, node: &NodeScene, layout: &Layout) -> i32 {
     match is_right_below(scene, layout) {
-        true => title_width() + PADDING + LETTER * letters(&text(node, layout)) + GAP,
+        true => title_width() + PADDING + Font::VALUE.width(&text(node, layout)) + GAP,
         false => 0,
     }
 }
@@ -124,7 +124,7 @@ pub(in crate::render) fn shapes(
         let (at, width, height) = if is_below(rows) {
             parts.push(title(Point::new(-title_width(), HEIGHT / 2 + 44), Anchor::Start));
             let at = Point::new(rows.log.0 + title_width(), top + rows.cell() + drop_below(rows));
-            (at, PADDING + LETTER * letters(&shown), HEIGHT)
+            (at, PADDING + Font::VALUE.width(&shown), HEIGHT)
         } else {
             (Point::new(left + GAP, top), column, rows.cell())
         };

@@ -3,35 +3,35 @@
 use super::still;
 use crate::live::current_styles;
 use crate::render::markup::svg;
-use crate::render::parts::count::wrapped;
+use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
-use crate::render::{Form, Frame, Shape};
+use crate::render::{Form, Frame, Shape, px};
 
 /// The blank border around a still, in pixels.
 pub const MARGIN: i32 = 20;
 
-/// A text style: its class, a generous average width of a letter in tenths of a pixel, and its line height in pixels.
+/// A text style: its class, its font, and its line height in pixels.
 #[derive(Clone, Copy)]
-pub struct Font(pub &'static str, pub i32, pub i32);
+pub struct TextStyle(pub &'static str, pub Font, pub i32);
 
-impl Font {
+impl TextStyle {
     /// The same metrics with another class.
-    pub fn with_class(self, class: &'static str) -> Font {
-        Font(class, self.1, self.2)
+    pub fn with_class(self, class: &'static str) -> TextStyle {
+        TextStyle(class, self.1, self.2)
     }
 }
 
-const HEADLINE: Font = Font("headline", 150, 32);
+pub const HEADLINE: TextStyle = TextStyle("headline", Font::inter(280, 650), 32);
 /// The title of one part of a still.
-pub const TITLE: Font = Font("subtitle", 115, 26);
+pub const TITLE: TextStyle = TextStyle("subtitle", Font::inter(200, 650), 26);
 /// An outcome, in bold.
-pub const STRONG: Font = Font("strong", 86, 24);
+pub const STRONG: TextStyle = TextStyle("strong", Font::inter(150, 600), 24);
 /// A sentence that says what happened.
-pub const BODY: Font = Font("says", 80, 24);
+pub const BODY: TextStyle = TextStyle("says", Font::inter(150, 400), 24);
 /// A sentence that gives a reason or context.
-pub const MUTED: Font = Font("why", 80, 24);
+pub const MUTED: TextStyle = TextStyle("why", Font::inter(150, 400), 24);
 /// Small print.
-pub const SMALL: Font = Font("lab2", 66, 20);
+pub const SMALL: TextStyle = TextStyle("lab2", Font::inter(120, 400), 20);
 
 /// A column that grows downward. Its shapes are placed relative to its top left corner.
 pub struct Flow {
@@ -47,27 +47,20 @@ impl Flow {
     }
 
     /// Adds a paragraph. A word that is longer than a line is broken, so that nothing is cut off.
-    pub fn text(&mut self, font: Font, text: &str) {
-        for line in self.lines(font, text) {
+    pub fn text(&mut self, font: TextStyle, text: &str) {
+        for line in font.1.wrap(text, px(self.width).0) {
             self.height += font.2;
             self.pen.text(font.0, 0, self.height, &line);
         }
     }
 
     /// Adds a paragraph whose lines are centered.
-    pub fn centered(&mut self, font: Font, text: &str) {
-        for line in self.lines(font, text) {
+    pub fn centered(&mut self, font: TextStyle, text: &str) {
+        // The margin keeps the texts of neighboring columns apart.
+        for line in font.1.wrap(text, px(self.width - 8).0) {
             self.height += font.2;
             self.pen.centred(font.0, self.width / 2, self.height, &line);
         }
-    }
-
-    fn lines(&self, Font(_, letter, _): Font, text: &str) -> Vec<String> {
-        let letters = (self.width * 10 / letter).max(1) as usize;
-        let pieces = |line: String| -> Vec<String> {
-            line.chars().collect::<Vec<_>>().chunks(letters).map(String::from_iter).collect()
-        };
-        wrapped(text, letters).into_iter().flat_map(pieces).collect()
     }
 
     /// Adds a picture that starts `x` pixels from the left edge.
@@ -133,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_word_longer_than_a_line_is_broken() {
-        assert_eq!(Flow::new(40).lines(BODY, "a abcdefg b"), ["a", "abcde", "fg", "b"]);
+        assert_eq!(BODY.1.wrap("a abcdefg b", 450), ["a", "abcde", "fg", "b"]);
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! A still: one step with its description, as a standalone picture or as plain text.
 
+use super::flow::{HEADLINE, SMALL, STRONG};
 use crate::language::{lookup, msg, tr};
 use crate::live::current_styles;
 use crate::protocol::inspect::Vocabulary;
@@ -74,18 +75,17 @@ type Draw<'a> = &'a dyn Fn(&Scene, Frame) -> (Vec<Shape>, String);
 /// A picture with the headline above it and the words below it.
 fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     let across = i32::try_from(width).unwrap_or_default();
-    // A character of the description is 8 pixels wide.
-    let letters = usize::try_from((across - 2 * MARGIN) / 8).unwrap_or_default();
+    let room = px(across - 2 * MARGIN).0;
+    let wrap = |text: &str| STRONG.1.wrap(text, room);
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
     let mut scene = session.scene();
     Emphasis::about(session.subject()).apply(&mut scene);
-    let mut words = caption_lines(session, letters);
-    words.extend(warnings(&scene, letters));
-    let head = wrapped(&heading_and_place(session, &scene), letters);
+    let mut words = caption_lines(session, &wrap);
+    words.extend(warnings(&scene).flat_map(|it| wrap(&it)).map(|line| ("strong", line)));
+    let head = SMALL.1.wrap(&heading_and_place(session, &scene), room);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
     let headline = 24 + line_y(head.len()) + 30;
-    // A character of the headline is about 14 pixels wide.
-    let title = wrapped(&scene.headline, letters * 8 / 14);
+    let title = HEADLINE.1.wrap(&scene.headline, room);
     let title_y = |line: usize| headline + line_y(line) * 4 / 3;
     let top = title_y(title.len().saturating_sub(1)) + MARGIN;
     let below = top + stage_height;
@@ -158,7 +158,7 @@ pub fn text(session: &Session) -> String {
         }
     }
     all.push('\n');
-    for (_, line) in caption_lines(session, COLUMNS) {
+    for (_, line) in caption_lines(session, &|text| wrapped(text, COLUMNS)) {
         let _ = writeln!(all, "{line}");
     }
     all
@@ -216,7 +216,10 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
 }
 
 /// The sentence of the step, its reason and its section, in lines; each with the class that styles it.
-fn caption_lines(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
+fn caption_lines(
+    session: &Session,
+    wrap: &dyn Fn(&str) -> Vec<String>,
+) -> Vec<(&'static str, String)> {
     let step = session.position();
     let Some(line) = session.tell(step, step).pop() else {
         return vec![("says", lookup(NOTHING_YET).to_string())];
@@ -228,18 +231,16 @@ fn caption_lines(session: &Session, letters: usize) -> Vec<(&'static str, String
     let TraceLine { says, why, section, .. } = deciding.unwrap_or(line);
 
     let parts = [("says", says), ("why", why), ("lab2", section)];
-    let lines = parts
-        .iter()
-        .flat_map(|(class, text)| wrapped(text, letters).into_iter().map(|line| (*class, line)));
+    let lines =
+        parts.iter().flat_map(|(class, text)| wrap(text).into_iter().map(|line| (*class, line)));
     lines.collect()
 }
 
-/// The lines about lost writes and about the rules that are off.
-fn warnings(scene: &Scene, letters: usize) -> impl Iterator<Item = (&'static str, String)> {
+/// The sentences about lost writes and about the rules that are off.
+fn warnings(scene: &Scene) -> impl Iterator<Item = String> {
     let consequences = &scene.consequences;
     let lost = consequences.lost.iter().map(LostWrite::sentence);
-    let sentences = lost.chain(consequences.warning());
-    sentences.flat_map(move |text| wrapped(&text, letters)).map(|line| ("strong", line))
+    lost.chain(consequences.warning())
 }
 
 #[cfg(test)]
@@ -250,7 +251,7 @@ mod tests {
     #[test]
     fn a_finished_run_describes_its_outcome_and_not_a_late_reply() {
         let session = open_scenario("cluster paxos 5\npropose P1 X\nsettle").unwrap().session;
-        let (_, says) = &caption_lines(&session, 200)[0];
+        let (_, says) = &caption_lines(&session, &|text| vec![text.to_string()])[0];
         assert!(says.contains("chosen"), "{says}");
     }
 }

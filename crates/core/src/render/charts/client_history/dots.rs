@@ -4,8 +4,9 @@
 //! answer to the lesson's question.
 
 use super::plan::{Bar, Plan};
-use super::{Account, BAR, LANE, LINE, VERDICT_LETTER, label, lane_shapes, lines, name_width};
+use super::{Account, BAR, LANE, LINE, label, lane_shapes, lines, name_width};
 use crate::language::tr;
+use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Form, Frame, Shape};
 use crate::session::past::client_history::ClientHistory;
@@ -167,7 +168,7 @@ impl<'a> Board<'a> {
             (None, true) => "call-verdict",
             (None, false) => "call-hint",
         };
-        for (row, line) in (1..).zip(lines(&words, across * 10 / VERDICT_LETTER)) {
+        for (row, line) in (1..).zip(lines(&words, Font::TITLE, across)) {
             pen.text(class, 0, row * LINE - 4, &line);
         }
 

@@ -3,10 +3,10 @@
 //! Only the order of requests and replies matters to linearizability, so the axis keeps that order but not the durations.
 
 use crate::protocol::sort::sort_by_number;
+use crate::render::parts::font::Font;
 use crate::session::past::client_history::ClientHistory;
 
-/// The width of a label's letter in tenths of a pixel, and the space that a bar has around its label.
-pub const LETTER: i32 = 73;
+/// The space that a bar has around its label.
 pub const PADDING: i32 = 14;
 
 /// The least distance between one request or reply and the next.
@@ -122,8 +122,7 @@ fn pack(history: &ClientHistory, bars: &mut [Bar]) -> i32 {
         if group[0].0 % 2 == 0 {
             group.iter().for_each(|(_, place)| bars[*place].from = x);
         } else {
-            let label_end =
-                |bar: &Bar| bar.from + bar.label.chars().count() as i32 * LETTER / 10 + PADDING;
+            let label_end = |bar: &Bar| bar.from + Font::CODE.pixels(&bar.label) + PADDING;
             x = group.iter().map(|(_, place)| label_end(&bars[*place])).fold(x, i32::max);
             group.iter().for_each(|(_, place)| bars[*place].to = x);
         }

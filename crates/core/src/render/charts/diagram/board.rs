@@ -2,10 +2,11 @@
 
 use super::{Chip, Look, Station};
 use crate::protocol::inspect::Glyph;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::parts::pen::PixelPen;
-use crate::render::{Anchor, Form, Point, Shape};
+use crate::render::{Anchor, Form, Point, Shape, px};
 
 /// The distance between the centers of two chips.
 pub const PITCH: i32 = 28;
@@ -13,7 +14,8 @@ pub const PITCH: i32 = 28;
 /// The radius of a chip, in tenths of a pixel.
 const CHIP: i32 = 115;
 
-/// The distance between the baselines of a label.
+/// The font of a label, and the distance between its baselines.
+const LABEL: Font = Font::inter(130, 500);
 const LINE: i32 = 15;
 
 /// The radius of an arrow's bends, and the length of its head.
@@ -60,7 +62,11 @@ impl Board {
         let mut x = x;
         if let Some(glyph) = station.glyph {
             let is_centered = anchor == Anchor::Middle;
-            let left = if is_centered { x - width(station.title) / 2 - 12 } else { x };
+            let left = if is_centered {
+                x - Font::inter(140, 650).pixels(station.title) / 2 - 9
+            } else {
+                x
+            };
             let class = format!("emblem {}", node::kind_of(glyph));
             self.pen.add(&class, left + 6, y - 5, node::outline(glyph, 55));
             x += if is_centered { 9 } else { 19 };
@@ -96,9 +102,9 @@ impl Board {
 
     /// Draws a label on a background, which hides any line behind it.
     pub fn label(&mut self, text: &str, look: Look, Spot((x, y), anchor, fixed, room): Spot) {
-        let lines = wrapped(text, room);
+        let lines = LABEL.wrap_words(text, px(room).0);
         let top = y - (count(lines.len()) - 1) * LINE * fixed as i32 / 2;
-        let wide = lines.iter().map(|line| width(line)).max().unwrap_or_default();
+        let wide = lines.iter().map(|line| LABEL.pixels(line)).max().unwrap_or_default();
         let left = x - wide * anchor as i32 / 2;
         let size = (wide + 6, count(lines.len()) * LINE + 1);
         self.pen.rect(&format!("underlay{}", class(look)), (left - 3, top - 12), size, 4);
@@ -137,7 +143,7 @@ impl Board {
     pub fn named_row(&mut self, word: &str, chips: &[Chip], (x, y): (i32, i32), right: i32) {
         if !chips.is_empty() {
             self.pen.text("cause", x, y + 5, word);
-            let left = x + width(word) + 6;
+            let left = x + LABEL.pixels(word) + 6;
             self.chips(chips, ((right - left) / PITCH).max(1), &|slot| {
                 (left + slot * PITCH + PITCH / 2, y)
             });
@@ -147,31 +153,6 @@ impl Board {
 
 fn class(look: Look) -> &'static str {
     ["", " strong", " marked"][look as usize]
-}
-
-/// The approximate width of a label.
-fn width(text: &str) -> i32 {
-    let tenths = |letter| match letter {
-        ' ' | ',' | '.' | 'i' | 'j' | 'l' => 34,
-        'f' | 'r' | 't' => 48,
-        'm' | 'w' => 113,
-        'A'..='Z' => 88,
-        _ => 76,
-    };
-    text.chars().map(tenths).sum::<i32>() / 10
-}
-
-fn wrapped(text: &str, room: i32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if width(line) + width(" ") + width(word) <= room => {
-                *line += &format!(" {word}")
-            }
-            _ => lines.push(word.to_string()),
-        }
-    }
-    lines
 }
 
 /// The two letters of a name that fit into a chip: `n1` for `node1`, and `al` for `alice`.

@@ -8,6 +8,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::render::Shape;
+use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use std::fmt::Write;
 
@@ -140,7 +141,7 @@ fn annotate(
                 pen.line("ridge", (x(*at), TOP - 4), (x(*at), BOTTOM));
                 free = free.max(x(*at) + 8);
                 pen.text("peak", free, TOP - 6, &says);
-                free += 8 * says.len() as i32;
+                free += Font::STRONG.pixels(&says) + 8;
             }
         }
     }
@@ -166,7 +167,7 @@ fn annotate(
             && from >= free
             && from < fleet.now()
             && !is_disturbed
-            && x(to) - x(from) > 7 * says.len() as i32
+            && x(to) - x(from) > Font::TITLE.pixels(says)
         {
             pen.centred("reason", x(from).midpoint(x(to)), BOTTOM - 26, says);
             if is_wait && to <= fleet.now() {

@@ -5,9 +5,9 @@ use super::plan::Plan;
 use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Glyph, NodeView};
-use crate::render::parts::layout::{Bounds, Layout, count};
-use crate::render::parts::node::shortened;
-use crate::render::parts::pen::{Pen, fitted_words};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, Layout};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::tally;
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
 
@@ -76,7 +76,7 @@ fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
     match knowledge(node) {
         Some(knows) => {
             pen.before("role", right, y - 20, role);
-            pen.before("lab2", right, y + 140, &fitted_words(&knows, right - plan.whole.left));
+            pen.before("lab2", right, y + 140, &Font::LABEL.fit(&knows, right - plan.whole.left));
         }
         None => pen.before("role", right, y + 50, role),
     }
@@ -117,25 +117,21 @@ fn wish(view: &NodeView) -> Option<(Option<String>, String)> {
     Some((wanted.map(|own| tr!("wanted {own},", own)), words))
 }
 
-fn width_of(words: &str) -> i32 {
-    count(words.chars().count()) * 65
-}
-
 /// The left end of a label of this width, which is centered below its node as far as its area allows.
 fn start(width: i32, x: i32, area: Bounds) -> i32 {
     (x - width / 2).min(area.right - width).max(area.left)
 }
 
 fn line(words: &str, x: i32, area: Bounds, pen: &mut Pen) {
-    let words = fitted_words(words, area.width() + 20);
-    let width = width_of(&words);
+    let words = Font::LABEL.fit(words, area.width() + 20);
+    let width = Font::LABEL.width(&words);
     pen.centred("lab2 wish", start(width, x, area) + width / 2, area.bottom - 60, &words);
 }
 
 /// Draws both values of a proposer that has adopted one, on a highlight while that is the key moment.
 fn adoption((wanted, proposes): (&str, &str), is_lit: bool, x: i32, area: Bounds, pen: &mut Pen) {
-    let first = width_of(wanted);
-    let width = first + 40 + width_of(proposes) * 21 / 20;
+    let first = Font::LABEL.width(wanted);
+    let width = first + 40 + Font::STRONG.width(proposes);
     if width > area.width() + 20 {
         return line(proposes, x, area, pen);
     }
@@ -157,8 +153,8 @@ pub fn badge(
     room: i32,
     pen: &mut Pen,
 ) {
-    let number = shortened(number, ((room - 80) / 72) as usize);
-    let width = count(number.chars().count()) * 72 + 140;
+    let number = Font::CODE.fit(number, room - 80);
+    let width = Font::CODE.width(&number) + 140;
 
     let mut parts = Pen::default();
     parts.rect("", (x - width / 2, top - 10), (width, 210), 100);

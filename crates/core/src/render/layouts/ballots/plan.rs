@@ -5,6 +5,7 @@ use super::acceptors;
 use crate::render::parts::docks::{Dock, Docks, Side};
 use crate::render::parts::layout::{Beside, Bounds, Layout, count, tenths};
 use crate::render::parts::node::is_long;
+use crate::render::parts::pen::row_name_style;
 use crate::render::parts::tally;
 use crate::render::{Frame, Point};
 use crate::session::showing::scene::Scene;
@@ -106,12 +107,9 @@ impl<'s> Plan<'s> {
         let is_ring = scene.nodes.iter().any(|node| node.part.is_some_and(|it| it.is_combined));
         let is_aligned = !is_ring && !is_stacked;
 
-        let longest = acceptors.iter().map(|it| scene.nodes[*it].name.chars().count()).max();
-        let gutter = if is_aligned {
-            FOLD
-        } else {
-            (90 * count(longest.unwrap_or(0)) + 120).clamp(FOLD, 840)
-        };
+        let names = acceptors.iter().map(|it| &scene.nodes[*it].name);
+        let widest = names.map(|name| row_name_style(name).1.width(name)).max();
+        let gutter = if is_aligned { FOLD } else { (widest.unwrap_or(0) + 70).clamp(FOLD, 840) };
 
         // A lesson that outlines quorums and counts nothing needs the tally's line for the legend.
         let is_blank = footer == Footer::Legend && scene.extras.hides_count;

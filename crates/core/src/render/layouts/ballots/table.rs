@@ -8,9 +8,9 @@ use super::{abbreviated, counted};
 use crate::language::tr;
 use crate::protocol::inspect::{BallotCell, BallotRow, LogCell};
 use crate::protocol::sort::sort_by_number;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count};
-use crate::render::parts::node::shortened;
-use crate::render::parts::pen::{Pen, fitted_words};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::rows::memory_tag;
 use crate::render::parts::target::Target;
 use crate::render::parts::{sign, tally};
@@ -96,7 +96,7 @@ fn columns(scene: &Scene, area: Bounds) -> Vec<(&BallotRow, Bounds)> {
 
 /// The width of a cell that has this text in large type.
 fn large_width(text: &str) -> i32 {
-    100 * count(text.chars().count()) + 80
+    Font::mono(160).width(text) + 80
 }
 
 /// The center and the radius of the sign in a node's row, if that node is an acceptor.
@@ -152,7 +152,7 @@ impl<'a> Table<'a> {
             }
 
             if !plan.is_aligned {
-                let name = shortened(&node.name, (plan.gutter / 90) as usize);
+                let name = Font::STRONG.fit(&node.name, plan.gutter - 40);
                 pen.row_name(row.left - plan.gutter + 20, y + 50, &name);
             }
         }
@@ -168,7 +168,7 @@ impl<'a> Table<'a> {
                 "axis spoiler",
                 area.right,
                 area.top - 100,
-                &fitted_words(title, area.width() + 40),
+                &Font::LABEL.fit(title, area.width() + 40),
             );
         }
 
@@ -210,7 +210,7 @@ impl<'a> Table<'a> {
         if ballot.chosen && !scene.extras.hides_count {
             let value = abbreviated(ballot.value.as_deref().unwrap_or_default(), 600);
             let words = tr!("{value} is chosen", value);
-            let words = if 70 * count(words.chars().count()) <= cells.width() {
+            let words = if Font::inter(140, 650).width(&words) <= cells.width() {
                 &words
             } else {
                 tr!("chosen")
@@ -284,12 +284,13 @@ fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut 
 
     let class =
         format!("reply{}{}", if is_full { " full" } else { "" }, if is_lit { " lit" } else { "" });
+    let font = Font::inter(if is_full { 140 } else { 120 }, 400);
     let left = area.left + if is_full { 160 } else { 60 };
     match outcome {
         // Without its word, a report in a narrow column would look like an acceptance.
         Outcome::Reports(Some(report)) if !has_room && area.height() >= 300 => {
             let x = area.across(50);
-            pen.centred(&class, x, y - 30, &fitted_words(tr!("reports"), area.width()));
+            pen.centred(&class, x, y - 30, &Font::LABEL.fit(tr!("reports"), area.width()));
             pen.centred(
                 &format!("{class} strong"),
                 x,
@@ -302,23 +303,28 @@ fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut 
             let start =
                 if has_room { left + if is_full { 1_300 } else { 500 } } else { area.left + 20 };
             if has_room {
-                pen.text(&class, left, y + 50, &shortened(words, if is_full { 18 } else { 7 }));
+                pen.text(
+                    &class,
+                    left,
+                    y + 50,
+                    &Font::inter(font.size, 650).fit(words, start - left),
+                );
             }
             chip(scene, report, Bounds { left: start, right: area.right - 20, ..area }, pen);
         }
         Outcome::Writing if has_room => {
             pen.0.push(Shape { key: format!("memory{y}"), ..memory_tag(Point::new(left + 80, y)) });
-            pen.text(&class, left + 220, y + 50, &fitted_words(words, area.right - left - 220));
+            pen.text(&class, left + 220, y + 50, &font.fit(words, area.right - left - 220));
         }
-        _ if has_room => pen.text(&class, left, y + 50, &fitted_words(words, area.right - left)),
-        _ => pen.centred(&class, area.across(50), y + 50, &fitted_words(words, area.width())),
+        _ if has_room => pen.text(&class, left, y + 50, &font.fit(words, area.right - left)),
+        _ => pen.centred(&class, area.across(50), y + 50, &font.fit(words, area.width())),
     }
 }
 
 /// Draws a reported proposal at the start of an area, in the color of its own ballot. Its number is left out before its value.
 fn chip(scene: &Scene, report: &LogCell, area: Bounds, pen: &mut Pen) {
     let value = abbreviated(&report.label, area.width() - 80);
-    let width_of = |text: &str| count(text.chars().count()) * 75 + 120;
+    let width_of = |text: &str| Font::VALUE.width(text) + 120;
     let whole = format!("{} {value}", report.number);
     let text = if width_of(&whole) <= area.width() { whole } else { value };
 

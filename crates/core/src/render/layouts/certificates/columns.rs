@@ -5,7 +5,8 @@
 use super::of;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::Signatures;
-use crate::render::parts::layout::{Rows, count, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Rows, count};
 use crate::session::showing::scene::{NodeScene, Scene};
 
 /// The space before a column.
@@ -16,9 +17,6 @@ const WORDS: i32 = 920;
 
 /// The width that the logs keep, which is enough for one entry and a fold.
 const LOG_LEAST: i32 = 880;
-
-/// The width of a letter of a heading.
-const LETTER: i32 = 68;
 
 /// The radius of a signature, and whether words follow the first certificate, from the roomiest down.
 const SIZES: [(i32, bool); 6] =
@@ -126,7 +124,7 @@ impl Column {
     }
 
     pub fn right(&self) -> i32 {
-        let shortest = self.left + LETTER * letters(self.subject.title);
+        let shortest = self.left + Font::STRONG.width(self.subject.title);
         (self.end_of_signatures() + if self.has_words { WORDS } else { 0 }).max(shortest)
     }
 
@@ -144,7 +142,7 @@ impl Column {
         let is_numbered = matches!(title, "Prepare" | "Checkpoint") && number > 1;
         let numbered = [format!("n = {number}: {parts}"), format!("n = {number}: {title}")];
 
-        let fits = |it: &String| LETTER * letters(it) <= self.right() - self.left;
+        let fits = |it: &String| Font::STRONG.width(it) <= self.right() - self.left;
         let mut wordings = numbered.into_iter().filter(|_| is_numbered).chain([parts]);
         wordings.find(fits).unwrap_or_else(|| title.to_string())
     }

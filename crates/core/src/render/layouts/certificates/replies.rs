@@ -5,15 +5,15 @@ use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Count;
 use crate::render::layouts::stage::Seen;
-use crate::render::parts::layout::{Bounds, Rows, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, Rows};
 use crate::render::parts::node::shortened;
 use crate::render::parts::{count, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::Scene;
 
-/// The most letters of a result, and the width of one.
+/// The most letters of a result.
 const LETTERS: usize = 6;
-const LETTER: i32 = 78;
 
 /// The least width of the results, which their heading needs.
 const WIDTH_LEAST: i32 = 340;
@@ -25,8 +25,9 @@ fn right(rows: Rows) -> i32 {
 /// The width of the results, if the replies differ.
 fn width(scene: &Scene) -> Option<i32> {
     let results = scene.extras.differing_replies.iter();
-    let longest = results.map(|(_, result)| letters(&shortened(result, LETTERS))).max()?;
-    Some((LETTER * longest + 120).max(WIDTH_LEAST))
+    let longest =
+        results.map(|(_, result)| Font::VALUE.width(&shortened(result, LETTERS))).max()?;
+    Some((longest + 120).max(WIDTH_LEAST))
 }
 
 /// Where the logs and the certificates end, so that they leave room for the results.

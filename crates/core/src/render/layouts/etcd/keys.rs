@@ -8,9 +8,10 @@ use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
-use crate::render::parts::pen::{Pen, fitted, fitted_words};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
 use crate::services::etcd::store::{KeyValue, Store};
 use crate::session::showing::scene::Scene;
@@ -91,7 +92,7 @@ fn draw(scene: &Scene, selected: Option<Target>, area: Bounds, pen: &mut Pen) {
                 pen.text("remark", area.left + 220, base, &shortened(text, area.width() - 220));
             }
             Line::Note(text) => {
-                pen.text("lab2", area.left, base, &fitted_words(text, area.width()))
+                pen.text("lab2", area.left, base, &Font::LABEL.fit(text, area.width()))
             }
         }
     }
@@ -162,11 +163,13 @@ fn add_clients<'s>(scene: &'s Scene, lines: &mut Lines<Line<'s>>) {
 
 /// Shortens a request and its result to a width, at the request's expense. A result that only fits alone is shown alone.
 fn shortened(text: &str, width: i32) -> String {
-    let Some((request, result)) = text.split_once(": ") else { return fitted_words(text, width) };
-    let room = width - 70 * count(result.chars().count() + 2);
+    let Some((request, result)) = text.split_once(": ") else {
+        return Font::LABEL.fit(text, width);
+    };
+    let room = width - Font::LABEL.width(&format!(": {result}"));
     match room < width / 3 {
-        true => fitted_words(result, width),
-        false => format!("{}: {result}", fitted_words(request, room)),
+        true => Font::LABEL.fit(result, width),
+        false => format!("{}: {result}", Font::LABEL.fit(request, room)),
     }
 }
 
@@ -178,7 +181,7 @@ fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Bounds, pen
 
     let member = &scene.nodes[leader.index()].name;
     let says = tr!("lease {id}: {left} ms at {member}", id, left = left.0 / 1_000, member);
-    let says = fitted_words(&says, area.width() - width);
+    let says = Font::LABEL.fit(&says, area.width() - width);
     pen.text("lab2", area.left + width + 60, area.bottom - 50, &says);
 }
 
@@ -188,7 +191,7 @@ fn ruler(scene: &Scene, store: &Store, shown: u64, area: Bounds, pen: &mut Pen) 
     pen.text("lab2", left, top + 160, tr!("revision"));
 
     // A restore can bump the revision to a number with many digits.
-    let tick = TICK.max(80 * count(store.revision().to_string().len()) + 40);
+    let tick = TICK.max(Font::CODE.width(&store.revision().to_string()) + 70);
     let room = ((right - left - 520) / tick).max(1) as u64;
     let last = store.revision().min((shown + room / 2).max(room));
     for (place, revision) in (last.saturating_sub(room) + 1..=last).enumerate() {
@@ -219,8 +222,8 @@ impl Table<'_> {
         let wide = area.width() - 60 - NUMBER * fitting;
         let key = wide * 58 / 100;
         let base = area.bottom - if area.height() < ROW { 40 } else { 70 };
-        pen.text(class, area.left + 40, base, &fitted(texts[0], key - 20));
-        pen.text(class, area.left + 40 + key, base, &fitted(texts[1], wide - key));
+        pen.text(class, area.left + 40, base, &Font::CODE.fit(texts[0], key - 20));
+        pen.text(class, area.left + 40 + key, base, &Font::CODE.fit(texts[1], wide - key));
 
         for (column, text) in (0..fitting).zip(numbers) {
             let x = area.right - NUMBER * (fitting - column) + NUMBER / 2;
@@ -238,7 +241,7 @@ impl Table<'_> {
         let third = if self.has_leases { key.lease } else { key.version };
         let text = |number: u64| match number {
             0 => String::new(),
-            _ => fitted(&number.to_string(), NUMBER),
+            _ => Font::CODE.fit(&number.to_string(), NUMBER),
         };
         let numbers = [key.create, key.modified, third, key.version].map(text);
 

@@ -5,10 +5,11 @@ use super::entry_of;
 use super::plan::Plan;
 use crate::language::{lookup, msg, tr};
 use crate::render::layouts::timeline::{Lane, Span};
+use crate::render::parts::font::Font;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Bounds, Layout, count};
 use crate::render::parts::node;
-use crate::render::parts::pen::{Pen, fitted, fitted_words};
+use crate::render::parts::pen::Pen;
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
@@ -30,7 +31,7 @@ pub(super) fn draw(
             continue;
         };
         pen.centred("lab2", x, area.top + 110, tr!("API server"));
-        pen.centred("lab2", x, area.top + 250, &fitted_words(&state(plan, *api), area.width()));
+        pen.centred("lab2", x, area.top + 250, &Font::LABEL.fit(&state(plan, *api), area.width()));
     }
     let lit = selected.map(|index| plan.view.revision_at(index));
     let lit =
@@ -56,7 +57,7 @@ pub(super) fn draw(
             (Some(_), false) => Vec::new(),
         };
         for (y, line) in &lines {
-            pen.before("lab2", area.right, *y, &fitted_words(line, area.width()));
+            pen.before("lab2", area.right, *y, &Font::LABEL.fit(line, area.width()));
         }
         if let Some(host) = host {
             let top = if lines.is_empty() { y - 90 } else { y - 10 };
@@ -99,7 +100,7 @@ fn pods(
                 "m",
                 x + pitch / 2 - 10,
                 area.bottom - 50,
-                &fitted(&pod.owner, pitch - 80),
+                &Font::CODE.fit(&pod.owner, pitch - 80),
             );
         }
         let (class, state) = match status.containers.get(&pod.id).filter(|it| is_here(it)) {

@@ -7,10 +7,11 @@ use crate::protocol::command::{CommandKind, written};
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::{LogCell, NodeView};
 use crate::render::Shape;
+use crate::render::parts::font::Font;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node::{self, latest_view};
-use crate::render::parts::pen::{Pen, fitted, fitted_words};
+use crate::render::parts::pen::{Pen, row_name_style};
 use crate::render::parts::tally;
 use crate::render::parts::target::Target;
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
@@ -46,9 +47,8 @@ impl Grid {
         let top = logs.top + INDEXES;
         let area = Bounds { top, bottom: logs.bottom.min(top + 840 * count(rows)), ..logs };
         let has_line = area.pitch(rows) >= WITH_LINE;
-        let longest =
-            plan.members.iter().map(|it| plan.scene.nodes[*it].name.chars().count()).max();
-        let names = if has_line { 0 } else { 90 * count(longest.unwrap_or(0).min(6)) + 80 };
+        let widest = plan.members.iter().map(|it| name(&plan.scene.nodes[*it]).1).max();
+        let names = if has_line { 0 } else { widest.unwrap_or(0) };
         let roles = if !has_line && logs.width() >= 4_400 { 660 } else { 0 };
         let has_tail = logs.width() >= 2_200;
         let (left, right) =
@@ -134,7 +134,8 @@ fn highlights(plan: &Plan, grid: &Grid, counted: &Count) -> Vec<Shape> {
 /// Draws what belongs to a whole row: the member's name and role, and the marks for the entries that are not shown.
 fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
     let (node, area, left) = (&plan.scene.nodes[member], grid.row(row), plan.logs.left);
-    let (y, name) = (area.row(0, 1), node::shortened(&node.name, 6));
+    let y = area.row(0, 1);
+    let (name, indent) = name(node);
     if !node.up {
         let size = (plan.logs.right - area.left + FOLD + 20, area.height() + 40);
         pen.rect("tray", (area.left - FOLD - 20, area.top - 20), size, 60);
@@ -142,18 +143,18 @@ fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
     let role = if node.paused { tr!("paused") } else { node::role_name(node) };
     let revision = notes(plan.scene, member).pop();
     if grid.has_line {
-        let x = left + 90 * count(name.chars().count()) + 90;
+        let x = left + indent;
         let words = revision
             .filter(|_| grid.has_tail)
             .map_or(role.to_string(), |it| format!("{role}, {it}"));
         pen.row_name(left, area.top - 60, &name);
-        pen.text("lab2", x, area.top - 60, &fitted_words(&words, plan.logs.right - x));
+        pen.text("lab2", x, area.top - 60, &Font::LABEL.fit(&words, plan.logs.right - x));
     } else {
         pen.row_name(left, y + 50, &name);
         if plan.logs.width() >= 4_400 {
             let (x, revision) = (area.left - FOLD - 660, revision.filter(|_| area.height() >= 240));
             pen.text("lab2", x, if revision.is_some() { y - 20 } else { y + 40 }, role);
-            revision.iter().for_each(|it| pen.text("lab2", x, y + 110, &fitted_words(it, 640)));
+            revision.iter().for_each(|it| pen.text("lab2", x, y + 110, &Font::LABEL.fit(it, 640)));
         }
     }
     let Some(view) = latest_view(node) else { return };
@@ -173,13 +174,20 @@ fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
     }
 }
 
+/// A member's name, and its width with the space after it.
+fn name(node: &NodeScene) -> (String, i32) {
+    let name = node::shortened(&node.name, 6);
+    let width = row_name_style(&name).1.width(&name);
+    (name, width + 50)
+}
+
 fn find(view: &NodeView, index: u64) -> Option<&LogCell> {
     view.log.get(index.checked_sub(view.covered + 1)? as usize)
 }
 
 /// As much of an entry's label as fits in `width`. A Kubernetes write keeps its most telling words, and a transaction its end.
 fn short_label(entry: &LogCell, width: i32) -> String {
-    let fits = |text: &str| fitted(text, width) == text;
+    let fits = |text: &str| Font::VALUE.width(text) <= width;
     let label = &entry.label;
     if fits(label) {
         return written(label);
@@ -187,11 +195,11 @@ fn short_label(entry: &LogCell, width: i32) -> String {
     if let Some(ObjectWrite { verb, kind, name }) = ObjectWrite::of(entry) {
         let two_words = if kind == Kind::Pod { [verb, kind.name()] } else { [kind.name(), name] };
         let choices = [&two_words.join(" "), kind.name()];
-        return fitted(choices.into_iter().find(|text| fits(text)).unwrap_or(name), width);
+        return Font::VALUE.fit(choices.into_iter().find(|text| fits(text)).unwrap_or(name), width);
     }
     match label.rsplit(' ').next().filter(|_| entry.kind == CommandKind::Transaction) {
-        Some(last) => fitted(&format!("txn … {last}"), width),
-        None => fitted(&written(label), width),
+        Some(last) => Font::VALUE.fit(&format!("txn … {last}"), width),
+        None => Font::VALUE.fit(&written(label), width),
     }
 }
 
@@ -226,11 +234,11 @@ fn column(plan: &Plan, grid: &Grid, index: u64, is_focused: bool, pen: &mut Pen)
                 None if is_focused && view.covered + view.log.len() as u64 > 0 => tr!("missing"),
                 None => continue,
             };
-            parts.centred("lab2", area.across(50), y + 40, &fitted_words(says, area.width()));
+            parts.centred("lab2", area.across(50), y + 40, &Font::LABEL.fit(says, area.width()));
             pen.group("cell none", parts, None, "");
             continue;
         };
-        let number = 80 * count(cell.number.len()) + 60;
+        let number = Font::CODE.width(&cell.number) + 60;
         let room = area.width() - number - 20;
         let says = short_label(cell, room);
 

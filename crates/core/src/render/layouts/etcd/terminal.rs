@@ -2,14 +2,13 @@
 
 use super::plan::Plan;
 use crate::language::tr;
-use crate::render::parts::count::wrapped;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
-use crate::render::parts::pen::{Pen, fitted};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
 
-/// The width of a letter of code, rounded up, and the height of a line.
-const LETTER: i32 = 80;
+/// The height of a line.
 const LINE: i32 = 180;
 
 /// The last command, and what kubectl has printed.
@@ -23,12 +22,12 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
     parts.rect("c", (left, top), (width, height), 100);
     let command = state.and_then(|it| it.last.as_ref()).map(|(last, _)| last.operation.to_string());
     let line = format!("$ kubectl {}", command.as_deref().unwrap_or("_"));
-    let line = command.clone().filter(|_| LETTER * count(line.len()) > room).unwrap_or(line);
+    let line = command.clone().filter(|_| Font::CODE.width(&line) > room).unwrap_or(line);
     parts.text(
-        if 100 * count(line.len()) <= room { "m large" } else { "m" },
+        if Font::mono(160).width(&line) <= room { "m large" } else { "m" },
         x,
         first,
-        &fitted(&line, room),
+        &Font::CODE.fit(&line, room),
     );
     match state.and_then(|it| it.printed.as_ref()) {
         _ if !node.up || node.paused => parts.text("m", x, second, &node::doing(node)),
@@ -39,20 +38,20 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
             if command.is_some() { tr!("waiting") } else { tr!("Click here to type.") },
         ),
         Some(printed) if !printed.text.contains(' ') => {
-            let (letter, high, class) = if is_large && room > 2_600 {
-                (140, 380, "m printed large")
+            let (font, high, class) = if is_large && room > 2_600 {
+                (Font::mono(230), 380, "m printed large")
             } else {
-                (LETTER, 200, "m printed")
+                (Font::CODE, 200, "m printed")
             };
-            let wide = letter * count(printed.text.len()) + 160;
+            let wide = font.width(&printed.text) + 160;
             parts.rect("marker", (x, second - 50 - high / 2), (wide, high), 60);
             parts.centred(class, x + wide / 2, second - 50 + high / 5, &printed.text);
             let after = tr!("after {time} ms", time = printed.after.0.div_ceil(1_000));
-            parts.text("m", x + wide + 120, second, &fitted(&after, room - wide - 40));
+            parts.text("m", x + wide + 120, second, &Font::CODE.fit(&after, room - wide - 40));
         }
         Some(printed) => {
             let lines = match printed.is_error {
-                true => wrapped(&printed.text, (room / LETTER) as usize),
+                true => Font::CODE.wrap(&printed.text, room),
                 false => printed.text.split(", ").map(str::to_string).collect(),
             };
             let most = ((top + height - first - 80) / LINE).max(1);
@@ -62,7 +61,7 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
                     "m",
                     x,
                     first + LINE * place + 20,
-                    &fitted(&format!("{line}{more}"), room),
+                    &Font::CODE.fit(&format!("{line}{more}"), room),
                 );
             }
         }

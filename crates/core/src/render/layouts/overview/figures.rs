@@ -7,7 +7,8 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
 use crate::render::layouts::stage::StageParams;
 use crate::render::parts::attachment::Attachment;
-use crate::render::parts::layout::{Bounds, Layout, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::node::{self, Attention};
 use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::target::Target;
@@ -55,7 +56,7 @@ fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
     let owner = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
     let text = scene.vocabulary.number(epoch.number, owner.map_or("", |it| &it.name));
 
-    let width = 80 * letters(&text) + 120;
+    let width = Font::CODE.width(&text) + 140;
     let Point { x, y } = plan.places[index];
     let at = Point::new(x.0 + plan.radius * 7 / 10, y.0 - plan.radius - 20);
     plan.reserve(Bounds::around(at, width, 220));

@@ -3,8 +3,7 @@
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::LogCell;
-use crate::render::parts::layout::letters;
-use crate::render::parts::text_width;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::Scene;
 
@@ -21,7 +20,7 @@ impl Type {
     pub const LARGE: Type = Type { class: "simple enlarged", size: 180 };
 
     pub fn width(self, text: &str) -> i32 {
-        text_width::width(text, self.size * 100 / 130)
+        Font::inter(self.size, 650).width(text)
     }
 
     /// The height of a value's box.
@@ -30,7 +29,7 @@ impl Type {
     }
 
     pub fn box_width(self, text: &str) -> i32 {
-        self.size * 6 / 10 * letters(text) + self.size
+        Font::mono(self.size).width(text) + self.size
     }
 
     /// A text whose middle is level with `at`.

@@ -5,8 +5,9 @@ use super::{events, tree, view};
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::layouts::service::lines;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
-use crate::render::parts::pen::{Pen, fitted_words};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::sign::PADLOCK;
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::{Column, Session};
@@ -67,7 +68,7 @@ fn with_session(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     let y = area.row(0, 1);
     let at_risk = column.session.filter(|it| !it.is_ended && (server.is_none() || client.paused));
     let room = area.width() - if at_risk.is_some() { BARS + 40 } else { 0 };
-    pen.text("remark", area.left, y - 30, &fitted_words(&state, area.width()));
+    pen.text("remark", area.left, y - 30, &Font::LABEL.fit(&state, area.width()));
     belief(scene, column, (area.left, y + 110), room, pen);
     if let Some(session) = at_risk {
         bars(session, (area.right - BARS, y + 30), pen);
@@ -90,7 +91,7 @@ fn in_queue(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     if !state.is_empty() && (has_room_for_both || session.is_none()) {
         let left = area.left + if session.is_some() { BARS + 50 } else { 0 };
         let class = if is_ended { "verdict" } else { "lab2" };
-        pen.text(class, left, y + 110, &fitted_words(&state, area.right - left));
+        pen.text(class, left, y + 110, &Font::LABEL.fit(&state, area.right - left));
     }
 }
 
@@ -113,7 +114,7 @@ fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &
     if !scene.nodes[column.client.index()].up {
         pen.text("remark", x, y, tr!("crashed"));
     } else if !column.believes.is_empty() {
-        pen.text(class, x, y, &format!("“{}”", fitted_words(&column.believes, width - 60)));
+        pen.text(class, x, y, &format!("“{}”", Font::STRONG.fit(&column.believes, width - 80)));
     }
 }
 

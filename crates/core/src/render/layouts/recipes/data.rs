@@ -6,9 +6,10 @@ use crate::language::{lookup, tr};
 use crate::protocol::profile::Picture;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
-use crate::render::parts::pen::{Pen, fitted_words};
+use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
 use crate::services::recipe::view::{Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Token};
@@ -145,7 +146,7 @@ fn draw(scene: &Scene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
             Line::Client(column) => client_rows::draw(scene, column, *area, pen),
             Line::Herd(woken) => {
                 let says = tr!("{events} since a holder left", events = events(*woken));
-                pen.text("verdict woken", area.left, base, &fitted_words(&says, area.width()));
+                pen.text("verdict woken", area.left, base, &Font::STRONG.fit(&says, area.width()));
             }
             Line::Resource => {
                 let fencing = if scene.is_fenced { tr!("fencing on") } else { tr!("fencing off") };
@@ -173,7 +174,7 @@ fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Bounds, pen: &mut Pe
             "verdict",
             left + pitch / 2 - 10,
             area.top + 170,
-            &fitted_words(&text, pitch - 40),
+            &Font::STRONG.fit(&text, pitch - 40),
         );
     }
 }

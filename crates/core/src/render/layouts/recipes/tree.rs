@@ -2,8 +2,9 @@
 
 use super::names;
 use crate::language::tr;
-use crate::render::parts::layout::{Bounds, count};
-use crate::render::parts::pen::{Pen, fitted};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::Bounds;
+use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
 use crate::services::recipe::view::Node;
 use crate::session::showing::scene::Scene;
@@ -25,7 +26,7 @@ pub(super) fn own_node(scene: &Scene, node: &Node, area: Bounds, pen: &mut Pen) 
         parts.centred("v name", x, y + 40, &squeezed(&node.name, room));
     } else {
         parts.centred("v name", x, y - 20, &squeezed(&node.name, room));
-        parts.centred("v", x, y + 110, &fitted(&node.note, room));
+        parts.centred("v", x, y + 110, &Font::VALUE.fit(&node.note, room));
     }
     pen.group(&class(scene, node), parts, None, "");
 }
@@ -39,16 +40,11 @@ fn class(scene: &Scene, node: &Node) -> String {
 
 /// Shortens a name by removing its middle if necessary, because the names in a queue differ at their ends.
 fn squeezed(name: &str, width: i32) -> String {
-    let (letters, room): (Vec<char>, usize) =
-        (name.chars().collect(), (width / 75).max(4) as usize);
-    if letters.len() <= room {
+    if Font::VALUE.width(name) <= width {
         return name.to_string();
     }
-    letters[..room - 3].iter().chain(&['…']).chain(&letters[letters.len() - 2..]).collect()
-}
-
-fn width_of(text: &str) -> i32 {
-    count(text.chars().count()) * 75
+    let end = name.char_indices().nth_back(1).map_or(name, |(index, _)| &name[index..]);
+    Font::VALUE.fit(name, width - Font::VALUE.width(end)) + end
 }
 
 /// Draws one path from the root to a leaf, or only its end if it is too long.
@@ -56,7 +52,9 @@ pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
     let Bounds { left: mut x, top: y, right, .. } = area;
     let mut shown = nodes;
     let flag_room = |node: &Node| flag_width(&watchers(scene, node, WATCHERS));
-    let room = |node: &Node| width_of(&node.name) + 240 + flag_room(node) + width_of(&node.note);
+    let room = |node: &Node| {
+        Font::VALUE.width(&node.name) + 240 + flag_room(node) + Font::VALUE.width(&node.note)
+    };
     while shown.len() > 1 && shown.iter().map(room).sum::<i32>() > right - x {
         shown = &shown[1..];
     }
@@ -70,15 +68,15 @@ pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
         }
         let name = squeezed(&node.name, right - x - 160 - flag_room(node));
         let mut parts = Pen::default();
-        let width = width_of(&name) + 140;
+        let width = Font::VALUE.width(&name) + 140;
         parts.rect("c", (x, y), (width, 230), 50);
         parts.centred("v", x + width / 2, y + 160, &name);
         pen.group(&class(scene, node), parts, None, "");
         flag(scene, node, (x + width + 20, y + 30), WATCHERS, pen);
         x += width + flag_room(node) + 80;
         if !node.note.is_empty() && right - x > 220 {
-            pen.text("remark m", x, y + 160, &fitted(&node.note, right - x));
-            x += width_of(&node.note) + 80;
+            pen.text("remark m", x, y + 160, &Font::VALUE.fit(&node.note, right - x));
+            x += Font::VALUE.width(&node.note) + 80;
         }
     }
 }
@@ -92,7 +90,7 @@ fn watchers(scene: &Scene, node: &Node, most: usize) -> String {
 }
 
 fn flag_width(watchers: &str) -> i32 {
-    if watchers.is_empty() { 0 } else { width_of(watchers) + 220 }
+    if watchers.is_empty() { 0 } else { Font::VALUE.width(watchers) + 220 }
 }
 
 /// Draws a flag for the clients that watch a node. Clicking it explains why the first client is watching.

@@ -5,15 +5,12 @@ use super::Data;
 use crate::protocol::cluster::NodeId;
 use crate::render::parts::client::{SQUARE, Spot};
 use crate::render::parts::layout::service::Program;
-use crate::render::parts::layout::{Layout, Port, along, letters};
+use crate::render::parts::layout::{Layout, Port, along};
 use crate::render::parts::node::{self, Attention};
 use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, Scene};
-
-/// The width of a letter of a name.
-const LETTER: i32 = 73;
 
 fn has_message(scene: &Scene, ends: &[usize]) -> bool {
     let is_end = |from: &MessageEnd, to: &MessageEnd, node: &usize| {
@@ -71,7 +68,7 @@ impl Program {
         let node = &scene.nodes[self.node];
         let room = self.spot.bounds();
         let width =
-            (LETTER * letters(&node.name) + 100).min(room.right - room.left - 20).max(SQUARE);
+            (node::NAME_BELOW.width(&node.name) + 100).min(room.right - room.left - 20).max(SQUARE);
         let left = (-width / 2).max(room.left + 10 - self.spot.at.x.0);
         let frame = |class: &str, margin: i32| {
             let corner = Point::new(left - margin, -SQUARE / 2 - margin);
@@ -79,7 +76,7 @@ impl Program {
             Shape::new(class, class, corner, form)
         };
 
-        let name = node::shortened(&node.name, ((width - 40) / LETTER) as usize);
+        let name = node::NAME_BELOW.fit(&node.name, width - 40);
         let middle = Point::new(left + width / 2, 42);
         let mut parts =
             vec![frame("halo", 35), frame("focusring", 60), frame("hit", 20), frame("body", 0)];
@@ -88,7 +85,7 @@ impl Program {
             parts.push(node::pause_tag(Point::new(left + width, -SQUARE / 2)));
         }
 
-        let status = self.spot.fitted(if letters(&node.name) <= 3 { &self.status } else { "" });
+        let status = self.spot.fitted(if width <= SQUARE + 60 { &self.status } else { "" });
         parts.extend(self.spot.status(&status));
 
         // Speech control matches the visible words, so they come first.

@@ -2,13 +2,13 @@
 
 use super::Diagram;
 use super::arrows::{self, Arrow, Fate, Tick};
-use super::labels::{Label, text_width};
+use super::labels::Label;
 use super::lanes::Lanes;
 use crate::language::{lookup, tr};
 use crate::protocol::fact::fill;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::value::Value;
-use crate::render::parts::count::wrapped;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Point, Shape};
@@ -19,8 +19,7 @@ use crate::session::showing::space_time::rounds::Column;
 /// The greatest width to which a column is stretched.
 const WIDTH_MAX: i32 = 2_500;
 
-/// The width of a letter of a subtitle, and the height of its line.
-const LETTER: i32 = 63;
+/// The height of a subtitle's line.
 const LINE: i32 = 150;
 
 /// A column with its labels and its position.
@@ -162,8 +161,8 @@ impl<'c, 'w> Band<'c, 'w> {
         let label = self.labels.iter().map(Label::width).max().unwrap_or(0);
         let name = lookup(self.column.phase.name);
         let title = match diagram.frame.is_narrow() {
-            true => name.split([' ', '-']).map(text_width).max().unwrap_or(0).max(480) + 60,
-            false => text_width(name) * 13 / 10 + 180,
+            true => Font::STRONG.widest(name.split_inclusive([' ', '-'])).max(480) + 60,
+            false => Font::inter(160, 650).width(name) + 180,
         };
         title.max(Band::inset(diagram) + label + Band::least_run(diagram))
     }
@@ -181,8 +180,8 @@ impl<'c, 'w> Band<'c, 'w> {
             ("index", Value::Word(index.map_or("?".to_string(), |it| it.to_string()))),
         ];
 
-        let letters = (self.right - self.left - 180) / LETTER;
-        let lines = wrapped(&fill(self.column.phase.subtitle, &facts), letters.max(1) as usize);
+        let subtitle = fill(self.column.phase.subtitle, &facts);
+        let lines = Font::LABEL.wrap_words(&subtitle, self.right - self.left - 180);
         let most = match diagram.frame.height {
             _ if diagram.frame.is_narrow() => 0,
             ..340 => 1,
@@ -205,7 +204,7 @@ impl<'c, 'w> Band<'c, 'w> {
         };
         if !diagram.frame.is_narrow() {
             add("round-name", 120, 220, name.to_string());
-        } else if text_width(name) + 40 <= width {
+        } else if Font::STRONG.width(name) + 40 <= width {
             add("round-name small", 30, 170, name.to_string());
         } else {
             for (line, word) in name.split_inclusive([' ', '-']).take(2).enumerate() {

@@ -2,6 +2,7 @@
 
 use super::{Diagram, arrows};
 use crate::language::tr;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
 use crate::render::parts::target::Target;
@@ -12,18 +13,6 @@ use crate::session::showing::space_time::rounds::{Broadcast, Column};
 
 /// The most letters of a label.
 const LETTERS_MAX: usize = 24;
-
-/// The width of a bold text at 12 pixels.
-pub(super) fn text_width(text: &str) -> i32 {
-    let of_letter = |letter: char| match letter {
-        ' ' | 'i' | 'l' | 'j' | 'I' | '.' | ',' => 36,
-        'r' | 't' | 'f' | '-' | '/' => 50,
-        'm' | 'w' | 'M' | 'W' | '←' | '…' => 112,
-        _ if letter.is_uppercase() => 85,
-        _ => 73,
-    };
-    text.chars().map(of_letter).sum()
-}
 
 /// The label of a broadcast.
 pub(super) struct Label<'w> {
@@ -71,17 +60,12 @@ impl<'w> Label<'w> {
     }
 
     pub fn width(&self) -> i32 {
-        text_width(&self.text) + self.padding
+        Font::STRONG.width(&self.text) + self.padding
     }
 
     /// Shortens the text until the label is at most this wide.
     pub fn fit(&mut self, width: i32) {
-        let whole = self.text.clone();
-        for length in (2..whole.chars().count()).rev() {
-            if self.width() > width {
-                self.text = shortened(&whole, length);
-            }
-        }
+        self.text = Font::STRONG.fit(&self.text, width - self.padding);
     }
 
     /// Draws the label. A click on it goes to the step that sent the broadcast.
@@ -111,7 +95,7 @@ impl<'w> Label<'w> {
 /// The label of a changed message, which stands on its arrow.
 pub(super) fn lie(message: &MessagePath, middle: Point) -> Shape {
     let text = shortened(&message.summary, LETTERS_MAX);
-    let room = Bounds::around(middle, text_width(&text) + 100, 180);
+    let room = Bounds::around(middle, Font::STRONG.width(&text) + 100, 180);
     pill(format!("lie{}", message.number), "sending lie".to_string(), room, &text, false)
 }
 

@@ -4,8 +4,9 @@ use super::arrows::{self, Fate};
 use super::by_time::events::TIMEOUT;
 use super::{Arrangement, Diagram};
 use crate::language::tr;
+use crate::render::parts::font::Font;
 use crate::render::parts::key::{self, Key, Sample};
-use crate::render::parts::layout::{letters, tenths};
+use crate::render::parts::layout::tenths;
 use crate::render::parts::sign::Sign;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
@@ -53,7 +54,7 @@ pub(super) fn shapes(
     };
 
     // The key is about 730 pixels wide.
-    let has_room = diagram.area.left + 7_500 + 62 * letters(remark) <= diagram.area.right;
+    let has_room = diagram.area.left + 7_500 + Font::LABEL.width(remark) <= diagram.area.right;
     if arrangement == Arrangement::Rounds && has_room && !all.is_empty() {
         let at = Point::new(diagram.area.right, tenths(frame.height) - key::height(frame) / 2 + 43);
         all.push(Shape::text("remark", "round-purpose", at, Anchor::End, remark));

@@ -4,6 +4,7 @@ use super::scale::Scale;
 use super::{LEADERS_TOP, Target};
 use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
+use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::running::branch_name::shown_name;
@@ -43,7 +44,7 @@ pub fn shapes(
         let (split, place) = (key >> 16, usize::try_from(key & 0xffff).unwrap_or_default());
         let Some(branch) = branches.get(place) else { continue };
         let name = shortened(&shown_name(&branch.name), 34);
-        let pill = 67 * name.chars().count() as i32 + 220;
+        let pill = Font::STRONG.width(&name) + 220;
         let from = scale.x(split).0;
         let start = (from + 160).min(right - pill);
         let end = scale.x(branch.last_step).0.max(start + pill + 140).min(right);

@@ -5,7 +5,7 @@ use super::scale::Scale;
 use super::{BAND, TimelineData};
 use crate::language::tr;
 use crate::protocol::command::{CallId, Reply, written};
-use crate::render::parts::layout::count;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
 /// The minimum width of a call.
@@ -44,7 +44,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
         // The later calls are drawn on top of a lost write, so its label must end before the first of them.
         let room = next.map_or(right, |next| next.min(right)) - left;
-        let fits = |text: &String| 64 * count(text.chars().count()) + 140 <= room;
+        let fits = |text: &String| Font::STRONG.width(text) + 140 <= room;
         let brief = match &call.answered {
             Some((_, Reply::Service(answer))) => answer.to_string(),
             _ => command,

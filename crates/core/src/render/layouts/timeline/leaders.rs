@@ -4,12 +4,11 @@ use super::scale::Scale;
 use super::{LEADERS, LEADERS_TOP, TimelineData, actions};
 use crate::language::{fill_in, lookup, tr};
 use crate::protocol::words::Words;
-use crate::render::parts::layout::count;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::sim::history::{NOBODY, Record};
 
-/// The width of a character in a label, and the space on either side of a label, in tenths of a pixel.
-const LETTER: i32 = 68;
+/// The space on either side of a label.
 const PADDING: i32 = 70;
 
 /// A span of the branch with one leader and one term, from its first step to the step at which it ends.
@@ -33,7 +32,7 @@ pub(super) fn shapes(history: &TimelineData, words: &Words, scale: &Scale) -> Ve
         let width = (scale.edge(span.until).min(end) - left - 10).max(5);
         let mut parts = vec![Shape::new("part", "", Point::default(), rect(width))];
         let place = |text: String| {
-            let length = LETTER * count(text.chars().count());
+            let length = Font::STRONG.width(&text);
             let start = actions::first_gap(&icons, left + PADDING, length) - left;
             let at = Point::new(start, LEADERS * 5 + 42);
             (start + length + PADDING / 2 <= width)

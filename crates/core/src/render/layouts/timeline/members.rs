@@ -5,7 +5,7 @@ use super::scale::Scale;
 use super::{BAND, ROW, TimelineData};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::membership::Configuration;
-use crate::render::parts::node::shortened;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
 /// Draws the two lanes at `top`, and returns the y coordinate below them.
@@ -66,10 +66,10 @@ pub fn lane(
             corner: Length(40),
         };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        let letters = usize::try_from((right - left - 140) / 66).unwrap_or_default();
-        if letters >= says.len().min(5) {
+        let words = Font::STRONG.fit(says, right - left - 140);
+        if words == *says || words.chars().count() >= 5 {
             let at = Point::new(90, 143);
-            parts.push(Shape::text("word", "", at, Anchor::Start, shortened(says, letters)));
+            parts.push(Shape::text("word", "", at, Anchor::Start, words));
         }
         let class = ["call done", "call", "call marked"][*span as usize];
         let key = format!("{}{place}", title.to_ascii_lowercase());

@@ -8,19 +8,16 @@ use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::transaction::ParticipantView;
 use crate::render::layouts::stage::Seen;
-use crate::render::parts::layout::{Layout, Rows, letters};
-use crate::render::parts::node::{latest_view, role_name, shortened};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Layout, Rows};
+use crate::render::parts::node::{latest_view, role_name};
 use crate::render::parts::rows::{self, tray};
 use crate::render::parts::sign::PADLOCK;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
 
-/// The width of a letter in a cell, and the space between two cells.
-const LETTER: i32 = 68;
+/// The space between two cells.
 const GAP: i32 = 40;
-
-/// The width of a letter in a cell on a slide, which is read from the back of a hall.
-const SLIDE_LETTER: i32 = 90;
 
 /// The width of the states, with and without a second line, and the width of a key with its padlock.
 const STATES: i32 = 1_120;
@@ -85,9 +82,10 @@ fn state_texts(
         }
         () => waits::words(scene, node, 2),
     };
-    let fit = (width / 62) as usize;
-    let more = more.filter(|_| rows.pitch >= 400 && width == STATES).map(|it| shortened(&it, fit));
-    let size = if width == STATES { "" } else { " small" };
+    let more =
+        more.filter(|_| rows.pitch >= 400 && width == STATES).map(|it| Font::LABEL.fit(&it, width));
+    let (size, font) =
+        if width == STATES { ("", Font::inter(150, 650)) } else { (" small", Font::STRONG) };
     let class = match waits::is_blocked(node) {
         true => format!("role now is-blocked{size}"),
         false if node.leads() || !node.up => format!("role now{size}"),
@@ -99,7 +97,7 @@ fn state_texts(
         class,
         Point::new(x, base),
         Anchor::Start,
-        shortened(state(node), fit),
+        font.fit(state(node), width),
     )];
     parts.extend(more.map(|it| {
         Shape::text("more", "lab2 spoiler", Point::new(x, base + 160), Anchor::Start, it)
@@ -140,11 +138,9 @@ fn records(
     height: i32,
 ) -> (Vec<Shape>, i32) {
     let log = latest_view(node).map_or(&[][..], |view| &view.log);
-    let (font, letter, drop) = match scene.extras.is_on_slide && height >= 2 * SLIDE_LETTER {
-        true => (" hall", SLIDE_LETTER, 56),
-        false => ("", LETTER, 42),
-    };
-    let width = |text: &str| letter * letters(text) + 80;
+    let (font, size) =
+        if scene.extras.is_on_slide && height >= 180 { (" hall", 160) } else { ("", 120) };
+    let width = |text: &str| Font::inter(size, 500).width(text) + 100;
     // The key, the classes and the text of each cell, if the records before `first` are folded.
     let cells = |first: usize| {
         let fold = (first > 0).then(|| ("fold".into(), "cell folded".into(), format!("+{first}")));
@@ -168,7 +164,7 @@ fn records(
             Shape::text(
                 "record",
                 "w",
-                Point::new(width / 2, height / 2 + drop),
+                Point::new(width / 2, height / 2 + size * 35 / 100),
                 Anchor::Middle,
                 text,
             ),

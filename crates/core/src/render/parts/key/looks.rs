@@ -5,7 +5,8 @@ use super::{Key, SWATCH, Sample};
 use crate::language::{lookup, tr};
 use crate::protocol::profile::Picture;
 use crate::protocol::timers::TimerKind;
-use crate::render::parts::layout::{Layout, letters};
+use crate::render::parts::figures::METER;
+use crate::render::parts::layout::Layout;
 use crate::render::parts::message::token::Face;
 use crate::render::parts::rows::pointers::{matched_mark, next_mark};
 use crate::render::parts::sign::Sign;
@@ -28,7 +29,7 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let frame = layout.frame;
 
     // The speed meter has the right end of the line.
-    let right = footer.right - scene.speed.as_ref().map_or(0, |it| 80 * letters(it) + 200);
+    let right = footer.right - scene.speed.as_ref().map_or(0, |it| METER.width(it) + 200);
     let notes = notes(scene, layout);
     let end = (right - notes.width()).max(footer.left);
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();

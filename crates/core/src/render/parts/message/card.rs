@@ -7,9 +7,9 @@ use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
 use crate::render::parts::docks::{self, Dock};
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::target::Target;
-use crate::render::parts::text_width::{fitted, width};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 
@@ -104,8 +104,8 @@ fn title_and_line(
         false => name.to_string(),
     };
     let name = Some(addressed(&message.card.name))
-        .filter(|name| width(name, TITLE) <= room)
-        .unwrap_or_else(|| fitted(&addressed(&message.card.short_name), TITLE, room));
+        .filter(|name| Font::TITLE.width(name) <= room)
+        .unwrap_or_else(|| Font::TITLE.fit(&addressed(&message.card.short_name), room));
 
     // Without a tail that points at its sender, the card has to name it.
     let prefix = match (is_at_sender, copies[0].is_docked()) {
@@ -115,7 +115,7 @@ fn title_and_line(
         (false, true) => tr!("{senders} next", senders = senders(scene, copies)),
     };
     match format!("{prefix}: {name}") {
-        title if width(&title, TITLE) <= room => (title, line),
+        title if Font::TITLE.width(&title) <= room => (title, line),
         _ if line.is_empty() => (name, prefix),
         _ => (name, format!("{prefix}: {line}")),
     }
@@ -148,10 +148,10 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Sha
         // The line of a lie repeats its token, and adds the truth.
         true => {
             let (title, line) = title_and_line(scene, copies, is_at_sender, inside);
-            let (title, line) = (width(&title, TITLE), width(&line, LINE));
+            let (title, line) = (Font::TITLE.width(&title), Font::LABEL.width(&line));
             if dock.is_low() { title + PADDING + line } else { title.max(line) }
         }
-        false => width(&message.card.short_name, TITLE),
+        false => Font::TITLE.width(&message.card.short_name),
     };
     let leaves_room = |face: &Face| indent(face) + words_width <= inside;
     let face = Some(Face::of(scene, shown)).filter(|face| shown.is_docked() || leaves_room(face));
@@ -159,10 +159,10 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Sha
     let room = inside - indent;
 
     let (title, line) = title_and_line(scene, copies, is_at_sender, room);
-    let title_width = width(&title, TITLE);
+    let title_width = Font::TITLE.width(&title);
     let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
-    let line = fitted(&line, LINE, room - line_start);
-    let needed = indent + title_width.max(line_start + width(&line, LINE)) + PADDING;
+    let line = Font::LABEL.fit(&line, room - line_start);
+    let needed = indent + title_width.max(line_start + Font::LABEL.width(&line)) + PADDING;
 
     let bounds = dock.card(needed);
     let left = bounds.left + indent;
@@ -221,7 +221,3 @@ pub(in crate::render) fn tail(card: Bounds, tip: Point) -> Shape {
     });
     Shape::path("tail", tip, &format!("M{one}L0 0L{other}"))
 }
-
-/// The sizes of the title and of the line, in percent.
-const TITLE: i32 = 100;
-const LINE: i32 = 92;

@@ -6,7 +6,8 @@ use super::stack::Stack;
 use super::{Rank, Shown, words};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
-use crate::render::parts::layout::{Bounds, Layout, along, letters, tenths};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, Layout, along, tenths};
 use crate::render::parts::node::{latest_view, shortened};
 use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::sign;
@@ -18,9 +19,6 @@ use crate::session::showing::scene::{MessageScene, Scene};
 const HEIGHT: i32 = 240;
 const DOT: i32 = 80;
 const VALUE: i32 = 190;
-
-/// The width of a letter in the fixed-width font.
-const MONO: i32 = 72;
 
 /// The most letters of a value.
 const LETTERS: usize = 10;
@@ -93,7 +91,7 @@ impl Face {
     fn with_text(class: &'static str, text: &str, corner: i32) -> Face {
         let word = Shape::text("word", "word m", Point::new(0, 43), Anchor::Middle, text);
         let parts = if text.is_empty() { Vec::new() } else { vec![word] };
-        Face { class, size: ((MONO * letters(text) + 120).max(HEIGHT), HEIGHT), corner, parts }
+        Face { class, size: ((Font::CODE.width(text) + 120).max(HEIGHT), HEIGHT), corner, parts }
     }
 
     fn verdict(is_yes: bool) -> Face {
@@ -199,7 +197,7 @@ fn cell_class(scene: &Scene, cell: &LogCell) -> String {
 /// Draws values side by side, centered on `middle`. Also returns their width.
 fn cells(values: &[Carried], middle: i32, height: i32) -> (i32, Vec<Shape>) {
     let padding = if height == HEIGHT && values.len() == 1 { 120 } else { 80 };
-    let width_of = |it: &Carried| (MONO * letters(&it.text) + padding).max(height);
+    let width_of = |it: &Carried| (Font::CODE.width(&it.text) + padding).max(height);
     let whole: i32 = values.iter().map(width_of).sum();
 
     let mut left = middle - whole / 2;
@@ -261,7 +259,7 @@ fn place<'a>(scene: &Scene, layout: &Layout, stack: &'a Stack<'a>) -> Option<Pla
     let (at, direction) = lane.place(top.progress(), face.size, stack.behind);
 
     let across = (face.size.0 / 2 + GLOW).max(FINGER / 2);
-    let mark = times(stack).map_or(0, |it| 90 * letters(&it));
+    let mark = times(stack).map_or(0, |it| Font::TITLE.width(&it));
     let x = at.x.0.min(tenths(layout.frame.width) - across - mark).max(across);
     let y = at.y.0.min(tenths(layout.frame.height) - FINGER / 2).max(FINGER / 2);
     Some(Placed { stack, face, at: Point::new(x, y), direction })

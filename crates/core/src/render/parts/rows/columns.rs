@@ -4,7 +4,9 @@ use super::{cell_of, end, log, pointers};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::sort::sort_by_number;
-use crate::render::parts::layout::{Layout, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Layout, count};
+use crate::render::parts::node::shortened;
 use crate::render::parts::target::Target;
 use crate::render::parts::values;
 use crate::session::showing::consequences::Mark;
@@ -25,23 +27,24 @@ pub(super) const SHOWN: u64 = 40;
 /// unless they follow a number.
 const LETTERS: (i32, i32) = (5, 9);
 
-/// The classes of the entries on a slide, each with the width of a letter. All texts of such an entry have the same size.
-const HALL: [(&str, i32); 3] = [(" hall hall-3", 144), (" hall hall-2", 120), (" hall", 96)];
+/// The classes of the entries on a slide, each with its font size. All texts of such an entry have the same size.
+const HALL: [(&str, i32); 3] = [(" hall hall-3", 240), (" hall hall-2", 200), (" hall", 160)];
 
-/// The classes of other entries, each with the width of a letter and the least height of a cell. The
+/// The classes of other entries, each with its font size and the least height of a cell. The
 /// last makes an entry 42 pixels wide.
-const FONTS: [(&str, i32, i32); 3] = [(" grand", 120, 400), (" ample", 96, 260), (" slim", 72, 0)];
+const FONTS: [(&str, i32, i32); 3] =
+    [(" grand", 200, 400), (" ample", 160, 260), (" slim", 120, 0)];
 
 /// The most letters of a term or a ballot.
-pub(super) const NUMBER: i32 = 5;
+pub(super) const NUMBER: usize = 5;
 
 /// The letters in the entries.
 #[derive(Clone, Copy)]
-pub(super) struct Font {
+pub(super) struct CellStyle {
     pub class: &'static str,
-    /// The width of a letter of a command, and of an entry's number.
-    pub letter: i32,
-    pub digit: i32,
+    /// The fonts of a command, and of an entry's number.
+    pub command: Font,
+    pub number: Font,
     /// True if a term is labeled above the entry at which it begins.
     pub has_labels: bool,
     /// True if that entry has the term's number inside it instead.
@@ -61,9 +64,9 @@ pub(super) struct Column {
     pub width: i32,
 }
 
-impl Font {
+impl CellStyle {
     /// The fonts that the rows have room for, from the largest to the smallest.
-    fn all(scene: &Scene, layout: &Layout) -> Vec<Font> {
+    fn all(scene: &Scene, layout: &Layout) -> Vec<CellStyle> {
         let rows = layout.rows;
         let is_on_slide = scene.extras.is_on_slide;
         let has_labels = scene.has_log
@@ -71,18 +74,18 @@ impl Font {
             && !is_on_slide
             && !values::hides_term_labels(scene, layout);
         let has_numbers = !has_labels && rows.mark - rows.log.0 >= 2_400;
-        let font = |class, letter, digit| Font {
+        let font = |class, command, number| CellStyle {
             class,
-            letter,
-            digit,
+            command: Font::mono(command),
+            number: Font::mono(number),
             has_labels,
             has_numbers,
             has_commands: true,
         };
 
-        let hall = HALL.into_iter().filter(|(_, letter)| is_on_slide && 2 * letter <= rows.cell());
-        let hall = hall.map(|(class, it)| Font { has_numbers: true, ..font(class, it, it) });
-        let hall: Vec<Font> = hall.collect();
+        let hall = HALL.into_iter().filter(|(_, size)| is_on_slide && size * 6 / 5 <= rows.cell());
+        let hall = hall.map(|(class, it)| CellStyle { has_numbers: true, ..font(class, it, it) });
+        let hall: Vec<CellStyle> = hall.collect();
         if !hall.is_empty() {
             return hall;
         }
@@ -90,7 +93,7 @@ impl Font {
         let fits =
             |height: i32| height == 0 || (rows.cell() >= height && layout.frame.width >= 1_000);
         let fonts = FONTS.into_iter().filter(|(_, _, height)| fits(*height));
-        fonts.map(|(class, letter, _)| font(class, letter, (letter * 4 / 5).max(72))).collect()
+        fonts.map(|(class, size, _)| font(class, size, (size - 40).max(120))).collect()
     }
 
     /// True if an entry shows its number before its command. On a slide, every entry does, and so
@@ -111,25 +114,29 @@ impl Font {
     }
 
     /// The font of an overwritten entry, which is lower than the others.
-    pub fn struck(self) -> Font {
-        let (class, letter) = if self.is_on_slide() { HALL[2] } else { (" slim", 72) };
-        Font { class, letter, ..self }
+    pub fn struck(self) -> CellStyle {
+        let (class, size) = if self.is_on_slide() { HALL[2] } else { (" slim", 120) };
+        CellStyle { class, command: Font::mono(size), ..self }
     }
 
-    /// The width of a letter in a cell that holds no entry.
-    pub fn small_letter(self) -> i32 {
-        if self.is_on_slide() { self.letter } else { 72 }
+    /// The font in a cell that holds no entry.
+    pub fn remark(self) -> Font {
+        Font::inter(if self.is_on_slide() { self.command.size } else { 120 }, 600)
     }
 
-    /// The width of an entry without its command.
-    pub fn around_command(self, number: i32) -> i32 {
-        if number > 0 { PADDING + self.digit * number } else { self.letter - 12 }
+    /// The width of an entry without its command, given the number that stands before that.
+    pub fn around_command(self, number: &str) -> i32 {
+        if number.is_empty() { self.command.size / 2 } else { PADDING + self.number.width(number) }
     }
 }
 
 /// A column for every index, in the largest font in which they all fit, if there is one.
-pub(super) fn unfolded(scene: &Scene, layout: &Layout, right: i32) -> Option<(Font, Vec<Column>)> {
-    let mut fonts = Font::all(scene, layout).into_iter();
+pub(super) fn unfolded(
+    scene: &Scene,
+    layout: &Layout,
+    right: i32,
+) -> Option<(CellStyle, Vec<Column>)> {
+    let mut fonts = CellStyle::all(scene, layout).into_iter();
     fonts.find_map(|font| Some((font, Plan::new(scene, layout, right, font).unfolded()?)))
 }
 
@@ -140,12 +147,12 @@ pub(super) fn of(
     layout: &Layout,
     right: i32,
     selected: Option<Target>,
-) -> (Font, Vec<Column>) {
+) -> (CellStyle, Vec<Column>) {
     if let Some(unfolded) = unfolded(scene, layout, right) {
         return unfolded;
     }
     let plan = |font| Plan::new(scene, layout, right, font);
-    let fonts = Font::all(scene, layout);
+    let fonts = CellStyle::all(scene, layout);
 
     // Logs that end in different terms are compared by their last entries, so those matter more
     // than the commands. In a small picture, the commands would come and go too often.
@@ -156,7 +163,7 @@ pub(super) fn of(
         return (smallest, full);
     }
 
-    let font = Font { has_commands: false, ..smallest };
+    let font = CellStyle { has_commands: false, ..smallest };
     let brief = plan(font).unfolded().unwrap_or_else(|| plan(font).folded(selected));
     if shows_ends(scene, &brief) { (font, brief) } else { (smallest, full) }
 }
@@ -178,7 +185,7 @@ fn end_in_different_terms(scene: &Scene) -> bool {
 /// The room for the columns, and what they hold.
 struct Plan<'a> {
     scene: &'a Scene,
-    font: Font,
+    font: CellStyle,
     left: i32,
     right: i32,
     /// The last index of any log.
@@ -189,7 +196,7 @@ struct Plan<'a> {
 type Shown = (u64, [i32; 2]);
 
 impl<'a> Plan<'a> {
-    fn new(scene: &'a Scene, layout: &Layout, right: i32, font: Font) -> Plan<'a> {
+    fn new(scene: &'a Scene, layout: &Layout, right: i32, font: CellStyle) -> Plan<'a> {
         let left = layout.rows.log.0;
         let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
         let right = right - if has_spare { SPARE } else { 0 };
@@ -198,7 +205,7 @@ impl<'a> Plan<'a> {
     }
 
     fn fold_width(&self) -> i32 {
-        84 + self.font.small_letter() * (letters(&self.last.to_string()).max(2) + 1)
+        60 + self.font.remark().digits(count(self.last.to_string().len()).max(2) + 1)
     }
 
     fn measure(&self, index: u64) -> Shown {
@@ -208,24 +215,28 @@ impl<'a> Plan<'a> {
         let mut widths = [0; 2];
         for node in &scene.nodes {
             let Some(cell) = cell_of(node, index) else { continue };
-            let number = letters(&cell.number).min(NUMBER);
-            let label = letters(&font.command_of(scene, cell));
+            let number = shortened(&cell.number, NUMBER);
+            let label = font.command.width(&font.command_of(scene, cell));
             for (is_after_fold, width) in [false, true].into_iter().zip(&mut widths) {
-                let digits = if font.shows_number(node, cell, is_after_fold) { number } else { 0 };
-                let least = if digits > 0 { 3 } else { LETTERS.0 };
+                let digits =
+                    if font.shows_number(node, cell, is_after_fold) { &number } else { "" };
+                let least = font.command.digits(if digits.is_empty() { LETTERS.0 } else { 3 });
                 *width = (*width).max(match label {
                     // Entries that show only their terms are packed tightly, so that an exercise's
                     // whole log fits.
                     0 => ((room + GAP) / self.last.min(SHOWN) as i32 - GAP)
                         .min(440)
-                        .max(font.letter * number + 80),
-                    _ => font.around_command(digits) + font.letter * label.clamp(least, LETTERS.1),
+                        .max(font.command.width(&number) + 80),
+                    _ => {
+                        font.around_command(digits)
+                            + label.clamp(least, font.command.digits(LETTERS.1))
+                    }
                 });
             }
         }
 
-        let usual = font.around_command(0) + font.letter * LETTERS.0;
-        let heading = 76 * letters(&index.to_string());
+        let usual = font.around_command("") + font.command.digits(LETTERS.0);
+        let heading = Font::LABEL.width(&index.to_string());
         let limited = |width: i32| {
             let width = if width > 0 { width } else { usual };
             width.max(heading).min(room - self.fold_width() - GAP).max(160)

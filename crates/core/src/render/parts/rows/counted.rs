@@ -4,12 +4,12 @@ use super::{Logs, end};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::{Count, CountKind};
-use crate::render::parts::layout::{Beside, Bounds, letters};
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Beside, Bounds};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
 
-/// The width of a letter of a vote, and the space around its words.
-const LETTER: i32 = 70;
+/// The space around the words of a vote.
 const SPACE: i32 = 80;
 
 impl Logs<'_> {
@@ -54,7 +54,7 @@ impl Logs<'_> {
                 None => {}
             }
             if let Some(words) = self.vote_in_row(node.index()) {
-                left = left.min(self.right - LETTER * letters(&words) - SPACE);
+                left = left.min(self.right - Font::TITLE.width(&words) - SPACE);
             }
             band(left, rows.mark + reach);
         }
@@ -75,7 +75,7 @@ impl Logs<'_> {
     fn vote(&self, place: usize, room: i32) -> Option<String> {
         let node = self.candidate(place)?;
         let wordings = [tr!("voted for {node}", node), tr!("for {node}", node)];
-        wordings.into_iter().find(|words| LETTER * letters(words) + SPACE <= room)
+        wordings.into_iter().find(|words| Font::TITLE.width(words) + SPACE <= room)
     }
 
     /// A node's vote, if it fits between its log and its sign.

@@ -1,12 +1,12 @@
 //! Draws the cells of a row: an entry, a gap, a run of folded entries, and an entry that was overwritten.
 
-use super::columns::{Column, Font, NUMBER};
+use super::columns::{CellStyle, Column, NUMBER};
 use super::conflict::is_in_conflict;
 use super::{covered, end};
 use crate::language::{lookup, tr};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
-use crate::render::parts::layout::letters;
+use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -20,7 +20,7 @@ pub(super) struct Slot {
     pub column: Column,
     pub top: i32,
     pub height: i32,
-    pub font: Font,
+    pub font: CellStyle,
 }
 
 impl Slot {
@@ -30,8 +30,11 @@ impl Slot {
 
     /// A text in the middle of the space that starts at `left`.
     fn text(self, class: &str, left: i32, text: &str) -> Shape {
-        let rise =
-            if class == "v" || self.font.is_on_slide() { self.font.letter * 58 / 100 } else { 44 };
+        let rise = if class == "v" || self.font.is_on_slide() {
+            self.font.command.size * 35 / 100
+        } else {
+            44
+        };
         let at = Point::new((left + self.column.width) / 2, self.height / 2 + rise);
         Shape::text("label", class, at, Anchor::Middle, text)
     }
@@ -43,12 +46,12 @@ impl Slot {
     /// Draws a column in which a node has no entry to show: a fold, a part of its snapshot, or a gap in its log.
     pub fn placeholder(self, node: &NodeScene) -> Shape {
         let Column { first, last, is_folded, width, .. } = self.column;
-        let fits = |letters: i32| width >= letters * self.font.small_letter();
+        let fits = |text: &str| self.font.remark().width(text) + 40 <= width;
         let saved = snapshot_name(node);
         let (class, text) = match first <= covered(node) {
             _ if is_folded => ("cell folded", format!("+{}", last.min(end(node)) + 1 - first)),
-            true => ("cell saved ok t0", if fits(letters(saved)) { saved } else { "…" }.into()),
-            false => ("cell none", if fits(5) { tr!("empty") } else { "" }.into()),
+            true => ("cell saved ok t0", if fits(saved) { saved } else { "…" }.into()),
+            false => ("cell none", if fits(tr!("empty")) { tr!("empty") } else { "" }.into()),
         };
         let parts = vec![self.back(), self.text("w", 0, &text)];
         self.group(format!("none{first}"), class.to_string() + self.font.class, parts)
@@ -65,18 +68,17 @@ impl Slot {
     ) -> Shape {
         let (Slot { height, font, .. }, width) = (self, self.column.width);
         let (node, command) = (&scene.nodes[place], font.command_of(scene, cell));
-        let number = shortened(&cell.number, NUMBER as usize);
+        let number = shortened(&cell.number, NUMBER);
         let has_number =
             !command.is_empty() && font.shows_number(node, cell, self.column.is_after_fold);
-        let digits = if has_number { letters(&number) } else { 0 };
-        let room = (width - font.around_command(digits)) / font.letter;
-        let seen = shortened(&command, room.max(1) as usize);
+        let room = width - font.around_command(if has_number { &number } else { "" });
+        let seen = font.command.fit(&command, room);
         let mut parts: Vec<Shape> = is_new.then(|| glow(width, height)).into_iter().collect();
         parts.push(self.back());
         let mut left = 0;
-        if digits > 0 {
-            left = font.digit * digits + 80;
-            let base = Point::new(50, height / 2 + font.digit * 6 / 10);
+        if has_number && !number.is_empty() {
+            left = font.number.width(&number) + 80;
+            let base = Point::new(50, height / 2 + font.number.size * 36 / 100);
             parts.push(Shape::text("term", "n", base, Anchor::Start, &*number));
             let to = Point::new(left, height * 3 / 4);
             parts.push(Shape::new("bar", "n bar", Point::new(left, height / 4), Form::Line { to }));
@@ -135,14 +137,14 @@ impl Slot {
         );
         let number = epoch.number.to_string();
         let command: &str = if self.font.has_commands { command } else { &number };
-        let command = shortened(command, ((width - 40) / self.font.letter).max(1) as usize);
+        let command = self.font.command.fit(command, width - 40);
         let to = Point::new(width - 30, height / 2);
         let strike = Shape::new("strike", "strike", Point::new(30, height / 2), Form::Line { to });
         let entry = vec![self.back(), self.text("v", 0, &command), strike];
         let mut parts =
             vec![Shape::new("entry", class, Point::default(), Form::Group { parts: entry })];
         if let Some(height) = word {
-            let wide = 68 * letters(label) + 80;
+            let wide = Font::STRONG.width(label) + 80;
             let corner = Point::new((width - wide) / 2, -height);
             let base = Point::new(width / 2, 40 - height / 2);
             parts.push(Shape::new("back", "back", corner, Form::rect(wide, height - 5, 40)));
@@ -161,8 +163,7 @@ pub(super) fn snapshot_name(node: &NodeScene) -> &'static str {
 pub(super) fn term_label(scene: &Scene, cell: &LogCell, column: Column) -> Shape {
     let is_plain = cell.number == cell.epoch.number.to_string();
     let letter = if is_plain { scene.vocabulary.letter } else { "" };
-    let most = (column.width / 72).max(2) as usize;
-    let label = shortened(&format!("{letter}{}", cell.number), most);
+    let label = Font::CODE.fit(&format!("{letter}{}", cell.number), column.width);
 
     let class = format!("begins {}", scene.hue(cell.epoch));
     let at = Point::new(column.x + 15, -55);

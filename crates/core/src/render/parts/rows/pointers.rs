@@ -3,13 +3,12 @@
 
 use super::{Logs, end};
 use crate::protocol::value::Value;
-use crate::render::parts::layout::letters;
+use crate::render::parts::font::Font;
 use crate::render::parts::node::epoch;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
 
-/// The width of a letter, and the distance from a mark to its words.
-const LETTER: i32 = 64;
+/// The distance from a mark to its words.
 const INDENT: i32 = 100;
 
 /// The dot at the last entry that is known to match.
@@ -35,7 +34,7 @@ impl Pointer {
     /// The longest words for it that fit into a width.
     fn words(&self, room: i32) -> Option<String> {
         let wordings = [format!("{} {}", self.name, self.index), self.index.to_string()];
-        let fits = |words: &String| self.needs_number && INDENT + LETTER * letters(words) <= room;
+        let fits = |words: &String| self.needs_number && INDENT + Font::LABEL.width(words) <= room;
         wordings.into_iter().find(fits)
     }
 }
@@ -86,7 +85,7 @@ impl Logs<'_> {
 
         // In one fold, the two stand side by side.
         if next.x <= matched.x {
-            next.x = matched.x + 2 * INDENT + LETTER * letters(&matched.index.to_string());
+            next.x = matched.x + 2 * INDENT + Font::LABEL.width(&matched.index.to_string());
         }
 
         let mut parts =

@@ -6,11 +6,8 @@ use super::entry::{is_in_memory, memory_tag, snapshot_name};
 use super::{Logs, cell_of, covered, log};
 use crate::language::tr;
 use crate::protocol::inspect::Glyph;
-use crate::render::parts::layout::letters;
+use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Point, Shape};
-
-/// The width of a letter of a label.
-const LETTER: i32 = 72;
 
 impl Logs<'_> {
     /// The first columns of a row, if its node has a snapshot in place of their entries.
@@ -34,7 +31,7 @@ impl Logs<'_> {
         let height = self.layout.rows.cell();
 
         let whole = newest.map(|it| tr!("snapshot up to {zxid}", zxid = it.number));
-        let fits = |words: &&str| self.font.small_letter() * letters(words) <= width;
+        let fits = |words: &&str| self.font.remark().width(words) + 40 <= width;
         let words =
             whole.as_deref().into_iter().chain([snapshot_name(node)]).find(fits).unwrap_or("…");
         let mut parts = vec![
@@ -75,7 +72,7 @@ impl Logs<'_> {
         let (left, right) = (first.x + 10, last.x + last.width - 10);
         let data = format!("M{}v4H{}v-4", Point::new(left, -20), Point::new(right, 0).x);
         let mut parts = vec![Shape::path("recent-log", Point::default(), &data)];
-        let (x, anchor) = match right + LETTER * letters(name) <= self.right {
+        let (x, anchor) = match right + 50 + Font::LABEL.width(name) <= self.right {
             true => (right + 50, Anchor::Start),
             false => (left - 50, Anchor::End),
         };

@@ -2,8 +2,9 @@
 
 use super::Timed;
 use crate::render::layouts::space_time::arrows::outcome;
-use crate::render::layouts::space_time::labels::{Label, text_width};
+use crate::render::layouts::space_time::labels::Label;
 use crate::render::layouts::space_time::lanes::Lanes;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Point, Shape};
@@ -47,7 +48,7 @@ pub(super) fn shapes(timed: &Timed) -> Vec<Shape> {
     let mut room = Room { whole, taken: markers.collect() };
     let note = |room: &mut Room, step: u64, at: Point, text: &str| {
         let text = shortened(text, 30);
-        let place = room.take(at, text_width(&text))?;
+        let place = room.take(at, Font::STRONG.width(&text))?;
         let class = format!("event-note{}", diagram.fading(step));
         let base = Point::new(place.left, place.bottom - 40);
         Some(Shape::text(format!("note{}", room.taken.len()), class, base, Anchor::Start, text))

@@ -1,0 +1,140 @@
+//! Measures, fits and wraps text, from the metrics of the fonts that the page ships.
+//!
+//! Nothing asks the browser, so a picture is the same on every machine. Kerning and Inter's narrower
+//! display sizes are ignored, so a large text is up to a tenth narrower than it is measured.
+
+mod advances;
+#[cfg(test)]
+mod tests;
+
+use advances::{EM, INTER, MONO};
+
+/// A typeface at one size and weight, which must agree with the style sheets.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Font {
+    /// The font size, in tenths of a pixel.
+    pub size: i32,
+    /// The weight of Inter, or `None` for JetBrains Mono, whose widths do not depend on it.
+    weight: Option<i32>,
+}
+
+impl Font {
+    /// The smallest text in a picture, regular and bold.
+    pub const LABEL: Font = Font::inter(120, 400);
+    pub const STRONG: Font = Font::inter(120, 650);
+    /// The title of a card, a list or a side of a partition.
+    pub const TITLE: Font = Font::inter(130, 650);
+    /// The text on a token or a badge.
+    pub const CODE: Font = Font::mono(120);
+    /// A value in a cell.
+    pub const VALUE: Font = Font::mono(125);
+
+    pub const fn inter(size: i32, weight: i32) -> Font {
+        Font { size, weight: Some(weight) }
+    }
+
+    pub const fn mono(size: i32) -> Font {
+        Font { size, weight: None }
+    }
+
+    /// The width of a text, in tenths of a pixel.
+    pub fn width(self, text: &str) -> i32 {
+        self.scaled(text.chars().map(|letter| self.advance(letter)).sum())
+    }
+
+    /// The width of a text in whole pixels, for a chart.
+    pub fn pixels(self, text: &str) -> i32 {
+        (self.width(text) + 9) / 10
+    }
+
+    /// The width of the widest of these texts.
+    pub fn widest(self, texts: impl IntoIterator<Item = impl AsRef<str>>) -> i32 {
+        texts.into_iter().map(|text| self.width(text.as_ref())).max().unwrap_or_default()
+    }
+
+    /// The width of this many digits, for a place that must not change with its text.
+    pub fn digits(self, count: i32) -> i32 {
+        self.scaled(self.advance('4') * i64::from(count))
+    }
+
+    /// The text, or as much of it as fits before an ellipsis.
+    pub fn fit(self, text: &str, room: i32) -> String {
+        if self.prefix(text, room) == text {
+            return text.to_string();
+        }
+        match room - self.width("…") {
+            ..0 => String::new(),
+            rest => format!("{}…", self.prefix(text, rest).trim_end()),
+        }
+    }
+
+    /// Wraps a text at spaces. A word that is longer than a line sticks out.
+    pub fn wrap_words(self, text: &str, room: i32) -> Vec<String> {
+        wrap_where(text, &|line| self.width(line) <= room)
+    }
+
+    /// Wraps a text, and breaks a word that is longer than a line. Chinese has no spaces at all.
+    pub fn wrap(self, text: &str, room: i32) -> Vec<String> {
+        let mut lines = Vec::new();
+        for line in self.wrap_words(text, room) {
+            let mut rest = line.as_str();
+            while let Some(first) = rest.chars().next() {
+                let end = self.prefix(rest, room).len().max(first.len_utf8());
+                lines.push(rest[..end].to_string());
+                rest = &rest[end..];
+            }
+        }
+        lines
+    }
+
+    /// The longest start of a text that fits.
+    fn prefix(self, text: &str, room: i32) -> &str {
+        let mut advances = 0;
+        for (index, letter) in text.char_indices() {
+            advances += self.advance(letter);
+            if self.scaled(advances) > room {
+                return &text[..index];
+            }
+        }
+        text
+    }
+
+    fn scaled(self, advances: i64) -> i32 {
+        // The limit keeps a sum of several widths from overflowing.
+        ((advances * i64::from(self.size) + EM - 1) / EM).min(1 << 24) as i32
+    }
+
+    /// The width of a letter, in parts of [`EM`].
+    fn advance(self, letter: char) -> i64 {
+        let letter = letter.max(' ');
+        let run = INTER.iter().rfind(|(first, _)| *first <= letter);
+        let shipped = run.and_then(|(first, all)| all.get(letter as usize - *first as usize));
+        if let Some((pair, weight)) = shipped.zip(self.weight) {
+            let [regular, bold] = pair.map(i64::from);
+            return regular + ((bold - regular) * i64::from(weight - 400) + 150) / 300;
+        }
+
+        // Other letters come from the reader's system, so their widths are generous.
+        match letter {
+            '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{fe00}'..='\u{fe0f}' => 0,
+            ..'\u{900}' | '\u{1e00}'..'\u{2300}' if self.weight.is_none() => MONO,
+            // Small letters of alphabets such as Greek, Cyrillic, Hebrew and Arabic.
+            ..'\u{900}' | '\u{1e00}'..'\u{2000}' if !letter.is_uppercase() => EM * 3 / 4,
+            // Symbols and emoji.
+            '\u{2300}'..'\u{2c00}' | '\u{1f000}'..'\u{20000}' => EM * 7 / 5,
+            _ => EM,
+        }
+    }
+}
+
+/// Wraps a text at spaces into the longest lines that pass a test.
+pub(super) fn wrap_where(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut().map(|line| (format!("{line} {word}"), line)) {
+            Some((longer, line)) if fits(&longer) => *line = longer,
+            _ => lines.push(word.to_string()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,20 @@
+//! Fitting and wrapping. `tests/content/pictures/fonts.rs` compares the widths with the font files.
+
+use super::Font;
+
+#[test]
+fn a_text_is_cut_only_as_far_as_necessary() {
+    let cuts = [792, 791, 648, 72, 71].map(|room| Font::CODE.fit("put foo bar", room));
+    assert_eq!(cuts, ["put foo bar", "put foo b…", "put foo…", "…", ""]);
+    assert_eq!(Font::LABEL.fit("illicit", 400), "illicit");
+    assert_eq!(Font::LABEL.fit("WWWWWWW", 400), "WW…");
+}
+
+#[test]
+fn lines_fit_in_any_script() {
+    assert_eq!(Font::CODE.wrap("a log is replicated", 432), ["a log", "is", "replic", "ated"]);
+    assert_eq!(Font::CODE.wrap_words("is replicated", 432), ["is", "replicated"]);
+    assert_eq!(Font::CODE.wrap("领导者选举", 360), ["领导者", "选举"]);
+    assert_eq!(Font::LABEL.wrap("да", 0), ["д", "а"]);
+    assert_eq!(Font::LABEL.width("e\u{301}"), Font::LABEL.width("é"));
+}
