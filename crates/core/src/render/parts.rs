@@ -17,6 +17,7 @@ pub mod partition;
 pub(crate) mod pen;
 pub(super) mod ranking;
 pub(super) mod rivals;
+pub(super) mod room;
 pub mod rows;
 #[doc(hidden)]
 pub mod selection;

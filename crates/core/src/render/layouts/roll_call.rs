@@ -2,7 +2,6 @@
 //!
 //! The marks are added to a finished picture, so that no stage has to download this code.
 
-mod room;
 #[cfg(test)]
 mod tests;
 
@@ -12,12 +11,12 @@ use crate::protocol::profile::Picture;
 use crate::render::marks::emphasis;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count};
+use crate::render::parts::room::Room;
 use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::{links, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::explaining::why_not::{Fate, Mark, RollCall, Row};
 use crate::session::showing::scene::Scene;
-use room::Room;
 
 /// The height of a label's line, and its distance from its mark.
 const LINE: i32 = 130;
@@ -86,7 +85,8 @@ pub fn add_marks(
     beside: &[Shape],
     network: &mut Vec<Shape>,
 ) {
-    let room = Room::around(layout.frame, beside.iter().chain(network.iter()));
+    let mut room = Room::new(Bounds::of(layout.frame));
+    room.take_shapes(beside.iter().chain(network.iter()));
     let hue = hue(scene, call);
     let mut marks = Marks { scene, layout, hue, room, shapes: Vec::new(), ways: Vec::new() };
 
@@ -153,10 +153,14 @@ impl Marks<'_> {
         if self.layout.radius < SMALL { 80 } else { 105 }
     }
 
+    fn crowding(&self, at: Point) -> usize {
+        self.room.crowding(Bounds::around(at, 2 * self.radius(), 2 * self.radius()))
+    }
+
     fn add(&mut self, kind: &str, row: &Row, at: Point, radius: i32) -> Bounds {
         let bounds = Bounds::around(at, 2 * radius, 2 * radius);
         self.shapes.push(mark(&format!("{kind}{}", row.node), row.fate, &self.hue, at, radius));
-        self.room.take(bounds);
+        self.room.take([bounds]);
         bounds
     }
 
@@ -169,7 +173,7 @@ impl Marks<'_> {
         let corner =
             |(right, down): (i32, i32)| Point::new(x.0 + right * reach, y.0 + down * reach);
         let corners = [(1, 1), (-1, 1), (1, -1), (-1, -1)].map(corner);
-        let at = corners.into_iter().min_by_key(|it| self.room.crowding(*it, self.radius()));
+        let at = corners.into_iter().min_by_key(|it| self.crowding(*it));
         self.add("node", row, at.unwrap_or_default(), self.radius())
     }
 
@@ -200,8 +204,7 @@ impl Marks<'_> {
         let goal = layout.edge(to, from);
         let place = |share: i32| layout.on_way(start, goal, share);
         let shares = if row.fate == Fate::AlreadyDown { [850, 700, 550] } else { [500, 650, 350] };
-        let freest =
-            shares.into_iter().min_by_key(|it| self.room.crowding(place(*it), self.radius()));
+        let freest = shares.into_iter().min_by_key(|it| self.crowding(place(*it)));
         let share = layout.partition.first_wall(start, goal).or(freest).unwrap_or_default();
 
         let way = layout.way(start, goal, place(share), share);
@@ -226,7 +229,7 @@ impl Marks<'_> {
             (lines, Bounds::around(center, Font::TITLE.widest(lines), LINE * count(lines.len())))
         });
         let Some((lines, spot)) = spots.find(|(_, spot)| self.room.is_free(*spot)) else { return };
-        self.room.take(spot);
+        self.room.take([spot]);
 
         let class =
             if row.fate.mark() == Mark::Counted { "fate-label" } else { "fate-label is-missing" };

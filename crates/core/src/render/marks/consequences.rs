@@ -6,10 +6,11 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count, tenths};
+use crate::render::parts::room::{Room, around};
 use crate::render::parts::rows::struck_word_key;
 use crate::render::parts::table::Tally;
 use crate::render::parts::{client, docks, figures, node};
-use crate::render::{Anchor, Form, Frame, Length, Point, Shape};
+use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
 
@@ -36,10 +37,11 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         return Vec::new();
     }
     let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
-    let mut room = Room { layout, spares_links: false, taken: figures::obstacles(scene, layout) };
-    room.taken.extend(bodies);
-    room.taken.extend(docks::shared(layout).map(|dock| dock.room));
-    shapes.iter().for_each(|shape| room.take(shape, Point::default()));
+    let mut room = Room::new(Bounds::of(layout.frame));
+    room.take(figures::obstacles(scene, layout));
+    room.take(bodies);
+    room.take(docks::shared(layout).map(|dock| dock.room));
+    room.take_shapes(shapes.iter().copied());
     let (mut all, mut marked) = (Vec::new(), Vec::new());
     for (place, mark) in marks.iter().enumerate().rev() {
         let (name, tag) = match mark {
@@ -75,18 +77,12 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         let label = format!("{names}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
         let tag = if sharing.is_empty() { tag } else { named };
-        // The messages need the docks and the links of a ring, so a tag covers one only if there is no other place.
-        let mut spot = |spares_links| {
-            room.spares_links = spares_links;
-            let corners = around(owner, tag.width(), layout.frame);
-            match room.claim_first(corners, tag.width(), TAG) {
-                Some(corner) => Some(tag.shape(scene, place, corner)),
-                None => {
-                    room.claim_nearest(owner, named.width()).map(|it| named.shape(scene, place, it))
-                }
-            }
-        };
-        all.extend(spot(true).or_else(|| spot(false)));
+        let mut places = around(owner, tag.width(), TAG);
+        places.retain(|place| !layout.docks.rooms().any(|it| it.meets(place)));
+        let beside = room.claim(&places, &|it| obstruction(layout, it)).map(|it| (tag, it));
+        let placed = beside
+            .or_else(|| Some((named, claim_nearest(&mut room, layout, owner, named.width())?)));
+        all.extend(placed.map(|(tag, it)| tag.shape(scene, place, Point::new(it.left, it.top))));
     }
     all.extend(card(scene, layout, &mut room));
     all
@@ -106,88 +102,25 @@ fn losers(scene: &Scene, mark: &Mark) -> NodeSet {
     scene.consequences.marks.iter().filter_map(loser).collect()
 }
 
-/// The parts of a picture that a mark must not cover.
-struct Room<'a> {
-    layout: &'a Layout,
-    spares_links: bool,
-    taken: Vec<Bounds>,
+/// The cost of a place that the messages need. A tag covers a link or a dock only if it has to.
+fn obstruction(layout: &Layout, place: Bounds) -> i32 {
+    let is_on_link = layout.is_ring() && layout.is_on_a_link(place);
+    let is_on_dock = layout.docks.rooms().any(|it| it.meets(&place));
+    1_000 * i32::from(is_on_link) + 4_000 * i32::from(is_on_dock)
 }
 
-impl Room<'_> {
-    /// Adds the entries and the texts of a shape.
-    fn take(&mut self, shape: &Shape, origin: Point) {
-        let (x, y) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
-        let has = |class: &str| shape.has_class(class);
-        match &shape.form {
-            Form::Group { parts } => parts.iter().for_each(|it| self.take(it, Point::new(x, y))),
-            Form::Rect { width, height, .. } if has("c") || has("body") => {
-                self.taken.push(Bounds {
-                    left: x,
-                    top: y,
-                    right: x + width.0,
-                    bottom: y + height.0,
-                });
-            }
-            Form::Text { .. } => self.taken.extend(text_bounds(shape, Point::new(x, y))),
-            _ => {}
-        }
+/// Takes the free place for a tag that is nearest to its owner.
+fn claim_nearest(room: &mut Room, layout: &Layout, owner: Bounds, width: i32) -> Option<Bounds> {
+    let mut places = Vec::new();
+    for x in (20..tenths(layout.frame.width) - width).step_by(ACROSS) {
+        let heights = (0..=tenths(layout.frame.height) - TAG).rev().step_by(DOWN);
+        places.extend(heights.map(|y| Bounds::at(Point::new(x, y), width, TAG)));
     }
 
-    fn is_free(&self, spot: Bounds) -> bool {
-        let is_on_ring = || self.layout.is_ring() && self.layout.is_on_a_link(spot);
-        // The docks at the nodes take so much room that a mark may have to cover one.
-        let is_on_dock = || self.layout.docks.rooms().any(|it| it.meets(&spot));
-        spot.is_in(self.layout.frame)
-            && self.taken.iter().all(|it| !it.meets(&spot))
-            && !(self.spares_links && (is_on_ring() || is_on_dock()))
-    }
-
-    /// Takes the first free rectangle with one of these upper left corners.
-    fn claim_first(&mut self, corners: Vec<Point>, width: i32, height: i32) -> Option<Point> {
-        let corner = corners.into_iter().find(|it| self.is_free(rectangle(*it, width, height)))?;
-        self.taken.push(rectangle(corner, width, height));
-        Some(corner)
-    }
-
-    /// Takes the free spot for a tag that is nearest to its owner.
-    fn claim_nearest(&mut self, owner: Bounds, width: i32) -> Option<Point> {
-        let (mut nearest, mut least) = (None, i32::MAX);
-        for x in (20..tenths(self.layout.frame.width) - width).step_by(ACROSS) {
-            for y in (0..=tenths(self.layout.frame.height) - TAG).rev().step_by(DOWN) {
-                let gap = (x - owner.right).max(owner.left - x - width).max(0);
-                let distance = gap + 2 * (y - owner.top).abs();
-                if distance < least && self.is_free(rectangle(Point::new(x, y), width, TAG)) {
-                    (nearest, least) = (Some(Point::new(x, y)), distance);
-                }
-            }
-        }
-        self.claim_first(nearest.into_iter().collect(), width, TAG)
-    }
-}
-
-/// A generous estimate of the room that a text takes at this place.
-pub(in crate::render) fn text_bounds(shape: &Shape, Point { x, y }: Point) -> Option<Bounds> {
-    let Form::Text { text, anchor } = &shape.form else { return None };
-    let has = |class: &str| shape.has_class(class);
-    let font = match () {
-        () if has("of") && has("tiny") => Font::inter(180, 650),
-        () if has("of") => Font::inter(480, 650),
-        () if has("sum") || has("nm") => Font::inter(240, 700),
-        () if has("m") || has("lab2") => Font::VALUE,
-        () => Font::inter(150, 650),
-    };
-    let (width, height) = (font.width(text), font.size * 4 / 5);
-    let left = match anchor {
-        Anchor::Start => x.0,
-        Anchor::Middle => x.0 - width / 2,
-        Anchor::End => x.0 - width,
-    };
-    Some(Bounds { left, top: y.0 - height, right: left + width, bottom: y.0 })
-}
-
-fn rectangle(corner: Point, width: i32, height: i32) -> Bounds {
-    let (left, top) = (corner.x.0, corner.y.0);
-    Bounds { left, top, right: left + width, bottom: top + height }
+    room.claim(&places, &|it| {
+        let gap = (it.left - owner.right).max(owner.left - it.right).max(0);
+        gap + 2 * (it.top - owner.top).abs() + obstruction(layout, it)
+    })
 }
 
 /// True if a shape, or any of its parts, has this key.
@@ -206,15 +139,6 @@ fn bounds_of(scene: &Scene, layout: &Layout, name: &str) -> Option<Bounds> {
             Some(client::spot(index, layout)?.bounds())
         }
     }
-}
-
-/// The corners for a tag next to its owner, best first.
-fn around(owner: Bounds, width: i32, frame: Frame) -> Vec<Point> {
-    let x = ((owner.left + owner.right - width) / 2).min(tenths(frame.width) - width - 20).max(20);
-    let y = (owner.top + owner.bottom - TAG) / 2;
-    let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
-    let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
-    vec![above, right, below, left]
 }
 
 /// A few highlighted words, which may follow a struck-out command.
@@ -286,6 +210,6 @@ fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
         (1..).zip(lines).map(|(line, it)| text(line, "sentence", 460 + 200 * count(line), it)),
     );
     let at = Point::new(left, (tenths(layout.frame.height) - height) / 2);
-    room.claim_first(vec![at], CARD, height)?;
+    room.claim(&[Bounds::at(at, CARD, height)], &|_| 0)?;
     Some(Shape::new("lost-write", "lost-write", at, Form::Group { parts }))
 }

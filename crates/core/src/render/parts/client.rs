@@ -3,6 +3,7 @@
 use super::font::Font;
 use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
+use super::room::Room;
 use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::sort::sort_by_number;
@@ -86,9 +87,10 @@ pub(in crate::render) fn in_line(scene: &Scene, width: i32, bottom: i32) -> Vec<
 
 /// Places each client at the edge of the network, as near to its node as there is room.
 pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
-    let mut taken: Vec<Bounds> = layout.docks.rooms().collect();
+    let mut free = Room::new(Bounds::of(layout.frame));
+    free.take(layout.docks.rooms());
     for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {
-        taken.extend(node::claims(place, node, scene, layout));
+        free.take(node::claims(place, node, scene, layout));
     }
     let place = |(index, client): (usize, &ClientScene)| {
         let node = *layout.places.get(client.node).filter(|_| index < MOST)?;
@@ -103,8 +105,7 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
         let spot = forms.find_map(|((room, is_below), spares_links)| {
             let is_free = |spot: &Spot| {
                 let bounds = spot.bounds();
-                !(taken.iter().any(|it| it.meets(&bounds))
-                    || spares_links && layout.is_on_a_link(bounds))
+                free.is_free(bounds) && !(spares_links && layout.is_on_a_link(bounds))
             };
             // The best distance leaves a link that is long enough to see.
             let distance = |spot: &Spot| length(spot.at.x.0 - node.x.0, spot.at.y.0 - node.y.0);
@@ -113,7 +114,7 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
             sort_by_number(&mut spots, |it| distance(it).abs_diff(4 * layout.outer()).into());
             spots.into_iter().find(is_free)
         })?;
-        taken.push(spot.bounds());
+        free.take([spot.bounds()]);
         Some(spot)
     };
     scene.clients.iter().enumerate().map(place).collect()

@@ -4,6 +4,7 @@
 //! whose card names its sender.
 
 use super::layout::{Bounds, Layout, tenths};
+use super::room::Room;
 use super::{key, node};
 use crate::protocol::cluster::NodeId;
 use crate::render::Point;
@@ -163,8 +164,9 @@ fn anywhere(layout: &Layout) -> Option<Dock> {
     let figures = (0..layout.places.len())
         .filter(|index| !layout.without_figure.contains(NodeId(*index as u8)))
         .map(|index| node::surroundings(index, layout));
-    let taken: Vec<Bounds> = figures.chain(layout.lettered.iter().copied()).collect();
+    let mut free = Room::new(Bounds::of(layout.frame));
+    free.take(figures.chain(layout.lettered.iter().copied()));
     let along = |bottom: i32| (0..=STEPS).map(move |step| place(bottom, step));
     let mut docks = along(floor).chain(along(CARD.1 + MARGIN));
-    docks.find(|dock| !taken.iter().any(|it| it.meets(&dock.room)))
+    docks.find(|dock| free.is_free(dock.room))
 }

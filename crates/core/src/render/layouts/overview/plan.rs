@@ -7,6 +7,7 @@ use crate::render::parts::layout::{
     Beside, Bounds, Layout, Rows, along, count, outer_radius, tenths,
 };
 use crate::render::parts::partition::Areas;
+use crate::render::parts::room::{Room, around};
 use crate::render::{Frame, Point};
 use crate::session::showing::scene::{MessageEnd, Scene};
 
@@ -44,10 +45,9 @@ pub(super) struct Plan<'a> {
     pub has_logs_at_nodes: bool,
     /// The place of every card, if the links leave no room for cards next to their senders.
     pub shared_dock: Option<Bounds>,
-    /// The part of the picture that labels and cards may use.
-    network: Bounds,
     /// The places that have a figure, a label or a card.
-    taken: Vec<Bounds>,
+    room: Room,
+    network: Bounds,
 }
 
 impl<'a> Plan<'a> {
@@ -98,12 +98,13 @@ impl<'a> Plan<'a> {
             logs: storing.into_iter().zip(logs).collect(),
             places,
             shared_dock,
+            room: Room::new(network),
             network,
-            taken: Vec::new(),
         };
         let nodes = (0..scene.nodes.len()).map(MessageEnd::Node);
         let clients = scene.clients.iter().map(|it| MessageEnd::Client(it.name.clone()));
-        plan.taken = nodes.chain(clients).filter_map(|it| plan.figure(&it)).collect();
+        let figures = Vec::from_iter(nodes.chain(clients).filter_map(|it| plan.figure(&it)));
+        plan.room.take(figures);
         plan
     }
 
@@ -167,22 +168,16 @@ impl<'a> Plan<'a> {
 
     /// Keeps later labels and cards off a place.
     pub fn reserve(&mut self, bounds: Bounds) {
-        self.taken.push(bounds);
+        self.room.take([bounds]);
     }
 
     /// Reserves a free place of this size next to a figure. It covers as few links as possible, and keeps
     /// away from the other nodes, to which it would seem to belong.
     pub fn reserve_beside(&mut self, figure: Bounds, width: i32, height: i32) -> Option<Bounds> {
-        let is_free = |place: &Bounds| {
-            let Bounds { left, top, right, bottom } = self.network;
-            (left <= place.left && place.right <= right)
-                && (top <= place.top && place.bottom <= bottom)
-                && !self.taken.iter().any(|it| it.meets(place))
-        };
+        let links = self.links.iter().map(|(from, to)| (self.places[*from], self.places[*to]));
+        let lines = Vec::from_iter(links.chain(self.client_lines()));
         let crossings = |place: &Bounds| {
-            let links = self.links.iter().map(|(from, to)| (self.places[*from], self.places[*to]));
-            let lines = links.chain(self.client_lines());
-            lines.filter(|(from, to)| place.is_crossed_by(*from, *to)).count()
+            count(lines.iter().filter(|(from, to)| place.is_crossed_by(*from, *to)).count())
         };
 
         let is_ambiguous = |place: &Bounds| {
@@ -191,10 +186,8 @@ impl<'a> Plan<'a> {
             nodes.filter(|it| it.meets(place)).count() > 1
         };
 
-        let cost = |place: &Bounds| crossings(place) + 2 * usize::from(is_ambiguous(place));
-        let place = around(figure, width, height).filter(is_free).min_by_key(cost)?;
-        self.reserve(place);
-        Some(place)
+        let cost = |place: Bounds| crossings(&place) + 2 * i32::from(is_ambiguous(&place));
+        self.room.claim(&around(figure, width, height), &cost)
     }
 }
 
@@ -280,20 +273,4 @@ fn clients(scene: &Scene, places: &[Point], x: i32, levels: Bounds) -> Vec<Point
         placed.push(Point::new(x, free.min_by_key(|y| y.abs_diff(wanted)).unwrap_or(wanted)));
     }
     placed
-}
-
-/// The places of this size that touch a figure, with the centered ones first.
-fn around(figure: Bounds, width: i32, height: i32) -> impl Iterator<Item = Bounds> {
-    let x = figure.left.midpoint(figure.right);
-    let y = figure.top.midpoint(figure.bottom);
-    let across = (figure.right - figure.left + width) / 2 + GAP;
-    let down = (figure.bottom - figure.top + height) / 2 + GAP / 2;
-
-    let shifts = [0, -1, 1, -2, 2, -3, 3].into_iter();
-    let middles = shifts.flat_map(move |shift| {
-        let aside = x + shift * (width / 2 - 2 * GAP).max(0) / 3;
-        let level = y + shift * height / 5;
-        [(aside, y + down), (aside, y - down), (x + across, level), (x - across, level)]
-    });
-    middles.map(move |(x, y)| Bounds::around(Point::new(x, y), width, height))
 }

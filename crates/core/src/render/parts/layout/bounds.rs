@@ -34,8 +34,7 @@ impl Bounds {
 
     /// True if all of it is in a picture.
     pub fn is_in(&self, frame: Frame) -> bool {
-        let (right, bottom) = (tenths(frame.width), tenths(frame.height));
-        self.left >= 0 && self.top >= 0 && self.right <= right && self.bottom <= bottom
+        Bounds::of(frame).contains(*self)
     }
 
     /// True if the two share more than an edge.
@@ -58,6 +57,32 @@ impl Bounds {
         self.meets(&Bounds::around(middle, x.abs(), y.abs()))
             && (is_left(left, top) != is_left(right, bottom)
                 || is_left(left, bottom) != is_left(right, top))
+    }
+
+    /// The rectangle of this size with this upper left corner.
+    pub(crate) fn at(corner: Point, width: i32, height: i32) -> Bounds {
+        let (left, top) = (corner.x.0, corner.y.0);
+        Bounds { left, top, right: left + width, bottom: top + height }
+    }
+
+    pub(crate) fn middle(self) -> Point {
+        Point::new(self.left.midpoint(self.right), self.top.midpoint(self.bottom))
+    }
+
+    /// The rectangle with this margin on every side.
+    pub(crate) fn padded(self, margin: i32) -> Bounds {
+        let Bounds { left, top, right, bottom } = self;
+        Bounds {
+            left: left - margin,
+            top: top - margin,
+            right: right + margin,
+            bottom: bottom + margin,
+        }
+    }
+
+    pub(crate) fn contains(self, other: Bounds) -> bool {
+        (self.left <= other.left && other.right <= self.right)
+            && (self.top <= other.top && other.bottom <= self.bottom)
     }
 
     /// The whole of a picture.

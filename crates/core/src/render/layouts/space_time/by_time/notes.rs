@@ -7,6 +7,7 @@ use crate::render::layouts::space_time::lanes::Lanes;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
+use crate::render::parts::room::Room;
 use crate::render::{Anchor, Point, Shape};
 use crate::sim::event::EventKind;
 
@@ -14,30 +15,15 @@ use crate::sim::event::EventKind;
 const HEIGHT: i32 = 170;
 const CLEAR: i32 = 95;
 
-/// The room that is left for notes.
-struct Room {
-    whole: Bounds,
-    taken: Vec<Bounds>,
-}
+/// Takes the first free place of this width around a point.
+fn claim(room: &mut Room, Point { x, y }: Point, width: i32) -> Option<Bounds> {
+    let lefts = [x.0 - width / 2, x.0 - width + 40, x.0 - 40];
+    let tops = [y.0 - CLEAR - HEIGHT, y.0 + CLEAR];
+    let places = tops.map(|top| lefts.map(|left| Bounds::at(Point::new(left, top), width, HEIGHT)));
 
-impl Room {
-    /// Takes the first free place of this width around a point.
-    fn take(&mut self, Point { x, y }: Point, width: i32) -> Option<Bounds> {
-        let lefts = [x.0 - width / 2, x.0 - width + 40, x.0 - 40];
-        let tops = [y.0 - CLEAR - HEIGHT, y.0 + CLEAR];
-        let mut places = tops.into_iter().flat_map(|top| {
-            lefts.map(|left| Bounds { left, top, right: left + width, bottom: top + HEIGHT })
-        });
-
-        let Room { whole, taken } = self;
-        let found = places.find(|it| {
-            (whole.left <= it.left && it.right <= whole.right)
-                && (whole.top <= it.top && it.bottom <= whole.bottom)
-                && taken.iter().all(|other| !it.meets(other))
-        })?;
-        taken.push(Bounds { left: found.left - 30, right: found.right + 30, ..found });
-        Some(found)
-    }
+    let found = room.claim(places.as_flattened(), &|_| 0)?;
+    room.take([Bounds { left: found.left - 30, right: found.right + 30, ..found }]);
+    Some(found)
 }
 
 /// The outcomes of quorums come first, then the user's actions, the labels, and changes of role.
@@ -45,13 +31,20 @@ pub(super) fn shapes(timed: &Timed) -> Vec<Shape> {
     let diagram = timed.diagram;
     let whole = Bounds { left: Lanes::left(diagram), top: diagram.area.top + 200, ..diagram.area };
     let markers = timed.events().map(|(_, at)| Bounds::around(at, 140, 180));
-    let mut room = Room { whole, taken: markers.collect() };
+    let mut room = Room::new(whole);
+    room.take(markers);
     let note = |room: &mut Room, step: u64, at: Point, text: &str| {
         let text = shortened(text, 30);
-        let place = room.take(at, Font::STRONG.width(&text))?;
+        let place = claim(room, at, Font::STRONG.width(&text))?;
         let class = format!("event-note{}", diagram.fading(step));
         let base = Point::new(place.left, place.bottom - 40);
-        Some(Shape::text(format!("note{}", room.taken.len()), class, base, Anchor::Start, text))
+        Some(Shape::text(
+            format!("note{}-{}", place.left, place.top),
+            class,
+            base,
+            Anchor::Start,
+            text,
+        ))
     };
 
     let mut all = Vec::new();
@@ -79,10 +72,8 @@ pub(super) fn shapes(timed: &Timed) -> Vec<Shape> {
                 continue;
             }
             let label = Label::of(diagram, timed.columns, column, broadcast);
-            let place = room.take(timed.departure(first), label.width());
-            all.extend(
-                place.map(|it| label.shape(diagram, format!("label{}", room.taken.len()), it)),
-            );
+            let place = claim(&mut room, timed.departure(first), label.width());
+            all.extend(place.map(|it| label.shape(diagram, format!("label{}", all.len()), it)));
         }
     }
 
