@@ -14,8 +14,9 @@ use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::profile::Picture;
 use crate::render::marks::consequences;
-use crate::render::parts::layout::{Beside, Layout};
+use crate::render::parts::layout::{Beside, Bounds, Layout};
 use crate::render::parts::message::{self, Flights};
+use crate::render::parts::room::Room;
 use crate::render::parts::target::Target;
 use crate::render::parts::{figures, links};
 use crate::render::{Frame, Shape};
@@ -137,13 +138,16 @@ fn compose(
 ) -> Vec<Shape> {
     let mut all = links::shapes(scene, layout);
     let figures = figures::shapes(scene, layout, look);
-    let beside = beside.filter(|_| !scene.consequences.marks.is_empty());
-    let marks = beside.map_or_else(Vec::new, |beside| {
-        let fixed: Vec<&Shape> = beside.iter().chain(&all).chain(&figures).collect();
-        consequences::marks(scene, layout, &fixed)
-    });
+    let fixed: Vec<&Shape> = beside.unwrap_or_default().iter().chain(&figures).collect();
+    let marks =
+        if beside.is_some() { consequences::marks(scene, layout, &fixed) } else { Vec::new() };
 
-    let message::Layers { trails, cards, tokens } = message::draw(scene, layout, flights);
+    let room = || {
+        let mut room = Room::new(Bounds::of(layout.frame));
+        room.take_shapes(fixed.iter().copied().chain(&marks));
+        room
+    };
+    let message::Layers { trails, cards, tokens } = message::draw(scene, layout, flights, &room);
     all.extend([trails, cards, figures, marks, tokens].into_iter().flatten());
     all
 }

@@ -7,6 +7,7 @@
 mod calm;
 mod card;
 mod lane;
+mod placing;
 mod stack;
 #[cfg(test)]
 mod tests;
@@ -17,6 +18,7 @@ pub use crate::deprecated::message::*;
 pub(in crate::render) use card::tail;
 
 use super::layout::Layout;
+use super::room::Room;
 use crate::protocol::inspect::Glyph;
 use crate::render::Shape;
 use crate::session::pacing::traffic::Trip;
@@ -174,8 +176,13 @@ pub(in crate::render) struct Layers {
     pub tokens: Vec<Shape>,
 }
 
-/// Draws one frame of the messages.
-pub(in crate::render) fn draw(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
+/// Draws one frame of the messages. `room` finds what is already drawn, which only tokens need to know.
+pub(in crate::render) fn draw(
+    scene: &Scene,
+    layout: &Layout,
+    flights: Flights,
+    room: &dyn Fn() -> Room,
+) -> Layers {
     let trips = calm::trips(layout, flights.trips);
     let mut messages = Flights { trips: &trips, ..flights }.messages(scene);
     if !flights.shows_tokens {
@@ -191,7 +198,14 @@ pub(in crate::render) fn draw(scene: &Scene, layout: &Layout, flights: Flights) 
         }
     }
 
-    let tokens = token::shapes(scene, layout, &stack::of(scene, &messages));
+    let stacks = stack::of(scene, &messages);
+    let mut tokens = Vec::new();
+    if !stacks.is_empty() {
+        let mut room = room();
+        room.take_shapes(&cards);
+        tokens = token::shapes(scene, layout, placing::tokens(scene, layout, &stacks, room));
+    }
+
     let tinting = messages.iter().filter(|it| !it.is_dot && !it.is_docked());
     Layers { trails: lane::trails(scene, layout, tinting), cards, tokens }
 }

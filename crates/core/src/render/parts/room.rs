@@ -1,11 +1,14 @@
-//! Places labels, cards and marks so that they cover nothing that is already drawn.
+//! Places labels, cards, marks and tokens so that they cover nothing that is already drawn.
 
 use super::font::Font;
-use super::layout::Bounds;
+use super::layout::{Bounds, along, length};
 use crate::render::{Anchor, Form, Point, Shape};
 
 /// The space between a label and its owner.
 const GAP: i32 = 50;
+
+/// How often something that moves is pushed aside before it counts as stuck.
+const PUSHES: usize = 8;
 
 /// An area of a picture, and the parts of it that are taken.
 #[derive(Clone)]
@@ -66,6 +69,53 @@ impl Room {
         self.taken.push(place);
         Some(place)
     }
+
+    /// The same room, but only with what is taken in one part of it, so that many tries there are cheap.
+    pub fn near(&self, part: Bounds) -> Room {
+        Room { taken: self.taken.iter().copied().filter(|it| it.meets(&part)).collect(), ..*self }
+    }
+
+    /// Pushes a place aside until it is free, unless it gets stuck. A place that moves a little ends up
+    /// nearly where it did before, so a token slides around an obstacle although no frame knows the last.
+    pub fn slide(&self, place: Bounds) -> Option<Point> {
+        let (width, height) = (place.width(), place.height());
+        let Bounds { left, top, right, bottom } = self.whole;
+        let mut at = place.middle();
+        for _ in 0..PUSHES {
+            at.x.0 = at.x.0.min(right - width / 2).max(left + width / 2);
+            at.y.0 = at.y.0.min(bottom - height / 2).max(top + height / 2);
+
+            let mut is_settled = true;
+            for obstacle in &self.taken {
+                if let Some(beside) = pushed(at, (width, height), *obstacle) {
+                    at = beside;
+                    is_settled = false;
+                }
+            }
+            if is_settled {
+                return Some(at);
+            }
+        }
+        None
+    }
+}
+
+/// The nearest center at which a box clears an obstacle, or `None` if it is clear already. The
+/// corners count as round, because a box would catch on a sharp one and then jump.
+fn pushed(at: Point, (width, height): (i32, i32), obstacle: Bounds) -> Option<Point> {
+    let barred =
+        Bounds::around(obstacle.middle(), obstacle.width() + width, obstacle.height() + height);
+    let radius = barred.width().min(barred.height()) / 2;
+    let core = barred.padded(-radius);
+    let nearest =
+        Point::new(at.x.0.clamp(core.left, core.right), at.y.0.clamp(core.top, core.bottom));
+    if length(at.x.0 - nearest.x.0, at.y.0 - nearest.y.0) >= radius {
+        return None;
+    }
+
+    // The extra pixel lets a box settle between two obstacles in a few pushes.
+    let toward = if at == nearest { Point::new(at.x.0, at.y.0 - 1) } else { at };
+    Some(along(nearest, toward, radius + 10))
 }
 
 /// The places of this size that touch their owner, with the centered ones first.
@@ -110,4 +160,22 @@ fn text_bounds(shape: &Shape, text: &str, at: Point, anchor: Anchor) -> Bounds {
         Anchor::End => at.x.0 - width,
     };
     Bounds { left, top: at.y.0 - font.size * 3 / 4, right: left + width, bottom: at.y.0 + 10 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_box_slides_around_an_obstacle_without_a_jump() {
+        let square = |x, y| Bounds::around(Point::new(x, y), 240, 240);
+        let mut room = Room::new(square(0, 0).padded(1_000));
+        room.take([square(0, 0)]);
+
+        let path = Vec::from_iter((-40..=40).map(|x| room.slide(square(10 * x, 80)).unwrap()));
+        assert_eq!([path[0], path[40]], [Point::new(-400, 80), Point::new(0, 250)]);
+        assert!(
+            path.windows(2).all(|it| length(it[1].x.0 - it[0].x.0, it[1].y.0 - it[0].y.0) < 40)
+        );
+    }
 }

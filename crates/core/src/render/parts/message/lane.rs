@@ -27,7 +27,7 @@ pub(super) struct Lane<'a> {
     /// True for replies that would cover each other in front of the receiver: those of Basic Paxos,
     /// whose links meet at narrow angles, and those that report a value, which are wide.
     waits_halfway: bool,
-    /// True for the requests of every second proposer, if the reader has to pick each of them. They
+    /// True for the requests of every second proposer. They
     /// wait one place further back, because the links of two proposers cross near the acceptors.
     stands_back: bool,
 }
@@ -44,7 +44,6 @@ impl<'a> Lane<'a> {
             waits_halfway: message.is_reply
                 && (scene.picture == Picture::Ballots || message.card.reports_value()),
             stands_back: scene.picture == Picture::Ballots
-                && scene.network_manual
                 && !message.is_reply
                 && matches!(message.from, MessageEnd::Node(sender) if sender % 2 == 1),
         })

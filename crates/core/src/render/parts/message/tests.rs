@@ -2,8 +2,9 @@
 
 use super::lane::Lane;
 use super::*;
+use crate::protocol::time::Micros;
 use crate::render::layouts::stage::{self, StageParams};
-use crate::render::parts::layout::{Beside, length};
+use crate::render::parts::layout::{Beside, Bounds, length};
 use crate::render::{Form, Frame, Point};
 use crate::session::opening::open::open_within;
 
@@ -28,6 +29,11 @@ fn scene(lines: &str) -> Scene {
 fn still(scene: &Scene, frame: Frame, beside: Beside) -> Vec<Shape> {
     let look = StageParams { frame, clock: scene.now, selected: None, beside };
     stage::of(scene).shapes(scene, look)
+}
+
+/// Draws the messages into an otherwise empty picture.
+fn draw_alone(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
+    draw(scene, layout, flights, &|| Room::new(Bounds::of(layout.frame)))
 }
 
 fn text(shape: &Shape) -> String {
@@ -88,13 +94,13 @@ fn the_messages_of_a_key_moment_stay_docked_until_one_is_selected() {
     let next = &scene.moment.as_ref().unwrap().next;
     let held = Flights::new(&trips);
     let has_token = |flights: Flights| {
-        draw(&scene, &layout, flights)
+        draw_alone(&scene, &layout, flights)
             .tokens
             .iter()
             .any(|it| it.key == format!("message-{}", next[0]))
     };
 
-    let cards = texts(&draw(&scene, &layout, held).cards, "docked");
+    let cards = texts(&draw_alone(&scene, &layout, held).cards, "docked");
     assert!(cards.iter().any(|it| it.contains("Next: AppendEntries")), "{cards:?}");
     assert!(!has_token(held) && held.is_stack(&scene, next[0]));
     assert!(has_token(Flights { selected: Some(next[0]), ..held }));
@@ -246,7 +252,26 @@ fn a_named_message_gets_a_card_even_if_its_sender_has_no_dock() {
     for frame in [LAPTOP, PHONE] {
         let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
         let flights = Flights { named: Some(nack), ..Flights::new(&trips) };
-        let cards = texts(&draw(&scene, &layout, flights).cards, "docked");
+        let cards = texts(&draw_alone(&scene, &layout, flights).cards, "docked");
         assert!(cards[0].contains("Nack") && cards[0].contains("A1"), "{cards:?}");
+    }
+}
+
+#[test]
+fn the_tokens_of_rival_proposers_never_hide_each_other() {
+    let mut scene = scene("cluster paxos 5; propose P1 X; run until sent.Accept = 5; propose P2 Y");
+    scene.moment = None;
+    for frame in [LAPTOP, PHONE] {
+        for passed in (0..4_000).step_by(100) {
+            let clock = scene.now + Micros(passed);
+            let look = StageParams { frame, clock, selected: None, beside: Beside::All };
+            let shapes = stage::of(&scene).picture(&scene, stage::Seen::default(), look);
+            let tokens = Vec::from_iter(shapes.iter().filter(|it| it.has_class("msg")));
+            assert!(tokens.len() >= 10);
+            for (index, one) in tokens.iter().enumerate() {
+                let is_clear = tokens[..index].iter().all(|it| distance(it.at, one.at) >= 240);
+                assert!(is_clear, "{} after {passed} µs in {frame:?}", one.key);
+            }
+        }
     }
 }

@@ -1,13 +1,14 @@
 //! The look of a token: a square for a request, a tick or a cross for a reply, a signature for a
 //! signed vote, and a dot for a heartbeat. A token that carries a value shows it.
 
-use super::lane::{Lane, reach};
+use super::lane::reach;
+use super::placing::Placed;
 use super::stack::Stack;
 use super::{Rank, Shown, words};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::render::parts::font::Font;
-use crate::render::parts::layout::{Bounds, Layout, along, tenths};
+use crate::render::parts::layout::{Bounds, Layout, along};
 use crate::render::parts::node::{latest_view, shortened};
 use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::sign;
@@ -215,23 +216,8 @@ fn cells(values: &[Carried], middle: i32, height: i32) -> (i32, Vec<Shape>) {
     (whole, all)
 }
 
-/// A token at its place in the picture.
-struct Placed<'a> {
-    stack: &'a Stack<'a>,
-    face: Face,
-    at: Point,
-    direction: Point,
-}
-
-impl Placed<'_> {
-    fn bounds(&self) -> Bounds {
-        Bounds::around(self.at, self.face.size.0, self.face.size.1)
-    }
-}
-
 /// Draws the token of each stack.
-pub(super) fn shapes(scene: &Scene, layout: &Layout, stacks: &[Stack]) -> Vec<Shape> {
-    let placed: Vec<Placed> = stacks.iter().filter_map(|it| place(scene, layout, it)).collect();
+pub(super) fn shapes(scene: &Scene, layout: &Layout, placed: Vec<Placed>) -> Vec<Shape> {
     let bounds: Vec<Bounds> = placed.iter().map(Placed::bounds).collect();
     let widest = if layout.frame.is_narrow() || scene.network_manual { FINGER } else { HEIGHT };
 
@@ -239,7 +225,9 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, stacks: &[Stack]) -> Vec<Sh
     let draw = |(index, token): (usize, Placed)| {
         let (width, height) = token.face.size;
         let area = |least: i32| Bounds::around(token.at, width.max(least), height.max(least));
-        let is_free = |area: &Bounds| !bounds[..index].iter().any(|it| it.meets(area));
+        let is_free = |area: &Bounds| {
+            area.is_in(layout.frame) && !bounds[..index].iter().any(|it| it.meets(area))
+        };
         let area = [widest, widest.midpoint(HEIGHT)].map(area).into_iter().find(is_free);
         shape(scene, token, area.filter(|it| *it != bounds[index]))
     };
@@ -247,22 +235,8 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, stacks: &[Stack]) -> Vec<Sh
 }
 
 /// The mark of a token that stands for several messages: "×3".
-fn times(stack: &Stack) -> Option<String> {
+pub(super) fn times(stack: &Stack) -> Option<String> {
     (stack.all.len() > 1).then(|| format!("×{}", stack.all.len()))
-}
-
-/// Finds the place of a stack's token on its lane, but inside the picture.
-fn place<'a>(scene: &Scene, layout: &Layout, stack: &'a Stack<'a>) -> Option<Placed<'a>> {
-    let top = stack.top();
-    let face = Face::of(scene, top);
-    let lane = Lane::new(scene, layout, top.message)?;
-    let (at, direction) = lane.place(top.progress(), face.size, stack.behind);
-
-    let across = (face.size.0 / 2 + GLOW).max(FINGER / 2);
-    let mark = times(stack).map_or(0, |it| Font::TITLE.width(&it));
-    let x = at.x.0.min(tenths(layout.frame.width) - across - mark).max(across);
-    let y = at.y.0.min(tenths(layout.frame.height) - FINGER / 2).max(FINGER / 2);
-    Some(Placed { stack, face, at: Point::new(x, y), direction })
 }
 
 /// Draws a token, with a click area if that is larger than the token.
