@@ -23,9 +23,12 @@ pub(super) const SPARE: i32 = 260;
 /// The most entries that are shown side by side.
 pub(super) const SHOWN: u64 = 40;
 
-/// The least and the greatest number of letters that a column has room for. All short commands get the same width,
-/// unless they follow a number.
-const LETTERS: (i32, i32) = (5, 9);
+/// The least number of letters that a column has room for. All short commands get the same width, unless they follow a number.
+const LETTERS_LEAST: i32 = 5;
+
+/// The most letters of a command while there is room for all, and before other entries are folded for it.
+const LETTERS_WHOLE: i32 = 60;
+const LETTERS_CUT: i32 = 9;
 
 /// The classes of the entries on a slide, each with its font size. All texts of such an entry have the same size.
 const HALL: [(&str, i32); 3] = [(" hall hall-3", 240), (" hall hall-2", 200), (" hall", 160)];
@@ -136,8 +139,13 @@ pub(super) fn unfolded(
     layout: &Layout,
     right: i32,
 ) -> Option<(CellStyle, Vec<Column>)> {
-    let mut fonts = CellStyle::all(scene, layout).into_iter();
-    fonts.find_map(|font| Some((font, Plan::new(scene, layout, right, font).unfolded()?)))
+    let fonts = CellStyle::all(scene, layout);
+    let plan = |font: &CellStyle| Plan::new(scene, layout, right, *font);
+
+    // Whole commands in small type say more than cut ones in large type.
+    let whole = fonts.iter().map(|font| plan(font).uncut());
+    let mut plans = whole.chain(fonts.last().map(plan));
+    plans.find_map(|plan| Some((plan.font, plan.unfolded()?)))
 }
 
 /// The font and the columns of all logs, between the left edge of the logs and `right`. The font is
@@ -190,6 +198,8 @@ struct Plan<'a> {
     right: i32,
     /// The last index of any log.
     last: u64,
+    /// The most letters of a command that a column is measured for.
+    letters: i32,
 }
 
 /// An index, with the width of its column after another entry and after a fold.
@@ -201,7 +211,11 @@ impl<'a> Plan<'a> {
         let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
         let right = right - if has_spare { SPARE } else { 0 };
         let last = scene.nodes.iter().map(end).max().unwrap_or_default();
-        Plan { scene, font, left, right, last }
+        Plan { scene, font, left, right, last, letters: LETTERS_CUT }
+    }
+
+    fn uncut(&self) -> Plan<'a> {
+        Plan { letters: LETTERS_WHOLE, ..*self }
     }
 
     fn fold_width(&self) -> i32 {
@@ -220,7 +234,7 @@ impl<'a> Plan<'a> {
             for (is_after_fold, width) in [false, true].into_iter().zip(&mut widths) {
                 let digits =
                     if font.shows_number(node, cell, is_after_fold) { &number } else { "" };
-                let least = font.command.digits(if digits.is_empty() { LETTERS.0 } else { 3 });
+                let least = font.command.digits(if digits.is_empty() { LETTERS_LEAST } else { 3 });
                 *width = (*width).max(match label {
                     // Entries that show only their terms are packed tightly, so that an exercise's
                     // whole log fits.
@@ -229,17 +243,22 @@ impl<'a> Plan<'a> {
                         .max(font.command.width(&number) + 80),
                     _ => {
                         font.around_command(digits)
-                            + label.clamp(least, font.command.digits(LETTERS.1))
+                            + label.clamp(least, font.command.digits(self.letters))
                     }
                 });
             }
         }
 
-        let usual = font.around_command("") + font.command.digits(LETTERS.0);
+        let usual = font.around_command("") + font.command.digits(LETTERS_LEAST);
         let heading = Font::LABEL.width(&index.to_string());
         let limited = |width: i32| {
             let width = if width > 0 { width } else { usual };
-            width.max(heading).min(room - self.fold_width() - GAP).max(160)
+            let most = if self.letters == LETTERS_WHOLE {
+                i32::MAX
+            } else {
+                room - self.fold_width() - GAP
+            };
+            width.max(heading).min(most).max(160)
         };
         (index, widths.map(limited))
     }
@@ -267,6 +286,27 @@ impl<'a> Plan<'a> {
         all
     }
 
+    /// Shares the free space among the columns whose commands are cut, from the latest to the earliest.
+    fn grown(&self, mut columns: Vec<Column>) -> Vec<Column> {
+        if self.letters == LETTERS_WHOLE {
+            return columns;
+        }
+
+        let mut free = columns.last().map_or(0, |it| self.right - it.x - it.width).max(0);
+        for place in (0..columns.len()).rev() {
+            let column = columns[place];
+            if column.is_folded {
+                continue;
+            }
+            let (_, widths) = self.uncut().measure(column.first);
+            let growth = (widths[usize::from(column.is_after_fold)] - column.width).clamp(0, free);
+            columns[place].width += growth;
+            columns[place + 1..].iter_mut().for_each(|it| it.x += growth);
+            free -= growth;
+        }
+        columns
+    }
+
     fn fits(&self, shown: &[Shown]) -> bool {
         self.columns(shown).last().is_none_or(|it| it.x + it.width <= self.right)
     }
@@ -275,7 +315,7 @@ impl<'a> Plan<'a> {
     fn unfolded(&self) -> Option<Vec<Column>> {
         let indexes = (self.last <= SHOWN).then_some(1..=self.last)?;
         let shown: Vec<Shown> = indexes.map(|index| self.measure(index)).collect();
-        self.fits(&shown).then(|| self.columns(&shown))
+        self.fits(&shown).then(|| self.grown(self.columns(&shown)))
     }
 
     /// The columns where only one fold fits beside an index. The fold of the earlier entries is left
@@ -287,7 +327,7 @@ impl<'a> Plan<'a> {
         let shift = all[0].x - self.left;
         all.iter_mut().for_each(|it| it.x -= shift);
         all.retain(|it| it.x + it.width <= self.right);
-        all
+        self.grown(all)
     }
 
     /// Columns for the indexes that matter, and then for as many of the latest as fit.
@@ -311,7 +351,7 @@ impl<'a> Plan<'a> {
             }
         }
         (1..=self.last).rev().take(SHOWN as usize).all(show);
-        self.columns(&shown)
+        self.grown(self.columns(&shown))
     }
 }
 

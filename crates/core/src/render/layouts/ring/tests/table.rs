@@ -170,3 +170,14 @@ fn the_entries_that_a_snapshot_has_replaced_are_one_labeled_cell() {
     let row = row_text(&scene, LAPTOP, 0);
     assert!(row.matches("snapshot|").count() == 1 && !row.contains('…'), "{row}");
 }
+
+#[test]
+fn a_cell_grows_into_free_space_before_its_command_is_cut() {
+    let scene =
+        session("cluster raft 3; timeout A; settle; request departure=Copenhagen; settle").scene();
+    let text = |frame| Drawn::of(&scene, frame).text();
+    assert_eq!(text(LAB).matches("|departure←Copenhagen|").count(), 3, "{}", text(LAB));
+
+    let cut = text(Frame { width: 420, height: 270 });
+    assert!(cut.contains("|departure←") && !cut.contains("Copenhagen|"), "{cut}");
+}
