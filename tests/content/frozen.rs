@@ -187,7 +187,8 @@ fn a_language_file_still_translates_steps_and_headlines() {
     let endings = [" asks for votes in term", " is enough", " has counted", "replicas of entry"];
     texts.retain(|text| {
         let words = text.trim_end_matches(|it: char| !it.is_alphabetic());
-        text != "Tell the followers" && !endings.iter().any(|it| words.ends_with(it))
+        !["Tell the followers", "In the whole cluster"].contains(&&**text)
+            && !endings.iter().any(|it| words.ends_with(it))
     });
     assert_eq!(english(texts), [""; 0]);
 }

@@ -203,6 +203,17 @@ pub(in crate::render) fn is_free_below(scene: &Scene, rows: Rows, place: usize) 
     neighbor(scene, rows, place, 1).is_none_or(|next| scene.consequences.lost_entry(next).is_none())
 }
 
+/// True if the rows show what each node knows to be committed. A small picture shows that only for the selected node.
+pub(super) fn shows_knowledge(scene: &Scene, layout: &Layout) -> bool {
+    layout.frame.width >= 860 || scene.extras.favors_logs
+}
+
+/// True if the rows leave a line below each log, in which a leader's pointers can stand.
+pub(super) fn has_lines_below(scene: &Scene, layout: &Layout) -> bool {
+    let (plain, underlined) = LINE_BELOW;
+    layout.rows.gap() >= if shows_knowledge(scene, layout) { underlined } else { plain }
+}
+
 /// Thin lines between rows that are far apart, and between the network and a table below it.
 pub(in crate::render) fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let (rows, table) = (layout.rows, layout.rows.table);
@@ -276,10 +287,9 @@ impl Logs<'_> {
     /// needs it.
     fn is_line_below_free(&self, place: usize) -> bool {
         let Logs { scene, layout, .. } = *self;
-        let (plain, underlined) = LINE_BELOW;
         let next = neighbor(scene, layout.rows, place, 1);
 
-        layout.rows.gap() >= if self.shows_knowledge() { underlined } else { plain }
+        has_lines_below(scene, layout)
             && is_free_below(scene, layout.rows, place)
             && next.is_none_or(|next| !layout.partition.separates(place, next))
             && !self.has_gauges(place)
@@ -318,9 +328,8 @@ impl Logs<'_> {
         self.seen.selected.filter(|it| all.contains(it)).or(all.first().copied())
     }
 
-    /// True if the rows show what each node knows to be committed. A small picture shows that only for the selected node.
     fn shows_knowledge(&self) -> bool {
-        self.layout.frame.width >= 860 || self.scene.extras.favors_logs
+        shows_knowledge(self.scene, self.layout)
     }
 
     /// A node's overwritten entry, unless its column is folded or its row has no room for it.

@@ -78,7 +78,7 @@ impl Scene {
         let counter = count.client.map(|it| it.to_string()).or(node.map(|it| it.name.clone()));
         match counter.filter(|_| !count.is_observed) {
             Some(node) => tr!("{node} has counted", node),
-            None => tr!("Only you can see").to_string(),
+            None => tr!("In the whole cluster").to_string(),
         }
     }
 }

@@ -21,7 +21,7 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
 
     let [left, split, right] = [plan.whole.left, plan.rows.left, plan.whole.right];
     if plan.frame.width < IN_TWO_PARTS {
-        add_replies(&mut cells);
+        add_replies(plan, &mut cells);
         return cells.shape(left, right, plan.frame).into_iter().collect();
     }
 
@@ -30,15 +30,17 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
     };
     let mut network = Key::default();
     network.add(Sample::Own(vec![arc("spent", 1_000), arc("left", 700)], 160), tr!("retry timer"));
-    add_replies(&mut network);
+    add_replies(plan, &mut network);
 
     let both =
         [network.shape(left, split - 100, plan.frame), cells.shape(split, right, plan.frame)];
     both.into_iter().flatten().collect()
 }
 
-fn add_replies(key: &mut Key) {
+fn add_replies(plan: &Plan, key: &mut Key) {
     key.add(Sample::Sign(Sign::Yes), tr!("Promise or Accepted"));
     key.add(Sample::Sign(Sign::No), "Nack");
-    key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
+    if !plan.scene.extras.hides_count {
+        key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
+    }
 }

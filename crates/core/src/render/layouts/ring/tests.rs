@@ -144,7 +144,7 @@ fn a_chosen_value_is_solid_before_any_node_learns_it() {
     let drawn = beside(&session(accepted).scene());
     assert!(drawn.get("cell-1-1").unwrap().class.starts_with("cell ok unlearned"));
     assert_eq!(drawn.signs(), ["yes", "yes"]);
-    assert!(drawn.text().contains("Only you can see|2 of 3|"), "{}", drawn.text());
+    assert!(drawn.text().contains("In the whole cluster|2 of 3|"), "{}", drawn.text());
 }
 
 #[test]
@@ -304,6 +304,32 @@ fn the_key_depends_only_on_the_protocol() {
     assert!(key("cluster raft 3").contains("committed; not committed; leader's matchIndex"));
     assert_eq!(key("cluster raft 3; WRITTEN; crash B"), key("cluster raft 3"));
     assert!(key("cluster pbft 4").contains("timeout; PrePrepare; Prepare; Commit; lie"));
+}
+
+#[test]
+fn the_key_lists_only_what_its_picture_can_show() {
+    let looks =
+        [("matchIndex", "match-index"), ("node knows", "known"), ("reply in flight", "awaited")];
+    let mut listed = Vec::new();
+    for size in [3, 9] {
+        let scene = session(&format!(
+            "cluster raft {size}; WRITTEN; network manual; request x=2; deliver A->B"
+        ))
+        .scene();
+        for (frame, beside) in
+            FRAMES.into_iter().flat_map(|it| [(it, Beside::All), (it, Beside::Logs)])
+        {
+            let shapes =
+                (RING.beside)(&scene, &(RING.layout)(&scene, frame, beside), Seen::default());
+            let (key, rest) = shapes.into_iter().partition(|it| it.class == "looks");
+            let (key, rest) = (Drawn::flat(key).text(), Drawn::flat(rest));
+            for (words, class) in looks.into_iter().filter(|(words, _)| key.contains(words)) {
+                assert!(rest.count(class) > 0, "{words}: {size} nodes, {frame:?}, {beside:?}");
+                listed.push(words);
+            }
+        }
+    }
+    assert!(looks.iter().all(|(words, _)| listed.contains(words)));
 }
 
 #[test]

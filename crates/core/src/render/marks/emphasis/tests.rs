@@ -178,7 +178,7 @@ fn replicas_are_those_of_one_entry_on_disk() {
         &["0 of 3|A has counted|replicas of entry 3|"],
     );
     let later = scene(&format!("{writing}\nrequest z=3"), "replicas z=3", &[]);
-    assert_draws(&later, LESSON, &["0 of 3|Only you can see|have z←3 on disk|"]);
+    assert_draws(&later, LESSON, &["0 of 3|In the whole cluster|have z←3 on disk|"]);
 }
 
 #[test]

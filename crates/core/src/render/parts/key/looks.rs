@@ -6,16 +6,13 @@ use crate::language::{lookup, tr};
 use crate::protocol::profile::Picture;
 use crate::protocol::timers::TimerKind;
 use crate::render::parts::figures::METER;
-use crate::render::parts::layout::Layout;
+use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::message::token::Face;
 use crate::render::parts::rows::pointers::{matched_mark, next_mark};
 use crate::render::parts::sign::Sign;
-use crate::render::parts::{links, rivals};
+use crate::render::parts::{links, rivals, rows};
 use crate::render::{Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
-
-/// The least width at which the looks of the entries stand below the logs, and the others below the network.
-const IN_TWO_PARTS: u32 = 1_300;
 
 /// The center of a round sample, and its width.
 const CENTER: Point = Point::new(80, 0);
@@ -35,33 +32,10 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();
 
     let mut key = Key::default();
-    if let Some(names) = scene.leadership.pointers.filter(|_| layout.rows.table.is_stacked) {
-        // A phone has room for three items, and the pointers are the hardest to guess.
-        key.add(Sample::Cell("ok"), lookup(scene.vocabulary.decided));
-        key.add(pointer(matched_mark), names.matched);
-        key.add(pointer(next_mark), names.next);
-        all.extend(key.shape(footer.left, end, frame));
-        return all;
-    }
-
-    add_entries(scene, &mut key);
-    if frame.width < IN_TWO_PARTS || !layout.is_ring() {
-        if !frame.is_narrow() {
-            add_pointers(scene, layout, &mut key);
-        }
-        add_network(scene, &mut key);
-        add_knowledge(scene, &mut key);
-        all.extend(key.shape(footer.left, end, frame));
-        return all;
-    }
-
-    let split = layout.rows.table.left;
-    let mut network = Key::default();
-    add_network(scene, &mut network);
-    add_knowledge(scene, &mut key);
-    add_pointers(scene, layout, &mut key);
-    all.extend(network.shape(footer.left, end.min(split - 100), frame));
-    all.extend(key.shape(split, end, frame));
+    add_entries(scene, layout, &mut key);
+    add_network(scene, layout, &mut key);
+    add_knowledge(scene, layout, &mut key);
+    all.extend(key.shape(footer.left, end, frame));
     all
 }
 
@@ -93,29 +67,41 @@ fn notes(scene: &Scene, layout: &Layout) -> Key {
     notes
 }
 
-/// Adds the two looks of an entry.
-fn add_entries(scene: &Scene, key: &mut Key) {
-    if scene.has_commits() {
-        let decided = lookup(scene.vocabulary.decided);
-        key.add(Sample::Cell("ok"), decided);
+/// Adds the two looks of an entry, and the leader's pointers into the logs of its followers.
+fn add_entries(scene: &Scene, layout: &Layout, key: &mut Key) {
+    if !scene.has_commits() {
+        return;
+    }
+    let has_room = layout.is_ring() && rows::has_lines_below(scene, layout);
+    let pointers = if has_room { scene.leadership.pointers } else { None };
+
+    // A phone has room for three items, and the pointers are the hardest to guess.
+    let is_brief = pointers.is_some() && layout.rows.table.is_stacked;
+    let decided = lookup(scene.vocabulary.decided);
+    key.add(Sample::Cell("ok"), decided);
+    if !is_brief {
         key.add(Sample::Cell("hol"), tr!("not {decided}", decided));
     }
+
+    let Some(names) = pointers else { return };
+    let words = |variable: &str| {
+        if layout.frame.is_narrow() {
+            variable.to_string()
+        } else {
+            tr!("leader's {variable}", variable)
+        }
+    };
+    key.add(pointer(matched_mark), words(names.matched));
+    key.add(pointer(next_mark), words(names.next));
 }
 
 /// Adds the line under a log.
-fn add_knowledge(scene: &Scene, key: &mut Key) {
-    if scene.has_commits() {
+fn add_knowledge(scene: &Scene, layout: &Layout, key: &mut Key) {
+    if scene.has_commits() && layout.is_ring() && rows::shows_knowledge(scene, layout) {
         let line = Shape::path("known", Point::default(), "M1 3h20v-4");
         let words = tr!("node knows it is {decided}", decided = lookup(scene.vocabulary.decided));
         key.add(Sample::Own(vec![line], SWATCH.0), words);
     }
-}
-
-/// Adds the leader's pointers into the logs of its followers.
-fn add_pointers(scene: &Scene, layout: &Layout, key: &mut Key) {
-    let Some(names) = scene.leadership.pointers.filter(|_| layout.is_ring()) else { return };
-    key.add(pointer(matched_mark), tr!("leader's {variable}", variable = names.matched));
-    key.add(pointer(next_mark), tr!("leader's {variable}", variable = names.next));
 }
 
 fn pointer(mark: fn(Point) -> Shape) -> Sample {
@@ -123,7 +109,7 @@ fn pointer(mark: fn(Point) -> Shape) -> Sample {
 }
 
 /// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.
-fn add_network(scene: &Scene, key: &mut Key) {
+fn add_network(scene: &Scene, layout: &Layout, key: &mut Key) {
     let has_timer = |kind| scene.extras.timer_kinds.contains(&kind);
     let is_signed = scene.picture == Picture::Certificates;
     if has_timer(TimerKind::Election) || has_timer(TimerKind::Timeout) {
@@ -149,7 +135,10 @@ fn add_network(scene: &Scene, key: &mut Key) {
         if scene.has_commits() {
             key.add(Sample::Sign(Sign::No), tr!("no"));
         }
-        key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
+        // Unlike a tick or a cross, this sign is never on a token.
+        if layout.is_ring() && layout.beside == Beside::All {
+            key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
+        }
     }
     if has_timer(TimerKind::Heartbeat) {
         key.add(token(Face::dot()), tr!("heartbeat"));
