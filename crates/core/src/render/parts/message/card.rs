@@ -95,10 +95,10 @@ fn title_and_line(
     scene: &Scene,
     copies: &[&Shown],
     is_at_sender: bool,
+    line: String,
     room: i32,
 ) -> (String, String) {
     let message = copies[0].message;
-    let line = words::line(scene, message);
     let addressed = |name: &str| match message.is_changed {
         true => tr!("{name} to {to}", name, to = scene.name_of(&message.to)),
         false => name.to_string(),
@@ -140,17 +140,20 @@ fn senders(scene: &Scene, copies: &[&Shown]) -> String {
 fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Shape {
     let shown = copies[0];
     let message = shown.message;
-    let inside = dock.room.right - dock.room.left - PADDING;
+    let inside = dock.room.width() - PADDING;
+    let texts = |has_badge, room| {
+        title_and_line(scene, copies, is_at_sender, words::line(scene, message, has_badge), room)
+    };
+    let width = |(title, line): (String, String)| {
+        let (title, line) = (Font::TITLE.width(&title), Font::LABEL.width(&line));
+        if dock.is_low() { title + PADDING + line } else { title.max(line) }
+    };
 
     // In a narrow dock, the name matters more than the copy of a token that is in view anyway.
     let indent = |face: &Face| face.size.0 + 2 * PADDING;
     let words_width = match message.is_changed {
         // The line of a lie repeats its token, and adds the truth.
-        true => {
-            let (title, line) = title_and_line(scene, copies, is_at_sender, inside);
-            let (title, line) = (Font::TITLE.width(&title), Font::LABEL.width(&line));
-            if dock.is_low() { title + PADDING + line } else { title.max(line) }
-        }
+        true => width(texts(true, inside)),
         false => Font::TITLE.width(&message.card.short_name),
     };
     let leaves_room = |face: &Face| indent(face) + words_width <= inside;
@@ -158,7 +161,8 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Sha
     let indent = face.as_ref().map_or(PADDING, indent);
     let room = inside - indent;
 
-    let (title, line) = title_and_line(scene, copies, is_at_sender, room);
+    // The card's color tells the term too, so the badge goes before the line is cut.
+    let (title, line) = texts(width(texts(true, room)) <= room, room);
     let title_width = Font::TITLE.width(&title);
     let line_start = if dock.is_low() { title_width + PADDING } else { 0 };
     let line = Font::LABEL.fit(&line, room - line_start);

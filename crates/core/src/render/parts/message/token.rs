@@ -21,8 +21,9 @@ const HEIGHT: i32 = 240;
 const DOT: i32 = 80;
 const VALUE: i32 = 190;
 
-/// The most letters of a value.
-const LETTERS: usize = 10;
+/// The most letters of a value, and of several words of a command.
+const LETTERS: usize = 14;
+const WORDS: usize = 10;
 
 /// The minimum size of a target for a finger.
 const FINGER: i32 = 440;
@@ -67,7 +68,7 @@ impl Face {
             }
             None => match words::badge(scene, message.epoch) {
                 _ if scene.extras.omits.epochs && !card.lacks_epoch => Face::request(""),
-                badge if badge.is_empty() => Face::request(&shortened(&card.short_name, LETTERS)),
+                badge if badge.is_empty() => Face::request(&brief(&card.short_name)),
                 badge => Face::request(&badge),
             },
         }
@@ -149,7 +150,11 @@ fn values(scene: &Scene, message: &MessageScene) -> Vec<Carried> {
     let card = &message.card;
     let plain = |text: String| Carried { class: "cell".to_string(), text };
     if !card.label.is_empty() {
-        return vec![plain(shortened(&card.label, LETTERS))];
+        return vec![plain(if card.reports_value() {
+            shortened(&card.label, LETTERS)
+        } else {
+            brief(&card.label)
+        })];
     }
 
     // Among several values, only the color tells the ballot.
@@ -172,10 +177,15 @@ fn values(scene: &Scene, message: &MessageScene) -> Vec<Carried> {
     all
 }
 
+/// A name or a request in full, or else its first words. The card has the rest.
+fn brief(text: &str) -> String {
+    shortened(if text.chars().count() > LETTERS { first_words(text) } else { text }, LETTERS)
+}
+
 /// As many whole words of a command as fit on a token, but at least one.
 fn first_words(mut command: &str) -> &str {
     while let Some((start, _)) =
-        command.rsplit_once(' ').filter(|_| command.chars().count() > LETTERS)
+        command.rsplit_once(' ').filter(|_| command.chars().count() > WORDS)
     {
         command = start;
     }

@@ -30,13 +30,14 @@ pub(super) fn falsehood(message: &MessageScene) -> String {
 }
 
 /// The line below the name on a card: "T2 · no match at 7", or for a lie "x←9, not x←1".
-pub(super) fn line(scene: &Scene, message: &MessageScene) -> String {
+pub(super) fn line(scene: &Scene, message: &MessageScene, has_badge: bool) -> String {
     if let Some(lie) = message.falsified.first() {
         return tr!("{told}, not {honest}", told = lie.told, honest = lie.honest);
     }
 
     let card = &message.card;
-    let mut parts = vec![badge(scene, message.epoch), card.note.clone()];
+    let badge = if has_badge { badge(scene, message.epoch) } else { String::new() };
+    let mut parts = vec![badge, card.note.clone()];
     if !card.signers.is_empty() {
         parts.push(tr!("signed by {nodes}", nodes = scene.spelled(card.signers)));
     }

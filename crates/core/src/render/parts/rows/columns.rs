@@ -28,7 +28,7 @@ const LETTERS_LEAST: i32 = 5;
 
 /// The most letters of a command while there is room for all, and before other entries are folded for it.
 const LETTERS_WHOLE: i32 = 60;
-const LETTERS_CUT: i32 = 9;
+const LETTERS_CUT: i32 = 13;
 
 /// The classes of the entries on a slide, each with its font size. All texts of such an entry have the same size.
 const HALL: [(&str, i32); 3] = [(" hall hall-3", 240), (" hall hall-2", 200), (" hall", 160)];
