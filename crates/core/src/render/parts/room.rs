@@ -70,9 +70,10 @@ impl Room {
         Some(place)
     }
 
-    /// The same room, but only with what is taken in one part of it, so that many tries there are cheap.
-    pub fn near(&self, part: Bounds) -> Room {
-        Room { taken: self.taken.iter().copied().filter(|it| it.meets(&part)).collect(), ..*self }
+    /// One part of the room. It knows only what is taken there, so that many tries are cheap.
+    pub fn part(&self, area: Bounds) -> Room {
+        let taken = self.taken.iter().copied().filter(|it| it.meets(&area)).collect();
+        Room { whole: self.whole.cut_to(area), taken }
     }
 
     /// Pushes a place aside until it is free, unless it gets stuck. A place that moves a little ends up

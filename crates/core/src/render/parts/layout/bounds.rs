@@ -80,6 +80,16 @@ impl Bounds {
         }
     }
 
+    /// The part that lies in the other rectangle too.
+    pub(crate) fn cut_to(self, other: Bounds) -> Bounds {
+        Bounds {
+            left: self.left.max(other.left),
+            top: self.top.max(other.top),
+            right: self.right.min(other.right),
+            bottom: self.bottom.min(other.bottom),
+        }
+    }
+
     pub(crate) fn contains(self, other: Bounds) -> bool {
         (self.left <= other.left && other.right <= self.right)
             && (self.top <= other.top && other.bottom <= self.bottom)

@@ -1,21 +1,26 @@
 //! Places the tokens. Each follows its lane, and gives way to text, to nodes and to older tokens.
 
+use super::Shown;
 use super::lane::Lane;
-use super::stack::Stack;
+use super::stack::{Stack, has_value};
 use super::token::{Face, times};
 use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, along};
 use crate::render::parts::room::Room;
-use crate::session::showing::scene::Scene;
+use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 
-/// The space that a token keeps around itself.
+/// The space that a token keeps around itself, and how much further its tip reaches.
 const MARGIN: i32 = 45;
+const TIP: i32 = 70;
 
-/// The greatest distance from its place on the lane at which a token looks for room, and the step of that search.
-const REACH: i32 = 900;
-const STEP: usize = 150;
+/// How far from its place on the lane a token looks for room, usually and in a crowd.
+const REACH: i32 = 700;
+const REACH_MAX: i32 = 1_800;
+
+/// The number of distances that it tries in each direction.
+const STEPS: i32 = 6;
 
 /// A token at its place in the picture.
 pub(super) struct Placed<'a> {
@@ -30,17 +35,47 @@ impl Placed<'_> {
         Bounds::around(self.at, self.face.size.0, self.face.size.1)
     }
 
-    /// The bounds of the token together with the number of its messages.
+    /// The bounds of the token together with its tip and the number of its messages.
     fn extent(&self) -> Bounds {
         let own = self.bounds();
         let mark = times(self.stack).map_or(0, |it| Font::TITLE.width(&it) + 70);
-        Bounds { right: own.right + mark, ..own }
+        let top = self.stack.top();
+        let length = if top.is_dot || top.trip.is_none() { 0 } else { TIP };
+        let Point { x, y } = along(Point::default(), self.direction, length);
+        Bounds {
+            left: own.left + x.0.min(0),
+            top: own.top + y.0.min(0),
+            right: own.right + mark.max(x.0),
+            bottom: own.bottom + y.0.max(0),
+        }
+    }
+
+    /// Finds a place for the token. In a crowd, it gives up its words, unless they report a value.
+    fn settle(&mut self, room: &Room, layout: &Layout) {
+        let top = self.stack.top();
+        let area = area_of(layout, top.message);
+        if self.give_way(room, area, REACH) {
+            return;
+        }
+
+        if !has_value(top) {
+            self.face = self.face.small();
+            if self.give_way(room, area, REACH) {
+                return;
+            }
+        }
+
+        // A token that has to cover something still stays inside the picture.
+        if !self.give_way(room, area, REACH_MAX) {
+            let whole = Bounds::of(layout.frame);
+            self.give_way(&Room::new(whole), whole, REACH_MAX);
+        }
     }
 
     /// Moves the token to the nearest free place. Returns false if there is none within reach.
-    fn give_way(&mut self, room: &Room) -> bool {
+    fn give_way(&mut self, room: &Room, area: Bounds, reach: i32) -> bool {
         let wanted = self.extent().padded(MARGIN);
-        let near = room.near(wanted.padded(2 * REACH));
+        let near = room.part(wanted.padded(reach).cut_to(area));
         let middle = wanted.middle();
         let slide = |start| near.slide(Bounds::around(start, wanted.width(), wanted.height()));
 
@@ -48,13 +83,14 @@ impl Placed<'_> {
         let (x, y) = (self.direction.x.0, self.direction.y.0);
         let ways = [(-x, -y), (x, y), (-y, x), (y, -x)]
             .map(|(x, y)| Point::new(middle.x.0 + x, middle.y.0 + y));
-        let distances = (0..=REACH).step_by(STEP).skip(1);
+        let distances = (1..=STEPS).map(|step| reach * step / STEPS);
         let starts = distances.flat_map(|distance| ways.map(|way| along(middle, way, distance)));
         let Some(free) = std::iter::once(middle).chain(starts).find_map(slide) else {
             return false;
         };
 
-        self.at = Point::new(self.at.x.0 + free.x.0 - middle.x.0, free.y.0);
+        self.at =
+            Point::new(self.at.x.0 + free.x.0 - middle.x.0, self.at.y.0 + free.y.0 - middle.y.0);
         true
     }
 }
@@ -78,19 +114,34 @@ pub(super) fn tokens<'a>(
     // The order must not depend on the pointer, or a token would dodge the click that is aimed at it.
     let mut order: Vec<usize> = (0..all.len()).collect();
     sort_by_number(&mut order, |index| {
-        let top = all[*index].stack.top();
-        let oldest = all[*index].stack.all.iter().map(|it| it.message.number).min();
-        if top.trip.is_none() { 0 } else { (u64::from(top.is_dot) << 56) | oldest.unwrap_or(0) }
+        let messages = all[*index].stack.all.iter();
+        let rank = |it: &Shown| match () {
+            () if it.trip.is_none() => 0,
+            () if has_value(it) => 1,
+            () => 2 + u64::from(it.is_dot),
+        };
+        messages.map(|it| (rank(it) << 56) | it.message.number).min().unwrap_or_default()
     });
 
-    let empty = Room::new(Bounds::of(layout.frame));
     for index in order {
         let token = &mut all[index];
-        // In a crowd, a token still has to stay inside the picture.
-        if !token.give_way(&room) {
-            token.give_way(&empty);
-        }
+        token.settle(&room, layout);
         room.take([token.extent()]);
     }
     all
+}
+
+/// The area in which a token must stay, so that it never seems to have crossed a partition.
+fn area_of(layout: &Layout, message: &MessageScene) -> Bounds {
+    let whole = Bounds::of(layout.frame);
+    let band = |end: &MessageEnd| match end {
+        MessageEnd::Node(node) => layout.partition.network_of(*node),
+        MessageEnd::Client(_) => None,
+    };
+    match band(&message.from) {
+        Some(own) if band(&message.to) == Some(own) => {
+            Bounds { top: own.top - 2 * TIP, bottom: own.bottom + TIP, ..whole }
+        }
+        _ => whole,
+    }
 }

@@ -67,7 +67,7 @@ pub(super) fn of<'a>(scene: &Scene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>>
 }
 
 /// True if the message's token shows a value that must stay visible.
-fn has_value(shown: &Shown) -> bool {
+pub(super) fn has_value(shown: &Shown) -> bool {
     shown.message.is_changed || shown.message.card.reports_value()
 }
 

@@ -125,10 +125,11 @@ impl Face {
         Shape::new(class, class, corner, form)
     }
 
-    /// The same form at the size of the key's samples.
-    pub fn small(self) -> Face {
+    /// The same form without its words, for the key and for a crowd.
+    pub fn small(&self) -> Face {
         let side = self.size.1.min(160);
-        Face { size: (side, side), corner: self.corner * side / self.size.1, ..self }
+        let parts = self.parts.iter().filter(|it| it.class == "ink").cloned().collect();
+        Face { size: (side, side), corner: self.corner * side / self.size.1, parts, ..*self }
     }
 
     /// Draws a copy of the token that does not move, for a card or for the key.
