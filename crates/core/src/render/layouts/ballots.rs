@@ -15,27 +15,33 @@ pub(in crate::render) use table::sign_place;
 use super::stage::{Seen, Stage};
 use crate::language::tr;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
-use crate::render::Shape;
 use crate::render::parts::font::Font;
-use crate::render::parts::layout::Layout;
+use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::pen::Pen;
 use crate::render::parts::{partition, tally};
+use crate::render::{Frame, Shape};
 use crate::session::showing::scene::Scene;
 use plan::Plan;
 
 /// The nodes in columns, and the ballots.
 pub static BALLOTS: Stage = Stage {
-    layout: |scene, frame, _| partition::grouped(scene, frame, &|it| Plan::new(scene, it).layout()),
+    layout,
     beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
     describe,
     lanes: |_| Vec::new(),
     has_members_on_the_right: true,
 };
 
+fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
+    let layout = partition::grouped(scene, frame, &|it| Plan::new(scene, it).layout());
+    let mut pen = Pen::default();
+    labels::draw(&Plan::new(scene, layout.frame), &layout, &mut pen);
+    Layout { labels: vec![pen.into_group("network-labels")], ..layout }
+}
+
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let plan = Plan::new(scene, layout.frame);
     let mut pen = Pen::default();
-    labels::draw(&plan, layout, &mut pen);
     table::draw(&plan, layout, seen.before, &mut pen);
 
     let area = plan.tally;

@@ -73,7 +73,7 @@ fn beside_kubernetes(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let mut pen = Pen::default();
     let mut key = Key::default();
     terminal::draw(plan, &mut pen);
-    kubernetes::draw(plan, layout, status, selected, &mut pen);
+    kubernetes::draw(plan, status, selected, &mut pen);
     if matches!(layout.beside, Beside::All | Beside::Logs) {
         logs::draw(plan, selected, layout.beside == Beside::All, &mut key, &mut pen);
     }

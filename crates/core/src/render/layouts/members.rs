@@ -136,6 +136,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
             tenths(frame.height) - key_height(scene, frame),
         ),
         docks: Docks::Anywhere,
+        labels: Vec::new(),
         service: None,
         without_figure: NodeSet::EMPTY,
         partition: partition::Areas::default(),

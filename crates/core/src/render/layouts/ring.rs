@@ -182,6 +182,7 @@ fn complete(
         partition: areas,
         clients: Vec::new(),
         docks,
+        labels: Vec::new(),
         service: None,
     }
 }

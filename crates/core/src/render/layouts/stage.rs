@@ -145,6 +145,7 @@ fn compose(
     let room = || {
         let mut room = Room::new(Bounds::of(layout.frame));
         room.take_shapes(fixed.iter().copied().chain(&marks));
+        room.take(figures::bodies(scene, layout));
         room
     };
     let message::Layers { trails, cards, tokens } = message::draw(scene, layout, flights, &room);

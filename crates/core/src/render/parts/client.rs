@@ -117,7 +117,21 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
         free.take([spot.bounds()]);
         Some(spot)
     };
-    scene.clients.iter().enumerate().map(place).collect()
+    let mut spots: Vec<Option<Spot>> = scene.clients.iter().enumerate().map(place).collect();
+
+    // Once every client has a place, a short status takes the free space after it.
+    for (spot, client) in spots.iter_mut().zip(&scene.clients) {
+        let Some(spot) = spot.as_mut().filter(|it| !it.is_below && it.room > 0) else { continue };
+        let own = spot.bounds();
+        let limit = layout.area_of(client.node).right;
+        let strips = [900, 600, 300].map(|it| Bounds {
+            left: own.right,
+            right: limit.min(own.right + it),
+            ..own
+        });
+        spot.room += free.claim(&strips, &|_| 0).map_or(0, Bounds::width);
+    }
+    spots
 }
 
 /// Copies of a spot along the inside of an area's edges.

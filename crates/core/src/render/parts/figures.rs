@@ -16,7 +16,7 @@ pub(super) const METER: Font = Font::inter(140, 600);
 
 /// The figures, which lie over the links and under the messages.
 pub(in crate::render) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<Shape> {
-    let mut all = Vec::new();
+    let mut all = layout.labels.clone();
     let nodes = || figures(scene, layout);
     // A timer that is fired by hand does not run, so its arc keeps the length that it was set to.
     let clock = if scene.timers_manual { Micros::ZERO } else { look.clock };
@@ -68,6 +68,13 @@ pub(in crate::render) fn obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds
     let side = 2 * links::SCISSORS;
     all.extend(links::cuts(scene, layout).map(|(.., at)| Bounds::around(at, side, side)));
     all
+}
+
+/// The places of the nodes' outlines, which cannot be read from their paths. A service's programs are boxes instead.
+pub(in crate::render) fn bodies(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Bounds> {
+    let outlined =
+        figures(scene, layout).filter(|(_, it)| it.program.is_none() || layout.service.is_none());
+    outlined.map(|(at, _)| Bounds::around(layout.places[at], 2 * layout.radius, 2 * layout.radius))
 }
 
 /// The nodes that are drawn as figures, with their indexes.

@@ -11,7 +11,7 @@ use super::key::Footer;
 use super::partition::Areas;
 use super::table::{self, Table};
 use crate::protocol::cluster::NodeSet;
-use crate::render::{Anchor, Form, Frame, Point};
+use crate::render::{Anchor, Form, Frame, Point, Shape};
 use crate::scenario::phrase::NODES_MAX;
 use service::ServiceLayout;
 
@@ -46,6 +46,8 @@ pub struct Layout {
     pub partition: Areas,
     /// The place of each client, or `None` if there is no room for it.
     pub(crate) clients: Vec<Option<Spot>>,
+    /// The words in the network. They are drawn with the nodes, so that the links pass behind them.
+    pub(crate) labels: Vec<Shape>,
     /// The places of the messages' cards.
     pub(crate) docks: Docks,
     /// The places of a service's programs and data.
@@ -227,6 +229,7 @@ impl Layout {
             partition: Areas::default(),
             clients: Vec::new(),
             docks: Docks::Anywhere,
+            labels: Vec::new(),
             service: None,
         }
     }

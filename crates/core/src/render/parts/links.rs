@@ -1,6 +1,6 @@
 //! Draws the links between the nodes, those to the clients, and the marks of cut links.
 
-use super::layout::{Layout, along};
+use super::layout::{Bounds, Layout, along};
 use super::target::Target;
 use super::{client, votes};
 use crate::language::tr;
@@ -93,8 +93,13 @@ pub(in crate::render) fn cuts(
             (false, true) => 250,
             (false, false) => return None,
         };
-        let at = layout.on_way(layout.edge(from, to), layout.edge(to, from), share);
-        Some((from, to, at))
+        let place =
+            |shift: i32| layout.on_way(layout.edge(from, to), layout.edge(to, from), share + shift);
+        let hides_words = |at: &Point| {
+            let mark = Bounds::around(*at, 2 * SCISSORS, 2 * SCISSORS);
+            layout.lettered.iter().any(|it| it.meets(&mark))
+        };
+        Some((from, to, [0, -120, 120, -240, 240].map(place).into_iter().min_by_key(hides_words)?))
     })
 }
 

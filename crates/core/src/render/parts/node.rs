@@ -310,7 +310,7 @@ fn badge_bounds(place: usize, text: &str, layout: &Layout) -> Bounds {
         let x = if x < layout.places[0].x { x.0 - aside } else { x.0 + aside };
         // Where there is room for docks, the badge clears a token that touches the node.
         let has_room = matches!(layout.docks, Docks::AtNodes(_));
-        let up = if has_room { layout.outer() } else { layout.radius * 78 / 100 };
+        let up = if has_room { layout.outer() } else { (layout.radius * 78 / 100).max(165) };
 
         let hides_name = |y: i32| {
             let text = Bounds::around(Point::new(x, y), 2 * half - 100, 130);

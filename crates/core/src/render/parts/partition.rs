@@ -191,13 +191,19 @@ fn zigzag(class: &str, from: Point, to: Point, depth: i32) -> Shape {
     Shape::path(class, from, &format!("M{}{teeth}", step(0, -depth)))
 }
 
+/// The gap in a wall that its title takes.
+fn wall_title(from: Point, to: Point) -> Bounds {
+    let width = Font::TITLE.width(tr!("Network partition")) + 280;
+    Bounds::around(Point::new(from.x.0.midpoint(to.x.0), from.y.0), width, LINE)
+}
+
 fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
     let line = |from, to| zigzag("barrier", from, to, 28);
     if !is_labeled {
         return parts.push(line(from, to));
     }
     let title = tr!("Network partition");
-    let half = Font::TITLE.width(title) / 2 + 140;
+    let half = wall_title(from, to).width() / 2;
     let (middle, y) = ((from.x.0 + to.x.0) / 2, from.y.0);
     parts
         .extend([line(from, Point::new(middle - half, y)), line(Point::new(middle + half, y), to)]);

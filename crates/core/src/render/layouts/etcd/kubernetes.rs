@@ -4,12 +4,13 @@
 use super::entry_of;
 use super::plan::Plan;
 use crate::language::{lookup, msg, tr};
+use crate::render::Shape;
 use crate::render::layouts::timeline::{Lane, Span};
 use crate::render::parts::font::Font;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Bounds, Layout, count};
-use crate::render::parts::node;
 use crate::render::parts::pen::Pen;
+use crate::render::parts::{links, node};
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
@@ -18,21 +19,8 @@ use crate::services::etcd::view::View;
 /// The width of the narrowest pod, with its gap.
 const POD_MIN: i32 = 90;
 
-pub(super) fn draw(
-    plan: &Plan,
-    layout: &Layout,
-    status: &ClusterStatus,
-    selected: Option<u64>,
-    pen: &mut Pen,
-) {
+pub(super) fn draw(plan: &Plan, status: &ClusterStatus, selected: Option<u64>, pen: &mut Pen) {
     let nodes = &plan.scene.nodes;
-    for api in &plan.apis {
-        let ((x, _), Some(area)) = (layout.center(*api), plan.api_label(layout, *api)) else {
-            continue;
-        };
-        pen.centred("lab2", x, area.top + 110, tr!("API server"));
-        pen.centred("lab2", x, area.top + 250, &Font::LABEL.fit(&state(plan, *api), area.width()));
-    }
     let lit = selected.map(|index| plan.view.revision_at(index));
     let lit =
         lit.and_then(|revision| Id::of_key(&plan.view.store.since(revision).next()?.after.key));
@@ -64,6 +52,24 @@ pub(super) fn draw(
             pods(plan, status, host, lit.as_ref(), Bounds { top, bottom: top + 180, ..area }, pen);
         }
     }
+}
+
+/// Draws the role and the state below each API server.
+pub(super) fn api_labels(plan: &Plan, layout: &Layout) -> Shape {
+    let mut pen = Pen::default();
+    for api in &plan.apis {
+        let ((x, _), Some(area)) = (layout.center(*api), plan.api_label(layout, *api)) else {
+            continue;
+        };
+        // On a short link, the mark of a cut has no other place, and it matters more.
+        let mut marks = links::cuts(plan.scene, layout);
+        if marks.any(|(.., at)| area.padded(links::SCISSORS).meets(&Bounds::around(at, 0, 0))) {
+            continue;
+        }
+        pen.centred("lab2", x, area.top + 110, tr!("API server"));
+        pen.centred("lab2", x, area.top + 250, &Font::LABEL.fit(&state(plan, *api), area.width()));
+    }
+    pen.into_group("network-labels")
 }
 
 fn state(plan: &Plan, program: usize) -> String {

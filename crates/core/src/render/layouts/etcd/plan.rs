@@ -1,6 +1,6 @@
 //! The places of the components of Kubernetes, of etcd's members, and of their logs.
 
-use super::{id, view};
+use super::{id, kubernetes, view};
 use crate::protocol::service::Program;
 use crate::render::parts::layout::{Beside, Bounds, Layout, Port, count, tenths};
 use crate::render::parts::node::is_long;
@@ -50,18 +50,21 @@ impl<'s> Plan<'s> {
             if frame.is_narrow() { whole.right } else { (network.right - reach - 960).min(4_800) };
         let terminal =
             Bounds { right, bottom: whole.top + (network.height() / 5).clamp(480, 960), ..whole };
-        let mut below = terminal.bottom + 60;
+        let below = terminal.bottom + 60;
 
         // Logs beside a narrow network are too narrow for the tally, which then spans the picture.
         let members = scene.members_by_side();
         let is_roomy = logs.height() - TALLY_COLUMN >= 600 * count(members.len());
         let tally = if frame.is_narrow() && !whole.is_stacked(frame) {
-            below += TALLY_LINE;
-            Bounds { top: below - TALLY_LINE, bottom: below, ..whole }
+            // Above the network, kubectl's link would cross it.
+            network.bottom -= TALLY_LINE;
+            logs = Bounds { top: below, bottom: network.bottom, ..logs };
+            Bounds { top: network.bottom, ..whole }
         } else {
-            Bounds { bottom: logs.top + if is_roomy { TALLY_COLUMN } else { TALLY_LINE }, ..logs }
+            let top = logs.top;
+            logs.top += if is_roomy { TALLY_COLUMN } else { TALLY_LINE };
+            Bounds { top, bottom: logs.top, ..logs }
         };
-        logs.top = tally.bottom;
         if frame.is_narrow() {
             network.top = below;
         }
@@ -167,6 +170,7 @@ impl<'s> Plan<'s> {
             Bounds { top: self.whole.bottom, bottom: tenths(self.frame.height), ..self.whole };
         let all = [self.notes, self.tally, self.logs, self.terminal, key].into_iter().chain(labels);
         layout.lettered = all.collect();
+        layout.labels.push(kubernetes::api_labels(self, &layout));
         layout
     }
 

@@ -47,6 +47,7 @@ pub(super) struct Plan<'a> {
     pub shared_dock: Option<Bounds>,
     /// The places that have a figure, a label or a card.
     room: Room,
+    /// The part of the picture that labels and cards may use.
     network: Bounds,
 }
 
@@ -127,6 +128,7 @@ impl<'a> Plan<'a> {
             partition: Areas::default(),
             clients: Vec::new(),
             docks: Docks::default(),
+            labels: Vec::new(),
             service: None,
         }
     }

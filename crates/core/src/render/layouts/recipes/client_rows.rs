@@ -122,7 +122,11 @@ fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &
 fn own_node(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
     let Some(node) = &column.node else { return };
     let y = area.row(0, 1);
-    let cell = Bounds { left: area.left + LOCK, right: area.right - WATCHERS, ..area };
+    let mut cell = Bounds { left: area.left + LOCK, right: area.right - WATCHERS, ..area };
+    if node.watchers.is_empty() {
+        let wanted = Font::VALUE.widest([&node.name, &node.note]) + 80;
+        cell.right = (cell.left + wanted).clamp(cell.right, area.right);
+    }
 
     tree::own_node(scene, node, cell, pen);
     if column.holds {

@@ -116,6 +116,13 @@ pub(super) fn trails<'a>(
         let Some(lane) = Lane::new(scene, layout, message) else { continue };
 
         tinted.push(message);
+
+        // A line into another side of a partition must not strike out that side's title.
+        let has_titles = layout.is_ring() && layout.is_partitioned();
+        if has_titles && layout.lettered.iter().any(|it| it.is_crossed_by(lane.from, lane.to)) {
+            continue;
+        }
+
         let mut names = [&message.from, &message.to].map(|end| scene.name_of(end));
         if !layout.is_row && names[1] < names[0] {
             names.reverse();

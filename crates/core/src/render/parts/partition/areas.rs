@@ -89,12 +89,16 @@ impl Areas {
         Some((nodes.iter().take_while(|it| it.index() < node).count(), nodes.len()))
     }
 
-    /// The labels that stand above the nodes of their sides.
+    /// The labels on the walls, and those that stand above the nodes of their sides.
     pub(crate) fn titles(&self, scene: &Scene) -> impl Iterator<Item = Bounds> {
-        self.boxes.iter().filter(|_| self.labels == Labels::AboveNodes).map(|(side, area)| {
-            let right = area.left + super::label_width(scene, &self.sides[*side]);
-            Bounds { right, bottom: area.top + TITLE, ..*area }
-        })
+        let labeled = if self.has_wide_walls { &self.walls[..] } else { &[] };
+        let on_walls = labeled.iter().map(|(from, to)| super::wall_title(*from, *to));
+        let on_sides =
+            self.boxes.iter().filter(|_| self.labels == Labels::AboveNodes).map(|(side, area)| {
+                let right = area.left + super::label_width(scene, &self.sides[*side]);
+                Bounds { right, bottom: area.top + TITLE, ..*area }
+            });
+        on_walls.chain(on_sides)
     }
 
     /// Lays out the sides of a ring as bands, one above the other, which leave the tally in its place.
@@ -234,7 +238,18 @@ fn enclose(nodes: &[usize], is_row: bool, layout: &Layout, areas: &mut Areas) {
     let mut least = 0;
     for (place, run) in runs.iter().enumerate() {
         let (first, last) = (at(&run[0]).y.0, at(&run[run.len() - 1]).y.0);
-        let wall = runs.get(place + 1).map(|next| (last + at(&next[0]).y.0) / 2);
+        let wall = runs.get(place + 1).map(|next| {
+            let next = at(&next[0]);
+            let middle = (last + next.y.0) / 2;
+            // A label belongs to the node above it, so the wall passes below the label.
+            let mut labels = layout.lettered.iter();
+            let label =
+                labels.find(|it| it.is_crossed_by(turned(left, middle), turned(right, middle)));
+            match label {
+                Some(label) if !is_row && label.bottom < next.y.0 => label.bottom + 10,
+                _ => middle,
+            }
+        });
         let from = turned(left, (first - reach).max(least));
         let to = turned(right, (last + reach).min(wall.map_or(limit.y.0, |wall| wall - 40)));
         let bounds = Bounds { left: from.x.0, top: from.y.0, right: to.x.0, bottom: to.y.0 };
