@@ -56,6 +56,7 @@ mod faults;
 mod find;
 mod first_screen;
 mod fleet;
+mod frames;
 mod frozen;
 mod gestures;
 mod hostile;

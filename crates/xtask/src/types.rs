@@ -33,7 +33,12 @@ const TYPED_SCRIPTS: &[&str] = &[
 ];
 
 /// The browser tests' scripts that are linted.
-const TEST_SCRIPTS: &[&str] = &["tests/browser/one_button.js", "tests/browser/overviews.js"];
+const TEST_SCRIPTS: &[&str] = &[
+    "tests/browser/one_button.js",
+    "tests/browser/overviews.js",
+    "tests/browser/frame_defects.js",
+    "tests/browser/random_play.js",
+];
 
 /// The folders whose scripts are nodes for `cluster custom` and `cluster custom-raft`, and the types of their API.
 const NODE_FOLDERS: [&str; 2] = ["content/exercises", "tests/data/custom"];

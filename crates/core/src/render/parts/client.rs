@@ -25,6 +25,8 @@ pub(crate) struct Spot {
     pub at: Point,
     /// The width for its status, which is below its square or else after it.
     room: i32,
+    /// The free width after that, which a reply takes before it is cut.
+    spare: i32,
     is_below: bool,
 }
 
@@ -49,13 +51,15 @@ impl Spot {
         if Font::LABEL.width(status) <= self.room {
             return status.to_string();
         }
-        Font::LABEL.fit(status.split_once(": ").map_or(status, |(_, reply)| reply), self.room)
+        Font::LABEL
+            .fit(status.split_once(": ").map_or(status, |(_, reply)| reply), self.room + self.spare)
     }
 
     /// Draws a status, relative to the center of the square.
     pub(in crate::render) fn status(self, text: &str) -> Option<Shape> {
+        let excess = (Font::LABEL.width(text) - self.room).max(0);
         let (start, anchor) = match self.is_below {
-            true => (Point::new(0, SQUARE / 2 + 150), Anchor::Middle),
+            true => (Point::new(excess / 2, SQUARE / 2 + 150), Anchor::Middle),
             false => (Point::new(SQUARE / 2 + 50, 42), Anchor::Start),
         };
         (!text.is_empty()).then(|| Shape::text("heard", "lab2 status", start, anchor, text))
@@ -79,7 +83,7 @@ pub(in crate::render) fn in_line(scene: &Scene, width: i32, bottom: i32) -> Vec<
     let pitch = ((width - 100) / clients.max(1)).clamp(SQUARE + 80, 1_800);
     let spot = |index| {
         let at = Point::new(220 + pitch * index, bottom - LINE / 2);
-        let spot = Spot { at, room: pitch - SQUARE - 80, is_below: false };
+        let spot = Spot { at, room: pitch - SQUARE - 80, spare: 0, is_below: false };
         Some(spot).filter(|it| it.bounds().right <= width)
     };
     (0..clients).map(spot).collect()
@@ -109,7 +113,7 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
             };
             // The best distance leaves a link that is long enough to see.
             let distance = |spot: &Spot| length(spot.at.x.0 - node.x.0, spot.at.y.0 - node.y.0);
-            let spots = along_edges(area, Spot { at: Point::default(), room, is_below });
+            let spots = along_edges(area, Spot { at: Point::default(), room, spare: 0, is_below });
             let mut spots: Vec<Spot> = spots.collect();
             sort_by_number(&mut spots, |it| distance(it).abs_diff(4 * layout.outer()).into());
             spots.into_iter().find(is_free)
@@ -119,17 +123,20 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
     };
     let mut spots: Vec<Option<Spot>> = scene.clients.iter().enumerate().map(place).collect();
 
-    // Once every client has a place, a short status takes the free space after it.
+    // Once every client has a place, each status may use the free space after it.
     for (spot, client) in spots.iter_mut().zip(&scene.clients) {
-        let Some(spot) = spot.as_mut().filter(|it| !it.is_below && it.room > 0) else { continue };
-        let own = spot.bounds();
+        let Some(spot) = spot.as_mut().filter(|it| it.room > 0) else { continue };
+        let mut own = spot.bounds();
+        if spot.is_below {
+            own.top += SQUARE + 40;
+        }
         let limit = layout.area_of(client.node).right;
-        let strips = [900, 600, 300].map(|it| Bounds {
+        let strips = [1_500, 1_200, 900, 600, 300].map(|it| Bounds {
             left: own.right,
             right: limit.min(own.right + it),
             ..own
         });
-        spot.room += free.claim(&strips, &|_| 0).map_or(0, Bounds::width);
+        spot.spare = free.claim(&strips, &|_| 0).map_or(0, Bounds::width);
     }
     spots
 }

@@ -44,7 +44,7 @@ pub(super) fn draw(scene: &Scene, column: &Column, row: Bounds, pen: &mut Pen) {
 
     let rest = Bounds { left: row.left + SQUARE + 70, ..row };
     if has_own_nodes(view(scene)) {
-        let left = own_node_left(row);
+        let left = if column.node.is_some() { own_node_left(row) } else { row.right };
         in_queue(scene, column, Bounds { right: left - 20, ..rest }, pen);
         own_node(scene, column, Bounds { left, ..row }, pen);
     } else {

@@ -72,7 +72,8 @@ fn add_entries(scene: &Scene, layout: &Layout, key: &mut Key) {
     if !scene.has_commits() {
         return;
     }
-    let has_room = layout.is_ring() && rows::has_lines_below(scene, layout);
+    let is_small = layout.frame.is_narrow() && !layout.rows.table.is_stacked;
+    let has_room = layout.is_ring() && !is_small && rows::has_lines_below(scene, layout);
     let pointers = if has_room { scene.leadership.pointers } else { None };
 
     // A phone has room for three items, and the pointers are the hardest to guess.
@@ -85,11 +86,7 @@ fn add_entries(scene: &Scene, layout: &Layout, key: &mut Key) {
 
     let Some(names) = pointers else { return };
     let words = |variable: &str| {
-        if layout.frame.is_narrow() {
-            variable.to_string()
-        } else {
-            tr!("leader's {variable}", variable)
-        }
+        if is_brief { variable.to_string() } else { tr!("leader's {variable}", variable) }
     };
     key.add(pointer(matched_mark), words(names.matched));
     key.add(pointer(next_mark), words(names.next));

@@ -149,14 +149,14 @@ fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Sha
         if dock.is_low() { title + PADDING + line } else { title.max(line) }
     };
 
-    // In a narrow dock, the name matters more than the copy of a token that is in view anyway.
+    // In a narrow dock, the words matter more than the copy of a token that is in view anyway.
     let indent = |face: &Face| face.size.0 + 2 * PADDING;
-    let words_width = match message.is_changed {
-        // The line of a lie repeats its token, and adds the truth.
-        true => width(texts(true, inside)),
-        false => Font::TITLE.width(&message.card.short_name),
+    let leaves_room = |face: &Face| {
+        let room = inside - indent(face);
+        // The title of a lie names its receiver, and so must not be shortened.
+        let needed = width(texts(false, if message.is_changed { inside } else { room }));
+        needed.max(Font::TITLE.width(&message.card.short_name)) <= room
     };
-    let leaves_room = |face: &Face| indent(face) + words_width <= inside;
     let face = Some(Face::of(scene, shown)).filter(|face| shown.is_docked() || leaves_room(face));
     let indent = face.as_ref().map_or(PADDING, indent);
     let room = inside - indent;

@@ -90,7 +90,7 @@ impl Logs<'_> {
 
         let mut parts =
             vec![matched_mark(Point::new(matched.x, 0)), next_mark(Point::new(next.x, 0))];
-        for (pointer, limit) in [(&matched, next.x - 60), (&next, self.right)] {
+        for (pointer, limit) in [(&matched, next.x - INDENT), (&next, self.right)] {
             let at = Point::new(pointer.x + INDENT, 42);
             let words = pointer.words(limit - pointer.x);
             let text = |words| Shape::text(pointer.name, "lab2 gauged", at, Anchor::Start, words);
