@@ -147,7 +147,7 @@ fn size(name: &str, radius: i32) -> Option<(&'static str, i32)> {
     let highest = (radius * 4 / 5).max(NAME_BELOW.size);
     SIZES
         .into_iter()
-        .find(|(_, size)| *size <= highest && width(Font::inter(*size, 700)) <= 2 * radius - 50)
+        .find(|(_, size)| *size <= highest && width(Font::inter(*size, 700)) <= 2 * radius - 40)
 }
 
 /// True if a name is too long for its figure and goes below it.

@@ -204,8 +204,8 @@ impl<'s> Plan<'s> {
         }
 
         // Acceptors that stand beside their rows reach down to the end of the network.
-        let first = self.acceptors.iter().map(|node| layout.center(*node).0).min().unwrap_or(0);
-        let right = if self.is_aligned { first - self.radius } else { self.network.right };
+        let first = self.acceptors.iter().map(|node| layout.body(*node).left).min().unwrap_or(0);
+        let right = if self.is_aligned { first } else { self.network.right };
         let area = match self.footer {
             Footer::Key => Bounds { right, ..self.network },
             Footer::Dock => Bounds::of(self.frame),

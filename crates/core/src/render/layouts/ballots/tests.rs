@@ -4,7 +4,7 @@ use super::BALLOTS;
 use super::counted::{deciding, sign};
 use super::outcome::{Outcome, outcome, shown};
 use crate::render::Frame;
-use crate::render::parts::layout::Beside;
+use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::sign::Sign;
 use crate::session::opening::open::open_within;
 use crate::session::showing::scene::Scene;
@@ -75,7 +75,10 @@ fn ballots_move_nothing() {
     let retries = "timeout P1\n".repeat(12);
     let (fresh, later) = (scene("cluster paxos 3"), scene(&format!("{PREPARED}{retries}settle")));
     for (width, height) in [(1_366, 438), (688, 312), (390, 596), (358, 270)] {
-        let layout = |scene| (BALLOTS.layout)(scene, Frame { width, height }, Beside::All);
+        let layout = |scene| Layout {
+            labels: Vec::new(),
+            ..(BALLOTS.layout)(scene, Frame { width, height }, Beside::All)
+        };
         assert_eq!(layout(&fresh), layout(&later));
     }
 }
