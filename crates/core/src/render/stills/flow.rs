@@ -15,6 +15,12 @@ pub const MARGIN: i32 = 20;
 pub struct TextStyle(pub &'static str, pub Font, pub i32);
 
 impl TextStyle {
+    /// Wraps a text for a column of this many pixels. An eighth stays free, because an SVG file may be
+    /// shown in a wider font where Inter is not installed.
+    pub(crate) fn lines(self, text: &str, width: i32) -> Vec<String> {
+        self.1.wrap(text, px(width).0 * 7 / 8)
+    }
+
     /// The same metrics with another class.
     pub fn with_class(self, class: &'static str) -> TextStyle {
         TextStyle(class, self.1, self.2)
@@ -48,7 +54,7 @@ impl Flow {
 
     /// Adds a paragraph. A word that is longer than a line is broken, so that nothing is cut off.
     pub fn text(&mut self, font: TextStyle, text: &str) {
-        for line in font.1.wrap(text, px(self.width).0) {
+        for line in font.lines(text, self.width) {
             self.height += font.2;
             self.pen.text(font.0, 0, self.height, &line);
         }
@@ -56,8 +62,7 @@ impl Flow {
 
     /// Adds a paragraph whose lines are centered.
     pub fn centered(&mut self, font: TextStyle, text: &str) {
-        // The margin keeps the texts of neighboring columns apart.
-        for line in font.1.wrap(text, px(self.width - 8).0) {
+        for line in font.lines(text, self.width) {
             self.height += font.2;
             self.pen.centred(font.0, self.width / 2, self.height, &line);
         }
@@ -126,7 +131,7 @@ mod tests {
 
     #[test]
     fn a_word_longer_than_a_line_is_broken() {
-        assert_eq!(BODY.1.wrap("a abcdefg b", 450), ["a", "abcde", "fg", "b"]);
+        assert_eq!(BODY.lines("a abcdefg b", 51), ["a", "abcde", "fg", "b"]);
     }
 
     #[test]

@@ -75,17 +75,17 @@ type Draw<'a> = &'a dyn Fn(&Scene, Frame) -> (Vec<Shape>, String);
 /// A picture with the headline above it and the words below it.
 fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     let across = i32::try_from(width).unwrap_or_default();
-    let room = px(across - 2 * MARGIN).0;
-    let wrap = |text: &str| STRONG.1.wrap(text, room);
+    let room = across - 2 * MARGIN;
+    let wrap = |text: &str| STRONG.lines(text, room);
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
     let mut scene = session.scene();
     Emphasis::about(session.subject()).apply(&mut scene);
     let mut words = caption_lines(session, &wrap);
     words.extend(warnings(&scene).flat_map(|it| wrap(&it)).map(|line| ("strong", line)));
-    let head = SMALL.1.wrap(&heading_and_place(session, &scene), room);
+    let head = SMALL.lines(&heading_and_place(session, &scene), room);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
     let headline = 24 + line_y(head.len()) + 30;
-    let title = HEADLINE.1.wrap(&scene.headline, room);
+    let title = HEADLINE.lines(&scene.headline, room);
     let title_y = |line: usize| headline + line_y(line) * 4 / 3;
     let top = title_y(title.len().saturating_sub(1)) + MARGIN;
     let below = top + stage_height;
