@@ -126,7 +126,7 @@ impl Traffic {
             self.holds.end();
             let is_new_step = before.is_none_or(|(step, _)| step != world.steps());
             if is_new_step && self.tempo.is_none_or(Tempo::has_holds) {
-                self.holds.begin_at(world, self.haste.factor > 1);
+                self.holds.begin_at(world, self.haste);
             }
 
             self.follow_trips(session);

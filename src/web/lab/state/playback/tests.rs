@@ -131,9 +131,11 @@ impl Viewer {
 
     /// Checks that every message and headline that is gone was there for long enough.
     fn check_durations(&self, what: &str) {
+        // Only ZAB needs so many messages for a key moment that they go up to three times as fast.
+        let least = if self.lab.run.session().protocol() == "zab" { 199.9 } else { 599.9 };
         let gone = self.messages.iter().filter(|(_, (.., end))| *end < self.at);
         for (number, (kind, start, end)) in gone {
-            assert!(end - start > 599.9, "{what}: {kind} #{number} lasts {} ms", end - start);
+            assert!(end - start > least, "{what}: {kind} #{number} lasts {} ms", end - start);
         }
         for (headline, length) in self.headlines.complete() {
             assert!(length + FRAME_MS > 999.9, "{what}: \"{headline}\" lasts {length} ms");

@@ -19,6 +19,8 @@ const HORIZON: u64 = 160;
 pub(super) struct Haste {
     /// How many times faster than usual the messages move and idle time passes.
     pub factor: u64,
+    /// The kind of the next key moment, if one is in sight.
+    pub next: Option<&'static str>,
     /// The step up to which that holds, unless the number of actions changes.
     until: u64,
     actions: u64,
@@ -26,7 +28,7 @@ pub(super) struct Haste {
 
 impl Default for Haste {
     fn default() -> Haste {
-        Haste { factor: 1, until: 0, actions: 0 }
+        Haste { factor: 1, next: None, until: 0, actions: 0 }
     }
 }
 
@@ -41,17 +43,19 @@ impl Haste {
             return;
         }
 
-        (self.until, self.factor) = match way_to_key_moment(session) {
+        let way = way_to_key_moment(session);
+        self.next = way.map(|(_, kind, _)| kind);
+        (self.until, self.factor) = match way {
             // A series of key moments does not slow down halfway, which would look like a slower network.
-            Some((end, length)) => (end, length.div_ceil(WAY_MS).clamp(self.factor, FACTOR_MAX)),
+            Some((end, _, length)) => (end, length.div_ceil(WAY_MS).clamp(self.factor, FACTOR_MAX)),
             None => (step + HORIZON / 2, 1),
         };
     }
 }
 
-/// The step of the next key moment that needs no action, and about how many real milliseconds the
+/// The step and the kind of the next key moment that needs no action, and about how many real milliseconds the
 /// messages before it take at their normal speed.
-fn way_to_key_moment(session: &Session) -> Option<(u64, u64)> {
+fn way_to_key_moment(session: &Session) -> Option<(u64, &'static str, u64)> {
     let mut ahead = session.world().clone();
     let start = ahead.steps();
     let mut length: u64 = 0;
@@ -70,7 +74,7 @@ fn way_to_key_moment(session: &Session) -> Option<(u64, u64)> {
         shown_at.push(length);
 
         if ahead.has_just_decided() {
-            return Some((event.step, length));
+            return Some((event.step, ahead.news().says, length));
         }
     }
     None

@@ -2,6 +2,7 @@
 //!
 //! Times are in real microseconds at normal speed.
 
+use super::haste::Haste;
 use crate::session::pacing::watching::{HEADLINE_MS, HOLD_MS, SHORT_HOLD_MS};
 use crate::sim::world::World;
 
@@ -30,13 +31,14 @@ pub(super) struct Holds {
 
 impl Holds {
     /// Begins a hold if the world's last step is a key moment, or has a new consequence. In a hurried
-    /// series of key moments, only the last one gets the full time.
-    pub fn begin_at(&mut self, world: &World, is_hurried: bool) {
+    /// series of key moments, or among several of one kind, only the last one gets the full time.
+    pub fn begin_at(&mut self, world: &World, haste: Haste) {
         if !world.has_just_decided() {
             return;
         }
 
         let kind = world.news().says;
+        let is_hurried = haste.factor > 1 || haste.next == Some(kind);
         let length = if is_hurried || self.is_familiar(kind) { SHORT_HOLD_MS } else { HOLD_MS };
         self.current = Some(Hold { kind, length: length * 1_000, passed: 0 });
     }

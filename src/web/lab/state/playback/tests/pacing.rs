@@ -53,7 +53,7 @@ fn the_first_commit_takes_at_most_12_seconds_and_a_failover_10() {
 fn paxos_chooses_a_value_within_12_seconds() {
     let mut viewer = Viewer::from_menu("paxos");
     viewer.act("propose P1 X");
-    let seconds = viewer.until(|it| it.has_read("X is chosen"));
+    let seconds = viewer.until(|it| it.lab.run.shown.scene.ballots.iter().any(|it| it.chosen));
     viewer.check_time("paxos, chosen", seconds, 12.0);
     viewer.check_holds_after(0);
 }
