@@ -8,6 +8,7 @@ use crate::protocol::timers::TimerKind;
 use crate::render::parts::figures::METER;
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::message::token::Face;
+use crate::render::parts::node::pause_tag;
 use crate::render::parts::rows::pointers::{matched_mark, next_mark};
 use crate::render::parts::sign::Sign;
 use crate::render::parts::{links, rivals, rows};
@@ -56,6 +57,9 @@ fn notes(scene: &Scene, layout: &Layout) -> Key {
         note(tr!("Clients not shown: {clients}", clients));
     }
 
+    if scene.messages.iter().any(|it| it.is_held) {
+        notes.add(Sample::Own(vec![pause_tag(CENTER)], ROUND), tr!("held message"));
+    }
     if layout.links.iter().any(|&(from, to)| links::is_one_way(scene, from, to)) {
         let arrow = links::one_way("cut", CENTER, Point::new(ROUND, 0), 90);
         notes.add(Sample::Own(vec![arrow], ROUND), tr!("one-way link"));

@@ -81,6 +81,7 @@ fn can_share(one: &Shown, other: &Shown) -> bool {
     let hides_entries =
         one.message.kind != other.message.kind && (has_entries(one) || has_entries(other));
     state(one) == state(other)
+        && one.message.is_held == other.message.is_held
         && !hides_entries
         && one.is_dot == other.is_dot
         && (is_copy || !(has_value(one) || has_value(other)))

@@ -275,3 +275,14 @@ fn the_tokens_of_rival_proposers_never_hide_each_other() {
         }
     }
 }
+
+#[test]
+fn a_held_message_has_its_own_token_which_says_so() {
+    let sent = "cluster raft 3; timeout A; settle; request x=1; duplicate A->B";
+    assert_eq!(tokens(sent, LAPTOP).len(), 2);
+
+    let shapes = still(&scene(&format!("{sent}; hold A->B")), LAPTOP, Beside::All);
+    let names = shapes.iter().filter_map(|it| it.label.as_ref());
+    assert_eq!(texts(&shapes, "msg").len(), 3);
+    assert_eq!(names.filter(|it| it.text.ends_with("held on its way from A to B")).count(), 1);
+}

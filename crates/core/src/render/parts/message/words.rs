@@ -56,6 +56,9 @@ pub(super) fn describe(scene: &Scene, shape: &Shape, messages: &[&Shown]) -> Str
             messages = tr!("{messages}, changed", messages = messages.trim_end());
         }
         match trip {
+            Some(_) if message.is_held => {
+                tr!("{messages}, held on its way {way}", messages = messages.trim_end(), way)
+            }
             Some(_) => tr!("{messages}, in flight {way}", messages = messages.trim_end(), way),
             None => tr!("{messages}, just delivered {way}", messages = messages.trim_end(), way),
         }
