@@ -23,13 +23,18 @@ const SAVED: &str = "return new Promise(done => {
     HTMLAnchorElement.prototype.click = () => {};
     document.querySelector('.foot .btn:last-child').click() })";
 
+/// Waits for all runs. On a slow machine, the page asks before it starts them.
 async fn measured(page: &Page) -> WebDriverResult<()> {
-    page.until(
-        "all runs",
-        "document.querySelector('.figure') && !document.querySelector('.running')",
-    )
-    .await?;
-    page.settle().await
+    let is_idle = "document.querySelector('.figure') && !document.querySelector('.running')";
+    loop {
+        page.until("all runs", is_idle).await?;
+        page.settle().await?;
+        if page.count(".figure .status button").await? == 0 {
+            return Ok(());
+        }
+        page.press_labeled(".figure .status button", "Run all").await?;
+        page.settle().await?;
+    }
 }
 
 #[test]
