@@ -82,6 +82,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         layout.clients = client::around_ring(scene, &layout);
     }
     rivals::make_room(scene, &mut layout);
+    layout.labels.extend(partition::network_labels(scene, &layout));
     layout
 }
 

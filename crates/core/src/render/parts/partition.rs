@@ -227,6 +227,43 @@ fn count_line(scene: &Scene, counted: &Count) -> String {
     format!("{} {}", share(counted), subject(scene, counted))
 }
 
+/// Draws a side's label below a point, or only its verdict if the picture is too narrow.
+fn title(
+    scene: &Scene,
+    layout: &Layout,
+    place: usize,
+    Point { x, y }: Point,
+    anchor: Anchor,
+) -> Shape {
+    let left = if anchor == Anchor::Start { x.0 } else { layout.rows.table.left };
+    let side = &layout.partition.sides[place];
+    let full = label(scene, side);
+    let words = match verdict(scene, side) {
+        Some(verdict) if left + Font::TITLE.width(&full) > tenths(layout.frame.width) => {
+            verdict.to_string()
+        }
+        _ => full,
+    };
+    Shape::text(format!("side{place}"), "side-label", Point::new(x.0, y.0 + 170), anchor, words)
+}
+
+/// The labels that stand above the nodes, where a line to another side may pass.
+pub(in crate::render) fn network_labels(scene: &Scene, layout: &Layout) -> Option<Shape> {
+    if layout.partition.labels != Labels::AboveNodes {
+        return None;
+    }
+    let boxes = layout.partition.boxes.iter();
+    let titles = boxes.map(|(side, it)| {
+        title(scene, layout, *side, Point::new(it.left + 100, it.top), Anchor::Start)
+    });
+    Some(Shape::new(
+        "sides",
+        "network-labels",
+        Point::default(),
+        Form::Group { parts: titles.collect() },
+    ))
+}
+
 /// Draws a side's label in its first line, and as many of its counts as fit at the other end of that line.
 fn label_above(
     scene: &Scene,
@@ -238,15 +275,15 @@ fn label_above(
     let side = &layout.partition.sides[place];
     let is_left = layout.partition.labels == Labels::AboveNodes;
     let left = if is_left { bounds.left + 100 } else { layout.rows.table.left };
-    let text = |class, is_left, text: String| {
-        let (x, anchor) =
-            if is_left { (left, Anchor::Start) } else { (bounds.right - 100, Anchor::End) };
-        Shape::text("", class, Point::new(x, bounds.top + 170), anchor, text)
-    };
-    let full = label(scene, side);
-    let is_too_long = left + Font::TITLE.width(&full) > tenths(layout.frame.width);
-    let shown = verdict(scene, side).filter(|_| is_too_long).map_or(full, str::to_string);
-    parts.push(text("side-label", is_left, shown));
+    if !is_left {
+        parts.push(title(
+            scene,
+            layout,
+            place,
+            Point::new(bounds.right - 100, bounds.top),
+            Anchor::End,
+        ));
+    }
 
     let room = bounds.right - 100 - left - label_width(scene, side);
     let counts = counts_in(scene, layout, place);
@@ -255,7 +292,9 @@ fn label_above(
     let choices = [Some(lines.join(", ")), lines.first().cloned(), shortest];
     let fitting = choices.into_iter().flatten().find(|it| Font::STRONG.width(it) <= room);
     if let Some(line) = fitting.filter(|it| !it.is_empty()) {
-        parts.push(text("subject small", !is_left, line));
+        let (x, anchor) =
+            if is_left { (bounds.right - 100, Anchor::End) } else { (left, Anchor::Start) };
+        parts.push(Shape::text("", "subject small", Point::new(x, bounds.top + 170), anchor, line));
     }
 }
 

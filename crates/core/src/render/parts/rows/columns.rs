@@ -249,6 +249,18 @@ impl<'a> Plan<'a> {
             }
         }
 
+        // An overwritten entry stands above its replacement, which may be much shorter.
+        for mark in &scene.consequences.marks {
+            if let Mark::Entry { index: lost, command, .. } = mark
+                && *lost == index
+                && font.has_commands
+            {
+                let small = font.struck().command;
+                widths = widths
+                    .map(|it| it.max(small.width(command).min(small.digits(self.letters)) + 60));
+            }
+        }
+
         let usual = font.around_command("") + font.command.digits(LETTERS_LEAST);
         let heading = Font::LABEL.width(&index.to_string());
         let limited = |width: i32| {
