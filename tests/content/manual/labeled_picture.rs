@@ -27,7 +27,7 @@ const LABELS: [(&str, &str, Line); 7] = [
     ("Leader", "node-1", [(8, -53), (16, -90)]),
     ("Tally", "3 of 5", [(36, -28), (36, -50)]),
     ("A's log", "cell-0-2", [(64, 18), (110, 18)]),
-    ("Yellow: the quorum", "cell-1-2", [(80, 18), (110, 18)]),
+    ("In the quorum", "cell-1-2", [(80, 18), (110, 18)]),
 ];
 
 /// The position of the first shape with this key or this text, in tenths of a pixel.
