@@ -284,5 +284,5 @@ fn a_held_message_has_its_own_token_which_says_so() {
     let shapes = still(&scene(&format!("{sent}; hold A->B")), LAPTOP, Beside::All);
     let names = shapes.iter().filter_map(|it| it.label.as_ref());
     assert_eq!(texts(&shapes, "msg").len(), 3);
-    assert_eq!(names.filter(|it| it.text.ends_with("held on its way from A to B")).count(), 1);
+    assert_eq!(names.filter(|it| it.text.ends_with("held in flight from A to B")).count(), 1);
 }

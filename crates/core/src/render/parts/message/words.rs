@@ -57,7 +57,7 @@ pub(super) fn describe(scene: &Scene, shape: &Shape, messages: &[&Shown]) -> Str
         }
         match trip {
             Some(_) if message.is_held => {
-                tr!("{messages}, held on its way {way}", messages = messages.trim_end(), way)
+                tr!("{messages}, held in flight {way}", messages = messages.trim_end(), way)
             }
             Some(_) => tr!("{messages}, in flight {way}", messages = messages.trim_end(), way),
             None => tr!("{messages}, just delivered {way}", messages = messages.trim_end(), way),
