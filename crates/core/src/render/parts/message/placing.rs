@@ -1,4 +1,4 @@
-//! Places the tokens. Each follows its lane, and gives way to text, to nodes and to older tokens.
+//! Places the tokens. Each follows its lane, and moves around text, nodes and older tokens.
 
 use super::Shown;
 use super::lane::Lane;
