@@ -179,11 +179,10 @@ impl Playback {
     /// The messages as they were last drawn.
     pub fn drawn(&self, selected: Option<u64>) -> Flights<'_> {
         Flights {
-            trips: self.traffic.trips(),
             selected,
-            named: None,
             hovered: self.hovered,
             shows_tokens: !self.is_playing || self.reduced_motion || self.tempo().shows_cards(),
+            ..Flights::new(self.traffic.trips())
         }
     }
 

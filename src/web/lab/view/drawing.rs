@@ -198,7 +198,12 @@ impl Drawing {
         let message = options.selected.and_then(Target::message);
         let focus = highlights.focus.iter().filter(|_| scene.extras.message.is_none());
         let named = highlights.lit.iter().chain(focus).find_map(|it| it.message());
-        let flights = Flights { named, ..state.playback.flights(&state.run, message) };
+        let playback = &state.playback;
+        let is_moving =
+            (playback.is_playing || playback.is_replaying()) && !playback.reduced_motion;
+        let previous: &[Shape] =
+            if is_moving && !pointer.is_dragging() { &self.shapes } else { &[] };
+        let flights = Flights { named, previous, ..state.playback.flights(&state.run, message) };
         let mut shapes = frame(scene, &layout, params, flights, &self.beside);
         self.roll_marks.iter().for_each(|it| it.add(&layout, &self.beside, &mut shapes));
         let other =

@@ -91,6 +91,10 @@ pub enum Pointed {
 }
 
 impl Pointer {
+    pub fn is_dragging(&self) -> bool {
+        self.drag.is_some()
+    }
+
     /// Shows what is being dragged.
     pub fn show(&self, shapes: &mut Vec<Shape>) {
         if let Some(drag) = &self.drag {

@@ -1,8 +1,8 @@
 //! Draws the messages in flight. A message is a token that moves along its link, and a card that
 //! stands still in a dock explains it.
 //!
-//! A frame depends only on the scene and on the progress of each message, so nothing is kept from
-//! one frame to the next.
+//! A paused frame depends only on the scene and on the progress of each message. During playback,
+//! a token also starts from its place in the previous frame, so that it does not jump.
 
 mod calm;
 mod card;
@@ -38,12 +38,21 @@ pub struct Flights<'a> {
     pub hovered: Option<u64>,
     /// False if the messages only tint their links, because they move too fast to be read.
     pub shows_tokens: bool,
+    /// The shapes of the previous frame, during playback.
+    pub previous: &'a [Shape],
 }
 
 impl<'a> Flights<'a> {
     /// Messages of which none is selected.
     pub fn new(trips: &'a [Trip]) -> Flights<'a> {
-        Flights { trips, selected: None, named: None, hovered: None, shows_tokens: true }
+        Flights {
+            trips,
+            selected: None,
+            named: None,
+            hovered: None,
+            shows_tokens: true,
+            previous: &[],
+        }
     }
 
     /// True if the token or the card of this message stands for other messages too.
@@ -203,7 +212,8 @@ pub(in crate::render) fn draw(
     if !stacks.is_empty() {
         let mut room = room();
         room.take_shapes(&cards);
-        tokens = token::shapes(scene, layout, placing::tokens(scene, layout, &stacks, room));
+        let placed = placing::tokens(scene, layout, &stacks, room, flights.previous);
+        tokens = token::shapes(scene, layout, placed);
     }
 
     let tinting = messages.iter().filter(|it| !it.is_dot && !it.is_docked());

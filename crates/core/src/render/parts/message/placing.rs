@@ -5,10 +5,11 @@ use super::lane::Lane;
 use super::stack::{Stack, has_value};
 use super::token::{Face, times};
 use crate::protocol::sort::sort_by_number;
-use crate::render::Point;
 use crate::render::parts::font::Font;
-use crate::render::parts::layout::{Bounds, Layout, along};
+use crate::render::parts::layout::{Bounds, Layout, along, length};
 use crate::render::parts::room::Room;
+use crate::render::parts::target::Target;
+use crate::render::{Point, Shape};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 
 /// The space that a token keeps around itself, and how much further its tip reaches.
@@ -21,6 +22,12 @@ const REACH_MAX: i32 = 1_800;
 
 /// The number of distances that it tries in each direction.
 const STEPS: i32 = 6;
+
+/// How far a token may move in one frame, however near its goal is.
+const STRIDE: i32 = 110;
+
+/// A token that is further than this behind its goal jumps there.
+const LAG_MAX: i32 = 1_300;
 
 /// A token at its place in the picture.
 pub(super) struct Placed<'a> {
@@ -54,26 +61,44 @@ impl Placed<'_> {
     fn settle(&mut self, room: &Room, layout: &Layout) {
         let top = self.stack.top();
         let area = area_of(layout, top.message);
-        if self.give_way(room, area, REACH) {
+        if self.move_aside(room, area, REACH) {
             return;
         }
 
         if !has_value(top) {
             self.face = self.face.small();
-            if self.give_way(room, area, REACH) {
+            if self.move_aside(room, area, REACH) {
                 return;
             }
         }
 
         // A token that has to cover something still stays inside the picture.
-        if !self.give_way(room, area, REACH_MAX) {
+        if !self.move_aside(room, area, REACH_MAX) {
             let whole = Bounds::of(layout.frame);
-            self.give_way(&Room::new(whole), whole, REACH_MAX);
+            self.move_aside(&Room::new(whole), whole, REACH_MAX);
+        }
+    }
+
+    /// Replaces a jump from the previous frame's place by one stride around whatever lies between.
+    fn glide(&mut self, from: Point, room: &Room, area: Bounds) {
+        let distance = |a: Point, b: Point| length(a.x.0 - b.x.0, a.y.0 - b.y.0);
+        let lag = distance(from, self.at);
+        if lag <= STRIDE || lag > LAG_MAX {
+            return;
+        }
+
+        let wanted = self.extent().padded(MARGIN);
+        let (x, y) = (wanted.middle().x.0 - self.at.x.0, wanted.middle().y.0 - self.at.y.0);
+        let next = along(from, self.at, STRIDE.max(lag / 6));
+        let next = Point::new(next.x.0 + x, next.y.0 + y);
+        let place = Bounds::around(next, wanted.width(), wanted.height());
+        if let Some(free) = room.part(place.padded(REACH).cut_to(area)).slide(place) {
+            self.at = Point::new(free.x.0 - x, free.y.0 - y);
         }
     }
 
     /// Moves the token to the nearest free place. Returns false if there is none within reach.
-    fn give_way(&mut self, room: &Room, area: Bounds, reach: i32) -> bool {
+    fn move_aside(&mut self, room: &Room, area: Bounds, reach: i32) -> bool {
         let wanted = self.extent().padded(MARGIN);
         let near = room.part(wanted.padded(reach).cut_to(area));
         let middle = wanted.middle();
@@ -101,6 +126,7 @@ pub(super) fn tokens<'a>(
     layout: &Layout,
     stacks: &'a [Stack<'a>],
     mut room: Room,
+    previous: &[Shape],
 ) -> Vec<Placed<'a>> {
     let on_lane = |stack: &'a Stack<'a>| {
         let top = stack.top();
@@ -126,6 +152,12 @@ pub(super) fn tokens<'a>(
     for index in order {
         let token = &mut all[index];
         token.settle(&room, layout);
+
+        let message = token.stack.top().message;
+        let key = Target::Message(message.number).to_string();
+        if let Some(drawn) = previous.iter().find(|it| it.key == key && it.has_class("msg")) {
+            token.glide(drawn.at, &room, area_of(layout, message));
+        }
         room.take([token.extent()]);
     }
     all

@@ -3,10 +3,11 @@
 use super::lane::Lane;
 use super::*;
 use crate::protocol::time::Micros;
-use crate::render::layouts::stage::{self, StageParams};
+use crate::render::layouts::stage::{self, Seen, StageParams};
 use crate::render::parts::layout::{Beside, Bounds, length};
 use crate::render::{Form, Frame, Point};
 use crate::session::opening::open::open_within;
+use crate::session::pacing::traffic::{Tempo, Traffic};
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
 const PHONE: Frame = Frame { width: 390, height: 596 };
@@ -285,4 +286,46 @@ fn a_held_message_has_its_own_token_which_says_so() {
     let names = shapes.iter().filter_map(|it| it.label.as_ref());
     assert_eq!(texts(&shapes, "msg").len(), 3);
     assert_eq!(names.filter(|it| it.text.ends_with("held in flight from A to B")).count(), 1);
+}
+
+/// Plays eight seconds at 60 frames per second, and counts the moves of a token by more than its height.
+fn jumps(text: &str, frame: Frame, remembers: bool) -> usize {
+    let mut session = open_within(text, None).unwrap().session;
+    let (mut traffic, tempo) = (Traffic::default(), Tempo::new(4));
+    let (mut drawn, mut jumps) = (Vec::new(), 0);
+    for _ in 0..480 {
+        traffic.follow(&session);
+        traffic.begin_frame();
+        traffic.pass(16_667, tempo);
+        while traffic.time_left(tempo) == 0 && session.step() {
+            traffic.follow(&session);
+        }
+
+        let scene = session.scene();
+        let stage = stage::of(&scene);
+        let layout = (stage.layout)(&scene, frame, Beside::All);
+        let beside = (stage.beside)(&scene, &layout, Seen::default());
+        let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+        let previous: &[Shape] = if remembers { &drawn } else { &[] };
+        let flights = Flights { previous, ..Flights::new(traffic.trips()) };
+        let mut tokens = stage::frame(&scene, &layout, params, flights, &beside);
+        tokens.retain(|it| it.has_class("msg") && it.has_class("cap"));
+
+        let has_jumped = |token: &&Shape| {
+            drawn.iter().any(|it| it.key == token.key && distance(it.at, token.at) > 240)
+        };
+        jumps += tokens.iter().filter(has_jumped).count();
+        drawn = tokens;
+    }
+    jumps
+}
+
+#[test]
+fn tokens_glide_around_obstacles_during_playback() {
+    let runs = ["cluster zab 3", "cluster pbft 4\nrequest x=1"];
+    let [without, with] = [false, true].map(|remembers| {
+        runs.map(|text| [LAPTOP, PHONE].map(|frame| jumps(text, frame, remembers)))
+    });
+    let total = |counts: [[usize; 2]; 2]| counts.as_flattened().iter().sum::<usize>();
+    assert!(2 * total(with) < total(without), "{with:?} against {without:?}");
 }
