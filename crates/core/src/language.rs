@@ -16,7 +16,9 @@ pub use crate::deprecated::language::*;
 #[doc(hidden)]
 pub use quorarium_engine::translation::fill as fill_in;
 #[doc(hidden)]
-pub use quorarium_engine::translation::{in_english, is_translating, lookup, msg, tr};
+pub use quorarium_engine::translation::{
+    DisplayNames, NameScope, displayed, in_english, is_translating, lookup, msg, tr,
+};
 
 use quorarium_engine::translation::{FIND, Find};
 use std::cell::Cell;

@@ -3,6 +3,10 @@
 //! A template is looked up first and filled in afterwards, so names and values are never translated. Translated text is only for
 //! display: it must not be compared with a literal, parsed, or put into anything that is hashed or saved.
 
+mod display_names;
+
+pub use display_names::{DisplayNames, NameScope, displayed};
+
 use std::cell::Cell;
 use std::fmt::{Display, Write};
 
@@ -50,8 +54,9 @@ pub fn is_translating() -> bool {
     FIND.get().is_some()
 }
 
-/// Runs a function with translation turned off, for text that programs read.
+/// Runs a function without translation and display names, for text that programs read.
 pub fn in_english<T>(run: impl FnOnce() -> T) -> T {
+    let _names = NameScope::enter(None);
     let language = FIND.take();
     let result = run();
     FIND.set(language);
@@ -89,11 +94,21 @@ pub fn substitute<'t>(template: &'t str, write: &mut dyn FnMut(&mut String, &'t 
         && let Some((placeholder, after)) = from.split_once('}')
     {
         text.push_str(before);
+        let start = text.len();
         write(&mut text, placeholder);
+        if let Some(names) = text.get(start..).and_then(display_names::replacement)
+            && !DATA.contains(&placeholder)
+        {
+            text.truncate(start);
+            text += &names;
+        }
         rest = agree_with_count(&mut text, placeholder, after);
     }
     text + rest
 }
+
+/// The placeholders that hold a client's data, which may be spelled like a node's name.
+const DATA: [&str; 3] = ["command", "key", "value"];
 
 /// The placeholders that hold a count. After any other, a verb may follow: "entry 1 records".
 const COUNTS: [&str; 7] = ["all", "count", "needed", "refusals", "share", "size", "votes"];
