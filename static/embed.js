@@ -38,6 +38,17 @@
     return lines.map(line => line.slice(margin)).join('\n');
   };
 
+  /**
+   * Changes a figure's height, and keeps the section that the page's address links to at the top of the window.
+   * @param {() => unknown} change
+   */
+  const keepingTarget = change => {
+    const target = document.getElementById(location.hash.slice(1)) ?? document.querySelector(':target');
+    const top = target?.getBoundingClientRect().top;
+    change();
+    if (top > -1 && top < innerHeight / 3) scrollBy({ top: target.getBoundingClientRect().top - top, behavior: 'instant' });
+  };
+
   class Stage extends HTMLElement {
     static observedAttributes = ['step', ...PLAIN];
 
@@ -90,7 +101,8 @@
     }
 
     #written() {
-      const child = this.querySelector('script[type="text/plain"]');
+      // The instant navigation of MkDocs Material recreates a script without its type.
+      const child = this.querySelector('script[type="text/plain"], script:not([type], [src])') ?? this.querySelector('pre');
       if (child && !this.scenario && !this.lesson) return unindented(child.textContent);
     }
 
@@ -127,7 +139,7 @@
       let wrong;
       if (!/^(https?|file):/.test(home)) wrong = 'cannot determine the URL of Quorarium: add base="https://…/"';
       else if (this.#text === '') wrong = 'has an empty scenario: start it with a line such as "cluster raft 3"';
-      else if (!this.#text && !this.scenario === !this.lesson) wrong = 'needs either scenario="raft/figure-8" or lesson="raft-roles/2"';
+      else if (!this.#text && !this.scenario === !this.lesson) wrong = 'needs one of scenario="raft/figure-8", lesson="raft-roles/2", or a <pre> with a scenario';
       if (wrong) {
         const says = document.createElement('p');
         says.textContent = `<${NAME}> ${wrong}.`;
@@ -279,7 +291,7 @@
       this.#problem = retry && message;
       if (retry) this.#fail(message);
       // On paper a still is better than a frame, which may be cut or not loaded.
-      this.#box.className = this.querySelector('img') ? 'live still' : 'live';
+      keepingTarget(() => this.#box.className = this.querySelector('img') ? 'live still' : 'live');
       this.#queue.splice(0).forEach(message => this.#send(message));
     }
 
@@ -291,7 +303,7 @@
       if (next <= this.#frame.height || clientWidth !== this.#width) this.#grown = 0;
       else if (++this.#grown > 10) return;
       this.#width = clientWidth;
-      this.#frame.height = next;
+      keepingTarget(() => this.#frame.height = next);
     }
 
     #emit(detail) {
@@ -319,8 +331,25 @@
   }
   customElements.define(NAME, Stage);
 
-  // What Markdown renderers, MkDocs and Sphinx make of a fenced block in the language `quorarium`.
-  const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium';
+  // What Markdown renderers, MkDocs, Sphinx and reveal.js make of a fenced block in the language `quorarium`.
+  const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium, pre > code.quorarium';
+
+  // `base` is not an option, because it would let whoever writes a block put any site into the page.
+  const OPTIONS = ['step', 'view', 'theme', 'controls', 'faults', 'panels', 'layout', 'loading', 'height', 'label', 'lang'];
+
+  /**
+   * Gives a block's figure the attributes that its lines such as `#| controls: step` ask for.
+   * @param {Element} stage
+   * @param {string} text
+   * @param {boolean} isOnSlide
+   */
+  const setOptions = (stage, text, isOnSlide) => {
+    const values = new Map(isOnSlide ? [['layout', 'slide'], ['height', '560']] : []);
+    for (const [, name, value] of text.matchAll(/^[ \t]*#\|([^:=\n]*)[:=](.*)$/gm)) {
+      values.set(name.trim(), value.trim().replace(/^"|"$/g, ''));
+    }
+    for (const name of OPTIONS) values.has(name) ? stage.setAttribute(name, values.get(name)) : stage.removeAttribute(name);
+  };
 
   /** @type {Map<Element, Stage>} */
   const figures = new Map();
@@ -332,7 +361,6 @@
       if (block.closest(`${NAME}, [data-quorarium]`)) continue;
       figures.set(block, document.createElement(NAME));
       block.dataset.quorarium = '';
-      block.style.display = 'none';
     }
 
     for (const [block, stage] of figures) {
@@ -353,7 +381,11 @@
         Object.assign(document.createElement('script'), { type: 'text/plain', textContent }),
         Object.assign(document.createElement('pre'), { textContent }),
       );
-      block.after(stage);
+      setOptions(stage, textContent, !!block.closest('.reveal'));
+      keepingTarget(() => {
+        block.style.display = 'none';
+        block.after(stage);
+      });
     }
   };
 

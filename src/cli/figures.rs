@@ -1,6 +1,7 @@
 //! Checks the figures in an author's own pages, for `quorarium check`.
 
 mod find;
+mod options;
 
 use super::input::{Input, Limits, built_in};
 use super::output::say;
@@ -24,7 +25,7 @@ use quorarium_core::session::open::open_with_capacity;
 use quorarium_core::wording::plural;
 use std::path::PathBuf;
 
-const EXTENSIONS: [&str; 6] = ["md", "mdx", "markdown", "rst", "html", "htm"];
+const EXTENSIONS: [&str; 7] = ["md", "mdx", "qmd", "markdown", "rst", "html", "htm"];
 
 /// Checks pages and folders of pages, and returns the exit code. The result is `None` if the paths have lessons, or no figures.
 pub fn check(paths: &[PathBuf], limits: Limits, strict: Strict) -> Option<u8> {
@@ -69,6 +70,7 @@ fn check_figure(
 ) -> Result<(), Failure> {
     let at_start = |error| Diagnostic { line: *line as u32, ..error };
     let wrong = |message: &str| page.failure(1, &[at_start(Diagnostic::impossible(message))]);
+    strict.report(page, &options::warnings(text, *line as u32))?;
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
         let is_built_in = query.get("course").or(query.get("file")).is_none();

@@ -207,8 +207,7 @@ fn the_fallback_is_shown_until_the_embed_has_loaded() {
 #[test]
 fn an_incomplete_element_reports_what_is_missing() {
     with_element("", async |page| {
-        let needs =
-            "<quorarium-stage> needs either scenario=\"raft/figure-8\" or lesson=\"raft-roles/2\".";
+        let needs = "<quorarium-stage> needs one of scenario=\"raft/figure-8\", lesson=\"raft-roles/2\", or a <pre> with a scenario.";
         assert_eq!(value(page, "box.textContent").await?, needs);
         assert_eq!(value(page, "isSeen(stage.querySelector('a'))").await?, true);
         let refused = outcome(page, "stage.next()").await?;

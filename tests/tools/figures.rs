@@ -1,6 +1,7 @@
 //! `quorarium check` finds the errors in the figures of an author's pages.
 
 use crate::support::program::{folder, quorarium, written};
+use quorarium::web::embed::options::{Controls, Panel, Theme};
 
 const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
 
@@ -78,4 +79,31 @@ fn a_folder_of_lessons_is_still_checked_as_lessons() {
 
     let (code, report, errors) = quorarium(&["check", course.to_str().unwrap()]);
     assert!(code == Some(0) && report.contains("1 lesson"), "{report}{errors}");
+}
+
+#[test]
+fn a_wrong_option_in_a_block_gets_a_warning_with_its_line() {
+    let site = folder("figures-with-options");
+    let options = "#| step: 3\n#| contrls: step\n#| theme: blue\n";
+    written(&site, "page.qmd", format!("```{{.quorarium}}\n{options}raft/figure-8\n```\n"));
+
+    let (code, report, errors) = quorarium(&["check", site.to_str().unwrap()]);
+    assert!(code == Some(0) && report.contains("1 figure"), "{report}{errors}");
+    assert!(!errors.contains("page.qmd:2:"), "{errors}");
+    for words in ["page.qmd:3:", "did you mean \"controls\"", "page.qmd:4:", "auto, light, dark"] {
+        assert!(errors.contains(words), "{words}: {errors}");
+    }
+}
+
+#[test]
+fn every_value_that_an_embed_takes_passes_in_a_block() {
+    let site = folder("figures-with-all-options");
+    let options = [
+        Theme::ALL.map(|it| format!("#| theme: {}\n", it.1)).concat(),
+        Controls::ALL.map(|it| format!("#| controls: {}\n", it.1)).concat(),
+        format!("#| panels: {}\n", Panel::ALL.map(|it| it.1).join(",")),
+    ];
+    written(&site, "page.md", format!("```quorarium\n{}raft/figure-8\n```\n", options.concat()));
+    let (code, _, errors) = quorarium(&["check", "--strict", site.to_str().unwrap()]);
+    assert_eq!(code, Some(0), "{errors}");
 }

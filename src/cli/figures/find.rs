@@ -88,6 +88,12 @@ fn fence(index: usize, lines: &[&str]) -> Option<Block> {
     let body = lines[1..].iter().copied().take_while(|it| !is_end(it));
     let body: Vec<&str> = body.map(|it| if is_quoted { unquoted(it) } else { it }).collect();
 
+    // Pandoc and Quarto write the language as a class.
+    let attributes = info.trim().strip_prefix('{').unwrap_or_default();
+    if attributes.split([' ', '}']).any(|it| it.strip_prefix('.') == Some(LANGUAGE)) {
+        return Some((body.len() + 2, vec![Figure::written(index + 1, &body)]));
+    }
+
     // MyST writes its directives as fences, and most of them hold further Markdown.
     let info = info.trim_start_matches("{code-block}").trim_start_matches("{code}");
     if info.starts_with('{') {
@@ -139,12 +145,12 @@ fn elements(index: usize, lines: &[&str]) -> Option<Block> {
     };
 
     let stages = starting_with(ELEMENT).filter_map(|rest| element(index, &rest));
-    let blocks = starting_with("<pre").filter_map(|rest| preformatted(index, &rest));
+    let blocks = starting_with("<pre").filter_map(|rest| preformatted(index, &rest, false));
     Some((1, stages.chain(blocks).collect()))
 }
 
 /// A block of code in HTML. One that a highlighter has marked up is left out, because its source is another file.
-fn preformatted(index: usize, rest_of_page: &str) -> Option<Figure> {
+fn preformatted(index: usize, rest_of_page: &str, is_in_element: bool) -> Option<Figure> {
     let (markup, _) = rest_of_page.split_once("</pre")?;
     let (_, content) = markup.split_once('>')?;
     let rest = match content.trim_start().strip_prefix("<code") {
@@ -154,7 +160,9 @@ fn preformatted(index: usize, rest_of_page: &str) -> Option<Figure> {
     let tags = markup.strip_suffix(rest)?;
     let text = rest.split("</code").next()?;
 
-    let is_figure = classes(tags).any(|it| it.trim_start_matches("language-") == LANGUAGE);
+    // A block that has the class is found by itself, so its element must not count it again.
+    let is_figure =
+        is_in_element != classes(tags).any(|it| it.trim_start_matches("language-") == LANGUAGE);
     (is_figure && !text.contains("</")).then(|| {
         let text = html_escape::decode_html_entities(text);
         Figure::written(index + tags.matches('\n').count(), &Vec::from_iter(text.lines()))
@@ -173,7 +181,10 @@ fn classes(tags: &str) -> impl Iterator<Item = &str> {
 fn element(index: usize, rest_of_page: &str) -> Option<Figure> {
     let markup = rest_of_page.split("</quorarium-stage").next()?;
     Figure::named(index, markup.split('>').next()?).or_else(|| {
-        let (_, tag) = markup.split_once("text/plain")?;
+        let Some((_, tag)) = markup.split_once("text/plain") else {
+            let (before, block) = markup.split_at(markup.find("<pre")?);
+            return preformatted(index + before.matches('\n').count(), block, true);
+        };
         let (_, rest) = tag.split_once('>')?;
         let (text, _) = rest.split_once("</script")?;
         let above = markup[..markup.len() - rest.len()].matches('\n').count();
@@ -188,6 +199,8 @@ mod tests {
     #[test]
     fn a_figure_is_found_with_its_line_in_every_kind_of_page() {
         for page in [
+            "# Raft\n\n``` {.quorarium .wide}\ncluster raft 3\n```\n",
+            "\n<quorarium-stage>\n<pre>\ncluster raft 3\n</pre></quorarium-stage>",
             "# Raft\n\n```quorarium\ncluster raft 3\n```\n",
             "- ```sh\n  ```\n1. ```quorarium\n   cluster raft 3\n   ```\n",
             "````{note}\n\n```{code-block} quorarium\ncluster raft 3\n```\n````\n",

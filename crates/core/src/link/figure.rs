@@ -9,9 +9,16 @@ pub const PACKED_MAX: usize = LINK_MAX - 200;
 /// The error for a figure that exceeds [`PACKED_MAX`].
 pub const TOO_LONG: &str = "this scenario is too long for a figure: save it next to the web app, and embed it with ?file=NAME";
 
-/// The name of built-in content, such as `raft/figure-8`, if that is all that the text has.
+/// The start of a line that sets an option of the embed. To a scenario, such a line is a comment.
+pub const OPTION: &str = "#|";
+
+/// The name of built-in content, such as `raft/figure-8`, if the text has nothing else but options.
 pub fn name(text: &str) -> Option<&str> {
-    Some(text.trim()).filter(|it| it.contains('/') && !it.contains(char::is_whitespace))
+    let mut lines =
+        text.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with(OPTION));
+    let only = lines.next()?;
+    (only.contains('/') && !only.contains(char::is_whitespace) && lines.next().is_none())
+        .then_some(only)
 }
 
 /// The path of the page that shows a scenario, unless that page is a lab.

@@ -1,0 +1,52 @@
+//! Checks the lines of a block that set the options of its embed, such as `#| controls: step`.
+
+use quorarium_core::link::figure::OPTION;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::word::unknown;
+
+/// The options that `embed.js` reads.
+const NAMES: [&str; 11] = [
+    "step", "view", "theme", "controls", "faults", "panels", "layout", "loading", "height",
+    "label", "lang",
+];
+
+/// The page ignores a wrong option, so each is only a warning. The text begins on line `first` of its page.
+pub fn warnings(text: &str, first: u32) -> Vec<Diagnostic> {
+    let warning = |(number, line): (u32, &str)| {
+        Some(Diagnostic::of_line(number, problem(line.trim().strip_prefix(OPTION)?)?))
+    };
+    (first..).zip(text.lines()).filter_map(warning).collect()
+}
+
+fn problem(option: &str) -> Option<String> {
+    let Some((name, value)) = option.split_once([':', '=']) else {
+        return Some("expected an option, such as `#| controls: step`".to_string());
+    };
+    let (name, value) = (name.trim(), value.trim().trim_matches('"'));
+    let choices: &[&str] = match name {
+        _ if !NAMES.contains(&name) => return Some(unknown("option", name, &NAMES)),
+        "step" | "height" if value.parse::<u64>().is_err() => {
+            return Some(format!("{name} must be a whole number"));
+        }
+        "theme" => &["auto", "light", "dark"],
+        "controls" => &["full", "step", "none"],
+        "faults" => &["on", "off"],
+        "layout" => &["page", "slide"],
+        "loading" => &["lazy", "eager"],
+        "panels" => &["logs", "caption", "timeline", "console", "none"],
+        _ => return None,
+    };
+    value
+        .split(|sign| sign == ',' && name == "panels")
+        .find(|it| !choices.contains(it))
+        .map(|it| unknown("value", it, choices))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_script_reads_the_same_options() {
+        let script = std::fs::read_to_string("static/embed.js").unwrap();
+        assert!(script.contains(&format!("OPTIONS = ['{}'];", super::NAMES.join("', '"))));
+    }
+}
