@@ -68,6 +68,8 @@
 pub mod command;
 pub mod condition;
 pub mod diagnostic;
+#[doc(hidden)]
+pub mod drawing;
 pub mod evaluate;
 pub(crate) mod grammar;
 mod notation;

@@ -52,6 +52,7 @@ use crate::protocol::time::Micros;
 use crate::protocol::window::Window;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::drawing::Naming;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::LocalOption;
 use crate::scenario::section::{self, Section};
@@ -118,6 +119,8 @@ pub struct Session {
     replay: Option<Replay>,
     /// The reason why no run can lead to the given state. It is an error if only a link opens it.
     impossible_start: Option<Diagnostic>,
+    /// The author's display names and groups.
+    naming: Naming,
 }
 
 impl Session {
@@ -128,6 +131,7 @@ impl Session {
             section: self.section.clone(),
             replay: self.replay.clone(),
             impossible_start: self.impossible_start.clone(),
+            naming: self.naming.clone(),
             ..session
         })
     }
@@ -154,6 +158,7 @@ impl Session {
             section: None,
             replay: None,
             impossible_start: None,
+            naming: Naming::default(),
         })
     }
 }

@@ -136,7 +136,8 @@ fn captions(text: &str) -> Vec<String> {
         let statement = parse_statement(line).ok()?;
         let mut kinds = AnnotationKind::ALL
             .into_iter()
-            .filter(|it| ![AnnotationKind::Lesson, AnnotationKind::About].contains(it));
+            .filter(|it| ![AnnotationKind::Lesson, AnnotationKind::About].contains(it))
+            .filter(|it| !it.is_drawing());
         let text = kinds.find_map(|kind| statement.annotation(kind));
         text.filter(|it| !it.is_empty()).map(str::to_string)
     };

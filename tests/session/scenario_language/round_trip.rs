@@ -229,8 +229,12 @@ fn settings() -> impl Strategy<Value = Statement> {
         select(Mode::ALL).prop_map(Statement::Network),
         (select(Switch::ALL), plain()).prop_map(|(switch, rule)| Statement::Rule(switch, rule)),
         (proptest::sample::select(&AnnotationKind::ALL), free_text()).prop_map(|(kind, text)| {
-            let is_prose = kind != AnnotationKind::About;
-            Statement::Annotation(kind, if is_prose { text } else { "entry 3".to_string() })
+            match kind {
+                AnnotationKind::About => Statement::Annotation(kind, "entry 3".to_string()),
+                // These depend on the other lines, so `session::drawing` reads them back.
+                _ if kind.is_drawing() => Statement::Annotation(AnnotationKind::Note, text),
+                _ => Statement::Annotation(kind, text),
+            }
         }),
     ]
 }

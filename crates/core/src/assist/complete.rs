@@ -9,6 +9,7 @@ use crate::catalog::{self, SERVICES, entries, find_protocol};
 use crate::experiment::{Measure, Parameter};
 use crate::language::lookup;
 use crate::protocol::options::OptionKind;
+use crate::scenario::drawing::PARTS;
 use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
@@ -116,6 +117,8 @@ fn offer<'a>(words: &Words, slot: Slot, arguments: &[&str], word: &'a str) -> Of
         }
         Slot::Other("RULE-ID") => words.rules(|rule| rule.can_be_off()),
         Slot::Other("COUNT") => COUNTS.map(Completion::word).to_vec(),
+        Slot::Other("PART") => PARTS.map(Completion::word).to_vec(),
+        Slot::Other("NODE=NAME") => assigned(words.nodes()),
         Slot::Other("KIND") => words.messages(),
         Slot::Other("TIMER") => {
             let timers =

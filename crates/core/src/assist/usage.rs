@@ -75,7 +75,9 @@ pub(super) fn next(form: &[Slot], words: &[&str]) -> Option<Vec<Slot>> {
 fn reachable(form: &[Slot], at: usize) -> Vec<usize> {
     let repeats = match form[..at] {
         [.., Slot::Node, Slot::Node] | [.., Slot::Link, Slot::Link] => true,
-        [.., Slot::Other(name)] => matches!(name, "CONDITION" | "COMMAND") || name.contains('='),
+        [.., Slot::Other(name)] => {
+            matches!(name, "CONDITION" | "COMMAND" | "PART") || name.contains('=')
+        }
         _ => false,
     };
     let mut indexes: Vec<usize> = (at..form.len()).take(1).collect();

@@ -2,6 +2,7 @@
 
 pub use crate::deprecated::scenario::parse::*;
 
+use super::drawing::Naming;
 use super::grammar;
 use super::pasted;
 use super::phrase::MULTI_RAFT;
@@ -79,7 +80,8 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
         });
         match read {
             Ok(lines) => scenario.lines.extend(lines),
-            Err(error) => {
+            Err(mut error) => {
+                error.message = order.advice(text).unwrap_or(error.message);
                 bad_lines += 1;
                 unknown_lines += usize::from(!grammar::is_statement(&first_word(text).0));
                 errors.extend((bad_lines <= ERRORS_MAX).then(|| error.on_line(number)));
@@ -94,7 +96,23 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
         let message = format!("only the first {ERRORS_MAX} of {bad_lines} errors are shown");
         errors.push(Diagnostic::at(0, message));
     }
+    errors.extend(drawing_without_cluster(&scenario));
     if errors.is_empty() { Ok(scenario) } else { Err(errors) }
+}
+
+/// The error for a `picture`, `name` or `group` in a scenario whose page has its own pictures.
+fn drawing_without_cluster(scenario: &Scenario) -> Option<Diagnostic> {
+    if !scenario.is_fleet() && !scenario.is_comparison() && !scenario.is_experiment() {
+        return None;
+    }
+    scenario.statements().find_map(|(line, statement)| match statement {
+        Statement::Annotation(kind, _) if kind.is_drawing() => {
+            let word = kind.word();
+            let message = format!("`{word}` needs a single cluster, such as `cluster raft 3`: remove this line from a comparison, an experiment or Multi-Raft");
+            Some(Diagnostic::of_line(line, message))
+        }
+        _ => None,
+    })
 }
 
 /// Reads one statement; its position in a scenario is not checked.
@@ -181,7 +199,9 @@ fn as_spelled(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
         if kind == AnnotationKind::About {
             Subject::parse(rest).map_err(Diagnostic::invalid)?;
         }
-        return Ok(vec![line(Some(Statement::Annotation(kind, rest.to_string())))]);
+        let statement = Statement::Annotation(kind, rest.to_string());
+        Naming::default().read(&statement)?;
+        return Ok(vec![line(Some(statement))]);
     }
     if spelling::history::is_line(text) {
         return Err(Diagnostic::at(0, IN_A_HISTORY));
@@ -205,9 +225,16 @@ struct Order {
     comparison: Option<u32>,
     watch: Option<u32>,
     first_move: Option<u32>,
+    naming: Naming,
 }
 
 impl Order {
+    /// The advice for a line that is wrong only because it has a display name or a group's label.
+    fn advice(&self, text: &str) -> Option<String> {
+        let (advice, corrected) = self.naming.correct(text)?;
+        (lines(1, text).is_err() && lines(1, &corrected).is_ok()).then_some(advice)
+    }
+
     fn admit(&mut self, line: &Line, text: &str) -> Result<(), Diagnostic> {
         let Some(statement) = &line.statement else { return Ok(()) };
         let indent = text.chars().take_while(|c| c.is_whitespace()).count();
@@ -228,6 +255,7 @@ impl Order {
                 }
             }
         }
+        self.naming.read(statement)?;
         match self.conflict(line.number, statement) {
             Some(message) => Err(Diagnostic::at(column, message)),
             None => Ok(()),

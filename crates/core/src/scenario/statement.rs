@@ -405,6 +405,7 @@ impl Statement {
             }
             Statement::SetLocal(..) | Statement::Experiment(..) => Place::Anywhere,
             Statement::Timers(_) | Statement::Network(_) => Place::Anywhere,
+            Statement::Annotation(AnnotationKind::Name | AnnotationKind::Group, _) => Place::SetUp,
             Statement::Annotation(..) => Place::Anywhere,
             Statement::Check(..) => Place::Check,
             _ => Place::Move,

@@ -87,7 +87,7 @@ pub(super) fn opens_quote(c: char) -> bool {
 }
 
 /// The text after an opening quotation mark, and the index after the closing one.
-fn quoted(chars: &[char], open: usize) -> Result<(String, usize), Diagnostic> {
+pub(super) fn quoted(chars: &[char], open: usize) -> Result<(String, usize), Diagnostic> {
     // A typographic mark can also be an apostrophe or an inner quote, so it closes the text only at the end of a word.
     let closes = |closers: &[char], at: usize| {
         let ends_word = |next: &char| is_boundary(*next) || is_invisible(*next) || *next == ',';

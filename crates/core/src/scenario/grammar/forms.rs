@@ -2,6 +2,7 @@
 //! the reference is printed from it, and the editor takes its completions and help from it.
 
 use super::*;
+use crate::scenario::drawing::{GROUP_USAGE, NAME_USAGE, PICTURE_USAGE};
 use crate::scenario::phrase::{ExperimentVerb, FleetVerb, MessageVerb};
 
 type Reader = fn(&mut TokenReader) -> Result<Statement, Diagnostic>;
@@ -149,6 +150,15 @@ pub const ROWS: &[&[Row]] = &[
         form("about entry INDEX or about message A->B KIND or about COUNT", annotation,
             "Says what the preceding caption is about, so that the picture shows it in full. An entry, given by its index or its command, is highlighted, is never folded, and keeps the tally. A message, given by its link, its kind or both, gets its card. A count, which is `votes`, `promises`, `accepts`, `read`, `synced`, `up` or `replicas`, takes the tally. Add `for A` to use that node's entry or count. `quorarium check` reports a subject that is not in the picture.",
             "timeout A\nnote A asks B for its vote.\nabout message A->B RequestVote\nsettle\nnote A has won.\nabout votes for A"),
+        form(PICTURE_USAGE, annotation,
+            "Chooses the picture, from the preceding caption on. A `plain` picture has the nodes, messages and faults, and the parts `clients`, `roles` and `logs`. You can leave those parts out, or add `terms`, `indexes`, `timers` and `heartbeats`. The default is `full`, which is the lab's picture.",
+            "picture plain with terms without clients\ntimeout A\nsettle"),
+        form(NAME_USAGE, annotation,
+            "Gives nodes and clients display names of up to 16 characters. Statements keep the short names. It belongs in the setup, and implies `picture plain`.",
+            "name A=etcd-0 B=etcd-1 C=etcd-2 c1=\"API server\"\ntimeout A\nsettle\nrequest x=1\nsettle"),
+        form(GROUP_USAGE, annotation,
+            "Draws a box around these nodes, with a label of up to 20 characters. There can be three groups. It belongs in the setup, and implies `picture plain`.",
+            "group \"Frankfurt\" A B\ngroup \"Dublin\" C\ntimeout A\nsettle\npartition C"),
         form("aside WORDS", annotation,
             "Adds a speaker note to the preceding caption. It is shown only in the presenter's window.",
             "note There is no leader yet.\naside Ask the class which node should time out first.\ntimeout A\nsettle"),

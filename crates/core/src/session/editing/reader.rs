@@ -10,7 +10,7 @@ use crate::protocols::ProtocolEntry;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::parse::{parse, parse_statement};
-use crate::scenario::statement::Statement;
+use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::scenario::unquoted::Unquoted;
 use crate::session::resolving::facts::Context;
 use crate::session::{Session, Written};
@@ -103,6 +103,11 @@ fn replaces(new: &Statement, old: &Statement) -> bool {
         (Statement::Set { option: new, .. }, Statement::Set { option: old, .. }) => {
             new.text == old.text
         }
+        // The new cluster may not have the nodes that these lines name.
+        (
+            Statement::Cluster(_),
+            Statement::Annotation(AnnotationKind::Name | AnnotationKind::Group, _),
+        ) => true,
         // Quorum sizes suit only the cluster size for which they were chosen.
         (Statement::Cluster(_), Statement::Set { option, .. }) => {
             SIZE_OPTIONS.iter().any(|(it, _)| it.name == option.text)

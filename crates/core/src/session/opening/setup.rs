@@ -2,9 +2,9 @@
 
 mod members;
 
-use super::code;
 use super::given::{self, GivenLine};
 pub use super::given::{give, meant_variables};
+use super::{code, naming};
 use crate::catalog::{SERVICES, entries, find_protocol, words};
 use crate::custom;
 use crate::protocol::cluster::{Cluster, NodeId};
@@ -76,7 +76,8 @@ impl Session {
         let session =
             Session::new(setup, text).map_err(|message| Diagnostic::invalid(message).on_line(1))?;
         given::check_invariants(session.world(), &given)?;
-        Ok(Session { impossible_start, ..session })
+        let naming = naming::read(scenario, session.world().cluster())?;
+        Ok(Session { impossible_start, naming, ..session })
     }
 
     /// The setup with empty disks, the text of its lines, and its `given` lines.

@@ -47,7 +47,7 @@ impl Session {
             self.branch_name = branch_name::branch_name(self.world(), statement);
         }
         match statement {
-            Statement::Annotation(kind, text) => {
+            Statement::Annotation(kind, text) if statement.place() != Place::SetUp => {
                 self.context.history.annotate(*kind, text);
                 Ok(())
             }

@@ -22,6 +22,7 @@ impl Session {
             section: self.section.clone(),
             replay: self.replay.clone(),
             impossible_start: None,
+            naming: self.naming.clone(),
         }
     }
 

@@ -41,11 +41,17 @@ pub enum AnnotationKind {
     Explain,
     /// The entry, message or count that a stop's picture is about.
     About,
+    /// The choice of a picture and of its parts.
+    Picture,
+    /// The display names of nodes and clients.
+    Name,
+    /// A labeled box around some nodes.
+    Group,
 }
 
 impl AnnotationKind {
     /// All of them.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 11] = [
         Self::Title,
         Self::Note,
         Self::Aside,
@@ -54,12 +60,23 @@ impl AnnotationKind {
         Self::Reveal,
         Self::Explain,
         Self::About,
+        Self::Picture,
+        Self::Name,
+        Self::Group,
     ];
 
     /// Its word in a scenario.
     pub fn word(self) -> &'static str {
-        ["title", "note", "aside", "lesson", "question", "reveal", "explain", "about"]
-            [self as usize]
+        [
+            "title", "note", "aside", "lesson", "question", "reveal", "explain", "about",
+            "picture", "name", "group",
+        ][self as usize]
+    }
+
+    /// True if it says how the cluster is drawn.
+    #[doc(hidden)]
+    pub fn is_drawing(self) -> bool {
+        matches!(self, Self::Picture | Self::Name | Self::Group)
     }
 
     /// True if its text is a caption.

@@ -1,0 +1,233 @@
+//! The statements `picture`, `name` and `group`, which change how a run is drawn and never the run itself.
+
+use super::diagnostic::Diagnostic;
+use super::spelling::lowercase;
+use super::statement::{AnnotationKind, Statement};
+use super::token::{self, TokenReader, opens_quote};
+use super::word::{Word, node_name};
+
+pub(super) const PICTURE_USAGE: &str =
+    "picture plain with PART without PART, picture space-time or picture full";
+pub(super) const NAME_USAGE: &str = "name NODE=NAME";
+pub(super) const GROUP_USAGE: &str = "group \"LABEL\" A B";
+
+const NAME_MAX: usize = 16;
+const LABEL_MAX: usize = 20;
+const GROUPS_MAX: usize = 3;
+
+/// The names of the parts of a plain picture, in the order of [`Part`].
+pub(crate) const PARTS: [&str; 7] =
+    ["clients", "roles", "logs", "terms", "indexes", "timers", "heartbeats"];
+
+#[derive(Clone, Copy)]
+pub(crate) enum Part {
+    Clients,
+    Roles,
+    Logs,
+    Terms,
+    Indexes,
+    Timers,
+    Heartbeats,
+}
+
+/// The kinds of picture that an author can choose.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PictureKind {
+    #[default]
+    Full,
+    Plain,
+    SpaceTime,
+}
+
+/// What a `picture` line says.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PictureChoice {
+    pub kind: PictureKind,
+    parts: [bool; PARTS.len()],
+}
+
+impl PictureChoice {
+    pub(crate) const PLAIN: PictureChoice = PictureChoice {
+        kind: PictureKind::Plain,
+        parts: [true, true, true, false, false, false, false],
+    };
+
+    /// Parses the words after `picture`.
+    pub(crate) fn parse(text: &str) -> Result<PictureChoice, String> {
+        let text = lowercase(text.split('#').next().unwrap_or_default()).replace(',', " ");
+        let mut words = text.split_whitespace().filter(|it| *it != "and").peekable();
+        let kind = match words.next().unwrap_or_default() {
+            "plain" => PictureKind::Plain,
+            "space-time" => PictureKind::SpaceTime,
+            "full" => PictureKind::Full,
+            other => {
+                return Err(format!("unknown picture \"{other}\": use plain, space-time or full"));
+            }
+        };
+
+        let mut choice = PictureChoice { kind, ..PictureChoice::PLAIN };
+        let is_part = |word: &&str| !matches!(*word, "with" | "without");
+        while let Some(switch) = words.next() {
+            if kind != PictureKind::Plain || is_part(&switch) || !words.peek().is_some_and(is_part)
+            {
+                return Err(format!("unexpected \"{switch}\". Usage: {PICTURE_USAGE}"));
+            }
+            while let Some(word) = words.next_if(is_part) {
+                let Some(part) = PARTS.iter().position(|it| *it == word) else {
+                    let [others @ .., last] = PARTS;
+                    let others = others.join(", ");
+                    return Err(format!("unknown part \"{word}\": use {others} or {last}"));
+                };
+                choice.parts[part] = switch == "with";
+            }
+        }
+        Ok(choice)
+    }
+
+    pub(crate) fn has(self, part: Part) -> bool {
+        self.parts[part as usize]
+    }
+
+    /// The same picture for a reader who has taken over, and so needs to see what will happen next.
+    pub fn with_timers(mut self) -> PictureChoice {
+        self.parts[Part::Timers as usize] = true;
+        self
+    }
+}
+
+/// What the `name` and `group` lines say.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Naming {
+    /// Nodes and clients, each with its display name.
+    pub names: Vec<(String, String)>,
+    /// Labels, each with its nodes.
+    pub groups: Vec<(String, Vec<String>)>,
+}
+
+impl Naming {
+    /// Checks one of the three statements against the earlier ones, and records it. Other statements are ignored.
+    pub fn read(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+        let read = match statement {
+            Statement::Annotation(AnnotationKind::Picture, text) => {
+                PictureChoice::parse(text).map(drop).map_err(Diagnostic::invalid)
+            }
+            Statement::Annotation(AnnotationKind::Name, text) => self.read_names(text),
+            Statement::Annotation(AnnotationKind::Group, text) => self.read_group(text),
+            _ => Ok(()),
+        };
+
+        // The columns count from the start of the text, and not from that of its line.
+        read.map_err(|error| Diagnostic::invalid(error.message))
+    }
+
+    fn read_names(&mut self, mut rest: &str) -> Result<(), Diagnostic> {
+        while !rest.is_empty() && !rest.starts_with('#') {
+            let pair = rest.split_once('=').map(|(own, after)| (own.trim(), after.trim_start()));
+            let Some((own, after)) = pair.filter(|(own, _)| !own.contains(' ')) else {
+                return Err(Diagnostic::invalid(format!(
+                    "expected NODE=NAME but found \"{rest}\": write A=etcd-0, or c1=\"API server\" for a name with spaces"
+                )));
+            };
+            let own = node_name(Word::new(own))?.text;
+            let (name, after) = first_name(after)?;
+            check_length(&name, NAME_MAX)?;
+
+            // A period before an ordinary space, as in "St. Louis", would end a generated sentence.
+            let name = name.replace(". ", ".\u{a0}");
+
+            if let Some((owner, taken)) = self.names.iter().find(|it| it.0 == own || it.1 == name) {
+                return Err(Diagnostic::invalid(format!(
+                    "{owner} is already called {taken}: give each node one name of its own"
+                )));
+            }
+            self.names.push((own, name));
+            rest = after.trim_start_matches(',').trim_start();
+        }
+        Ok(())
+    }
+
+    fn read_group(&mut self, text: &str) -> Result<(), Diagnostic> {
+        let (label, rest) = first_name(text)?;
+        check_length(&label, LABEL_MAX)?;
+
+        let (tokens, _) = token::split(&rest.replace(',', " "))?;
+        if tokens.is_empty() || self.groups.len() == GROUPS_MAX {
+            let cause = if tokens.is_empty() {
+                "this group has no nodes"
+            } else {
+                "this is a fourth group"
+            };
+            return Err(Diagnostic::invalid(format!(
+                "{cause}: use up to three groups, each with a node, as in `group \"Dublin\" A B`"
+            )));
+        }
+        let mut words = TokenReader::new(&tokens, GROUP_USAGE);
+        let nodes = Vec::from_iter(words.nodes()?.into_iter().map(|it| it.text));
+        words.finish()?;
+
+        for (other, members) in &self.groups {
+            if let Some(node) = nodes.iter().find(|it| members.contains(it)) {
+                let message = format!("{node} is already in \"{other}\": put it in only one group");
+                return Err(Diagnostic::invalid(message));
+            }
+        }
+        self.groups.push((label, nodes));
+        Ok(())
+    }
+
+    /// The advice for a line that has a display name or a group's label in the place of a node, and the corrected line.
+    pub fn correct(&self, line: &str) -> Option<(String, String)> {
+        let (verb, rest) = line.trim().split_once(' ')?;
+
+        let names =
+            self.names.iter().map(|(own, it)| (it, own.clone(), format!("{it} is a display name")));
+        let groups = self.groups.iter().filter(|_| verb != "group");
+        let groups =
+            groups.map(|(it, nodes)| (it, nodes.join(" "), format!("\"{it}\" is a group")));
+        let mut corrected = rest.to_string();
+        let mut cause = None;
+        for (alias, meant, what) in names.chain(groups) {
+            if let Some((before, after)) = around_word(&corrected, alias) {
+                corrected = format!("{before}{meant}{after}");
+                cause = cause.or(Some(what));
+            }
+        }
+        let corrected = format!("{verb} {corrected}");
+        Some((format!("{}: write `{corrected}`", cause?), corrected))
+    }
+}
+
+/// The text before and after a whole word, without that word's quotation marks.
+fn around_word<'t>(text: &'t str, word: &str) -> Option<(&'t str, &'t str)> {
+    let mut splits =
+        text.match_indices(word).map(|(at, _)| (&text[..at], &text[at + word.len()..]));
+    let (before, after) = splits.find(|(before, after)| {
+        !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
+    })?;
+    Some((before.trim_end_matches(opens_quote), after.trim_start_matches(['"', '”'])))
+}
+
+/// Splits off a word or a text in quotation marks.
+fn first_name(text: &str) -> Result<(String, &str), Diagnostic> {
+    if !text.starts_with(opens_quote) {
+        let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+        return Ok((word.trim_end_matches(',').to_string(), rest));
+    }
+
+    let letters = Vec::from_iter(text.chars());
+    let (name, end) = token::quoted(&letters, 0)?;
+    let length: usize = letters[..end].iter().map(|it| it.len_utf8()).sum();
+    Ok((name.replace(char::is_whitespace, " ").trim().to_string(), &text[length..]))
+}
+
+fn check_length(name: &str, most: usize) -> Result<(), Diagnostic> {
+    let message = if name.is_empty() || name.contains(char::is_control) {
+        format!("expected a name of 1 to {most} visible characters")
+    } else if name.chars().count() > most {
+        format!("\"{name}\" is too long: use at most {most} characters")
+    } else {
+        return Ok(());
+    };
+    Err(Diagnostic::invalid(message))
+}
