@@ -68,7 +68,7 @@ pub const STYLE: &str = style_sheets!(
     "lesson-pictures.css",
     "diagram-pictures.css",
     "overview.css",
-    "overview-pictures.css",
+    "plain-pictures.css",
     "course.css",
     "chapters.css",
     "continue.css",

@@ -65,8 +65,12 @@ impl Handout {
             session.perform(&entry.place.statement()).ok()?;
             title =
                 title.or_else(|| Some(crate::render::stills::still::heading(&session).to_string()));
-            entry.figures =
-                picture::figures(&session, entry.subject.as_ref(), entry.kind == Kind::Question);
+            entry.figures = picture::figures(
+                &session,
+                &entry.caption,
+                entry.subject.as_ref(),
+                entry.kind == Kind::Question,
+            );
             if entry.detail.as_deref() == Some("") {
                 let told = session.tell(entry.place.step, entry.place.step).pop();
                 entry.detail = told.map(|it| format!("{} {}", it.says, it.why));

@@ -18,7 +18,7 @@ use quorarium_core::lesson::overview::{Kind, Stop};
 use quorarium_core::lesson::player::Pending;
 use quorarium_core::link::Query;
 use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::overview::PAINTER;
+use quorarium_core::render::plain::PAINTER;
 use yew::prelude::*;
 
 /// What a part is handed when the reader goes back into it from the next one.

@@ -19,7 +19,7 @@ const DESCENT: f32 = 0.18;
 pub fn sheet() -> &'static str {
     static SHEET: LazyLock<String> = LazyLock::new(|| {
         let read = |name| fs::read_to_string(format!("static/{name}-pictures.css")).unwrap();
-        stylesheet(Theme::Light) + &read("lesson") + &read("diagram") + &read("overview")
+        stylesheet(Theme::Light) + &read("lesson") + &read("diagram")
     });
     &SHEET
 }

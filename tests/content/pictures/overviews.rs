@@ -6,7 +6,7 @@ use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
 use quorarium::lesson::player::{Player, perform};
 use quorarium::render::layout::Beside;
-use quorarium::render::overview::PAINTER;
+use quorarium::render::plain::PAINTER;
 use quorarium::render::stage::{Seen, StageParams};
 use quorarium::render::{Frame, Shape};
 use quorarium::session::Session;
@@ -49,7 +49,7 @@ fn visit(mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
     }
 }
 
-fn illegible(texts: &[Text], (width, height): (u32, u32)) -> Vec<String> {
+pub fn illegible(texts: &[Text], (width, height): (u32, u32)) -> Vec<String> {
     let mut wrong = Vec::new();
     for (index, one) in texts.iter().enumerate() {
         let is_whole = one.bounds.is_in(Frame { width, height }) && !one.text.contains('…');

@@ -12,3 +12,9 @@ pub mod sheet {
         stylesheet::stylesheet(theme)
     }
 }
+
+#[doc(hidden)]
+#[deprecated(note = "use `quorarium::render::plain`")]
+pub mod overview {
+    pub use crate::render::layouts::plain::{PAINTER, renamed};
+}

@@ -5,7 +5,7 @@ pub(super) mod certificates;
 pub mod etcd;
 pub mod members;
 #[doc(hidden)]
-pub mod overview;
+pub mod plain;
 pub mod recipes;
 pub mod ring;
 #[doc(hidden)]

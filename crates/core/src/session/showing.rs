@@ -5,6 +5,7 @@ pub(crate) mod decided;
 pub mod extras;
 #[doc(hidden)]
 pub mod falsified;
+pub(crate) mod figure;
 pub mod moment;
 pub(super) mod older_ballots;
 #[doc(hidden)]

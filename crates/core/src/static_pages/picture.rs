@@ -13,7 +13,7 @@ use crate::protocol::invariant;
 use crate::render::charts::client_history;
 use crate::render::charts::diagram::Diagram;
 use crate::render::charts::fleet::{self, Moment};
-use crate::render::layouts::overview::PAINTER;
+use crate::render::layouts::plain::PAINTER;
 use crate::render::layouts::stage::{self, Painter, Seen, StageParams};
 use crate::render::marks::quorum;
 use crate::render::markup::stylesheet::{Theme, stylesheet};

@@ -8,7 +8,7 @@ use quorarium_core::lesson::Block;
 use quorarium_core::lesson::overview::{Kind, Stop};
 use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};
 use quorarium_core::link::lesson_source::LessonSource;
-use quorarium_core::render::overview::renamed;
+use quorarium_core::render::plain::renamed;
 use yew::prelude::*;
 
 impl Overview {

@@ -59,6 +59,7 @@ impl Player {
             logs: self.has_introduced(Detail::Logs),
             roles: self.has_introduced(Detail::Roles),
             heartbeats: self.has_introduced(Detail::Heartbeats),
+            figure: None,
         })
     }
 }

@@ -24,7 +24,12 @@ pub fn stylesheet(theme: Theme) -> String {
         Theme::Dark => dark,
         Theme::Auto => format!("{DARK_QUERY}{{{dark}}}"),
     };
-    let pictures = style_sheets!("picture.css", "message-pictures.css", "service-pictures.css");
+    let pictures = style_sheets!(
+        "picture.css",
+        "message-pictures.css",
+        "service-pictures.css",
+        "plain-pictures.css"
+    );
     let parts = [style_sheets!("tokens.css"), &dark, pictures];
     compact(current_styles(&parts.concat()))
 }
@@ -38,7 +43,6 @@ pub(crate) fn of_document(own: &str) -> String {
         style_sheets!(
             "base.css",
             "lesson-pictures.css",
-            "overview-pictures.css",
             "diagram-pictures.css",
             "history-pictures.css",
             "experiment-pictures.css"

@@ -51,23 +51,31 @@ pub(in crate::render) fn is_lossy(scene: &Scene, from: usize, to: usize) -> bool
     [(from, to), (to, from)].iter().any(|it| scene.extras.lossy.contains(it))
 }
 
-/// Each link is a thin visible line, and a thick invisible one that is easier to click.
 fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     layout.links.iter().map(|&(from, to)| {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
-        let class = match cut(scene, from, to) {
-            _ if is_lossy(scene, from, to) => "lk lossy",
-            (false, false) if scene.picture == Picture::Ballots => "lk fine",
-            (false, false) => "lk",
-            _ => "lk cut",
-        };
-        let form = || layout.way(start, end, end, 1_000);
-        let line = |key: &str, class: &str| Shape::new(key, class, start, form());
-        let parts = vec![line("hit", "hit"), line("line", class)];
-        let key = Target::Link(from, to).to_string();
-        let words = link_words(scene, from, to);
-        Shape::new(key, "link", Point::default(), Form::Group { parts }).labelled("button", words)
+        link(scene, (from, to), start, &layout.way(start, end, end, 1_000))
     })
+}
+
+/// A link is a thin visible line, and a thick invisible one that is easier to click.
+pub(in crate::render) fn link(
+    scene: &Scene,
+    (from, to): (usize, usize),
+    start: Point,
+    form: &Form,
+) -> Shape {
+    let class = match cut(scene, from, to) {
+        _ if is_lossy(scene, from, to) => "lk lossy",
+        (false, false) if scene.picture == Picture::Ballots => "lk fine",
+        (false, false) => "lk",
+        _ => "lk cut",
+    };
+    let line = |key: &str, class: &str| Shape::new(key, class, start, form.clone());
+    let parts = vec![line("hit", "hit"), line("line", class)];
+    let key = Target::Link(from, to).to_string();
+    let words = link_words(scene, from, to);
+    Shape::new(key, "link", Point::default(), Form::Group { parts }).labelled("button", words)
 }
 
 fn link_words(scene: &Scene, from: usize, to: usize) -> String {
@@ -81,18 +89,23 @@ fn link_words(scene: &Scene, from: usize, to: usize) -> String {
     }
 }
 
-/// Each cut link with the place of its mark: in the middle, or near the end that receives nothing.
+/// Where a cut link has its mark, in thousandths: in the middle, or near the end that receives nothing.
+pub(in crate::render) fn mark_position(scene: &Scene, from: usize, to: usize) -> Option<i32> {
+    match cut(scene, from, to) {
+        (true, true) => Some(500),
+        (true, false) => Some(750),
+        (false, true) => Some(250),
+        (false, false) => None,
+    }
+}
+
+/// Each cut link with the place of its mark.
 pub(in crate::render) fn cuts(
     scene: &Scene,
     layout: &Layout,
 ) -> impl Iterator<Item = (usize, usize, Point)> {
     layout.links.iter().filter_map(|&(from, to)| {
-        let share = match cut(scene, from, to) {
-            (true, true) => 500,
-            (true, false) => 750,
-            (false, true) => 250,
-            (false, false) => return None,
-        };
+        let share = mark_position(scene, from, to)?;
         let place =
             |shift: i32| layout.on_way(layout.edge(from, to), layout.edge(to, from), share + shift);
         let hides_words = |at: &Point| {
@@ -106,14 +119,23 @@ pub(in crate::render) fn cuts(
 /// Draws scissors on each cut link, or an arrow in the direction that still works.
 pub(in crate::render) fn cut_marks(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     cuts(scene, layout).map(|(from, to, at)| {
-        let key = format!("cut-{from}-{to}");
-        let mark = match cut(scene, from, to) {
-            (true, true) => scissors(&key, at, SCISSORS),
-            (true, false) => one_way(&key, at, layout.edge(from, to), SCISSORS),
-            (false, _) => one_way(&key, at, layout.edge(to, from), SCISSORS),
-        };
-        Shape { class: "hand".to_string(), ..mark }
+        cut_mark(scene, (from, to), at, [layout.edge(from, to), layout.edge(to, from)])
     })
+}
+
+pub(in crate::render) fn cut_mark(
+    scene: &Scene,
+    (from, to): (usize, usize),
+    at: Point,
+    [start, end]: [Point; 2],
+) -> Shape {
+    let key = format!("cut-{from}-{to}");
+    let mark = match cut(scene, from, to) {
+        (true, true) => scissors(&key, at, SCISSORS),
+        (true, false) => one_way(&key, at, start, SCISSORS),
+        (false, _) => one_way(&key, at, end, SCISSORS),
+    };
+    Shape { class: "hand".to_string(), ..mark }
 }
 
 /// An arrow on black that points at `target`, like the sign of a one-way street.

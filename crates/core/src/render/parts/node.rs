@@ -142,12 +142,15 @@ fn halo(figure: Glyph, layout: &Layout) -> Shape {
 
 /// The largest font size at which a name fits in a figure, or `None` if the name is too long.
 fn size(name: &str, radius: i32) -> Option<(&'static str, i32)> {
-    // Narrow letters count as digits, so that P1 and P2 get the same size.
-    let width = |font: Font| font.width(name).max(font.digits(count(name.chars().count())));
     let highest = (radius * 4 / 5).max(NAME_BELOW.size);
-    SIZES
-        .into_iter()
-        .find(|(_, size)| *size <= highest && width(Font::inter(*size, 700)) <= 2 * radius - 40)
+    SIZES.into_iter().find(|(_, size)| *size <= highest && radius_for(name, *size) <= radius)
+}
+
+/// The radius of a figure that is wide enough for a name in this font size.
+pub(in crate::render) fn radius_for(name: &str, size: i32) -> i32 {
+    // Narrow letters count as digits, so that P1 and P2 get the same size.
+    let font = Font::inter(size, 700);
+    (font.width(name).max(font.digits(count(name.chars().count()))) + 41) / 2
 }
 
 /// True if a name is too long for its figure and goes below it.

@@ -32,7 +32,7 @@ pub(in crate::render) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shap
     }
     let mut parts = Vec::new();
     for (side, bounds) in boxes {
-        area(&sides[*side], *bounds, &mut parts);
+        area(sides[*side].has_quorum == Some(false), *bounds, &mut parts);
         match labels {
             Labels::Large => large_label(scene, layout, *side, *bounds, &mut parts),
             Labels::AboveLogs | Labels::AboveNodes => {
@@ -57,7 +57,7 @@ pub(in crate::render) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shap
             let y = top + LINE * line;
             if let Some(side) = place.checked_sub(1) {
                 let swatch = Bounds::around(Point::new(x - 135, y + 100), SWATCH, SWATCH);
-                area(&sides[side], swatch, &mut parts);
+                area(sides[side].has_quorum == Some(false), swatch, &mut parts);
             }
             parts.push(Shape::text("", "side-label", Point::new(x, y + 145), Anchor::Start, text));
         }
@@ -82,7 +82,7 @@ pub fn mark_chosen(shapes: &mut [Shape], chosen: NodeSet) {
     }
 }
 
-fn verdict(scene: &Scene, side: &Side) -> Option<&'static str> {
+pub(in crate::render) fn verdict(scene: &Scene, side: &Side) -> Option<&'static str> {
     let is_register = scene.quorums.are_read_and_write();
     Some(match (side.has_quorum?, side.only) {
         (false, Some(QuorumKind::Commit)) if is_register => tr!("No read quorum"),
@@ -119,7 +119,7 @@ fn size(scene: &Scene, side: &Side) -> String {
     }
 }
 
-fn label(scene: &Scene, side: &Side) -> String {
+pub(in crate::render) fn label(scene: &Scene, side: &Side) -> String {
     let size = size(scene, side);
     verdict(scene, side).map_or_else(|| size.clone(), |verdict| format!("{verdict}, {size}"))
 }
@@ -158,12 +158,15 @@ fn legend(scene: &Scene, sides: &[Side], frame: Frame) -> (Vec<(i32, i32, String
     (texts, (LINE * (line + 1) / 10 + 2).unsigned_abs())
 }
 
-/// Draws a side's area, which is striped if the side has no quorum.
-fn area(side: &Side, Bounds { left, top, right, bottom }: Bounds, parts: &mut Vec<Shape>) {
+/// Draws the area of a side or a group, which is striped if it can make no progress.
+pub(in crate::render) fn area(
+    is_striped: bool,
+    Bounds { left, top, right, bottom }: Bounds,
+    parts: &mut Vec<Shape>,
+) {
     let (width, height) = (right - left, bottom - top);
     let corner = (width.min(height) / 5).min(120);
     let form = Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) };
-    let is_striped = side.has_quorum == Some(false);
     let class = if is_striped { "side stalled" } else { "side" };
     let class = if height <= SWATCH { format!("{class} side-swatch") } else { class.to_string() };
     parts.push(Shape::new("", class, Point::new(left, top), form));
@@ -197,7 +200,7 @@ fn wall_title(from: Point, to: Point) -> Bounds {
     Bounds::around(Point::new(from.x.0.midpoint(to.x.0), from.y.0), width, LINE)
 }
 
-fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
+pub(in crate::render) fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
     let line = |from, to| zigzag("barrier", from, to, 28);
     if !is_labeled {
         return parts.push(line(from, to));

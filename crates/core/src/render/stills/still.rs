@@ -1,9 +1,10 @@
 //! A still: one step with its description, as a standalone picture or as plain text.
 
-use super::flow::{HEADLINE, SMALL, STRONG};
+use super::flow::{Flow, HEADLINE, SMALL, STRONG, TITLE};
 use crate::language::{lookup, msg, tr};
 use crate::live::current_styles;
 use crate::protocol::inspect::Vocabulary;
+use crate::render::layouts::plain;
 use crate::render::layouts::space_time::{self as diagram, Arrangement};
 use crate::render::layouts::stage::{self, Seen, StageParams};
 use crate::render::marks::emphasis::Emphasis;
@@ -14,6 +15,7 @@ use crate::render::parts::count::wrapped;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::node;
 use crate::render::{Anchor, Form, Frame, Point, Shape, px};
+use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::showing::consequences::LostWrite;
 use crate::session::showing::scene::{NodeScene, Scene};
@@ -51,6 +53,43 @@ pub(in crate::render) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial
 /// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from
 /// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
+    match session.picture(None).kind {
+        PictureKind::SpaceTime => space_time(session, Arrangement::Rounds, width, style),
+        _ => cluster(session, width, style),
+    }
+}
+
+fn cluster(session: &Session, width: u32, style: &str) -> String {
+    match session.picture(None).kind {
+        PictureKind::Full => full_picture(session, width, style),
+        _ => plain_picture(session, width, style),
+    }
+}
+
+/// Only the picture, below the author's caption if this step has one.
+fn plain_picture(session: &Session, width: u32, style: &str) -> String {
+    let _names = session.use_display_names();
+    let subject = session.subject();
+    let mut scene = session.scene();
+    Emphasis::about(subject.clone()).apply(&mut scene);
+    plain::prepare(&mut scene, session, session.picture(None), subject.as_ref());
+
+    let mut annotations = session.annotations().into_iter();
+    let caption = annotations.rfind(|(at, kind, _)| at.step == scene.step && kind.is_caption());
+    let caption = caption.map_or(scene.headline.as_str(), |(.., text)| lookup(text));
+    let mut flow = Flow::new(width as i32 - 2 * MARGIN);
+    flow.text(if width > COLUMN { HEADLINE } else { TITLE }, caption);
+    flow.text(STRONG, &scene.consequences.warning().unwrap_or_default());
+    flow.height += MARGIN;
+
+    let frame = plain::natural_frame(&scene, width);
+    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+    let shapes = plain::PAINTER.picture(&scene, Seen::default(), params);
+    flow.picture("", -MARGIN, shapes, frame.height as i32 - MARGIN / 2);
+    flow.finish("", &format!("{caption} {}", (plain::PAINTER.stage.describe)(&scene)), style, "")
+}
+
+fn full_picture(session: &Session, width: u32, style: &str) -> String {
     framed(session, width, style, &|scene, frame| {
         let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
         let before = session.previous_scene();
@@ -62,6 +101,7 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
 /// Like [`picture`], with the space-time diagram in the place of the cluster.
 #[doc(hidden)]
 pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style: &str) -> String {
+    let _names = session.use_display_names();
     let style = format!("{style}{}", compact(current_styles(diagram::STYLE)));
     framed(session, width, &style, &|scene, frame| {
         let section = diagram::section(session, scene.step, width, arrangement);
@@ -118,9 +158,9 @@ fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     svg::styled(&shapes, frame(height), &label, &format!("{style}{STYLE}"))
 }
 
-/// A picture for embedding in another page. It is as wide as a column of text, and follows the page's light or dark theme.
+/// The cluster for embedding in another page. It is as wide as a column of text, and follows the page's light or dark theme.
 pub fn figure(session: &Session) -> String {
-    picture(session, COLUMN, &stylesheet(Theme::Auto))
+    cluster(session, COLUMN, &stylesheet(Theme::Auto))
 }
 
 fn heading_and_place(session: &Session, scene: &Scene) -> String {

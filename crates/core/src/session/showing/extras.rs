@@ -1,6 +1,7 @@
 //! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
 
 use super::decided::cell_at;
+use super::figure::Figure;
 use super::partition::QuorumSize;
 use super::scene::{NodeScene, Scene, heard};
 use crate::protocol::cluster::{NodeId, NodeSet};
@@ -63,7 +64,7 @@ pub struct Extras {
     /// The details that the picture leaves out.
     #[doc(hidden)]
     pub omits: Omitted,
-    /// What the picture of an overview draws.
+    /// What the plain picture draws.
     #[doc(hidden)]
     pub revealed: Revealed,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
@@ -99,7 +100,7 @@ pub struct Omitted {
     pub commands: bool,
 }
 
-/// The elements that an overview has explained so far, and its names for things.
+/// The parts of the plain picture that a scenario asks for, or that an overview has explained so far.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Revealed {
@@ -111,6 +112,8 @@ pub struct Revealed {
     pub(crate) heartbeats: bool,
     /// Words of the scenario, each with the name that is displayed in its place.
     pub(crate) names: Vec<(String, String)>,
+    /// The further contents of a picture that a scenario has chosen.
+    pub(crate) figure: Option<Box<Figure>>,
 }
 
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a

@@ -1,9 +1,10 @@
 //! The lanes: their order and their heights, and the figure at the start of each.
 
 use super::Diagram;
-use crate::language::{lookup, tr};
+use crate::language::{displayed, lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
+use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::{Anchor, Form, Point, Shape};
@@ -48,7 +49,12 @@ impl Lanes {
 
     /// The x coordinate at which the lines begin.
     pub fn left(diagram: &Diagram) -> i32 {
-        diagram.area.left + if diagram.is_wide() { 1_160 } else { 360 }
+        let clients = (1..=9).map(|number| format!("c{number}"));
+        let names =
+            diagram.weave.names.iter().cloned().chain(clients).filter_map(|it| display_name(&it));
+        let usual = if diagram.is_wide() { 1_160 } else { 360 };
+        diagram.area.left
+            + names.map(|it| 560 + Font::inter(140, 600).width(&it)).fold(usual, i32::max)
     }
 
     /// The height of a lane. A client without a lane of its own is on the first.
@@ -66,11 +72,19 @@ impl Lanes {
         let radius = (self.pitch * 42 / 100).clamp(80, if diagram.is_wide() { 190 } else { 145 });
         let x = diagram.area.left + if diagram.is_wide() { 220 } else { 160 };
         let figure = |(place, end): (usize, &MessageEnd)| {
-            let (class, mut parts, role, words) = match end {
+            let (class, mut parts, role, mut words) = match end {
                 MessageEnd::Client(name) => client(name, radius),
                 MessageEnd::Node(index) => member(diagram, *index, radius),
             };
-            if diagram.is_wide() {
+            let own = match end {
+                MessageEnd::Client(name) => name,
+                MessageEnd::Node(index) => &diagram.weave.names[*index],
+            };
+            if let Some(name) = display_name(own) {
+                parts.retain(|it| it.key != "name");
+                words = words.replacen(own, &name, 1);
+                parts.push(Shape::text("name", "lab1", Point::new(280, 50), Anchor::Start, name));
+            } else if diagram.is_wide() {
                 let role = node::shortened(role, 11);
                 parts.push(Shape::text("role", "duty", Point::new(280, 45), Anchor::Start, role));
             }
@@ -80,6 +94,11 @@ impl Lanes {
         };
         self.ends.iter().enumerate().map(figure).collect()
     }
+}
+
+/// The author's name for a node or a client, which stands beside its figure.
+fn display_name(own: &str) -> Option<String> {
+    Some(displayed(own)).filter(|it| it != own)
 }
 
 /// The lanes of the clients among these ends, by name.

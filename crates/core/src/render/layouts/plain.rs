@@ -1,0 +1,103 @@
+//! The plain picture: a few large nodes, their clients and their logs, and at most one card.
+//!
+//! A scenario chooses its parts with `picture`, and an overview reveals them one by one. `plan` gives everything its place,
+//! in a `ring`, in `columns` or in `rows`. The other modules draw at those places.
+
+mod clients;
+mod columns;
+mod entries;
+mod figures;
+mod footer;
+mod groups;
+mod logs;
+mod messages;
+mod network;
+mod plan;
+mod ring;
+mod route;
+mod rows;
+mod words;
+
+pub use words::renamed;
+
+use super::stage::{self, Painter, Stage, StageParams};
+use crate::render::parts::layout::{Layout, tenths};
+use crate::render::parts::message::Flights;
+use crate::render::{Frame, Shape};
+use crate::scenario::drawing::PictureChoice;
+use crate::scenario::subject::Subject;
+use crate::session::Session;
+use crate::session::showing::scene::Scene;
+use messages::Messages;
+use plan::Plan;
+
+/// Draws the picture.
+pub static PAINTER: Painter = Painter { stage: &STAGE, frame };
+
+static STAGE: Stage = Stage {
+    layout: |scene, frame, beside| Plan::new(scene, frame).layout(beside),
+    beside: |scene, layout, _| {
+        let plan = Plan::new(scene, layout.frame);
+        [groups::shapes(&plan), logs::shapes(&plan), footer::shapes(&plan)].concat()
+    },
+    describe,
+    lanes: |_| Vec::new(),
+    has_members_on_the_right: false,
+};
+
+/// Adds what a scenario says about its picture to a scene that already has the subject's emphasis.
+pub fn prepare(
+    scene: &mut Scene,
+    session: &Session,
+    choice: PictureChoice,
+    subject: Option<&Subject>,
+) {
+    session.add_figure(scene, choice, subject.and_then(Subject::count).is_some());
+}
+
+/// The frame that a prepared scene needs at this width.
+pub fn natural_frame(scene: &Scene, width: u32) -> Frame {
+    let plan = Plan::new(scene, Frame { width, height: 10_000 });
+    Frame { width, height: plan.height.unsigned_abs().div_ceil(10) }
+}
+
+/// The smallest frame with the proportions of `room` that holds the picture. If it is larger, the picture must be scaled down.
+pub fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
+    let scaled = |percent: u32| Frame {
+        width: room.width * percent / 100,
+        height: room.height * percent / 100,
+    };
+    let holds = |frame: &Frame| Plan::new(scene, *frame).height <= tenths(frame.height);
+    (100..400).step_by(8).map(scaled).find(holds).unwrap_or(scaled(400))
+}
+
+fn describe(scene: &Scene) -> String {
+    if scene.extras.revealed.figure.is_none() {
+        return (stage::of(scene).describe)(scene);
+    }
+    let plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
+    let nodes = plan.members.iter().map(|node| figures::describe(&plan, *node));
+    let clients = plan.callers.iter().map(clients::describe);
+    Vec::from_iter(groups::describe(&plan).chain(nodes).chain(clients)).join(". ")
+}
+
+/// The shapes that move, from back to front.
+fn frame(
+    scene: &Scene,
+    layout: &Layout,
+    params: StageParams,
+    flights: Flights,
+    _: &[Shape],
+) -> Vec<Shape> {
+    let mut plan = Plan::new(scene, layout.frame);
+    let messages = Messages::new(&plan, params.clock, flights);
+    let mut all = network::links(&plan);
+    all.extend(messages.trails(&plan));
+
+    all.extend(clients::shapes(&mut plan));
+    all.extend(figures::shapes(&mut plan, layout, params));
+    all.extend(messages.card(&mut plan));
+    all.extend(network::cut_marks(&mut plan));
+    all.extend(messages.tokens(&mut plan));
+    all
+}

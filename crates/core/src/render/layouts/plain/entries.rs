@@ -1,0 +1,159 @@
+//! Chooses the entries that a plain picture shows of each log, and the room that they need.
+
+use super::words::{Boxed, Type, is_numbered};
+use crate::language::tr;
+use crate::protocol::inspect::LogCell;
+use crate::protocol::profile::Picture;
+use crate::session::showing::scene::{NodeScene, Scene};
+
+/// The most entries that a figure shows of a log.
+pub(super) const LATEST: usize = 3;
+
+/// The room for the entries of the whole story.
+#[derive(Default)]
+pub(super) struct Needs {
+    /// The width of the widest entry, and its text.
+    pub width: i32,
+    pub longest: String,
+    /// The number of entries in the longest log.
+    pub count: usize,
+}
+
+impl Needs {
+    pub fn of(scene: &Scene, font: Type) -> Needs {
+        let revealed = &scene.extras.revealed;
+        let Some(figure) = revealed.figure.as_ref().filter(|_| revealed.logs) else {
+            return Needs::default();
+        };
+
+        // The numbers of later entries are not known yet, so these stand in for them.
+        let index = if figure.has_indexes { "0: " } else { "" };
+        let sample = format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample);
+        let number = if !is_numbered(scene) {
+            ""
+        } else if scene.extras.has_zxids {
+            "0.0 "
+        } else {
+            &sample
+        };
+        let commands =
+            figure.commands.iter().map(String::as_str).chain(figure.has_indexes.then_some("no-op"));
+        let mut texts = Vec::from_iter(commands.map(|it| format!("{index}{number}{it}")));
+
+        let mut count = if is_log(scene) { texts.len().max(1) } else { 1 };
+        for node in scene.members() {
+            let log = Log::of(scene, node);
+            count = count.max(log.cells.len() + log.missing);
+            texts.extend(
+                log.cells[..log.end].iter().rev().take(LATEST).map(|it| log.boxed(it).text),
+            );
+        }
+        let longest = texts.into_iter().max_by_key(|it| font.box_width(it)).unwrap_or_default();
+        Needs { width: font.box_width(&longest), longest, count }
+    }
+}
+
+fn is_log(scene: &Scene) -> bool {
+    scene.has_log && scene.picture != Picture::Ballots
+}
+
+/// The index of the entry that a figure is about.
+fn subject(scene: &Scene) -> Option<u64> {
+    let revealed = &scene.extras.revealed;
+    if revealed.count && revealed.figure.is_some() && is_log(scene) {
+        scene.count.as_ref()?.entry
+    } else {
+        None
+    }
+}
+
+/// The entries of one node that the picture may show.
+pub(super) struct Log<'s> {
+    scene: &'s Scene,
+    cells: Vec<&'s LogCell>,
+    /// The number of earlier entries that a snapshot has replaced, or that the scene leaves out.
+    missing: usize,
+    /// The number of cells up to the one that must be in view, which is the subject or else the last.
+    end: usize,
+}
+
+impl<'s> Log<'s> {
+    pub fn of(scene: &'s Scene, node: &'s NodeScene) -> Log<'s> {
+        let view = node.latest_view();
+        let all = view.map_or(&[][..], |view| &view.log);
+        let subject = subject(scene);
+        let shows_noops = scene.extras.revealed.figure.as_ref().is_none_or(|it| it.has_indexes);
+        let cells = Vec::from_iter(
+            all.iter().filter(|it| shows_noops || !it.is_noop() || Some(it.index) == subject),
+        );
+
+        let missing = match all.last() {
+            Some(last) if is_log(scene) && !scene.extras.window.is_whole() => {
+                (last.index as usize).saturating_sub(all.len())
+            }
+            _ => view.map_or(0, |it| {
+                it.covered.min(all.first().map_or(u64::MAX, |it| it.index.saturating_sub(1)))
+                    as usize
+            }),
+        };
+        let end =
+            cells.iter().position(|it| Some(it.index) == subject).map_or(cells.len(), |it| it + 1);
+        Log { scene, cells, missing, end }
+    }
+
+    fn boxed(&self, cell: &LogCell) -> Boxed {
+        let mut entry = Boxed::entry(self.scene, cell);
+        if is_log(self.scene)
+            && self.scene.extras.revealed.figure.as_ref().is_some_and(|it| it.has_indexes)
+        {
+            entry.text = format!("{}: {}", cell.index, entry.text);
+        }
+        if subject(self.scene).is_some_and(|it| it != cell.index) {
+            entry.class = format!("{} t0", entry.class.rsplit_once(' ').unwrap_or_default().0);
+        }
+        entry
+    }
+
+    /// As many entries as pass the test, with boxes that count the others.
+    pub fn window(&self, fits: &dyn Fn(&[Boxed]) -> bool) -> Vec<Boxed> {
+        let is_figure = self.scene.extras.revealed.figure.is_some();
+        let most = if is_figure { LATEST } else { 2 * LATEST };
+        for length in (1..=most.min(self.cells.len())).rev() {
+            let first = (self.cells.len() - length).min(self.end - 1);
+            let ways = [is_figure, false].map(|is_worded| self.part(first, length, is_worded));
+            if let Some(boxes) = ways.into_iter().find(|it| fits(it)) {
+                return boxes;
+            }
+        }
+
+        // There is always room for one entry and one count.
+        let entry = self.cells[..self.end].last().map(|it| self.boxed(it));
+        match self.cells.len() - self.end {
+            0 => fold(self.end.saturating_sub(1) + self.missing, false)
+                .into_iter()
+                .chain(entry)
+                .collect(),
+            later => entry.into_iter().chain(fold(later, false)).collect(),
+        }
+    }
+
+    fn part(&self, first: usize, length: usize, is_worded: bool) -> Vec<Boxed> {
+        let entries = self.cells[first..first + length].iter().map(|it| self.boxed(it));
+        let later = fold(self.cells.len() - first - length, false);
+        fold(first + self.missing, is_worded).into_iter().chain(entries).chain(later).collect()
+    }
+}
+
+fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
+    let text = if is_worded { tr!("{count} earlier", count) } else { format!("+{count}") };
+    (count > 0).then(|| Boxed { class: "cell folded".to_string(), text })
+}
+
+/// The value that a node without a log is proposing or has learned.
+pub(super) fn value(scene: &Scene, node: &NodeScene) -> Option<Boxed> {
+    let view = node.view.as_ref()?;
+    Some(match &view.proposal {
+        Some(it) => Boxed::plain(scene, it.value.as_ref().or(it.own.as_ref())?),
+        None => Boxed::entry(scene, view.log.last()?),
+    })
+}

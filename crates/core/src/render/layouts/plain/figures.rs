@@ -1,0 +1,200 @@
+//! Draws the nodes of a plain picture, with their timers, numbers, roles and ticks.
+
+use super::entries::{self, Log};
+use super::logs;
+use super::plan::{Arrangement, GAP, Labels, Plan};
+use super::words::hue;
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::inspect::Glyph;
+use crate::render::layouts::stage::StageParams;
+use crate::render::parts::attachment::Attachment;
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, Layout, tenths};
+use crate::render::parts::node::{self, Attention};
+use crate::render::parts::sign::{self, Sign};
+use crate::render::{Anchor, Form, Point, Shape};
+use crate::session::showing::scene::{MessageEnd, NodeScene};
+
+const BADGE: Font = Font::mono(140);
+
+/// Draws the figures, and reserves the places of their labels.
+pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> Vec<Shape> {
+    let scene = plan.scene;
+    let mut all = Vec::new();
+    for index in plan.members.clone() {
+        let node = &scene.nodes[index];
+        let attention = Attention {
+            is_selected: params.selected == Some(index),
+            is_touched: false,
+            is_tab_stop: params.selected.unwrap_or_default() == index,
+        };
+        let color = hue(scene, node::epoch(node));
+        if scene.extras.revealed.timers {
+            all.extend(node::timer_arc(index, node, layout, params.clock));
+        }
+
+        let named = NodeScene { name: plan.name(index).to_string(), ..node.clone() };
+        let mut figure =
+            node::figure_in(&color, index, &named, &scene.vocabulary, layout, attention);
+        if plan.has_long_name(index)
+            && let Form::Group { parts } = &mut figure.form
+        {
+            parts.retain(|it| it.key != "name");
+        }
+        all.push(figure);
+        all.extend(badge(plan, index, node));
+        all.extend(tick(plan, index, &color));
+        all.extend(value(plan, index, node));
+    }
+
+    // In a ring, the roles take the places that are left, and so come last.
+    for index in plan.members.clone() {
+        let parts = match plan.arrangement {
+            Arrangement::Ring => Vec::from_iter(role_in_ring(plan, index)),
+            _ => labels(plan, index),
+        };
+        if !parts.is_empty() {
+            all.push(plan.font.numbered(Attachment::Caption.key(index), "role-label", parts));
+        }
+    }
+    all
+}
+
+/// A node's name, its role and its latest entries, for a reader who cannot see the picture.
+pub(super) fn describe(plan: &Plan, index: usize) -> String {
+    let mut words = vec![plan.name(index).to_string(), role(plan, index).0.to_string()];
+    if plan.scene.extras.revealed.logs {
+        let entries = Log::of(plan.scene, &plan.scene.nodes[index]).window(&|_| true);
+        words.extend(entries.into_iter().map(|it| it.text));
+    }
+    words.join(", ")
+}
+
+/// The width that any badge of the run needs.
+pub(super) fn badge_room(plan: &Plan) -> i32 {
+    let scene = plan.scene;
+    let widest = BADGE.widest(scene.members().map(|it| scene.vocabulary.number(10, &it.name)));
+    if scene.extras.revealed.epochs { widest + 140 } else { 0 }
+}
+
+/// The term, ballot or epoch. A follower in a figure shows its term only if no leader has the same term.
+fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
+    let scene = plan.scene;
+    let view = node.view.as_ref()?;
+    let epoch = view.epoch;
+    let is_led = plan.figure.is_none()
+        || scene.nodes.iter().any(|it| it.leads() && node::epoch(it) == epoch);
+    let is_worn = node.part.is_some() || view.glyph != Glyph::Circle || !is_led;
+    if !scene.extras.revealed.epochs || !is_worn || epoch.number == 0 {
+        return None;
+    }
+    let owner = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
+    let text = scene.vocabulary.number(epoch.number, owner.map_or("", |it| &it.name));
+
+    let width = BADGE.width(&text) + 120;
+    let Point { x, y } = plan.places[index];
+    let x = (x.0 + plan.radius * 7 / 10).min(tenths(plan.frame.width) - width / 2);
+    let at = plan.labels[index].badge.unwrap_or(Point::new(x, y.0 - plan.radius - 20));
+    plan.reserve(Bounds::around(at, width, 220));
+    let parts = vec![
+        Shape::new("back", "", Point::new(-width / 2, -110), Form::rect(width, 220, 110)),
+        Shape::text("number", "", Point::new(0, 50), Anchor::Middle, text),
+    ];
+    Some(plan.font.group(
+        Attachment::Badge.key(index),
+        &format!("bdg {}", hue(scene, epoch)),
+        at,
+        parts,
+    ))
+}
+
+/// The mark of a node that the tally counts.
+fn tick(plan: &Plan, index: usize, color: &str) -> Option<Shape> {
+    let count = plan.scene.count.as_ref().filter(|_| plan.scene.extras.revealed.count)?;
+    let Point { x, y } = plan.places[index];
+    let at = Point::new(x.0 + plan.radius * 9 / 10, y.0 + plan.radius * 9 / 10);
+    let radius = plan.font.size * 3 / 4;
+    let is_counted = count.known.contains(NodeId(index as u8));
+    is_counted.then(|| sign::shape(&format!("counted-{index}"), Sign::Yes, color, at, radius))
+}
+
+/// In a ring, the value of a node without a log stands on its left.
+fn value(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
+    if plan.has_log(index) || plan.arrangement != Arrangement::Ring || !logs::has_room(plan) {
+        return None;
+    }
+    let value = entries::value(plan.scene, node)?;
+
+    let width = plan.font.box_width(&value.text);
+    let Point { x, y } = plan.places[index];
+    let left = (x.0 - plan.radius - 2 * GAP - width).max(20);
+    plan.reserve(Bounds::around(Point::new(left + width / 2, y.0), width, plan.font.box_height()));
+    let parts = vec![plan.font.boxed("value".to_string(), Point::default(), &value)];
+    Some(plan.font.group(format!("value-{index}"), "held", Point::new(left, y.0), parts))
+}
+
+/// The role in words, and whether it stands out from the others.
+fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
+    let scene = plan.scene;
+    let node = &scene.nodes[index];
+    let stands_out = node.view.as_ref().is_none_or(|it| it.leads || it.glyph == Glyph::Diamond);
+    let Some(figure) = plan.figure else { return (node::role_name(node), stands_out) };
+
+    let is_replaced =
+        scene.nodes.iter().any(|it| it.leads() && node::epoch(it) > node::epoch(node));
+    if node.up && node.paused {
+        (tr!("paused"), true)
+    } else if node.leads() && is_replaced && scene.has_leaders() {
+        (tr!("stale leader"), true)
+    } else if !stands_out && figure.restarted.contains(NodeId(index as u8)) {
+        (tr!("restarted"), true)
+    } else {
+        (node::role_name(node), stands_out)
+    }
+}
+
+/// The role with its class, if it is shown. A crash is always shown.
+fn shown_role(plan: &Plan, index: usize) -> Option<(&'static str, &'static str)> {
+    let (name, stands_out) = role(plan, index);
+    let is_shown = plan.scene.extras.revealed.roles || !plan.scene.nodes[index].up;
+    is_shown.then_some((name, if stands_out { "word strong" } else { "word" }))
+}
+
+/// A long name and the role, at the places that the plan has kept for them.
+fn labels(plan: &mut Plan, index: usize) -> Vec<Shape> {
+    let Labels { name, role, .. } = plan.labels[index];
+    let anchor = if plan.arrangement == Arrangement::Rows { Anchor::Start } else { Anchor::Middle };
+    plan.reserve(name);
+    plan.reserve(role);
+
+    let mut parts = Vec::new();
+    if plan.has_long_name(index) {
+        parts.push(plan.font.within("word strong", name, anchor, plan.name(index)));
+    }
+    parts.extend(
+        shown_role(plan, index).map(|(text, class)| plan.font.within(class, role, anchor, text)),
+    );
+    parts
+}
+
+/// A larger ring names an ordinary role only once.
+fn role_in_ring(plan: &mut Plan, index: usize) -> Option<Shape> {
+    let (name, class) = shown_role(plan, index)?;
+    let is_repeated = (0..index).any(|it| role(plan, it) == (name, false));
+    if is_repeated && plan.members.len() > 3 {
+        return None;
+    }
+
+    let mut figure = plan.bounds(&MessageEnd::Node(index))?;
+    if plan.has_logs_at_nodes && !plan.has_log(index) {
+        // The node's value stands on its left.
+        figure.left -= 4 * plan.font.size;
+    }
+    let place = plan.reserve_beside(figure, plan.font.width(name), plan.font.size)?;
+    if plan.figure.is_some() {
+        // Two roles that touch would read as one.
+        plan.room.take([place.padded(GAP)]);
+    }
+    Some(plan.font.text(class, place.middle(), Anchor::Middle, name))
+}

@@ -1,0 +1,133 @@
+//! Draws the lines below a figure: the tally, and either what has gone wrong or the key to dashed entries.
+
+use super::entries::Log;
+use super::plan::{GAP, Plan};
+use super::words::named;
+use crate::language::{displayed, lookup, tr};
+use crate::protocol::command::written;
+use crate::protocol::invariant;
+use crate::render::parts::count;
+use crate::render::parts::layout::Bounds;
+use crate::render::{Anchor, Form, Point, Shape};
+use crate::session::showing::consequences::Mark;
+use crate::session::showing::decided::cell_at;
+
+/// The width in pixels from which both lines stand side by side.
+const WIDE: u32 = 640;
+
+pub(super) fn height(plan: &Plan) -> i32 {
+    let second = if plan.frame.width < WIDE { plan.font.line() + GAP } else { 0 };
+    if plan.figure.is_some() { first_height(plan) + second } else { 0 }
+}
+
+fn first_height(plan: &Plan) -> i32 {
+    plan.font.box_height() + 2 * GAP
+}
+
+/// The place of the tally. Without a tally, a message's card can stand there.
+pub(super) fn first_line(plan: &Plan) -> Bounds {
+    let left = plan.footer.across(if plan.frame.width < WIDE { 0 } else { 48 });
+    Bounds { left, bottom: plan.footer.top + first_height(plan), ..plan.footer }
+}
+
+fn second_line(plan: &Plan) -> Bounds {
+    let first = first_line(plan);
+    match plan.frame.width < WIDE {
+        true => {
+            Bounds { top: first.bottom, bottom: first.bottom + plan.font.line(), ..plan.footer }
+        }
+        false => Bounds { right: first.left, ..plan.footer },
+    }
+}
+
+pub(super) fn tally(plan: &Plan) -> Option<String> {
+    let scene = plan.scene;
+    if !scene.extras.revealed.count {
+        return None;
+    }
+    let counted = scene.count.as_ref()?;
+    let share = count::share(counted);
+
+    let holder =
+        counted.known.iter().next().and_then(|it| scene.nodes.get(it.index())?.latest_view());
+    let entry = holder.zip(counted.entry).and_then(|(view, index)| cell_at(&view.log, index));
+    Some(match entry {
+        Some(entry) if plan.figure.is_some() && scene.has_leaders() => {
+            format!("{share}: {}", verdict(plan, scene.is_decided(entry)))
+        }
+        _ => format!("{share} {}", named(scene, &counted.subject())),
+    })
+}
+
+fn verdict(plan: &Plan, is_decided: bool) -> String {
+    let decided = lookup(plan.scene.vocabulary.decided);
+    if is_decided { decided.to_string() } else { tr!("not {decided}", decided) }
+}
+
+pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
+    if plan.figure.is_none() {
+        return Vec::new();
+    }
+    let font = plan.font;
+    let mut all = Vec::new();
+
+    if let Some(words) = tally(plan) {
+        let line = first_line(plan);
+        let width = (font.width(&words) + 2 * font.size).min(line.width());
+        let pill = Bounds::around(line.middle(), width, font.box_height() + 40);
+        let form = Form::rect(pill.width(), pill.height(), pill.height() / 2);
+        let parts = vec![
+            Shape::new("", "back", Point::new(pill.left, pill.top), form),
+            font.within("word strong", pill.padded(-GAP), Anchor::Middle, &words),
+        ];
+        all.push(font.numbered("tally", "total spoiler", parts));
+    }
+
+    let parts = match trouble(plan) {
+        Some((class, words)) => vec![font.within(class, second_line(plan), Anchor::Start, &words)],
+        None => key(plan),
+    };
+    all.push(font.numbered("key", "spoiler", parts));
+    all
+}
+
+/// A violated invariant, or else the latest consequence, with its class.
+fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
+    if let Some(name) = plan.scene.broken.first() {
+        let words = tr!("{invariants} violated", invariants = invariant::title(name));
+        return Some(("word strong violated", words));
+    }
+    let (words, short) = match plan.scene.consequences.marks.last()? {
+        Mark::Entry { node, command, label, .. } => {
+            let name = plan.name(*node);
+            (format!("{name}: {} {label}", written(command)), format!("{name}: {label}"))
+        }
+        Mark::Tag { name, label, .. } => (format!("{}: {label}", displayed(name)), label.clone()),
+    };
+    Some((
+        "word strong",
+        if plan.font.width(&words) <= second_line(plan).width() { words } else { short },
+    ))
+}
+
+/// The key, if an entry is dashed.
+fn key(plan: &Plan) -> Vec<Shape> {
+    let scene = plan.scene;
+    let mut entries = scene.members().flat_map(|node| Log::of(scene, node).window(&|_| true));
+    if !scene.extras.revealed.logs || !entries.any(|it| it.class.contains(" hol ")) {
+        return Vec::new();
+    }
+
+    let size = plan.font.size;
+    let mut rest = second_line(plan);
+    let mut parts = Vec::new();
+    for (class, is_decided) in [("swatch ok t0", true), ("swatch hol t0", false)] {
+        let words = verdict(plan, is_decided);
+        let corner = Point::new(rest.left, rest.middle().y.0 - size / 2);
+        parts.push(Shape::new("", class, corner, Form::rect(size * 3 / 2, size, 30)));
+        rest.left += 2 * size;
+        parts.push(plan.font.within("word", rest, Anchor::Start, &words));
+        rest.left += plan.font.width(&words) + size;
+    }
+    parts
+}

@@ -1,0 +1,105 @@
+//! Draws the boxes of an author's groups, and the walls of a partition.
+
+use super::plan::{GAP, GroupPlace, Plan};
+use crate::language::tr;
+use crate::protocol::cluster::NodeId;
+use crate::render::parts::layout::Bounds;
+use crate::render::parts::partition;
+use crate::render::{Anchor, Point, Shape};
+
+/// The height of a label and a status, which share a line if any usual status would fit.
+pub(super) fn words_height(plan: &Plan, label: &str, room: i32) -> i32 {
+    let font = plan.font;
+    let shares_line = font.width(label) + GAP + font.width(tr!("No quorum")) <= room;
+    font.line() * if shares_line { 1 } else { 2 }
+}
+
+/// The walls between the sides of a partition. Nodes never move, so sides that interleave get cut links instead.
+pub(super) fn walls(plan: &Plan) -> Vec<(Point, Point)> {
+    let sides = plan.scene.sides();
+    let side = |node: usize| sides.iter().position(|it| it.nodes.contains(NodeId(node as u8)));
+    let borders = plan.members.windows(2).zip(&plan.borders);
+    let walls = borders.filter(|(pair, _)| side(pair[0]) != side(pair[1]));
+    let walls = Vec::from_iter(walls.map(|(_, border)| *border));
+    if plan.figure.is_some() && walls.len() + 1 == sides.len() { walls } else { Vec::new() }
+}
+
+/// What has happened to a whole group.
+#[derive(Default)]
+struct Status {
+    is_down: bool,
+    lacks_quorum: bool,
+    /// The words in full, and for a narrow box.
+    words: [String; 2],
+}
+
+fn status(plan: &Plan, nodes: &[usize]) -> Status {
+    let scene = plan.scene;
+    if nodes.iter().all(|it| !scene.nodes[*it].up) {
+        return Status {
+            is_down: true,
+            lacks_quorum: false,
+            words: [tr!("down"); 2].map(str::to_string),
+        };
+    }
+
+    let sides = scene.sides();
+    let side =
+        sides.iter().find(|side| nodes.iter().all(|it| side.nodes.contains(NodeId(*it as u8))));
+    let Some(side) = side else { return Status::default() };
+    let verdict = partition::verdict(scene, side).unwrap_or_default().to_string();
+    Status {
+        is_down: false,
+        lacks_quorum: side.has_quorum == Some(false),
+        words: [partition::label(scene, side), verdict],
+    }
+}
+
+pub(super) fn describe(plan: &Plan) -> impl Iterator<Item = String> {
+    plan.figure.into_iter().flat_map(|it| &it.groups).map(|(label, nodes)| {
+        let [words, _] = status(plan, nodes).words;
+        let names = Vec::from_iter(nodes.iter().map(|it| plan.name(*it))).join(", ");
+        format!("{label} ({names}) {words}").trim_end().to_string()
+    })
+}
+
+pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
+    let Some(figure) = plan.figure else { return Vec::new() };
+    let mut parts = Vec::new();
+    for ((label, nodes), place) in figure.groups.iter().zip(&plan.groups) {
+        draw(plan, label, &status(plan, nodes), *place, &mut parts);
+    }
+    for (from, to) in walls(plan) {
+        partition::wall(from, to, false, &mut parts);
+    }
+    vec![plan.font.numbered("groups", "groups", parts)]
+}
+
+fn draw(
+    plan: &Plan,
+    label: &str,
+    status: &Status,
+    GroupPlace { area, words }: GroupPlace,
+    parts: &mut Vec<Shape>,
+) {
+    let font = plan.font;
+    partition::area(status.is_down || status.lacks_quorum, area, parts);
+
+    let first = Bounds { bottom: words.top + font.line(), ..words };
+    parts.push(font.within("word strong", first, Anchor::Start, label));
+
+    let (place, anchor) = match words.height() > font.line() {
+        true => (Bounds { top: first.bottom, ..words }, Anchor::Start),
+        false => (Bounds { left: first.left + font.width(label) + GAP, ..first }, Anchor::End),
+    };
+    let class = match status {
+        Status { is_down: true, .. } => "word strong",
+        Status { lacks_quorum: true, .. } => "word strong spoiler",
+        _ => "word spoiler",
+    };
+    let [full, short] = &status.words;
+    let text = if font.width(full) <= place.width() { full } else { short };
+    if !text.is_empty() {
+        parts.push(font.within(class, place, anchor, text));
+    }
+}

@@ -1,0 +1,216 @@
+//! Draws the messages of a plain picture as small tokens on their links, and one card that says what is being sent.
+
+use super::footer;
+use super::plan::{Arrangement, GAP, Plan};
+use super::route::Route;
+use super::words::{Boxed, hue, named};
+use crate::language::{displayed, tr};
+use crate::protocol::time::Micros;
+use crate::render::parts::layout::{Bounds, along, length};
+use crate::render::parts::message;
+use crate::render::parts::message::Flights;
+use crate::render::parts::target::Target;
+use crate::render::{Anchor, Form, Length, Point, Shape};
+use crate::session::showing::scene::MessageScene;
+
+/// The radius of a heartbeat.
+const DOT: i32 = 50;
+
+/// How far a token moves aside for a word or another token. If that is not enough, only its trail is drawn.
+const REACH: i32 = 300;
+
+/// The messages of one frame, each with the part of its route that it has crossed.
+pub(super) struct Messages<'a> {
+    all: Vec<(&'a MessageScene, Route)>,
+    selected: Option<u64>,
+}
+
+impl<'a> Messages<'a> {
+    /// In a lesson, a token follows the simulated clock, so that a slow message is visibly behind the others. A figure is paced
+    /// like a lab, because `settle` takes no simulated time.
+    pub fn new(plan: &Plan<'a>, clock: Micros, flights: Flights<'a>) -> Messages<'a> {
+        let scene = plan.scene;
+        let mut moving = Vec::new();
+        if plan.figure.is_some() {
+            let trips = flights.trips.iter().filter(|it| it.is_drawn() || it.is_docked);
+            moving.extend(
+                trips.map(|it| (&it.message, if it.is_docked { 0 } else { it.progress() })),
+            );
+        } else {
+            for message in
+                scene.messages.iter().filter(|it| it.sent < clock || scene.network_manual)
+            {
+                let passed = clock.saturating_sub(message.sent).0;
+                let whole = message.due.saturating_sub(message.sent).0.max(1);
+                moving.push((message, (passed.saturating_mul(1_000) / whole).min(1_000) as i32));
+            }
+        }
+
+        let selected = flights.selected.or(scene.extras.message);
+        moving.retain(|(it, _)| {
+            scene.extras.revealed.heartbeats || !it.card.is_heartbeat || Some(it.number) == selected
+        });
+        let all = moving
+            .into_iter()
+            .filter_map(|(it, progress)| Some((it, crossed(plan, it, progress)?)));
+        Messages { all: all.collect(), selected }
+    }
+
+    /// Tints the part of its link that each message has crossed. A figure may not have that link, so the rest is drawn too.
+    pub fn trails(&self, plan: &Plan) -> Vec<Shape> {
+        let mut all = Vec::new();
+        for (message, part) in self.all.iter().filter(|(it, _)| !it.card.is_heartbeat) {
+            let number = message.number;
+            if plan.figure.is_some()
+                && let Some(whole) = Route::new(plan, &message.from, &message.to)
+            {
+                all.push(Shape::new(format!("route-{number}"), "lk", whole.start(), whole.form()));
+            }
+            let class = format!("trail crossed {}", hue(plan.scene, message.epoch));
+            all.push(Shape::new(format!("trail-{number}"), class, part.start(), part.form()));
+        }
+        all
+    }
+
+    pub fn tokens(&self, plan: &mut Plan) -> Vec<Shape> {
+        let mut all = Vec::new();
+        for (message, part) in &self.all {
+            let side = 2 * radius(plan, message);
+            let wanted = Bounds::around(part.end(), side, side).padded(20);
+            let Some(at) = plan.token_room.part(wanted.padded(REACH)).slide(wanted) else {
+                continue;
+            };
+            plan.token_room.take([Bounds::around(at, side * 3 / 4, side * 3 / 4)]);
+            all.push(token(plan, message, at, part.heading()));
+        }
+        all
+    }
+
+    /// Explains the selected message, the author's subject, or else the latest message that is not a heartbeat.
+    pub fn card(&self, plan: &mut Plan) -> Option<Shape> {
+        if plan.arrangement != Arrangement::Ring && footer::tally(plan).is_some() {
+            return None;
+        }
+        let messages = || self.all.iter().map(|(message, _)| *message);
+        let chosen = messages().find(|it| Some(it.number) == self.selected);
+        card(plan, chosen.or(messages().rfind(|it| !it.card.is_heartbeat))?)
+    }
+}
+
+/// The route up to the token, which stays clear of both ends.
+fn crossed(plan: &Plan, message: &MessageScene, progress: i32) -> Option<Route> {
+    let route = Route::new(plan, &message.from, &message.to)?;
+    let (start, end) = (route.start(), route.end());
+    let distance = length(end.x.0 - start.x.0, end.y.0 - start.y.0).max(1);
+    let margin = (radius(plan, message) * 1_000 / distance).clamp(10, 500);
+    Some(route.until(margin + (1_000 - 2 * margin) * progress / 1_000))
+}
+
+fn radius(plan: &Plan, message: &MessageScene) -> i32 {
+    if message.card.is_heartbeat { DOT } else { plan.font.size * 7 / 10 }
+}
+
+fn token(plan: &Plan, message: &MessageScene, at: Point, ahead: Point) -> Shape {
+    let scene = plan.scene;
+    let radius = radius(plan, message);
+    let disc = Form::Circle { radius: Length(radius) };
+    let mut parts = vec![Shape::new("disc", "disc", Point::default(), disc)];
+
+    let Point { x: Length(x), y: Length(y) } = along(Point::default(), ahead, radius * 2 / 5);
+    let is_rejection = message.card.verdict == Some(false);
+    let mark = match is_rejection {
+        true => "M-4-4 4 4M4-4-4 4".to_string(),
+        false => {
+            let [one, other] = [1, -1].map(|s| Point::new(s * y - x / 2, -s * x - y / 2));
+            format!("M{one}L{}L{other}", Point::new(x, y))
+        }
+    };
+    let is_heartbeat = message.card.is_heartbeat;
+    parts.extend((!is_heartbeat).then(|| Shape::path("ink", Point::default(), &mark)));
+
+    let kind = match () {
+        () if message.is_changed => "falsified",
+        () if is_heartbeat => "beat",
+        () if is_rejection => "rejected",
+        () => "onward",
+    };
+    let class = format!("msg cap {kind} {}", hue(scene, message.epoch));
+    let shape =
+        Shape::new(Target::Message(message.number).to_string(), class, at, Form::Group { parts });
+
+    if scene.messages.iter().all(|it| it.number != message.number) {
+        // It has been delivered, and only finishes its movement.
+        return Shape { class: format!("{} arrived", shape.class), ..shape };
+    }
+
+    let from = scene.name_of(&message.from);
+    let way = tr!("from {from} to {to}", from, to = scene.name_of(&message.to));
+    let words = tr!("{messages}, in flight {way}", messages = message.card.name, way);
+    shape.labelled("button", named(scene, &words))
+}
+
+/// Draws the card next to its message's sender, or else in the shared dock, where it names the sender.
+fn card(plan: &mut Plan, message: &MessageScene) -> Option<Shape> {
+    let scene = plan.scene;
+    let font = plan.font;
+    let card = &message.card;
+    let mut name = named(scene, &card.name);
+    let mut value = match card.label.as_str() {
+        "" => card.cells.first().map(|cell| Boxed::entry(scene, cell)),
+        label if label.eq_ignore_ascii_case(&card.name) => None,
+        label => Some(Boxed::plain(scene, label)),
+    };
+
+    let padding = font.size / 2;
+    let width_of =
+        |value: &Option<Boxed>| value.as_ref().map_or(0, |it| font.box_width(&it.text) + padding);
+    if let Some(dock) = plan.shared_dock {
+        // The dock has one line, so the sender and then the value are left out if necessary.
+        let room = dock.width() - 2 * padding;
+        let with_sender =
+            format!("{}: {name}", named(scene, &displayed(scene.name_of(&message.from))));
+        if font.width(&with_sender) + width_of(&value) <= room {
+            name = with_sender;
+        } else if font.width(&name) + width_of(&value) > room {
+            value = None;
+            name = font.bold().fit(&name, room);
+        }
+    }
+
+    let value_width = width_of(&value);
+    let width = font.width(&name) + value_width + 2 * padding;
+    let height = font.box_height() + padding;
+    let place = match plan.shared_dock {
+        Some(dock) => Bounds::around(dock.middle(), width, height),
+        None => plan.reserve_beside(plan.bounds(&message.from)?, width, height)?,
+    };
+    let sender = plan.bounds(&message.from)?.middle();
+
+    let middle = place.top + height / 2;
+    let corner = Point::new(place.left, place.top);
+    let name_at = Point::new(place.left + (width - value_width) / 2, middle);
+    let mut parts = vec![
+        Shape::new("bx", "bx", corner, Form::rect(width, height, 80)),
+        font.text("word strong", name_at, Anchor::Middle, &name),
+    ];
+    parts.extend(plan.shared_dock.is_none().then(|| tail(place, sender)));
+    let value_at = Point::new(place.right - value_width, middle);
+    parts.extend(value.map(|it| font.boxed("value".to_string(), value_at, &it)));
+
+    let class = format!("docked {}", hue(scene, message.epoch));
+    Some(font.group("card", &class, Point::default(), parts))
+}
+
+/// The tail that points from a card at its sender.
+fn tail(card: Bounds, sender: Point) -> Shape {
+    let is_level = sender.x.0 < card.left || card.right < sender.x.0;
+    let inset = 2 * GAP;
+    let tip = match is_level {
+        true => Point::new(
+            sender.x.0.clamp(card.left - GAP, card.right + GAP),
+            sender.y.0.min(card.bottom - inset).max(card.top + inset),
+        ),
+        false => Point::new(sender.x.0, sender.y.0.clamp(card.top - GAP, card.bottom + GAP)),
+    };
+    message::tail(card, tip)
+}

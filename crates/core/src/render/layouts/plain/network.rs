@@ -1,0 +1,100 @@
+//! Draws the links of a plain picture, the marks of cut links, and the arrows that the subject's messages leave.
+
+use super::groups;
+use super::plan::Plan;
+use super::route::Route;
+use super::words::hue;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::inspect::Glyph;
+use crate::render::parts::layout::{Bounds, along};
+use crate::render::parts::{links, node};
+use crate::render::{Form, Point, Shape};
+use crate::session::showing::scene::MessageEnd;
+
+/// A lesson has every link, because its goals need them. A figure has only those that are faulty, or belong to a leader,
+/// a candidate, a proposer or a coordinator.
+fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
+    let scene = plan.scene;
+    let is_hub = |index: usize| {
+        let node = &scene.nodes[index];
+        let view = node.view.as_deref();
+        view.is_some_and(|it| it.leads || it.glyph == Glyph::Diamond || it.proposal.is_some())
+            || (scene.coordinates(node) && !scene.has_leaders())
+    };
+    let walled = if groups::walls(plan).is_empty() { Vec::new() } else { scene.sides() };
+    let side = |node: usize| walled.iter().position(|it| it.nodes.contains(NodeId(node as u8)));
+
+    let is_drawn = |&(from, to): &(usize, usize)| {
+        let is_faulty =
+            links::mark_position(scene, from, to).is_some() || links::is_lossy(scene, from, to);
+        plan.figure.is_none()
+            || (side(from) == side(to) && (is_faulty || is_hub(from) || is_hub(to)))
+    };
+    let pairs = plan.links().into_iter().filter(is_drawn);
+    pairs.filter_map(|(from, to)| Some((from, to, Route::of_link(plan, from, to)?))).collect()
+}
+
+pub(super) fn links(plan: &Plan) -> Vec<Shape> {
+    let scene = plan.scene;
+    let mut all = Vec::new();
+    for (from, to, route) in drawn(plan) {
+        let mut link = links::link(scene, (from, to), route.start(), &route.form());
+        if plan.figure.is_some() && !(scene.nodes[from].up && scene.nodes[to].up) {
+            link.class += " unanswered";
+        }
+        all.push(link);
+    }
+
+    for (index, caller) in plan.callers.iter().enumerate() {
+        if let Some(node) = caller.node
+            && let Some(route) = Route::new(plan, &caller.end, &MessageEnd::Node(node))
+        {
+            all.push(match caller.end {
+                // A service's client is a node, so its link can be cut.
+                MessageEnd::Node(own) => {
+                    links::link(scene, (own.min(node), own.max(node)), route.start(), &route.form())
+                }
+                MessageEnd::Client(_) => {
+                    Shape::new(format!("line-to-client{index}"), "lk", route.start(), route.form())
+                }
+            });
+        }
+    }
+
+    let arrows = plan.figure.iter().flat_map(|it| &it.arrows);
+    all.extend(arrows.filter_map(|(from, to)| arrow(plan, *from, *to)));
+    all
+}
+
+fn arrow(plan: &Plan, from: usize, to: usize) -> Option<Shape> {
+    let route = Route::of_link(plan, from, to)?;
+    let back = along(Point::default(), route.heading(), -100);
+    let (x, y) = (back.x.0, back.y.0);
+    let [one, other] = [1, -1].map(|side| Point::new(x - side * y / 2, y + side * x / 2));
+    let parts = vec![
+        Shape::new("shaft", "trail crossed", route.start(), route.form()),
+        Shape::path("tip", route.end(), &format!("M0 0L{one}L{other}z")),
+    ];
+    let class = format!("delivered {}", hue(plan.scene, node::epoch(&plan.scene.nodes[from])));
+    Some(Shape::new(format!("arrow-{from}-{to}"), class, Point::default(), Form::Group { parts }))
+}
+
+/// Marks each cut link that has room for a mark. The others are still dotted.
+pub(super) fn cut_marks(plan: &mut Plan) -> Vec<Shape> {
+    let mut all = Vec::new();
+    for (from, to, route) in drawn(plan) {
+        let Some(position) = links::mark_position(plan.scene, from, to) else { continue };
+        let side = 2 * links::SCISSORS;
+        let places = [0, -120, 120, -240, 240]
+            .map(|it| Bounds::around(route.until(position + it).end(), side, side));
+        if let Some(place) = plan.token_room.claim(&places, &|_| 0) {
+            all.push(links::cut_mark(
+                plan.scene,
+                (from, to),
+                place.middle(),
+                [route.start(), route.end()],
+            ));
+        }
+    }
+    all
+}

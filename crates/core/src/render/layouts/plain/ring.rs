@@ -1,0 +1,209 @@
+//! Arranges up to five nodes in a ring, with the clients on the left and the logs on the right or below.
+
+use super::plan::{ClientPlace, GAP, Plan};
+use super::words::Type;
+use super::{clients, footer, logs};
+use crate::protocol::profile::Picture;
+use crate::render::Point;
+use crate::render::parts::layout::{Bounds, count, outer_radius, tenths};
+use crate::render::parts::room::Room;
+
+/// The greatest distance between two rows of nodes.
+const PITCH: i32 = 1_500;
+
+/// The height of a log below the nodes, with the space around it.
+const STACKED_LOG: i32 = 400;
+
+/// The room above and below stacked nodes, which a card needs.
+const CARD_ROOM: i32 = 420;
+
+/// True if a figure has no groups, and a ring has room for its nodes, names and entries.
+pub(super) fn fits(plan: &Plan) -> bool {
+    let (storing, others) = by_role(plan);
+    let width = tenths(plan.frame.width);
+    let has_shape = plan.sections().iter().all(|(label, _)| label.is_none())
+        && storing.len().max(others.len()) <= 5
+        && (others.is_empty() || plan.scene.picture == Picture::Ballots)
+        && plan.callers.len() <= 3;
+    let has_short_names = plan.long_name_width() == 0
+        && plan.least_radius() <= width / 15
+        && plan.callers.iter().all(|it| clients::width(plan, it) <= width / 6);
+    let log_room = if plan.is_narrow() { width * 3 / 4 } else { width * 2 / 5 };
+    let has_short_entries = logs::width_for(plan, 1) <= log_room
+        && (others.is_empty() || plan.entries.width <= width / 5);
+    has_shape && has_short_names && has_short_entries
+}
+
+/// The nodes that store values, and the others.
+fn by_role(plan: &Plan) -> (Vec<usize>, Vec<usize>) {
+    plan.members.iter().partition(|it| plan.has_log(**it))
+}
+
+pub(super) fn arrange(plan: &mut Plan) {
+    let font = plan.font;
+    let is_roomy = font == Type::LARGE;
+    let (storing, others) = by_role(plan);
+    let rows = storing.len().max(others.len()).max(1);
+
+    let height = tenths(plan.frame.height) - footer::height(plan);
+    plan.footer = Bounds { top: height, bottom: tenths(plan.frame.height), ..plan.footer };
+    let Regions { mut network, mut levels, logs } = Regions::new(plan, height, storing.len());
+    if plan.is_narrow() && !others.is_empty() {
+        network.bottom -= CARD_ROOM;
+        levels.bottom = levels.bottom.min(network.bottom - CARD_ROOM / 4);
+        plan.shared_dock =
+            Some(Bounds { top: network.bottom, bottom: network.bottom + CARD_ROOM, ..network });
+    }
+
+    let share = if others.is_empty() { 35 } else { 30 };
+    plan.radius = (levels.pitch(rows) * share / 100).clamp(150, if is_roomy { 430 } else { 240 });
+    let mut value_room = font.size * 5;
+    if plan.figure.is_some() {
+        plan.radius = plan.radius.max(plan.least_radius());
+        plan.height = needed_height(plan, storing.len(), rows);
+        value_room = plan.entries.width + 2 * GAP;
+    }
+
+    // The nodes on the right leave room for their roles, and those on the left for their values.
+    let margin = if is_roomy { 950 } else { 50 };
+    let right = network.right - outer_radius(plan.radius) - margin;
+    let client = client_area(plan, network, levels);
+    let inner = client.middle().x.0 + (right - client.middle().x.0) * 45 / 100;
+    let inner = inner.max(client.right + outer_radius(plan.radius));
+    for (rank, node) in storing.iter().enumerate() {
+        let across = if others.is_empty() { across(rank, storing.len()) } else { 100 };
+        let x = inner + (right - inner) * across / 100;
+        plan.places[*node] = Point::new(x, levels.row(rank, storing.len()));
+    }
+    for (rank, node) in others.iter().enumerate() {
+        let x = network.left + value_room + plan.radius + margin * 3 / 2;
+        plan.places[*node] = Point::new(x, levels.row(rank, others.len()));
+    }
+
+    if others.is_empty() {
+        let end = tenths(plan.frame.width) - GAP;
+        let heights = (1..rows).map(|row| levels.row(row, rows) - levels.pitch(rows) / 2);
+        plan.borders = heights.map(|y| (Point::new(client.right, y), Point::new(end, y))).collect();
+    }
+    place_clients(plan, client, levels);
+    plan.has_logs_at_nodes = !others.is_empty() && !plan.is_narrow();
+    plan.logs = storing.into_iter().zip(logs).collect();
+    plan.room = Room::new(network);
+}
+
+fn needed_height(plan: &Plan, logs: usize, rows: usize) -> i32 {
+    let pitch = (plan.least_radius() * 12 / 5).max(600);
+    let network =
+        (pitch * count(rows)).max(if rows > 1 || plan.callers.len() > 1 { 2_700 } else { 1_500 });
+    let mut around = plan.font.size * 2 + footer::height(plan);
+    if plan.is_narrow() {
+        around += CARD_ROOM * (1 + i32::from(plan.shared_dock.is_some()));
+        around += STACKED_LOG * count(logs) * i32::from(logs::has_room(plan));
+    }
+    network + around
+}
+
+/// The column of the clients, with the height of one client's body.
+fn client_area(plan: &Plan, network: Bounds, levels: Bounds) -> Bounds {
+    let size = plan.font.size;
+    let corner = Point::new(network.left, 0);
+    if plan.figure.is_none() {
+        let side = 2 * (levels.height() / 11).clamp(size * 5 / 4, size * 2);
+        return Bounds::at(corner, side + 2 * size, side);
+    }
+    let width =
+        if plan.callers.is_empty() { 0 } else { (tenths(plan.frame.width) / 6).max(size * 6) };
+    Bounds::at(corner, width, clients::height(plan))
+}
+
+/// Each client stands level with its node if it can, or else at the nearest free height.
+fn place_clients(plan: &mut Plan, area: Bounds, levels: Bounds) {
+    let is_figure = plan.figure.is_some();
+    let rows = if is_figure { 3 } else { plan.members.len().max(plan.callers.len()) };
+    let apart = levels.pitch(plan.callers.len().max(3)) - 10;
+    let mut placed: Vec<ClientPlace> = Vec::new();
+    for caller in &plan.callers {
+        let wanted = plan.places.get(caller.home).map_or(0, |it| it.y.0);
+        let heights = (0..rows).map(|row| levels.row(row, rows));
+        let free =
+            heights.filter(|y| placed.iter().all(|it| (it.body.middle().y.0 - y).abs() >= apart));
+        let at = Point::new(
+            area.middle().x.0,
+            free.min_by_key(|y| y.abs_diff(wanted)).unwrap_or(wanted),
+        );
+
+        let width = if is_figure { clients::width(plan, caller) } else { area.height() };
+        let body = Bounds::around(at, width, area.height());
+        let top = body.bottom + 20;
+        let status = if is_figure {
+            Bounds { top, bottom: top + 2 * plan.font.line(), ..area }
+        } else {
+            let width = plan.font.width(&caller.outcome);
+            Bounds::at(Point::new((at.x.0 - width / 2).max(0), top), width, plan.font.line())
+        };
+        placed.push(ClientPlace { body, status });
+    }
+    plan.clients = placed;
+}
+
+/// The division of the picture.
+struct Regions {
+    network: Bounds,
+    /// The part of the network over whose height the nodes are spread.
+    levels: Bounds,
+    logs: Vec<Bounds>,
+}
+
+impl Regions {
+    fn new(plan: &Plan, height: i32, rows: usize) -> Regions {
+        let font = plan.font;
+        let width = tenths(plan.frame.width);
+        let heading = font.size * 2;
+        let margin = if font == Type::LARGE { 300 } else { 80 };
+        let names = plan.members.iter().map(|it| font.width(plan.name(*it)) + GAP);
+        let name = names.fold(font.size * 2, i32::max);
+        let log = |left: i32, middle: i32, height: i32| Bounds {
+            left,
+            top: middle - height / 2,
+            right: width - margin,
+            bottom: middle + height / 2,
+        };
+
+        if plan.is_narrow() {
+            let top = height - STACKED_LOG * count(rows) * i32::from(logs::has_room(plan)) - margin;
+            let network = Bounds { left: 20, top: 20, right: width - 20, bottom: top - heading };
+            let middle = |row: usize| top + STACKED_LOG * count(row) + STACKED_LOG / 2;
+            let logs = (0..rows).map(|row| log(margin + name, middle(row), STACKED_LOG - 60));
+            let levels =
+                centered(network.top + CARD_ROOM / 2, network.bottom - CARD_ROOM / 2, rows);
+            return Regions { network, levels, logs: logs.collect() };
+        }
+
+        let log_width = match plan.figure {
+            Some(_) => logs::width_for(plan, plan.entries.count).max(width / 6).min(width * 2 / 5),
+            None => (width / 4).clamp(1_900, 3_000),
+        };
+        let left = width - margin - log_width;
+        let network = Bounds { left: margin, top: 20, right: left - name, bottom: height - 20 };
+        let levels = centered(heading - GAP, height - GAP, rows);
+        let pitch = (levels.bottom - levels.top) / count(rows.max(1));
+        let tall = (font.box_height() + font.size).min(pitch - 60).max(font.size);
+        let logs = (0..rows).map(|row| log(left, levels.row(row, rows), tall));
+        Regions { network, levels, logs: logs.collect() }
+    }
+}
+
+/// As much of the height between `top` and `bottom` as these rows need.
+fn centered(top: i32, bottom: i32, rows: usize) -> Bounds {
+    let spare = (bottom - top - PITCH * count(rows.max(3))).max(0);
+    Bounds { top: top + spare / 2, bottom: bottom - spare / 2, ..Bounds::default() }
+}
+
+/// How far right a node of a ring stands, in percent. Each node is level with its log.
+fn across(rank: usize, size: usize) -> i32 {
+    match size {
+        1 | 2 => 70,
+        5 => [45, 100, 0, 100, 45][rank],
+        _ => 100 * count((size - rank) % 2),
+    }
+}

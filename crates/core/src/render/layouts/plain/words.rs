@@ -1,0 +1,176 @@
+//! The texts of a plain picture: their size, the author's names in them, and the box around a value.
+
+use crate::protocol::command::written;
+use crate::protocol::epoch::Epoch;
+use crate::protocol::inspect::LogCell;
+use crate::protocol::profile::Picture;
+use crate::render::parts::font::Font;
+use crate::render::parts::layout::{Bounds, count};
+use crate::render::{Anchor, Form, Point, Shape};
+use crate::session::showing::scene::Scene;
+
+/// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Type {
+    class: &'static str,
+    /// The font size, in tenths of a pixel.
+    pub size: i32,
+}
+
+impl Type {
+    pub const SMALL: Type = Type { class: "simple", size: 140 };
+    pub const LARGE: Type = Type { class: "simple enlarged", size: 180 };
+
+    pub fn bold(self) -> Font {
+        Font::inter(self.size, 650)
+    }
+
+    pub fn width(self, text: &str) -> i32 {
+        self.bold().width(text)
+    }
+
+    /// The height of a line of text.
+    pub fn line(self) -> i32 {
+        self.size * 13 / 10
+    }
+
+    /// The height of a value's box.
+    pub fn box_height(self) -> i32 {
+        self.size * 19 / 10
+    }
+
+    pub fn box_width(self, text: &str) -> i32 {
+        Font::mono(self.size).width(text) + self.size
+    }
+
+    /// A text whose middle is level with `at`.
+    pub fn text(self, class: &str, at: Point, anchor: Anchor, text: &str) -> Shape {
+        Shape::text(class, class, Point::new(at.x.0, at.y.0 + self.size * 36 / 100), anchor, text)
+    }
+
+    /// A text that is aligned in a place, and cut if it is wider.
+    pub fn within(self, class: &str, place: Bounds, anchor: Anchor, text: &str) -> Shape {
+        let x = match anchor {
+            Anchor::Start => place.left,
+            Anchor::Middle => place.middle().x.0,
+            Anchor::End => place.right,
+        };
+        self.text(
+            class,
+            Point::new(x, place.middle().y.0),
+            anchor,
+            &self.bold().fit(text, place.width()),
+        )
+    }
+
+    fn box_lines(self, text: &str, width: i32) -> Vec<String> {
+        Font::mono(self.size).wrap(text, width - self.size)
+    }
+
+    /// The size of a value's box, whose text is wrapped if the box would be wider than `room`.
+    pub fn box_size(self, text: &str, room: i32) -> (i32, i32) {
+        let further = count(self.box_lines(text, room).len().saturating_sub(1));
+        (self.box_width(text).min(room), self.box_height() + further * self.line())
+    }
+
+    /// A value in its box, whose left edge has its middle at `at`.
+    pub fn boxed(self, key: String, at: Point, value: &Boxed) -> Shape {
+        self.boxed_in(key, at, value, self.box_width(&value.text))
+    }
+
+    /// Draws a value in a box of this width.
+    pub fn boxed_in(self, key: String, at: Point, value: &Boxed, width: i32) -> Shape {
+        let (_, height) = self.box_size(&value.text, width);
+        let mut parts = vec![Shape::new(
+            "back",
+            "c",
+            Point::new(0, -height / 2),
+            Form::rect(width, height, 50),
+        )];
+        for (row, line) in (0..).zip(self.box_lines(&value.text, width)) {
+            let middle =
+                Point::new(width / 2, (self.box_height() - height) / 2 + row * self.line());
+            parts.push(Shape {
+                key: format!("line{row}"),
+                ..self.text("v", middle, Anchor::Middle, &line)
+            });
+        }
+        Shape::new(key, &*value.class, at, Form::Group { parts })
+    }
+
+    /// A group at the origin, whose parts get their positions as keys.
+    pub fn numbered(self, key: impl Into<String>, class: &str, mut parts: Vec<Shape>) -> Shape {
+        for (position, part) in parts.iter_mut().enumerate() {
+            part.key = format!("part{position}");
+        }
+        self.group(key, class, Point::default(), parts)
+    }
+
+    /// A group whose texts have this size.
+    pub fn group(self, key: impl Into<String>, class: &str, at: Point, parts: Vec<Shape>) -> Shape {
+        Shape::new(key, format!("{} {class}", self.class), at, Form::Group { parts })
+    }
+}
+
+/// A value with the classes of its box.
+pub(super) struct Boxed {
+    pub class: String,
+    pub text: String,
+}
+
+impl Boxed {
+    pub fn plain(scene: &Scene, text: &str) -> Boxed {
+        let class = format!("cell plain {}", hue(scene, Epoch::default()));
+        Boxed { class, text: named(scene, text) }
+    }
+
+    /// An entry, which looks the same in a log and on a card.
+    pub fn entry(scene: &Scene, cell: &LogCell) -> Boxed {
+        let color = hue(scene, cell.epoch);
+        let class = match scene.ballots.iter().find(|it| it.number == cell.number) {
+            Some(ballot) => format!("cell {} {color}", scene.ballot_look(ballot)),
+            None => scene.cell_class(cell).replace(&scene.hue(cell.epoch), &color),
+        };
+        let command = named(scene, &written(cell.name()));
+
+        if !is_numbered(scene) || cell.number.is_empty() {
+            return Boxed { class, text: command };
+        }
+
+        let letter = if cell.origin.is_some() { "" } else { scene.vocabulary.letter };
+        let number = format!("{letter}{}", cell.number);
+        Boxed {
+            class,
+            text: if cell.label.is_empty() { number } else { format!("{number} {command}") },
+        }
+    }
+}
+
+/// True if entries begin with their numbers. A zxid or a proposal number is the entry's own, whereas a term is usually left
+/// to the color.
+pub(super) fn is_numbered(scene: &Scene) -> bool {
+    let revealed = &scene.extras.revealed;
+    let figure = revealed.figure.as_ref();
+    let is_own = scene.extras.has_zxids || (figure.is_some() && scene.picture == Picture::Ballots);
+    (revealed.epochs && is_own) || figure.is_some_and(|it| it.has_indexes)
+}
+
+/// The class of a term's color. Everything has one color unless the picture shows terms.
+pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
+    if scene.extras.revealed.epochs { scene.hue(epoch) } else { "t1".to_string() }
+}
+
+pub(super) fn named(scene: &Scene, text: &str) -> String {
+    renamed(text, &scene.extras.revealed.names)
+}
+
+/// The text, with the author's display names in place of whole words.
+pub fn renamed(text: &str, names: &[(String, String)]) -> String {
+    let is_boundary = |letter: char| !letter.is_alphanumeric();
+    let rename = |piece: &str| {
+        let word = piece.trim_end_matches(is_boundary);
+        let name = names.iter().find(|(own, _)| own == word);
+        name.map_or(word, |(_, name)| name).to_string() + &piece[word.len()..]
+    };
+    text.split_inclusive(is_boundary).map(rename).collect()
+}

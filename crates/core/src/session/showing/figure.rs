@@ -1,0 +1,244 @@
+//! What the plain picture of a scenario shows beyond one step's scene: the author's names and groups, the room that the
+//! whole story needs, and what has changed since the previous stop.
+
+use super::decided::cell_at;
+use super::extras::Revealed;
+use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
+use crate::language::{NameScope, lookup, tr};
+use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::protocol::command::written;
+use crate::scenario::drawing::{Part, PictureChoice, PictureKind};
+use crate::scenario::statement::AnnotationKind;
+use crate::session::Session;
+use crate::sim::action::Action;
+use crate::sim::event::EventKind;
+
+/// The most steps that are searched for changes since the previous stop.
+const RECENT: u64 = 2_000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Figure {
+    /// The display name of each node.
+    pub names: Vec<String>,
+    /// Each label, with the indexes of its nodes.
+    pub groups: Vec<(String, Vec<usize>)>,
+    /// The clients of the whole story, so that nothing moves when one sends its first request.
+    pub clients: Vec<Caller>,
+    /// The commands of the whole story, for which the logs keep room.
+    pub commands: Vec<String>,
+    pub has_indexes: bool,
+    pub restarted: NodeSet,
+    /// The links on which a message has changed the subject.
+    pub arrows: Vec<(usize, usize)>,
+}
+
+/// A client, which in a service is also a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Caller {
+    pub end: MessageEnd,
+    pub name: String,
+    /// The node that it asks first, and the one that it has asked last.
+    pub home: usize,
+    pub node: Option<usize>,
+    /// Its last command and the outcome, which are empty before its first request.
+    pub command: String,
+    pub outcome: String,
+}
+
+impl Caller {
+    pub fn of(client: &ClientScene) -> Caller {
+        let outcome = match (&client.heard, client.command.strip_prefix("get ")) {
+            (Some(value), Some(key)) => format!("{key} = {value}"),
+            (Some(reply), None) => reply.clone(),
+            (None, _) if client.is_rejected => tr!("rejected").to_string(),
+            (None, _) => tr!("waiting").to_string(),
+        };
+        let idle = Caller::idle(MessageEnd::Client(client.name.clone()), client.name.clone());
+        let command = written(&client.command);
+        Caller { home: client.node, node: Some(client.node), command, outcome, ..idle }
+    }
+
+    fn idle(end: MessageEnd, name: String) -> Caller {
+        Caller { end, name, home: 0, node: None, command: String::new(), outcome: String::new() }
+    }
+}
+
+impl Session {
+    /// True if the scenario says anything about its picture.
+    #[doc(hidden)]
+    pub fn chooses_picture(&self) -> bool {
+        self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
+    }
+
+    /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
+    #[doc(hidden)]
+    pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
+        let is_named = !self.naming.names.is_empty() || !self.naming.groups.is_empty();
+        let mut choice = if is_named { PictureChoice::PLAIN } else { PictureChoice::default() };
+
+        let mut is_past_caption = false;
+        for (at, kind, text) in self.annotations() {
+            if kind.is_caption() {
+                if is_past_caption || at.step > self.position() {
+                    break;
+                }
+                is_past_caption = at.step == self.position() && caption == Some(lookup(text));
+            } else if kind == AnnotationKind::Picture {
+                choice = PictureChoice::parse(text).unwrap_or(choice);
+            }
+        }
+        choice
+    }
+
+    /// Makes generated sentences use the author's display names, until the result is dropped.
+    #[doc(hidden)]
+    pub fn use_display_names(&self) -> NameScope {
+        // The full picture has room only for the short names, and the sentences must agree with it.
+        if self.naming.names.is_empty() || self.picture(None).kind == PictureKind::Full {
+            return NameScope::enter(None);
+        }
+
+        // A list of nodes is recognized only if all of its names are known.
+        let unchanged = self.world().cluster().names().iter().map(|it| (it.clone(), it.clone()));
+        NameScope::enter(Some(self.naming.names.iter().cloned().chain(unchanged).collect()))
+    }
+
+    fn display_name(&self, name: &str) -> String {
+        let named = self.naming.names.iter().find(|(own, _)| own == name);
+        named.map_or(name, |(_, name)| name).to_string()
+    }
+
+    /// Prepares a scene for the plain picture. If `counts` is true, the scene's count is the author's subject.
+    pub(crate) fn add_figure(&self, scene: &mut Scene, choice: PictureChoice, counts: bool) {
+        let index_of = |name: &String| scene.nodes.iter().position(|it| it.name == *name);
+        let mut figure = Figure {
+            names: scene.nodes.iter().map(|it| self.display_name(&it.name)).collect(),
+            has_indexes: choice.has(Part::Indexes) && scene.has_log,
+            ..Figure::default()
+        };
+        for (label, nodes) in &self.naming.groups {
+            let nodes = Vec::from_iter(nodes.iter().filter_map(index_of));
+            if !nodes.is_empty() {
+                figure.groups.push((label.clone(), nodes));
+            }
+        }
+
+        self.add_requests(&mut figure, scene);
+        if !choice.has(Part::Clients) {
+            figure.clients.clear();
+        }
+        self.add_changes(&mut figure, scene, counts);
+
+        scene.extras.revealed = Revealed {
+            count: counts,
+            timers: choice.has(Part::Timers),
+            epochs: choice.has(Part::Terms),
+            logs: choice.has(Part::Logs),
+            roles: choice.has(Part::Roles),
+            heartbeats: choice.has(Part::Heartbeats),
+            names: Vec::new(),
+            figure: Some(Box::new(figure)),
+        };
+    }
+
+    /// Adds the commands and the clients of every branch, and then those that act by themselves.
+    fn add_requests(&self, figure: &mut Figure, scene: &Scene) {
+        let mut callers = Vec::new();
+        for (_, action) in self.history().branches().iter().flat_map(|it| it.actions()) {
+            match action {
+                Action::Request { client, operation, to } => {
+                    figure.commands.push(written(&operation.brief()));
+                    callers.push(Caller { home: to.index(), ..self.caller(*client, scene) });
+                }
+                Action::Propose { value, .. } => figure.commands.push(written(&value.brief())),
+                _ => {}
+            }
+        }
+
+        for (index, node) in scene.nodes.iter().enumerate() {
+            if node.program.is_some() && !node.is_unused() {
+                let idle = Caller::idle(MessageEnd::Node(index), node.name.clone());
+                let outcome = node.view.as_ref().map(|it| it.doing.clone()).unwrap_or_default();
+                callers.push(Caller { outcome, ..idle });
+            }
+        }
+
+        for mut caller in callers {
+            if let MessageEnd::Node(node) = caller.end
+                && let Some(program) = scene.nodes.get(node)
+            {
+                if !program.up {
+                    caller.outcome = tr!("crashed").to_string();
+                } else if program.paused {
+                    caller.outcome = tr!("paused").to_string();
+                }
+            }
+            if figure.clients.iter().all(|it| it.end != caller.end) {
+                figure.clients.push(Caller { name: self.display_name(&caller.name), ..caller });
+            }
+        }
+    }
+
+    fn caller(&self, id: ClientId, scene: &Scene) -> Caller {
+        let name = id.to_string();
+        if let Some(client) = scene.clients.iter().find(|it| it.name == name) {
+            return Caller::of(client);
+        }
+        let Some(program) = self.world().cluster().client(id) else {
+            return Caller::idle(MessageEnd::Client(name.clone()), name);
+        };
+
+        let mut caller = Caller::idle(MessageEnd::Node(program.index()), name);
+        if let Some((_, client)) = self.world().clients().iter().find(|(it, _)| *it == id) {
+            // A program fails over by itself, so its target says nothing once that server is down.
+            let is_up = scene.nodes.get(client.target.index()).is_some_and(|it| it.up);
+            caller.node = is_up.then_some(client.target.index());
+            caller.command = client.operation.to_string();
+            caller.outcome =
+                client.heard.as_ref().map_or_else(|| tr!("waiting").to_string(), heard);
+        }
+        caller
+    }
+
+    fn add_changes(&self, figure: &mut Figure, scene: &Scene, counts: bool) {
+        let captions = self.annotations().into_iter().filter(|(_, kind, _)| kind.is_caption());
+        let previous = captions.map(|(at, ..)| at.step).rfind(|step| *step < scene.step);
+        let since = previous.unwrap_or(0).max(scene.step.saturating_sub(RECENT));
+
+        let mut deliveries = Vec::new();
+        for record in (since + 1..=scene.step).filter_map(|step| self.record(step)) {
+            if record.kind == EventKind::Restart {
+                figure.restarted.insert(NodeId(record.node));
+            } else if record.kind == EventKind::Deliver
+                && record.changed
+                && let Some(cause) = self.record(record.cause.into())
+            {
+                deliveries.push((usize::from(cause.node), usize::from(record.node)));
+            }
+        }
+
+        if counts {
+            let before = scene::scene(&self.history().world_at(since), false);
+            figure.arrows = newly_counted(&before, scene).unwrap_or_default();
+            figure.arrows.retain(|link| deliveries.contains(link));
+        }
+    }
+}
+
+/// The links over which the tally can have grown. An entry comes from the leader, and a vote goes to the node that counts it.
+fn newly_counted(before: &Scene, now: &Scene) -> Option<Vec<(usize, usize)>> {
+    let count = now.count.as_ref()?;
+    let hub = count.owner.map(NodeId::index).or(now.leader())?;
+    let Some(index) = count.entry else {
+        let earlier = before.extras.counts.iter().find(|it| it.is_same_as(count));
+        let added = count.known - earlier.map_or(NodeSet::EMPTY, |it| it.known);
+        return Some(added.iter().map(|node| (node.index(), hub)).collect());
+    };
+
+    let entry = |scene: &Scene, node: usize| {
+        let cell = cell_at(&scene.nodes.get(node)?.latest_view()?.log, index)?;
+        Some((cell.epoch, cell.label.clone()))
+    };
+    let holders = count.counted().iter().map(NodeId::index);
+    Some(holders.filter(|it| entry(before, *it) != entry(now, *it)).map(|it| (hub, it)).collect())
+}
