@@ -165,3 +165,38 @@ fn a_cue_does_not_wait_for_the_replay_of_the_previous_one() {
         Ok(())
     });
 }
+
+#[test]
+fn a_plain_figure_takes_its_options_from_its_block_and_can_be_taken_over() {
+    let text = "cluster raft 9\nname A=etcd-0\ngroup Dublin A\ntimeout A\nsettle\nnote It leads.";
+    let body = block(&format!("#| label: Zones\n{text}"))
+        + &format!("<quorarium-stage><pre>{text}</pre></quorarium-stage>");
+    on_page("plain.html", &body, async |page| {
+        page.until("the label", "document.querySelector('quorarium-stage')?.label === 'Zones'")
+            .await?;
+        for index in 0..2 {
+            enter(page, index).await?;
+            page.sees(".node.leader", "etcd-0").await?;
+            let is_unscaled = "(it => it.viewBox.baseVal.height <= it.clientHeight)(document.querySelector('.stage svg'))";
+            page.until("a stage as tall as its picture", is_unscaled).await?;
+        }
+
+        page.take_over().await?;
+        page.press_labeled(".acts-now button", "Crash").await?;
+        page.sees(".stage .groups", "down").await?;
+        page.sees(".acts-now", "restart etcd-0").await
+    });
+}
+
+#[test]
+fn a_link_to_a_section_lands_on_it_while_the_figures_around_it_load() {
+    let section =
+        |number| format!("<h2 id=s{number}>Title</h2>{}", block("cluster raft 9\npicture plain"));
+    on_page("sections.html", &String::from_iter((0..6).map(section)), async |page| {
+        // Safari does not anchor the scroll position by itself.
+        page.evaluate("document.body.style.overflowAnchor = 'none'; location.hash = 's3'").await?;
+        page.until("the figure above to grow", "s3.previousSibling.clientHeight > 700").await?;
+        assert!(page.is_true("Math.abs(s3.getBoundingClientRect().top) < 3").await?);
+        Ok(())
+    });
+}

@@ -22,6 +22,7 @@ use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
 use crate::web::crash;
+use crate::web::lab::view::authored;
 use crate::web::player::presenter::NewPresenter;
 use crate::web::player::share::Offer;
 use crate::web::player::{
@@ -141,7 +142,12 @@ impl LiveLab {
     fn take_pointer(&mut self, event: &Event) -> bool {
         self.focus.follows_keys &= event.type_() == "pointermove";
         self.state.playback.hovered = pointer::hovered(event, self.state.playback.hovered);
-        match self.pointer.point(event, &self.drawing, self.zoom(), &self.state) {
+        match self.pointer.point(
+            event,
+            &self.drawing,
+            self.zoom() * self.drawing.scale(),
+            &self.state,
+        ) {
             Pointed::Nothing => return false,
             Pointed::Moved => {}
             Pointed::Action(action) => self.handle.dispatch().emit(action),
@@ -165,6 +171,22 @@ impl LiveLab {
             }
             _ => {}
         }
+    }
+
+    /// Follows the scenario's choice of a picture. Returns false while the code for that is being downloaded.
+    fn follow_author(&mut self) -> bool {
+        if self.appearance.painter.is_some() || !self.state.run.session().chooses_picture() {
+            self.drawing.authored = authored::Authored::default();
+            return true;
+        }
+
+        // After a failed download, the full picture is better than none.
+        self.drawing.authored.code = self.handle.load(authored::CODE);
+        let Some(code) = self.drawing.authored.code else {
+            return self.handle.has_failed(authored::CODE);
+        };
+        (code.follow)(&mut self.drawing.authored, &mut self.state);
+        true
     }
 
     /// Updates the answers as far as the page allows them, and downloads the panels' code once that is needed.
@@ -372,8 +394,9 @@ impl Playable for LiveLab {
             self.state.waiting.clear();
             self.state.refusal = lookup(NOT_LOADED).to_string();
         }
+        let _names = self.state.run.session().use_display_names();
+        let has_picture = self.follow_author();
         self.explain();
-
         let (state, handle) = (&mut self.state, &self.handle);
         state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
         if !self.has_ticked {
@@ -398,10 +421,20 @@ impl Playable for LiveLab {
             update(&mut self.drawing.history, state, self.appearance.history);
         }
         self.drawing.subject = handle.loaded(links::CODE).and_then(|it| (it.reader.subject)(state));
-        self.drawing.draw(state, &self.appearance, &self.pointer, handle.loaded(run_views::CODE));
+        if has_picture {
+            self.drawing.draw(
+                state,
+                &self.appearance,
+                &self.pointer,
+                handle.loaded(run_views::CODE),
+            );
+        } else {
+            self.drawing.clear();
+        }
     }
 
     fn after_render(&mut self) {
+        self.drawing.request_height();
         self.watch_stage();
         let (state, has_views) = (&mut self.state, self.handle.loaded(run_views::CODE).is_some());
         if self.drawing.has_other_room(state, has_views, state.view_options.is_presenting) {

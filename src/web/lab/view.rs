@@ -6,6 +6,8 @@ pub mod headline;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod acts;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod authored;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod client_history;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod console;

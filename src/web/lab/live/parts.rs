@@ -81,7 +81,7 @@ impl LabParts<'_> {
             memo(Picture { shapes: shapes.clone(), frame: drawing.frame, label, role: "group" })
         };
         let stage = html! {
-            <div class="stage" ref={drawing.stage.clone()}>
+            <div class={classes!("stage", drawing.authored.plain.is_some().then_some("plain-stage"))} ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, drawing.description.clone()) }
                 { self.drop_button().unwrap_or_default() }
@@ -118,7 +118,9 @@ impl LabParts<'_> {
 
         // It overlaps the lower edge of the token, so that the pointer can reach it without leaving the message. It is an SVG
         // element because the page's security policy forbids inline styles.
-        let at = format!("translate({} {})", token.x.0 / 10, token.y.0 / 10 + 9);
+        let [x, y] =
+            [token.x, token.y].map(|it| (f64::from(it.0) * self.lab.drawing.scale()) as i32 / 10);
+        let at = format!("translate({x} {})", y + 9);
         Some(html! {
             <svg class="drop-message">
                 <g role="button" transform={at} data-do={format!("do drop #{number}")}>

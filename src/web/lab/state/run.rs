@@ -187,6 +187,7 @@ impl LabRun {
 
     /// Takes one step and caches its description. Returns false if no event is pending.
     pub fn take_step(&mut self) -> bool {
+        let _names = self.session.use_display_names();
         let Some(line) = self.session.step_traced() else { return false };
         self.trace_cache.go_on(line);
         true

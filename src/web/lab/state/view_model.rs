@@ -96,6 +96,7 @@ impl TraceCache {
         is_abridged: bool,
         earlier: u64,
     ) -> ViewModel {
+        let _names = session.use_display_names();
         let (position, last_step) = (session.position(), session.last_step());
         let from = position.saturating_sub(TOLD_BEFORE + earlier).max(1);
         let to = position.saturating_add(TOLD_AFTER).min(last_step);

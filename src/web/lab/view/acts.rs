@@ -4,7 +4,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::recording::READ_ONLY;
 use crate::web::lab::state::suggestions::{Suggestion, suggestions};
 use crate::web::widgets::icon::icon;
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{displayed, lookup, tr};
 use yew::prelude::*;
 
 /// The row of buttons, or the reason why there are none. `has_extra` adds the fifth button of a page other than the lab's own.
@@ -12,6 +12,7 @@ pub fn acts(state: &LabState, has_extra: bool) -> Html {
     if state.is_recording() {
         return html! { <p class="acts-now read-only">{ lookup(READ_ONLY) }</p> };
     }
+    let _names = state.run.session().use_display_names();
     let open = state.view_options.sheet.map(|sheet| sheet.name());
     let button = |Suggestion { icon: data, verb, target, action, opens }| {
         let menu = action.as_deref().ok().and_then(|it| it.strip_prefix("sheet "));
@@ -26,7 +27,7 @@ pub fn acts(state: &LabState, has_extra: bool) -> Html {
                 data-opens={opens}
                 data-do={action.clone().unwrap_or_else(|reason| format!("refuse {reason}"))}
             >
-                { icon(data) }<b>{ verb }</b>{ " " }<span>{ target }</span>
+                { icon(data) }<b>{ verb }</b>{ " " }<span>{ displayed(&target) }</span>
             </button>
         }
     };

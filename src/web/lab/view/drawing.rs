@@ -1,5 +1,6 @@
 //! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
 
+use super::authored::Authored;
 use super::client_history::{Band, Reveals};
 use super::pointer::Pointer;
 use super::roll_marks::RollMarks;
@@ -17,7 +18,7 @@ use quorarium_core::render::{Frame, Point, Shape, partition};
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::scene::Scene;
 use std::rc::Rc;
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::NodeRef;
 
 /// How the page around a lab wants its picture to look.
@@ -54,7 +55,10 @@ impl Highlights {
 pub struct Drawing {
     pub stage: NodeRef,
     /// The size of the stage in pixels, before zooming.
+    size: Frame,
+    /// The size of the picture, which is scaled to the stage.
     pub frame: Frame,
+    pub(crate) authored: Authored,
     /// The nodes and the messages.
     pub shapes: Rc<Vec<Shape>>,
     /// The shapes next to the nodes, such as their logs and the quorum count.
@@ -95,9 +99,12 @@ fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
 
 impl Default for Drawing {
     fn default() -> Drawing {
+        let size = Frame { width: 1_056, height: 440 };
         Drawing {
             stage: NodeRef::default(),
-            frame: Frame { width: 1_056, height: 440 },
+            size,
+            frame: size,
+            authored: Authored::default(),
             shapes: Rc::default(),
             beside: Rc::default(),
             beside_of: None,
@@ -124,10 +131,30 @@ impl Drawing {
             let pixels = |length: f64| (length / zoom).clamp(1.0, 8_000.0) as u32;
             Some(Frame { width: pixels(bounds.width()), height: pixels(bounds.height()) })
         };
-        let before = (self.frame, self.history.frame);
-        self.frame = size(&self.stage).unwrap_or(self.frame);
+        let before = (self.size, self.history.frame);
+        self.size = size(&self.stage).unwrap_or(self.size);
         self.history.frame = size(&self.history.room).or(self.history.frame);
-        self.views.measure() || before != (self.frame, self.history.frame)
+        self.views.measure() || before != (self.size, self.history.frame)
+    }
+
+    pub fn clear(&mut self) {
+        self.shapes = Rc::default();
+        self.beside = Rc::default();
+        self.beside_of = None;
+    }
+
+    /// The factor by which the picture is scaled down to fit the stage.
+    pub fn scale(&self) -> f64 {
+        f64::from(self.size.width) / f64::from(self.frame.width)
+    }
+
+    /// Tells the style sheet how tall a plain picture is, so that an embed can grow.
+    pub fn request_height(&self) {
+        if let Some(plain) = &self.authored.plain
+            && let Some(stage) = self.stage.cast::<HtmlElement>()
+        {
+            let _ = stage.style().set_property("--needed", &format!("{}px", plain.height));
+        }
     }
 
     /// True if the stage may have changed size since the last call.
@@ -170,15 +197,32 @@ impl Drawing {
         emphasis.favors_logs |= emphasis.is_on_slide;
         emphasis.subject = emphasis.subject.take().or_else(|| self.subject.clone());
         emphasis.has_outlines = state.view_options.shows_quorums;
-        let Painter { stage, frame, .. } = painter.unwrap_or(Painter::usual(state.stage()));
         let (scene, clock) = state.on_stage();
-        let plain = self.emphasize(scene, emphasis);
+        let mut unmarked = self.emphasize(scene, emphasis);
+
+        if let Some(code) = self.authored.code {
+            (code.prepare)(
+                &mut self.authored,
+                state,
+                &unmarked,
+                emphasis.subject.as_ref(),
+                self.size,
+            );
+        }
+        let mut painter = *painter;
+        self.frame = self.size;
+        if let Some(plain) = &self.authored.plain {
+            unmarked = plain.scene.clone();
+            painter = Some(plain.painter);
+            self.frame = plain.frame;
+        }
+        let Painter { stage, frame, .. } = painter.unwrap_or(Painter::usual(state.stage()));
 
         let cached = self.roll_marks.take();
         self.roll_marks = look
             .filter(|_| painter.is_none())
-            .and_then(|look| RollMarks::of(state, &plain, look.roll_marks, cached));
-        let scene = &self.roll_marks.as_ref().map_or(plain, |it| it.scene.clone());
+            .and_then(|look| RollMarks::of(state, &unmarked, look.roll_marks, cached));
+        let scene = &self.roll_marks.as_ref().map_or(unmarked, |it| it.scene.clone());
         let mut layout = (stage.layout)(scene, self.frame, kind);
         self.roll_marks.iter().for_each(|it| it.make_room(&mut layout));
 
@@ -254,7 +298,8 @@ impl Drawing {
         self.roll_marks.iter().for_each(|it| it.clear_rows(&mut beside));
         highlights.apply(&mut beside);
         self.beside = Rc::new(beside);
-        self.description = (stage.describe)(state.on_stage().0);
+        let described = if self.authored.plain.is_some() { scene } else { state.on_stage().0 };
+        self.description = (stage.describe)(described);
         self.beside_of = Some(key);
     }
 

@@ -7,7 +7,7 @@ use crate::web::lab::view::rule_source::{Excerpt, Sources};
 use crate::web::lab::view::run_views::ViewCache;
 use crate::web::widgets::memo::Memo;
 use quorarium_core::catalog::is_custom;
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{displayed, lookup, tr};
 use quorarium_core::protocol::fact::Citation;
 use quorarium_core::protocol::rule::Rule;
 use quorarium_core::render::roll_call;
@@ -45,6 +45,7 @@ pub struct WhyPanel {
 
 impl WhyPanel {
     pub fn of(state: &LabState, views: &ViewCache, sources: &Sources) -> WhyPanel {
+        let _names = state.run.session().use_display_names();
         let explained = &state.run.explained;
         let thing = state.asked_target();
 
@@ -73,7 +74,7 @@ impl WhyPanel {
             hue: call.map(|it| roll_call::hue(&state.run.shown.scene, it)).unwrap_or_default(),
             panel: views.reasons.clone(),
             is_of_thing: matches!(thing, Some(Target::Cell(..) | Target::Variable(..))),
-            names: state.run.shown.scene.names(),
+            names: state.run.shown.scene.nodes.iter().map(|it| displayed(&it.name)).collect(),
             quorum: (!explained.quorums.is_empty()).then_some(state.view_options.shows_quorums),
             source,
         }
