@@ -10,6 +10,7 @@ mod colors;
 mod compare;
 mod custom;
 mod descriptions;
+mod drawing;
 mod find;
 mod history;
 mod holding;

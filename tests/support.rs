@@ -4,6 +4,7 @@
 pub mod answers;
 pub mod dice;
 pub mod exams;
+pub mod figures;
 pub mod files;
 pub mod generated;
 pub mod histories;

@@ -10,6 +10,7 @@ mod fonts;
 mod legibility;
 mod messages;
 mod overviews;
+mod plain;
 mod playing;
 mod runs;
 mod services;

@@ -1,0 +1,146 @@
+//! The plain picture of a scenario.
+
+use super::fonts::{Fonts, Text};
+use super::overviews::illegible;
+use crate::support::scenarios::{open, open_inline};
+use crate::support::{figures, generated, sweep};
+use quorarium::render::emphasis::Emphasis;
+use quorarium::render::layout::Beside;
+use quorarium::render::plain::{self, PAINTER};
+use quorarium::render::stage::{Seen, StageParams};
+use quorarium::render::stylesheet::{Theme, stylesheet};
+use quorarium::render::{Frame, Shape, still};
+use quorarium::session::Session;
+
+/// A column of documentation, a phone and a laptop.
+const WIDTHS: [u32; 3] = [686, 358, 1_180];
+
+fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
+    let _names = session.use_display_names();
+    let mut emphasis = Emphasis::default();
+    emphasis.subject = session.subject();
+    let mut scene = session.scene();
+    emphasis.apply(&mut scene);
+    plain::prepare(&mut scene, session, session.picture(None), emphasis.subject.as_ref());
+
+    let frame = plain::natural_frame(&scene, width);
+    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+    (PAINTER.picture(&scene, Seen::default(), params), frame)
+}
+
+/// The texts of the shapes whose keys begin like this.
+fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
+    let texts = Fonts::new().texts(&draw(session, width).0, "stage");
+    texts.into_iter().filter(|it| it.owner.starts_with(owner)).map(|it| it.text).collect()
+}
+
+#[test]
+fn the_manual_shows_the_last_stop_of_its_figures() {
+    for (name, text) in ["zone", "sites", "paxos"].iter().zip(figures::of_manual()) {
+        let picture = still::picture(&open(&text), still::COLUMN, &stylesheet(Theme::Auto));
+        generated::check(&format!("docs/figure-{name}.svg"), &picture);
+    }
+}
+
+#[test]
+fn a_failed_zone_is_down_and_the_other_two_commit_the_write() {
+    let session = open(&figures::of_manual()[0]);
+    for width in WIDTHS {
+        let words = |owner| words(&session, width, owner);
+        assert_eq!(words("groups"), ["eu-west-1a", "down", "eu-west-1b", "eu-west-1c"]);
+        assert_eq!(words("caption"), ["crashed", "leader", "follower"]);
+        assert_eq!(words("log"), ["put /config v2"; 2]);
+        assert_eq!(words("tally"), ["2 of 3: committed"]);
+
+        let (shapes, _) = draw(&session, width);
+        let arrows = shapes.iter().filter_map(|it| it.key.strip_prefix("arrow-"));
+        assert_eq!(Vec::from_iter(arrows), ["1-2"]);
+    }
+}
+
+#[test]
+fn the_smaller_site_has_a_stale_leader_whose_client_waits() {
+    let session = open(&figures::of_manual()[1]);
+    for width in WIDTHS {
+        let words = |owner| words(&session, width, owner);
+        assert_eq!(
+            words("caption"),
+            ["follower", "leader", "follower", "stale leader", "follower"]
+        );
+        assert_eq!(words("client-0"), ["Dublin app", "x←2: waiting"]);
+        assert_eq!(words("key"), ["committed", "not committed"]);
+        assert!(words("groups")[3].starts_with("No quorum"));
+    }
+}
+
+#[test]
+fn no_node_of_the_manual_moves_while_its_story_plays() {
+    for text in &figures::of_manual()[..2] {
+        let mut session = open(text);
+        for width in WIDTHS {
+            let places = |session: &Session| {
+                let (shapes, frame) = draw(session, width);
+                (
+                    frame,
+                    Vec::from_iter(
+                        shapes.iter().filter(|it| it.key.starts_with("node-")).map(|it| it.at),
+                    ),
+                )
+            };
+            let last = places(&session);
+            for step in (0..session.last_step()).step_by(7) {
+                assert_eq!(session.at_step(step, places), last, "step {step} at {width} px");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_log_shows_its_latest_entries_or_its_subject() {
+    let writes: String = (1..=5).map(|it| format!("; request x={it}; settle")).collect();
+    let log = |rest: &str| {
+        let text = format!(
+            "cluster raft 3; group Rack A B C; timeout A; settle{writes}; note Done.; {rest}"
+        );
+        words(&open_inline(&text), 686, "log-0")
+    };
+    assert_eq!(log("picture plain"), ["2 earlier", "x←3", "x←4", "x←5"]);
+    assert_eq!(log("about entry 1"), ["no-op", "x←1", "x←2", "+3"]);
+    assert_eq!(log("picture plain with indexes")[3], "6: T1 x←5");
+    assert_eq!(log("picture plain without logs"), [""; 0]);
+}
+
+#[test]
+fn a_name_in_any_script_stays_text() {
+    let still = still::figure(&open_inline(
+        "cluster raft 2; name A=<b>&amp B=東京; group \"</text> موقع\" A",
+    ));
+    assert!(!still.contains("<b>"));
+    for escaped in ["&lt;b&gt;&amp;amp<", ">東京<", "&lt;/text&gt; موقع<"] {
+        assert!(still.contains(escaped), "{escaped}");
+    }
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn random_figures_are_legible_at_every_stop() {
+    let fonts = Fonts::new();
+    sweep::each_usable(40, |seed| {
+        let text = figures::random(seed)?;
+        let mut session = open(&text);
+        for step in Vec::from_iter(session.stops().iter().map(|it| it.step)) {
+            session.seek(step);
+            for width in WIDTHS {
+                let (shapes, frame) = draw(&session, width);
+                let texts = fonts.texts(&shapes, "stage");
+                let mut wrong = illegible(&texts, (width, frame.height));
+                let is_small = |it: &&Text| it.size < 14.0;
+                wrong.extend(
+                    texts.iter().filter(is_small).map(|it| format!("{} is small", it.text)),
+                );
+                assert!(wrong.is_empty(), "step {step} at {width} px: {wrong:?}\n{text}");
+            }
+        }
+        Some(())
+    });
+}
