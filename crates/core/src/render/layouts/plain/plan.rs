@@ -187,11 +187,13 @@ impl<'a> Plan<'a> {
         self.figure.map_or(&self.scene.nodes[node].name, |it| &it.names[node])
     }
 
-    /// True if a node's name stands next to its role, because it is too long for the node.
+    /// True if a node's name stands next to its role, because it or a similar name is too long for a node.
     pub fn has_long_name(&self, node: usize) -> bool {
-        let name = self.name(node);
-        self.figure.is_some()
-            && (name.chars().count() > SHORT_NAME || node::radius_for(name, 150) > 340)
+        let is_long =
+            |name: &str| name.chars().count() > SHORT_NAME || node::radius_for(name, 150) > 340;
+        let has_any =
+            self.figure.is_some() && self.members.iter().any(|it| is_long(self.name(*it)));
+        has_any && self.name(node).chars().count() > 2
     }
 
     /// The width of the widest name that stands outside its node.

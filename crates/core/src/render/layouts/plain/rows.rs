@@ -43,7 +43,7 @@ pub(super) fn arrange(plan: &mut Plan, top: i32) -> i32 {
             row.place(plan, *node, y);
             y += row.height;
             let border = if nodes.last() == Some(node) { y + BETWEEN / 2 } else { y };
-            plan.borders.push((Point::new(margin, border), Point::new(right, border)));
+            plan.borders.push((Point::new(left, border), Point::new(right, border)));
         }
         if label.is_some() {
             plan.groups.push(GroupPlace { area: Bounds { left, top, right, bottom: y }, words });
