@@ -22,6 +22,9 @@ const WIDTH_MAX: i32 = 2_500;
 /// The height of a subtitle's line.
 const LINE: i32 = 150;
 
+/// The space between the subtitles and the first lane.
+const WORD_ROOM: i32 = 240;
+
 /// A column with its labels and its position.
 struct Band<'c, 'w> {
     column: &'c Column<'w>,
@@ -43,7 +46,11 @@ pub(super) fn shapes(diagram: &Diagram, columns: &mut Vec<Column>) -> Vec<Shape>
     spread(diagram, &mut bands, left, room);
     // A second line of a subtitle fits into the space above the first lane.
     let heading = if diagram.frame.is_narrow() { 400 } else { 490 };
-    let lanes = diagram.lanes(columns, heading);
+    let mut lanes = diagram.lanes(columns, heading);
+    if !diagram.frame.is_narrow() && lanes.pitch < 2 * WORD_ROOM {
+        // Lanes that are close together have too little space above them for a tick's word.
+        lanes = diagram.lanes(columns, heading + WORD_ROOM - lanes.pitch / 2);
+    }
 
     let headings = bands.iter().enumerate().map(|(place, band)| band.heading(diagram, place));
     let mut all: Vec<Shape> = headings.collect();
