@@ -10,6 +10,8 @@ mod form;
 #[cfg(target_arch = "wasm32")]
 mod page;
 #[cfg(target_arch = "wasm32")]
+mod picture;
+#[cfg(target_arch = "wasm32")]
 pub mod stills;
 
 #[cfg(target_arch = "wasm32")]

@@ -242,3 +242,22 @@ fn a_lab_opens_the_studio_at_its_current_step() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn the_fields_of_the_picture_name_and_group_a_node() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/studio/raft/figure-8").await?;
+        page.query(By::Css("option[value=plain]")).first().await?.click().await?;
+        let name = page.query(By::XPath("//label[span='Name of S1']/input")).first().await?;
+        name.send_keys("east-1\tVirginia\t").await?;
+
+        let stage = format!("{FRAME}.contentDocument.querySelector('.plain-stage')?.textContent");
+        page.until(
+            "the name and the group",
+            &format!("['east-1', 'Virginia'].every(it => {stage}?.includes(it))"),
+        )
+        .await?;
+        page.assert_no_console_errors().await
+    });
+}

@@ -1,11 +1,11 @@
 //! The statements `picture`, `name` and `group`.
 
-use crate::support::figures;
-use crate::support::scenarios::{open, open_inline, try_open};
+use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
 use quorarium::language::{fill_in, in_english};
 use quorarium::presets;
 use quorarium::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
 use quorarium::session::open::open_scenario;
+use quorarium::session::picture_form::PictureForm;
 
 #[test]
 fn each_error_names_its_line_and_an_accepted_form() {
@@ -76,7 +76,7 @@ fn sentences_use_display_names_and_keep_their_articles() {
 #[test]
 fn an_exported_figure_keeps_its_statements() {
     let added = "cluster raft 3\nname D=new\ngroup Paris D\ntimeout A\nsettle\nadd D\npicture full";
-    for text in figures::of_manual().iter().map(String::as_str).chain([added]) {
+    for text in manual_figures().iter().map(String::as_str).chain([added]) {
         let session = open(text);
         let copy = open(&session.to_whole_scenario());
         assert_eq!(copy.annotations(), session.annotations());
@@ -100,4 +100,19 @@ fn the_statements_change_no_step_of_a_built_in_scenario() {
         assert!(drawn.has_run_of(&session), "{}", preset.name);
         assert_eq!(drawn.fingerprint(), session.fingerprint(), "{}", preset.name);
     }
+}
+
+#[test]
+fn the_form_rewrites_only_the_lines_of_its_fields() {
+    let story = "note One.\ntimeout A # Go\nnote Two.\npicture full\n";
+    let text = format!("cluster raft 3\ngroup West C\nname c7=Ann\n{story}");
+    let mut form = PictureForm::read(&text, &open(&text)).unwrap();
+    form.choice.parts[..4].copy_from_slice(&[false, true, true, true]);
+    form.rows[1].name = "the first".to_string();
+    form.rows[1].group = Some("West".to_string());
+
+    let setup = "picture plain with terms without clients\nname A=\"the first\"\nname c7=\"Ann\"\ngroup \"West\" C A";
+    assert_eq!(form.write(), Ok(format!("cluster raft 3\n{setup}\n{story}")));
+    form.rows[2].name = "the first".to_string();
+    assert!(form.write().unwrap_err().starts_with("A is already called"));
 }

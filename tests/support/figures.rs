@@ -1,15 +1,8 @@
-//! Scenarios with a plain picture: those of the manual, and random ones.
+//! Random scenarios with a plain picture. The browser's tests use them too.
 
 use super::dice::Dice;
-use super::scenarios::try_open;
 use quorarium::catalog;
-
-/// The blocks with which the manual's page on embedding begins.
-pub fn of_manual() -> Vec<String> {
-    let page = include_str!("../../docs/embedding.md").replace("\n    ", "\n");
-    let blocks = page.split("```quorarium\n").skip(1);
-    blocks.map(|it| it.split("```").next().unwrap().to_string()).collect()
-}
+use quorarium::session::open::open_scenario;
 
 /// A story of any protocol, with up to nine nodes, three groups and the longest names. It is `None` if the protocol rejects
 /// the cluster's size.
@@ -18,7 +11,9 @@ pub fn random(seed: u32) -> Option<String> {
     let protocol = dice.pick(&Vec::from_iter(catalog::entries().map(|it| it.name)));
     let mut text =
         format!("cluster {protocol} {}\n", dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 6, 7, 8, 9]));
-    let nodes = Vec::from_iter(try_open(&text)?.scene().members().map(|it| it.name.clone()));
+    let nodes = Vec::from_iter(
+        open_scenario(&text).ok()?.session.scene().members().map(|it| it.name.clone()),
+    );
 
     let parts = [
         "",
@@ -52,7 +47,9 @@ pub fn random(seed: u32) -> Option<String> {
         let subject = dice.pick(&["", "about replicas\n", "about votes\n"]);
         let mut longer =
             ways.iter().map(|action| format!("{text}{action}\n{wait}\nnote Next.\n{subject}"));
-        text = longer.find(|it| try_open(it).is_some()).unwrap_or_else(|| text.clone());
+        text = longer
+            .find(|it| open_scenario(it).is_ok_and(|it| it.problems.is_empty()))
+            .unwrap_or_else(|| text.clone());
     }
     Some(text)
 }

@@ -53,3 +53,10 @@ pub fn replay(text: &str) -> Session {
     }
     session
 }
+
+/// The blocks with which the manual's page on embedding begins.
+pub fn manual_figures() -> Vec<String> {
+    let page = include_str!("../../docs/embedding.md").replace("\n    ", "\n");
+    let blocks = page.split("```quorarium\n").skip(1);
+    blocks.map(|it| it.split("```").next().unwrap().to_string()).collect()
+}

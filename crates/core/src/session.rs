@@ -15,7 +15,7 @@ pub mod warnings;
 
 // These are the public paths of the rooms' modules. Code in this crate names the room too.
 #[doc(hidden)]
-pub use editing::{reader, script};
+pub use editing::{picture_form, reader, script};
 pub use explaining::{explanation, why};
 #[doc(hidden)]
 pub use explaining::{sources, why_not};

@@ -20,6 +20,7 @@ pub fn form(
     spec: &Spec,
     seen: Option<(u64, u64)>,
     is_story: bool,
+    picture: Html,
     chosen: &Callback<Spec>,
 ) -> Html {
     let form = Form { spec, chosen };
@@ -33,6 +34,7 @@ pub fn form(
             } }
             { form.size() }
             { form.appearance() }
+            { picture }
         </form>
     }
 }
@@ -282,7 +284,7 @@ fn number(label: &'static str, value: u32, within: (u32, u32), change: Callback<
     }
 }
 
-fn checkbox(label: &'static str, is_on: bool, change: Callback<Event>) -> Html {
+pub(super) fn checkbox(label: &'static str, is_on: bool, change: Callback<Event>) -> Html {
     html! {
         <label class="wide tick">
             <input type="checkbox" checked={is_on} onchange={change} /><span>{ label }</span>
@@ -290,7 +292,7 @@ fn checkbox(label: &'static str, is_on: bool, change: Callback<Event>) -> Html {
     }
 }
 
-fn choice<T: Copy + PartialEq>(
+pub(super) fn choice<T: Copy + PartialEq>(
     label: &'static str,
     all: &[(T, &'static str)],
     current: T,
@@ -299,6 +301,6 @@ fn choice<T: Copy + PartialEq>(
     select(label, change, all.iter().map(|(it, name)| option(name, name, *it == current)).collect())
 }
 
-fn found<T: Copy + Default>(all: &[(T, &str)], name: &str) -> T {
+pub(super) fn found<T: Copy + Default>(all: &[(T, &str)], name: &str) -> T {
     all.iter().find(|(_, known)| *known == name).map(|(it, _)| *it).unwrap_or_default()
 }

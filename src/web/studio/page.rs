@@ -1,6 +1,8 @@
 //! The studio page: a form on the left, and next to it the code to copy above a preview at actual size.
 
+use super::content::section_of;
 use super::form::form;
+use super::picture;
 use super::stills::{Preview, preview};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
@@ -8,15 +10,18 @@ use crate::web::embed::host::{self, public_page};
 use crate::web::embed::snippets::{Content, Snippet, Tool};
 use crate::web::embed::spec::{HEIGHTS, Spec, language};
 use crate::web::language::present;
+use crate::web::player::address::packed;
 use crate::web::player::page::Page;
 use crate::web::player::{Handle, Playable, Remote, player};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
 use gloo_utils::window;
-use quorarium_core::language::{ENGLISH, tr};
+use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::link::Link;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
+use quorarium_core::session::picture_form::PictureForm;
 use serde::Deserialize;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlIFrameElement, HtmlInputElement, MessageEvent};
@@ -46,6 +51,8 @@ struct Studio {
     stills: (String, Option<Preview>),
     /// True if the content that was opened last is a story.
     is_story: bool,
+    /// The fields of a lab's picture, and what is wrong with them.
+    picture: Option<(PictureForm, String)>,
     /// The title that the embed has reported.
     title: String,
     /// The step that the embed shows, and the last one.
@@ -63,10 +70,13 @@ impl Playable for Studio {
     }
 
     fn view(&self) -> Html {
+        let redraw = self.handle.callback(Studio::redraw);
+        let picture =
+            self.picture.as_ref().map(|(it, problem)| picture::fields(it, problem, &redraw));
         html! {
             <div class="studio">
                 <h1>{ tr!("Embed a cluster in your page") }</h1>
-                { form(&self.spec, self.seen, self.is_story, &self.handle.callback(Studio::choose)) }
+                { form(&self.spec, self.seen, self.is_story, picture.unwrap_or_default(), &self.handle.callback(Studio::choose)) }
                 { self.code() }
                 <section class="preview" aria-label={tr!("Preview")}>
                     if !self.problems.is_empty() {
@@ -94,6 +104,12 @@ impl Playable for Studio {
             self.handle.spawn(drawn, |studio, drawn| {
                 if drawn.0 == studio.stills.0 {
                     studio.is_story = drawn.1.as_ref().is_some_and(|it| it.is_story);
+                    if studio.picture.is_none() {
+                        studio.picture = drawn
+                            .1
+                            .as_ref()
+                            .and_then(|it| Some((it.picture.clone()?, String::new())));
+                    }
                     studio.stills = drawn;
                 }
             });
@@ -124,6 +140,7 @@ impl Studio {
             folder: files::stored(FOLDER),
             stills: Default::default(),
             is_story: false,
+            picture: None,
             title: String::new(),
             seen: None,
             height: HEIGHTS.0,
@@ -138,9 +155,40 @@ impl Studio {
         if spec.name != self.spec.name {
             (self.seen, self.title) = (None, String::new());
         }
+        if spec.name != self.spec.name
+            || ["s", "file", "scenario"]
+                .iter()
+                .any(|it| spec.parameter(it) != self.spec.parameter(it))
+        {
+            self.picture = None;
+        }
         (self.spec, self.outcome) = (spec, "");
         self.problems.clear();
         location::set_address(&self.spec.address(), false);
+    }
+
+    /// Takes a change to the picture, after which the embed's address carries the scenario's text.
+    fn redraw(&mut self, form: PictureForm) {
+        let written = form.write();
+        self.picture = Some((form.clone(), written.clone().err().unwrap_or_default()));
+        let Ok(text) = written else { return };
+
+        let packing = async move { (form, packed(&text, Link::default()).await) };
+        self.handle.spawn(packing, |studio, (form, link)| {
+            // The author may have changed another field or the content meanwhile.
+            if studio.picture.as_ref().is_none_or(|(latest, _)| *latest != form) {
+                return;
+            }
+            let problem = link.map(|it| studio.choose_text(&it)).err().map_or("", lookup);
+            studio.picture = Some((form, problem.to_string()));
+        });
+    }
+
+    fn choose_text(&mut self, link: &Link) {
+        let mut spec = Spec { name: section_of(&self.spec).to_string(), ..self.spec.clone() };
+        spec.moment.retain(|(key, _)| !matches!(key.as_str(), "file" | "scenario" | "saved"));
+        spec.set_parameter("s", link.query().get("s").map(|it| it.raw().to_string()));
+        self.choose(spec);
     }
 
     /// Records a report of the embed. Returns true if it changes anything.

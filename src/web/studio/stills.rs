@@ -13,8 +13,10 @@ use crate::web::{learn, pages};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::in_english;
 use quorarium_core::link::Link;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::render::stage;
+use quorarium_core::session::picture_form::PictureForm;
 use std::cell::RefCell;
 use yew::Renderer;
 use yew::platform::pinned::oneshot;
@@ -30,10 +32,11 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
 pub(super) struct Preview {
     pub stills: Stills,
     pub is_story: bool,
+    pub picture: Option<PictureForm>,
 }
 
 pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
-    let plain = |stills| Preview { stills, is_story: false };
+    let plain = |stills| Preview { stills, is_story: false, picture: None };
     let address = spec.frame();
     let (_, query) = address.split_once('?').unwrap_or_default();
     let (protocol, query) = match Options::parse(&spec.name, query).0.subject {
@@ -59,7 +62,12 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
             state.open_text(&text, &Link { step: telling, ..link }, Vec::new());
         }
         let stills = Stills::in_view(state.run.session(), state.shown_diagram());
-        let preview = Preview { stills, is_story: telling.is_some() };
+        // The text lacks the setup of a ready-made lab, so it cannot take that lab's place.
+        let picture = match ReadyLab::of_query(&query) {
+            Some(_) => None,
+            None => PictureForm::read(text.words(), state.run.session()),
+        };
+        let preview = Preview { stills, is_story: telling.is_some(), picture };
         state.sharing.withheld.is_none().then_some(preview)
     })
 }

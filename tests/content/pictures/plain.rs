@@ -2,7 +2,7 @@
 
 use super::fonts::{Fonts, Text};
 use super::overviews::illegible;
-use crate::support::scenarios::{open, open_inline};
+use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
 use quorarium::render::emphasis::Emphasis;
 use quorarium::render::layout::Beside;
@@ -36,7 +36,7 @@ fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
 
 #[test]
 fn the_manual_shows_the_last_stop_of_its_figures() {
-    for (name, text) in ["zone", "sites", "paxos"].iter().zip(figures::of_manual()) {
+    for (name, text) in ["zone", "sites", "paxos"].iter().zip(manual_figures()) {
         let picture = still::picture(&open(&text), still::COLUMN, &stylesheet(Theme::Auto));
         generated::check(&format!("docs/figure-{name}.svg"), &picture);
     }
@@ -44,7 +44,7 @@ fn the_manual_shows_the_last_stop_of_its_figures() {
 
 #[test]
 fn a_failed_zone_is_down_and_the_other_two_commit_the_write() {
-    let session = open(&figures::of_manual()[0]);
+    let session = open(&manual_figures()[0]);
     for width in WIDTHS {
         let words = |owner| words(&session, width, owner);
         assert_eq!(words("groups"), ["eu-west-1a", "down", "eu-west-1b", "eu-west-1c"]);
@@ -60,7 +60,7 @@ fn a_failed_zone_is_down_and_the_other_two_commit_the_write() {
 
 #[test]
 fn the_smaller_site_has_a_stale_leader_whose_client_waits() {
-    let session = open(&figures::of_manual()[1]);
+    let session = open(&manual_figures()[1]);
     for width in WIDTHS {
         let words = |owner| words(&session, width, owner);
         assert_eq!(
@@ -75,7 +75,7 @@ fn the_smaller_site_has_a_stale_leader_whose_client_waits() {
 
 #[test]
 fn no_node_of_the_manual_moves_while_its_story_plays() {
-    for text in &figures::of_manual()[..2] {
+    for text in &manual_figures()[..2] {
         let mut session = open(text);
         for width in WIDTHS {
             let places = |session: &Session| {
@@ -108,6 +108,14 @@ fn a_log_shows_its_latest_entries_or_its_subject() {
     assert_eq!(log("about entry 1"), ["no-op", "x←1", "x←2", "+3"]);
     assert_eq!(log("picture plain with indexes")[3], "6: T1 x←5");
     assert_eq!(log("picture plain without logs"), [""; 0]);
+}
+
+#[test]
+fn the_tally_counts_replicas_that_the_quorum_did_not_need() {
+    let session = open_inline(
+        "cluster raft 5; picture plain; timeout A; settle; request x=1; settle; note Done.; about replicas",
+    );
+    assert_eq!(words(&session, 686, "tally"), ["5 of 5: committed"]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use super::spelling::lowercase;
 use super::statement::{AnnotationKind, Statement};
 use super::token::{self, TokenReader, opens_quote};
 use super::word::{Word, node_name};
+use std::fmt;
 
 pub(super) const PICTURE_USAGE: &str =
     "picture plain with PART without PART, picture space-time or picture full";
@@ -15,8 +16,8 @@ const NAME_MAX: usize = 16;
 const LABEL_MAX: usize = 20;
 const GROUPS_MAX: usize = 3;
 
-/// The names of the parts of a plain picture, in the order of [`Part`].
-pub(crate) const PARTS: [&str; 7] =
+/// The names of the parts of a plain picture, in the order of `Part`.
+pub const PARTS: [&str; 7] =
     ["clients", "roles", "logs", "terms", "indexes", "timers", "heartbeats"];
 
 #[derive(Clone, Copy)]
@@ -40,15 +41,26 @@ pub enum PictureKind {
     SpaceTime,
 }
 
+impl PictureKind {
+    /// Every kind with its word, in the order of the variants.
+    pub const ALL: [(PictureKind, &str); 3] = [
+        (PictureKind::Full, "full"),
+        (PictureKind::Plain, "plain"),
+        (PictureKind::SpaceTime, "space-time"),
+    ];
+}
+
 /// What a `picture` line says.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PictureChoice {
     pub kind: PictureKind,
-    parts: [bool; PARTS.len()],
+    /// Whether it has each of [`PARTS`].
+    pub parts: [bool; PARTS.len()],
 }
 
 impl PictureChoice {
-    pub(crate) const PLAIN: PictureChoice = PictureChoice {
+    const PLAIN: PictureChoice = PictureChoice {
         kind: PictureKind::Plain,
         parts: [true, true, true, false, false, false, false],
     };
@@ -57,13 +69,9 @@ impl PictureChoice {
     pub(crate) fn parse(text: &str) -> Result<PictureChoice, String> {
         let text = lowercase(text.split('#').next().unwrap_or_default()).replace(',', " ");
         let mut words = text.split_whitespace().filter(|it| *it != "and").peekable();
-        let kind = match words.next().unwrap_or_default() {
-            "plain" => PictureKind::Plain,
-            "space-time" => PictureKind::SpaceTime,
-            "full" => PictureKind::Full,
-            other => {
-                return Err(format!("unknown picture \"{other}\": use plain, space-time or full"));
-            }
+        let first = words.next().unwrap_or_default();
+        let Some((kind, _)) = PictureKind::ALL.into_iter().find(|it| it.1 == first) else {
+            return Err(format!("unknown picture \"{first}\": use plain, space-time or full"));
         };
 
         let mut choice = PictureChoice { kind, ..PictureChoice::PLAIN };
@@ -96,6 +104,27 @@ impl PictureChoice {
     }
 }
 
+impl Default for PictureChoice {
+    fn default() -> PictureChoice {
+        PictureChoice { kind: PictureKind::Full, ..PictureChoice::PLAIN }
+    }
+}
+
+impl fmt::Display for PictureChoice {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(PictureKind::ALL[self.kind as usize].1)?;
+        for (switch, is_on) in [("with", true), ("without", false)] {
+            let is_switched =
+                |it: &usize| self.parts[*it] == is_on && Self::PLAIN.parts[*it] != is_on;
+            let parts = Vec::from_iter((0..PARTS.len()).filter(is_switched).map(|it| PARTS[it]));
+            if self.kind == PictureKind::Plain && !parts.is_empty() {
+                write!(f, " {switch} {}", parts.join(" "))?;
+            }
+        }
+        Ok(())
+    }
+}
+
 /// What the `name` and `group` lines say.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Naming {
@@ -106,6 +135,19 @@ pub(crate) struct Naming {
 }
 
 impl Naming {
+    pub fn is_empty(&self) -> bool {
+        self.names.is_empty() && self.groups.is_empty()
+    }
+
+    /// The picture of a scenario that has no `picture` line.
+    pub fn implied_picture(&self) -> PictureChoice {
+        if self.is_empty() { PictureChoice::default() } else { PictureChoice::PLAIN }
+    }
+
+    pub fn name_of(&self, own: &str) -> Option<&str> {
+        self.names.iter().find(|it| it.0 == own).map(|it| it.1.as_str())
+    }
+
     /// Checks one of the three statements against the earlier ones, and records it. Other statements are ignored.
     pub fn read(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         let read = match statement {

@@ -16,7 +16,7 @@ pub(super) fn read(scenario: &Scenario, cluster: &Cluster) -> Result<Naming, Dia
     let mut naming = Naming::default();
     for (line, statement) in scenario.statements() {
         naming.read(statement).map_err(|error| error.on_line(line))?;
-        if naming.names.is_empty() && naming.groups.is_empty() {
+        if naming.is_empty() {
             continue;
         }
         let problem =

@@ -73,8 +73,7 @@ impl Session {
     /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
     #[doc(hidden)]
     pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
-        let is_named = !self.naming.names.is_empty() || !self.naming.groups.is_empty();
-        let mut choice = if is_named { PictureChoice::PLAIN } else { PictureChoice::default() };
+        let mut choice = self.naming.implied_picture();
 
         let mut is_past_caption = false;
         for (at, kind, text) in self.annotations() {
@@ -104,12 +103,25 @@ impl Session {
     }
 
     fn display_name(&self, name: &str) -> String {
-        let named = self.naming.names.iter().find(|(own, _)| own == name);
-        named.map_or(name, |(_, name)| name).to_string()
+        self.naming.name_of(name).unwrap_or(name).to_string()
+    }
+
+    /// The label and the nodes of each of the author's groups.
+    #[doc(hidden)]
+    pub fn groups(&self) -> Vec<(String, NodeSet)> {
+        let nodes = |names: &[String]| {
+            names.iter().filter_map(|it| self.world().cluster().node(it)).collect()
+        };
+        self.naming.groups.iter().map(|(label, names)| (label.clone(), nodes(names))).collect()
     }
 
     /// Prepares a scene for the plain picture. If `counts` is true, the scene's count is the author's subject.
     pub(crate) fn add_figure(&self, scene: &mut Scene, choice: PictureChoice, counts: bool) {
+        // The ticks must agree with the logs, so every replica counts, and not only those that made the quorum.
+        if let Some(count) = scene.count.as_mut().filter(|it| it.entry.is_some()) {
+            count.known = count.counted() | count.late;
+        }
+
         let index_of = |name: &String| scene.nodes.iter().position(|it| it.name == *name);
         let mut figure = Figure {
             names: scene.nodes.iter().map(|it| self.display_name(&it.name)).collect(),

@@ -3,13 +3,14 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::input::choosable;
 use crate::web::lab::state::splits;
-use quorarium_core::language::tr;
+use quorarium_core::language::{displayed, tr};
 use quorarium_core::protocol::cluster::NodeSet;
 use quorarium_core::session::scene::Scene;
 use yew::prelude::*;
 
 /// Draws the menu.
 pub fn partition(state: &LabState) -> Html {
+    let _names = state.run.session().use_display_names();
     let (scene, chosen) = (&*state.run.shown.scene, state.view_options.chosen_side);
     let offer = |(label, nodes): (String, NodeSet)| {
         let groups = splits::groups(scene, nodes);
@@ -20,7 +21,10 @@ pub fn partition(state: &LabState) -> Html {
             </button>
         }
     };
-    let offers = if chosen.is_some() { Vec::new() } else { splits::offered(scene) };
+    let mut groups = state.run.session().groups();
+    groups.retain(|(_, nodes)| (1..scene.members().count()).contains(&nodes.len()));
+    let offers =
+        if chosen.is_some() { Vec::new() } else { [groups, splits::offered(scene)].concat() };
     html! {
         <>
             <div class="offers">{ for offers.into_iter().map(offer) }</div>
@@ -39,7 +43,7 @@ fn links(state: &LabState) -> Html {
         state.run.stage().links(scene).into_iter().filter(|link| !scene.cuts.contains(link));
     let choice = |(from, to): (usize, usize)| {
         let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
-        html! { <option value={format!("{a}-{b}")}>{ format!("{a} – {b}") }</option> }
+        html! { <option value={format!("{a}-{b}")}>{ format!("{} – {}", displayed(a), displayed(b)) }</option> }
     };
     html! {
         <>
@@ -71,7 +75,7 @@ fn chooser(scene: &Scene, chosen: NodeSet) -> Html {
                         aria-pressed={chosen.contains(node).to_string()}
                         data-do={format!("choose {}", node.index())}
                     >
-                        { &scene.nodes[node.index()].name }
+                        { displayed(&scene.nodes[node.index()].name) }
                     </button>
                 }) }
             </div>

@@ -1,0 +1,56 @@
+//! The studio's fields for a lab's picture, its parts, and the names and groups of its nodes.
+
+use super::form::{checkbox, choice, found};
+use crate::web::dom_events;
+use quorarium_core::language::tr;
+use quorarium_core::scenario::drawing::{PARTS, PictureKind};
+use quorarium_core::session::picture_form::{PictureForm, Row};
+use yew::prelude::*;
+
+pub fn fields(form: &PictureForm, problem: &str, changed: &Callback<PictureForm>) -> Html {
+    // A callback that applies a control's value to the part or the row with this index.
+    let change = |index: usize, apply: fn(&mut PictureForm, usize, String)| {
+        let form = form.clone();
+        changed.reform(move |event: Event| {
+            let mut form = form.clone();
+            let control = dom_events::element(event.target());
+            apply(&mut form, index, control.as_ref().map(dom_events::value).unwrap_or_default());
+            form
+        })
+    };
+
+    let part = |(index, name): (usize, &'static str)| {
+        checkbox(
+            name,
+            form.choice.parts[index],
+            change(index, |form, index, value| form.choice.parts[index] = value == "on"),
+        )
+    };
+    let row = |(index, row): (usize, &Row)| {
+        let rename = change(index, |form, index, name| form.rows[index].name = name);
+        let regroup = change(index, |form, index, label| form.rows[index].group = Some(label));
+        html! {
+            <>
+                { text_field(tr!("Name of {node}", node = row.own), &row.name, rename) }
+                if let Some(group) = &row.group { { text_field(tr!("Group of {node}", node = row.own), group, regroup) } }
+            </>
+        }
+    };
+
+    let kind = change(0, |form, _, word| form.choice.kind = found(&PictureKind::ALL, &word));
+    html! {
+        <fieldset>
+            { choice(tr!("Picture"), &PictureKind::ALL, form.choice.kind, kind) }
+            if form.choice.kind == PictureKind::Plain {
+                { for PARTS.into_iter().enumerate().map(part) }
+                { for form.rows.iter().enumerate().map(row) }
+            }
+            if !problem.is_empty() { <p class="wide problem" role="alert">{ problem }</p> }
+        </fieldset>
+    }
+}
+
+/// The browser owns the text, because the preview redraws the page while the author types in the next field.
+fn text_field(label: String, text: &str, onchange: Callback<Event>) -> Html {
+    html! { <label><span>{ label }</span><input class="field" ~defaultValue={text.to_string()} {onchange} /></label> }
+}
