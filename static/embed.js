@@ -344,7 +344,7 @@
    * @param {boolean} isOnSlide
    */
   const setOptions = (stage, text, isOnSlide) => {
-    const values = new Map(isOnSlide ? [['layout', 'slide'], ['height', '560']] : []);
+    const values = new Map(isOnSlide ? [['layout', 'slide'], ['height', '660']] : []);
     for (const [, name, value] of text.matchAll(/^[ \t]*#\|([^:=\n]*)[:=](.*)$/gm)) {
       values.set(name.trim(), value.trim().replace(/^"|"$/g, ''));
     }

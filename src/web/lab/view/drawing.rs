@@ -143,7 +143,7 @@ impl Drawing {
         self.beside_of = None;
     }
 
-    /// The factor by which the picture is scaled down to fit the stage.
+    /// The factor by which the picture is scaled to fit the stage.
     pub fn scale(&self) -> f64 {
         f64::from(self.size.width) / f64::from(self.frame.width)
     }

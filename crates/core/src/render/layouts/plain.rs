@@ -61,14 +61,16 @@ pub fn natural_frame(scene: &Scene, width: u32) -> Frame {
     Frame { width, height: plan.height.unsigned_abs().div_ceil(10) }
 }
 
-/// The smallest frame with the proportions of `room` that holds the picture. If it is larger, the picture must be scaled down.
+/// The smallest frame with the proportions of `room` that holds the picture. The caller scales it to the room.
 pub fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
     let scaled = |percent: u32| Frame {
         width: room.width * percent / 100,
         height: room.height * percent / 100,
     };
     let holds = |frame: &Frame| Plan::new(scene, *frame).height <= tenths(frame.height);
-    (100..400).step_by(8).map(scaled).find(holds).unwrap_or(scaled(400))
+    // A slide is read from afar, so its picture is enlarged as far as it fits.
+    let least = if scene.extras.is_on_slide && room.width >= 900 { 68 } else { 100 };
+    (least..400).step_by(8).map(scaled).find(holds).unwrap_or(scaled(400))
 }
 
 fn describe(scene: &Scene) -> String {
