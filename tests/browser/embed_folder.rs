@@ -169,9 +169,10 @@ fn a_cue_does_not_wait_for_the_replay_of_the_previous_one() {
 #[test]
 fn a_plain_figure_takes_its_options_from_its_block_and_can_be_taken_over() {
     let text = "cluster raft 9\nname A=etcd-0\ngroup Dublin A\ntimeout A\nsettle\nnote It leads.";
-    let body = block(&format!("#| label: Zones\n{text}"))
-        + &format!("<quorarium-stage><pre>{text}</pre></quorarium-stage>");
+    let fenced = block(&format!("#| label: Zones\n{text}"));
+    let body = format!("{fenced}<quorarium-stage><pre>{text}</pre></quorarium-stage>");
     on_page("plain.html", &body, async |page| {
+        page.viewport(720, 1_100).await?;
         page.until("the label", "document.querySelector('quorarium-stage')?.label === 'Zones'")
             .await?;
         for index in 0..2 {
@@ -198,5 +199,22 @@ fn a_link_to_a_section_lands_on_it_while_the_figures_around_it_load() {
         page.until("the figure above to grow", "s3.previousSibling.clientHeight > 700").await?;
         assert!(page.is_true("Math.abs(s3.getBoundingClientRect().top) < 3").await?);
         Ok(())
+    });
+}
+
+#[test]
+fn a_figure_of_a_service_sends_its_request_again_and_partitions_a_group() {
+    let text = "cluster etcd 3\ngroup Dublin C\ntimeout A\nsettle\nnote It leads.\nrequest put k v\nsettle\nnote Done.";
+    on_page("service.html", &block(text), async |page| {
+        page.viewport(720, 1_100).await?;
+        enter(page, 0).await?;
+        page.sees(".stage .groups", "Dublin").await?;
+        page.take_over().await?;
+        page.press_labeled(".acts-now button", "Send").await?;
+        page.sees(".stage .client", "put k v").await?;
+
+        page.press_labeled(".acts-now button", "Partition").await?;
+        page.press_labeled(".offers button", "Dublin").await?;
+        page.sees(".stage .groups", "No quorum").await
     });
 }

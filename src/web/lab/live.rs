@@ -317,6 +317,7 @@ impl Playable for LiveLab {
     }
 
     fn sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
+        let _names = self.state.run.session().use_display_names();
         (self.handle.loaded(dialogs::CODE)?.sheet)(&self.state, sheet, self.has_story)
     }
 

@@ -7,8 +7,10 @@ use quorarium_core::language::tr;
 use quorarium_core::protocol::cluster::{NodeId, NodeSet};
 use quorarium_core::protocol::command::written;
 use quorarium_core::protocol::profile::Workload;
+use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::partition::QuorumKind;
 use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::sim::action::Action;
 
 /// The number of clients that the Write and Read buttons use.
 const CLIENTS: u8 = 3;
@@ -18,6 +20,12 @@ pub(super) fn button(state: &LabState, has_locks: bool) -> Suggestion {
     let scene = &*state.run.shown.scene;
     if scene.has_transaction() {
         return transaction::button(state);
+    }
+    if scene.service.is_some()
+        && state.sharing.is_embedded
+        && let Some(request) = request_of_figure(state)
+    {
+        return request;
     }
     let mut all = choices(state);
     if scene.service.is_some() && has_locks && all.len() > 1 {
@@ -38,6 +46,23 @@ pub(super) fn button(state: &LabState, has_locks: bool) -> Suggestion {
         }
         None => Suggestion::unavailable(icon(is_read), verb, tr!("all are down"), all_down()),
     }
+}
+
+/// A figure's last request, which its reader can send without knowing the service's commands.
+fn request_of_figure(state: &LabState) -> Option<Suggestion> {
+    let session = state.run.session();
+    if !session.chooses_picture() {
+        return None;
+    }
+
+    let mut actions = session.history().branches().first()?.actions().iter();
+    let (_, action) = actions.rfind(|(_, it)| matches!(it, Action::Request { .. }))?;
+    let Statement::Request { command, client, .. } = session.statement_of(action)? else {
+        return None;
+    };
+    let target = command.to_string();
+    let request = Statement::Request { command, client, to: None };
+    Some(Suggestion::new(icons::PEN, tr!("Send"), target, format!("do {request}")))
 }
 
 /// The requests that the reader can send, with one for each node that can handle the next command.

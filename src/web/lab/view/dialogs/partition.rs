@@ -10,7 +10,6 @@ use yew::prelude::*;
 
 /// Draws the menu.
 pub fn partition(state: &LabState) -> Html {
-    let _names = state.run.session().use_display_names();
     let (scene, chosen) = (&*state.run.shown.scene, state.view_options.chosen_side);
     let offer = |(label, nodes): (String, NodeSet)| {
         let groups = splits::groups(scene, nodes);
