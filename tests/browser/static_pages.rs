@@ -220,3 +220,23 @@ fn a_page_is_accessible_and_downloads_the_live_lesson_that_it_links_to() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn the_figures_of_the_manual_are_live() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.goto(format!("{}learn/manual/embedding.html", page.base())).await?;
+        for (index, words) in ["eu-west-1a", "Frankfurt", "Phase 1a"].iter().enumerate() {
+            let stage = format!("document.querySelectorAll('quorarium-stage')[{index}]");
+            let frame = format!(
+                "({stage}.scrollIntoView(), {stage}.shadowRoot?.querySelector('.live iframe'))"
+            );
+            page.until(
+                words,
+                &format!("{frame}?.contentDocument.body.textContent.includes('{words}')"),
+            )
+            .await?;
+        }
+        page.assert_no_console_errors().await
+    });
+}

@@ -5,6 +5,7 @@
 pub(super) mod anchors;
 mod article;
 mod contents;
+mod figures;
 mod links;
 mod navigation;
 

@@ -1,8 +1,8 @@
 //! Turns one Markdown file into HTML, and lists its sections.
 
-use super::anchors;
 use super::contents::Entry;
 use super::links::{self, Target};
+use super::{anchors, figures};
 use crate::text::escaped;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd, html};
 
@@ -35,7 +35,7 @@ impl Article {
         let events: Vec<Event> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
         let sections = sections(&events);
         let mut whole = String::new();
-        html::push_html(&mut whole, published(events, &sections, pages)?.into_iter());
+        html::push_html(&mut whole, published(&events, &sections, pages)?.into_iter());
         let (heading, body) =
             whole.split_once("</h1>").ok_or("it needs a title, such as `# Title`")?;
         Ok(Article { heading: format!("{heading}</h1>"), body: body.to_string(), sections })
@@ -100,7 +100,7 @@ fn anchor(title: &str, earlier: &[Section]) -> String {
 
 /// Replaces the events whose default HTML does not suit the site. Code and tables scroll sideways, so they take the focus.
 fn published<'a>(
-    events: Vec<Event<'a>>,
+    events: &[Event<'a>],
     sections: &[Section],
     pages: &[&Entry],
 ) -> Result<Vec<Event<'a>>, String> {
@@ -108,9 +108,10 @@ fn published<'a>(
     let mut ids = sections.iter().map(|section| &section.id);
     // What ends the link that is open, if there is one.
     let mut link_end: Option<String> = None;
-    let anchors = anchors::of_rows_and_items(&events);
+    let mut is_in_figure = false;
+    let anchors = anchors::of_rows_and_items(events);
     let mut out = Vec::new();
-    for (at, event) in events.into_iter().enumerate() {
+    for (at, event) in events.iter().cloned().enumerate() {
         match event {
             Event::Start(tag) if anchors.contains_key(&at) => {
                 let name = if tag == Tag::Item { "li" } else { "tr" };
@@ -144,6 +145,13 @@ fn published<'a>(
                 return Err(format!(
                     "the manual cannot show the image {dest_url}: use an SVG file in docs/"
                 ));
+            }
+            Event::Start(Tag::Image { .. }) if let Some(tag) = figures::start_tag(events, at) => {
+                is_in_figure = true;
+                out.extend([markup(tag), event]);
+            }
+            Event::End(TagEnd::Image) if std::mem::take(&mut is_in_figure) => {
+                out.extend([event, markup("</quorarium-stage>".to_string())])
             }
             Event::Code(code) => {
                 let span = format!("<code>{}</code>", escaped(&code));
