@@ -2,6 +2,7 @@
 //!
 //! Sizes are in KB, with brotli and without fonts. No single file has a limit.
 
+use quorarium::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -18,6 +19,7 @@ use crate::site::{self, files};
 
 const LAB: f64 = 630.0;
 const EMBED: f64 = 800.0;
+const PLAIN_FIGURE: f64 = 830.0;
 const SERVICE_LAB: f64 = 800.0;
 const LESSON: f64 = 980.0;
 const WRITE_A_NODE: f64 = 1180.0;
@@ -82,7 +84,9 @@ async fn crash_a_node_without_a_download(page: &Page) -> WebDriverResult<()> {
 
 #[test]
 fn every_lab_and_its_embed_are_usable_within_their_budgets() {
-    let mut pages = vec![(String::new(), LAB)];
+    let figure = Link::packed("cluster raft 3\npicture plain\ntimeout A\nsettle\nnote A leads.");
+    let mut pages =
+        vec![(String::new(), LAB), (figure.query().address("#/embed/raft"), PLAIN_FIGURE)];
     for lab in catalog::entries() {
         let preset = presets::names(lab.name).next().expect("a built-in scenario");
         pages.push((format!("#/lab/{}", lab.name), LAB));

@@ -3,9 +3,11 @@
 //! One defect can last for many frames, so a share needs over 1,000 of them, and the seeds are fixed.
 //! Each frame with a defect is saved in `target/shots/`.
 
+use crate::figures;
 use crate::harness::Browser;
 use crate::page::Page;
 use quorarium::catalog;
+use quorarium::link::Link;
 use quorarium::link::ready::ReadyLab;
 use thirtyfour::prelude::*;
 
@@ -27,6 +29,16 @@ impl Page {
         self.evaluate(&format!("{DEFECTS} return frameDefects()")).await?.convert()
     }
 
+    /// Describes the present frame and saves it under this name, if it has a defect.
+    async fn flaws(&self, name: &str) -> WebDriverResult<Option<String>> {
+        let defects = self.frame_defects().await?;
+        if defects.is_empty() {
+            return Ok(None);
+        }
+        self.save_screenshot(name).await?;
+        Ok(Some(format!("{name}: {}", defects.join("; "))))
+    }
+
     async fn act_at_random(&self) -> WebDriverResult<()> {
         for _ in 0..CLICKS {
             let place: Option<(i64, i64)> =
@@ -46,12 +58,7 @@ impl Page {
         for frame in 0..FRAMES {
             self.act_at_random().await?;
             self.evaluate("return play.playOn()").await?;
-            let defects = self.frame_defects().await?;
-            if !defects.is_empty() {
-                let name = format!("frame-{lab}-{seed}-{frame}");
-                self.save_screenshot(&name).await?;
-                flawed.push(format!("{name}: {}", defects.join("; ")));
-            }
+            flawed.extend(self.flaws(&format!("frame-{lab}-{seed}-{frame}")).await?);
         }
         Ok(flawed)
     }
@@ -78,6 +85,38 @@ fn at_most_one_frame_in_a_hundred_has_a_defect() {
     let all = RUNS * SIZES.len() * labs.len() * FRAMES;
     println!("{}\n{} of {all} frames have a defect.", flawed.join("\n"), flawed.len());
     assert!(100 * flawed.len() <= all);
+}
+
+#[test]
+fn at_most_one_frame_of_a_plain_figure_in_a_hundred_has_a_defect() {
+    let Some(browser) = Browser::open() else { return };
+    let is_legible = "[...document.querySelectorAll('.stage text')]
+        .every(it => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a > 13.9)";
+
+    let (mut flawed, mut all) = (Vec::new(), 0);
+    for (seed, text) in (1..=44).filter_map(|seed| Some((seed, figures::random(seed)?))) {
+        let protocol = text.split(' ').nth(1).unwrap();
+        let address = Link::packed(&text).query().address(&format!("#/embed/{protocol}"));
+        browser.run(async |page| {
+            page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+            page.viewport(if seed % 2 == 0 { 688 } else { 360 }, 1_900).await?;
+            page.open(&address).await?;
+            page.query(By::Css(".plain-stage .node")).first().await?;
+            page.evaluate(&format!("{RANDOM_PLAY} window.play = randomPlay({seed})")).await?;
+
+            for frame in 0..12 {
+                page.find(By::Css(".go-on")).await?.click().await?;
+                page.evaluate("return play.playOn()").await?;
+                assert!(page.is_true(is_legible).await?, "{text}");
+                flawed.extend(page.flaws(&format!("figure-{seed}-{frame}")).await?);
+                all += 1;
+            }
+            Ok(())
+        });
+    }
+
+    println!("{}\n{} of {all} frames have a defect.", flawed.join("\n"), flawed.len());
+    assert!(all > 0 && 100 * flawed.len() <= all);
 }
 
 #[test]

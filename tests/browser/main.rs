@@ -10,7 +10,11 @@ mod by_ear;
 mod byzantine;
 mod controls;
 mod coverage;
+#[path = "../support/dice.rs"]
+mod dice;
 mod driver;
+#[path = "../support/figures.rs"]
+mod figures;
 mod full_run;
 mod hall;
 mod harness;
