@@ -119,6 +119,14 @@ fn the_tally_counts_replicas_that_the_quorum_did_not_need() {
 }
 
 #[test]
+fn a_stop_explains_a_message_only_if_it_is_the_subject() {
+    let elected = "cluster raft 3; group Rack A; timeout A; run until leader = A; note A leads.";
+    assert_eq!(words(&open_inline(elected), 686, "card"), [""; 0]);
+    let named = open_inline(&format!("{elected}; about message AppendEntries"));
+    assert_eq!(words(&named, 686, "card"), ["A: AppendEntries", "no-op"]);
+}
+
+#[test]
 fn a_name_in_any_script_stays_text() {
     let still = still::figure(&open_inline(
         "cluster raft 2; name A=<b>&amp B=東京; group \"</text> موقع\" A",

@@ -27,6 +27,8 @@ pub(crate) struct Figure {
     /// The commands of the whole story, for which the logs keep room.
     pub commands: Vec<String>,
     pub has_indexes: bool,
+    /// True if the author has a caption for this step.
+    pub is_at_stop: bool,
     pub restarted: NodeSet,
     /// The links on which a message has changed the subject.
     pub arrows: Vec<(usize, usize)>,
@@ -214,6 +216,7 @@ impl Session {
 
     fn add_changes(&self, figure: &mut Figure, scene: &Scene, counts: bool) {
         let captions = self.annotations().into_iter().filter(|(_, kind, _)| kind.is_caption());
+        figure.is_at_stop = captions.clone().any(|(at, ..)| at.step == scene.step);
         let previous = captions.map(|(at, ..)| at.step).rfind(|step| *step < scene.step);
         let since = previous.unwrap_or(0).max(scene.step.saturating_sub(RECENT));
 

@@ -5,6 +5,7 @@ use super::plan::{Arrangement, GAP, Plan};
 use super::route::Route;
 use super::words::{Boxed, hue, named};
 use crate::language::{displayed, tr};
+use crate::protocol::inspect::LogCell;
 use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::parts::message;
@@ -48,7 +49,7 @@ impl<'a> Messages<'a> {
 
         let selected = flights.selected.or(scene.extras.message);
         moving.retain(|(it, _)| {
-            scene.extras.revealed.heartbeats || !it.card.is_heartbeat || Some(it.number) == selected
+            scene.extras.revealed.heartbeats || !is_routine(plan, it) || Some(it.number) == selected
         });
         let all = moving
             .into_iter()
@@ -93,8 +94,22 @@ impl<'a> Messages<'a> {
         }
         let messages = || self.all.iter().map(|(message, _)| *message);
         let chosen = messages().find(|it| Some(it.number) == self.selected);
+        if plan.figure.is_some_and(|it| it.is_at_stop) {
+            // Any other message would compete with the author's caption.
+            return card(plan, chosen?);
+        }
         card(plan, chosen.or(messages().rfind(|it| !it.card.is_heartbeat))?)
     }
+}
+
+/// True for a heartbeat, and for a message with nothing but no-ops that the logs leave out.
+fn is_routine(plan: &Plan, MessageScene { card, .. }: &MessageScene) -> bool {
+    let has_only_noops =
+        !card.cells.is_empty() && card.more_cells == 0 && card.cells.iter().all(LogCell::is_noop);
+    card.is_heartbeat
+        || (has_only_noops
+            && !card.reports_value()
+            && plan.figure.is_some_and(|it| !it.has_indexes))
 }
 
 /// The route up to the token, which stays clear of both ends.
