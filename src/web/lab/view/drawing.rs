@@ -243,8 +243,7 @@ impl Drawing {
         let focus = highlights.focus.iter().filter(|_| scene.extras.message.is_none());
         let named = highlights.lit.iter().chain(focus).find_map(|it| it.message());
         let playback = &state.playback;
-        let is_moving =
-            (playback.is_playing || playback.is_replaying()) && !playback.reduced_motion;
+        let is_moving = playback.is_running() && !playback.reduced_motion;
         let previous: &[Shape] =
             if is_moving && !pointer.is_dragging() { &self.shapes } else { &[] };
         let flights = Flights { named, previous, ..state.playback.flights(&state.run, message) };

@@ -92,7 +92,7 @@ pub enum Pointed {
 
 impl Pointer {
     pub fn is_dragging(&self) -> bool {
-        self.drag.is_some()
+        self.drag.as_ref().is_some_and(|drag| !drag.is_press())
     }
 
     /// Shows what is being dragged.

@@ -77,7 +77,7 @@ impl Room {
     }
 
     /// Pushes a place aside until it is free, unless it gets stuck. A place that moves a little ends up
-    /// nearly where it did before, so a token slides around an obstacle although no frame knows the last.
+    /// nearly where it did before, so a token slides around an obstacle.
     pub fn slide(&self, place: Bounds) -> Option<Point> {
         let (width, height) = (place.width(), place.height());
         let Bounds { left, top, right, bottom } = self.whole;
