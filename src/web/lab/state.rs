@@ -254,10 +254,18 @@ impl LabState {
 
     fn skip(&mut self) {
         let Some(step) = self.run.session().next_key_moment() else {
-            self.refusal = tr!("No key moment is coming up. Act on the cluster first.").to_string();
+            self.refusal = match self.run.session().next_due() {
+                Some(_) => tr!("No key moment is coming up. Act on the cluster first.").to_string(),
+                None => self.run.needs_request(),
+            };
             return;
         };
+        let liar = self.playback.liar;
         self.playback.skip_to(&mut self.run, step);
+        if !self.playback.is_playing {
+            self.playback.liar = liar;
+            self.follow_liar();
+        }
     }
 
     /// Applies an action that no longer depends on the selection or on a key.

@@ -344,14 +344,19 @@ impl Playback {
         self.replay_from(run, from);
     }
 
+    /// True if the message that the reader wants to falsify is in flight.
+    fn can_lie(&self, run: &LabRun) -> bool {
+        self.liar.is_some_and(|it| it.message(run.session().world()).is_some())
+    }
+
     /// Jumps ahead to a key moment. If the run is playing, it holds there and then goes on.
     pub(super) fn skip_to(&mut self, run: &mut LabRun, step: u64) {
-        while run.session().position() < step && run.session_mut().step() {}
+        while run.session().position() < step && run.session_mut().step() && !self.can_lie(run) {}
         run.forget_after(0);
         self.tour = None;
 
         let ends_command = self.command_end.is_some_and(|last| last <= step);
-        if !self.is_playing || ends_command || self.must_pause(run) {
+        if !self.is_playing || ends_command || self.can_lie(run) || self.must_pause(run) {
             return self.stop_at(run);
         }
         self.show(run);
@@ -509,10 +514,10 @@ impl Playback {
             return has_stepped && run.session().position() < last;
         }
 
-        let can_lie = self.liar.is_some_and(|it| it.message(run.session().world()).is_some());
         let ends_command = self.command_end.take_if(|it| *it <= run.session().position()).is_some();
         self.is_idle = !has_stepped;
-        self.is_playing = has_stepped && !can_lie && !ends_command && !self.must_pause(run);
+        self.is_playing =
+            has_stepped && !self.can_lie(run) && !ends_command && !self.must_pause(run);
         self.is_playing
     }
 

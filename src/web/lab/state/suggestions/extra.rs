@@ -53,9 +53,9 @@ fn messages(scene: &Scene) -> Option<Suggestion> {
     Some(Suggestion::new(icons::DELIVER, tr!("Deliver"), target, "sheet messages"))
 }
 
-/// Suggests firing the earliest timer, if timers are manual and no message is in flight.
+/// Suggests firing the earliest timer, if timers are manual and no message can arrive.
 fn time_out(scene: &Scene) -> Option<Suggestion> {
-    let waits = scene.timers_manual && scene.messages.is_empty();
+    let waits = scene.timers_manual && scene.messages.iter().all(|it| it.is_held);
     let nodes = scene.nodes.iter().filter(|node| node.up && !node.paused && waits);
     let timers = nodes.flat_map(|node| node.timers.iter().map(move |timer| (&node.name, timer)));
     let (name, earliest) = timers.min_by_key(|(_, timer)| timer.due)?;

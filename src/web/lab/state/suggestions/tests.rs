@@ -353,3 +353,25 @@ fn every_primary_of_a_learners_protocol_gets_writes_and_retries() {
     act(&mut lab, "do crash C");
     assert_eq!(extra(&lab), "Retry c1");
 }
+
+#[test]
+fn held_messages_let_a_manual_timer_fire_and_skip_says_to_release_them() {
+    let mut lab = lab("cluster raft 3; timers manual; timeout A; hold all");
+    assert!(manual_step(&lab.run.shown.scene).unwrap().starts_with("do timeout"));
+    lab.apply(UiAction::Skip);
+    assert!(lab.refusal.starts_with("A message is held"), "{}", lab.refusal);
+}
+
+#[test]
+fn skip_stops_at_the_message_that_a_liar_waits_for() {
+    let mut lab = lab("cluster pbft 4; request x=1");
+    act(&mut lab, "lie 3");
+    while lab.playback.is_playing && lab.refusal.is_empty() {
+        lab.apply(UiAction::Skip);
+    }
+
+    let opened = lab.view_options.selected.and_then(Target::message);
+    let scene = &lab.run.shown.scene;
+    let message = scene.messages.iter().find(|it| Some(it.number) == opened).unwrap();
+    assert_eq!(scene.name_of(&message.from), "D");
+}
