@@ -290,8 +290,6 @@ impl Playable for LabLesson {
     }
 
     fn resume(&mut self, work: &Query) {
-        let migrated = self.part.now.player.migrate(work);
-        let work = migrated.as_ref().unwrap_or(work);
         let state = &mut self.lab.state;
         let open = |text: &str| Some(open_scenario(text).ok()?.session);
         if let Some(run) = self.part.now.resume(work, state.run.session_mut(), open) {

@@ -95,6 +95,8 @@ impl ReaderState {
         session: &mut S,
         open: fn(&str) -> Option<S>,
     ) -> Option<S> {
+        let migrated = self.player.migrate(record, open);
+        let record = migrated.as_ref().unwrap_or(record);
         let mut run = open(&record.parsed::<String>("run")?)?;
         self.player.resume(record, session, &mut run).then_some(())?;
 

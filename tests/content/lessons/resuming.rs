@@ -85,8 +85,12 @@ fn a_record_is_ignored_once_the_script_has_changed() {
     let (mut changed, mut script) = enter(&OWN.replace("cluster raft 3", "cluster raft 5"));
 
     assert!(!changed.resume(&player.record(&run), &mut script, &mut run));
-    assert!(changed.migrate(&with_run(&player, &run)).is_none());
+    assert!(changed.migrate(&with_run(&player, &run), open).is_none());
     assert!(player.has_begun() && !changed.has_begun());
+}
+
+pub(super) fn open(text: &str) -> Option<Session> {
+    Some(open_scenario(text).ok()?.session)
 }
 
 fn with_run(player: &Player, run: &Session) -> Query {
@@ -111,7 +115,7 @@ fn a_record_keeps_its_answers_and_goals_when_paragraphs_are_added() {
         loop {
             player.choose(1);
             let (mut resumed, mut script) = enter(&new);
-            let record = resumed.migrate(&with_run(&player, &session)).unwrap();
+            let record = resumed.migrate(&with_run(&player, &session), open).unwrap();
             assert!(resumed.resume(&record, &mut script, &mut session.copy()));
             assert_eq!(work(&resumed), work(&player));
 

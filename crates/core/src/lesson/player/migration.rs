@@ -7,63 +7,99 @@ use super::{Pending, Player, ShownBlock};
 use crate::lesson::Block;
 use crate::link::Query;
 use crate::session::Simulation;
-use crate::session::opening::open::open_scenario;
+
+/// Records from a0462045 leave out the questions that the reader skipped, which matters where a rewritten part has several.
+/// These are the digests of those parts' scripts in that release, with the positions of their questions.
+const RELEASED_QUESTIONS: [(u64, [usize; 2]); 2] = [
+    (4_591_264_286_816_285_777, [4, 12]), // raft-roles/5
+    (13_074_091_155_999_596_590, [4, 7]), // two-phase-commit-blocking/1
+];
 
 impl Player {
     /// The record with the positions that its blocks have now. Returns `None` if it fits already, or if the script no longer
-    /// reaches the state at which the reader stopped.
+    /// reaches the state at which the reader stopped. `open` opens the text of the reader's run.
     #[doc(hidden)]
-    pub fn migrate(&self, record: &Query) -> Option<Query> {
+    pub fn migrate<S: Simulation>(
+        &self,
+        record: &Query,
+        open: fn(&str) -> Option<S>,
+    ) -> Option<Query> {
         if record.parsed("script") == Some(self.script_digest()) {
             return None;
         }
-        let player = self.at_stop_of(record)?;
 
-        let numbers = |prefix: &str| -> Vec<usize> {
-            let names = record.parameters().iter().map(|it| it.name());
-            names.filter_map(|it| it.strip_prefix(prefix)?.parse().ok()).collect()
-        };
-        let blocks = 0..self.blocks().len();
-        let goals = blocks.filter(|it| matches!(self.blocks()[*it], Block::Do(_)));
-        let mut moved = Vec::from_iter(numbers("hints").into_iter().zip(goals));
-
-        // A skipped question leaves no trace, so the answers are kept only if each has its question.
-        let is_answered = |it: &usize| matches!(&player.seen[*it], ShownBlock::Question(it) if it.outcome.is_some());
-        let answered = Vec::from_iter((0..player.seen.len()).filter(is_answered));
-        let waits = record.parsed("waits");
-        let mut chosen = numbers("choice");
-        chosen.retain(|it| Some(*it) != waits);
-        moved.extend(record.parsed("verdict").zip(answered.last().copied()));
-        if chosen.len() == answered.len() {
-            moved.extend(chosen.into_iter().zip(answered));
-        }
-        if let Pending::Moves(block) | Pending::Question(block) = player.pending() {
-            moved.extend(waits.map(|old| (old, block)));
-        }
-
-        let mut migrated = renumbered(record, &moved);
-        migrated.push("script", &self.script_digest().to_string());
-        Some(migrated)
+        let mut run = open(&record.parsed::<String>("run")?)?;
+        let (player, mut script) = Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
+        Some(player.at_stop_of(record, &mut script, &mut run)?.adopt(record))
     }
 
     /// Plays the script up to the state from which the reader's own run went on.
-    fn at_stop_of(&self, record: &Query) -> Option<Player> {
+    fn at_stop_of(
+        mut self,
+        record: &Query,
+        script: &mut dyn Simulation,
+        run: &mut dyn Simulation,
+    ) -> Option<Player> {
         let point = parse_point(&record.parsed::<String>("from").or(record.parsed("stop"))?)?;
-        let mut run = open_scenario(&record.parsed::<String>("run")?).ok()?.session;
-        Simulation::return_to(&mut run, &point).ok()?;
+        run.return_to(&point).ok()?;
 
-        let (mut player, mut script) = Player::enter(self.lesson.clone(), self.part).ok()?;
-        let is_at_end = record.get("waits").is_none();
-        while matches!(player.pending(), Pending::Moves(_) | Pending::Question(_))
-            && (is_at_end || script.fingerprint() != run.fingerprint())
-        {
-            player.go_on(&mut script).ok()?;
+        // Several stops can share a state. A reader who had come to the end of the script returns to the last of them.
+        let mut found = None;
+        loop {
+            if script.fingerprint() == run.fingerprint() {
+                found = Some(self.clone());
+            }
+            let is_found = found.is_some() && record.get("waits").is_some();
+            if is_found || matches!(self.pending(), Pending::Goals | Pending::Nothing) {
+                return found;
+            }
+            self.go_on(script).ok()?;
         }
-        (script.fingerprint() == run.fingerprint()).then_some(player)
+    }
+
+    /// Rewrites a record for this player, which is at the record's stop. Questions and goals are matched in their order.
+    fn adopt(&self, record: &Query) -> Query {
+        let blocks = 0..self.blocks().len();
+        let goals = blocks.filter(|it| matches!(self.blocks()[*it], Block::Do(_)));
+        let mut moved = Vec::from_iter(positions(record, "hints").into_iter().zip(goals));
+
+        let is_answered = |it: &usize| matches!(&self.seen[*it], ShownBlock::Question(it) if it.outcome.is_some());
+        let answered = Vec::from_iter((0..self.seen.len()).filter(is_answered));
+        moved.extend(record.parsed("verdict").zip(answered.last().copied()));
+
+        // If the author has added or removed a question, a choice could end up at the wrong one.
+        let answered_before = answered_questions(record);
+        if answered_before.len() == answered.len() {
+            moved.extend(answered_before.into_iter().zip(answered));
+        }
+
+        let mut migrated = Query::default();
+        migrated.push("script", &self.script_digest().to_string());
+        if let Pending::Moves(block) | Pending::Question(block) = self.pending() {
+            migrated.push("waits", &block.to_string());
+            moved.extend(record.parsed("waits").map(|old| (old, block)));
+        }
+        migrated.and(renumbered(record, &moved))
     }
 }
 
-/// The record without its digest, and with each old position replaced by the new one.
+/// The numbers in the names of parameters such as `choice4`.
+fn positions(record: &Query, prefix: &str) -> Vec<usize> {
+    let names = record.parameters().iter().map(|it| it.name());
+    names.filter_map(|it| it.strip_prefix(prefix)?.parse().ok()).collect()
+}
+
+/// The old positions of the questions whose answers the reader has seen, with or without making a choice.
+fn answered_questions(record: &Query) -> Vec<usize> {
+    let released = RELEASED_QUESTIONS.iter().find(|it| record.parsed("script") == Some(it.0));
+    let mut questions = released.map_or_else(|| positions(record, "choice"), |it| it.1.to_vec());
+
+    let end = record.parsed("waits").unwrap_or(usize::MAX);
+    questions.retain(|it| *it < end);
+    questions
+}
+
+/// The record without its digest and its pending block, and with each old position replaced by the new one.
 fn renumbered(record: &Query, moved: &[(usize, usize)]) -> Query {
     let position = |old: &str| moved.iter().find(|it| old.parse() == Ok(it.0)).map(|it| it.1);
     let mut migrated = Query::default();
@@ -72,13 +108,13 @@ fn renumbered(record: &Query, moved: &[(usize, usize)]) -> Query {
         let value = parameter.value().unwrap_or_default();
         let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
         match stem {
-            "script" => {}
+            "script" | "waits" => {}
             "choice" | "hints" | "shown" => {
                 if let Some(block) = position(&name[stem.len()..]) {
                     migrated.push(&format!("{stem}{block}"), &value);
                 }
             }
-            "waits" | "verdict" | "reached" => {
+            "verdict" | "reached" => {
                 let (old, rest) = value.split_at(value.find(' ').unwrap_or(value.len()));
                 if let Some(block) = position(old) {
                     migrated.push(name, &format!("{block}{rest}"));

@@ -43,8 +43,10 @@ impl Player {
 
         for (block, seen) in self.seen.iter().enumerate() {
             match seen {
-                ShownBlock::Question(question) if let Some(choice) = question.chosen => {
-                    record.push(&format!("choice{block}"), &choice.to_string());
+                // A skipped question is listed too, because a migration matches the questions in their order.
+                ShownBlock::Question(question) => {
+                    let choice = question.chosen.map_or("none".to_string(), |it| it.to_string());
+                    record.push(&format!("choice{block}"), &choice);
                 }
                 ShownBlock::Goal(goal) => {
                     record.push(&format!("hints{block}"), &goal.hints.to_string());
