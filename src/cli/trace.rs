@@ -3,6 +3,7 @@
 mod overlay;
 mod recording;
 
+use self::recording::Outcome;
 use super::input::{Input, Limits, is_stdin};
 use super::output::{say, write};
 use super::{Failure, exit_code};
@@ -53,17 +54,17 @@ impl Fields {
 
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let names = arguments.fields.names()?;
-    let (files, has_failed) = match arguments.command.split_first() {
+    let (files, outcome) = match arguments.command.split_first() {
         Some((program, rest)) => {
             recording::record(program, rest, arguments.out.as_deref(), arguments.json)?
         }
-        None => (arguments.files.clone(), false),
+        None => (arguments.files.clone(), Outcome::Passed),
     };
 
-    let mut codes = vec![u8::from(has_failed)];
+    let mut codes = vec![u8::from(outcome != Outcome::Passed)];
     for path in &files {
         codes.push(exit_code(read(path, &names, limits).and_then(|mut trace| {
-            if has_failed {
+            if outcome == Outcome::Failed {
                 trace.assume_failure();
             }
             print(arguments, path, &trace)

@@ -10,9 +10,18 @@ use std::ffi::{OsStr, OsString};
 use std::path::{self, Path, PathBuf};
 use std::process::{self, Command};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::{env, fs, io};
 
 type Variables = Vec<(&'static str, OsString)>;
+
+/// How the student's command has ended.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Outcome {
+    Passed,
+    Failed,
+    Interrupted,
+}
 
 /// A folder that is deleted when it is dropped.
 struct Scratch(PathBuf);
@@ -23,13 +32,13 @@ impl Drop for Scratch {
     }
 }
 
-/// Runs the command. Returns the traces in the order of their tests, and whether the command has failed.
+/// Runs the command, and returns the traces in the order of their tests.
 pub fn record(
     program: &OsStr,
     arguments: &[OsString],
     out: Option<&Path>,
     keeps_stdout: bool,
-) -> Result<(Vec<PathBuf>, bool), Failure> {
+) -> Result<(Vec<PathBuf>, Outcome), Failure> {
     let here = env::current_dir().map_err(|error| Failure::of_path(Path::new("."), error))?;
     let overlay = Overlay::of(&here).map_err(Failure::invalid)?;
     let scratch = Scratch(temporary_folder("overlay")?);
@@ -38,7 +47,7 @@ pub fn record(
     // The terminal sends Ctrl+C to the tests too. This program outlives the first one, to check what they have recorded.
     let is_interrupted = Arc::default();
     let _ = signal_hook::flag::register_conditional_default(SIGINT, Arc::clone(&is_interrupted));
-    let _ = signal_hook::flag::register(SIGINT, is_interrupted);
+    let _ = signal_hook::flag::register(SIGINT, Arc::clone(&is_interrupted));
 
     if overlay.has_daemons {
         let daemon = scratch.0.join("raft1d");
@@ -50,7 +59,7 @@ pub fn record(
             .arg(&daemon)
             .arg("main/raft1d.go");
         if !succeeds(&mut build, &overlay.root, &variables)? {
-            return Ok((Vec::new(), true));
+            return Ok((Vec::new(), Outcome::Failed));
         }
         variables.push(("QUORARIUM_TRACE_DAEMON", daemon.into()));
     }
@@ -67,18 +76,22 @@ pub fn record(
     if keeps_stdout {
         tests.stdout(io::stderr());
     }
-    let has_passed = succeeds(tests.args(arguments), &here, &variables)?;
+    let outcome = match succeeds(tests.args(arguments), &here, &variables)? {
+        true => Outcome::Passed,
+        false if is_interrupted.load(Ordering::SeqCst) => Outcome::Interrupted,
+        false => Outcome::Failed,
+    };
 
     let mut traces = Vec::from_iter(traces_in(&folder).difference(&earlier).cloned());
     traces.sort_by_cached_key(|it| it.metadata().and_then(|it| it.modified()).ok());
     if traces.is_empty() {
         let message = "nothing was recorded: check that the command builds and runs at least one test of the Raft package";
-        if has_passed {
+        if outcome == Outcome::Passed {
             return Err(Failure { code: 3, message: message.to_string() });
         }
         warn(message);
     }
-    Ok((traces, !has_passed))
+    Ok((traces, outcome))
 }
 
 /// Writes the overlay's files, and returns the variables with which Go uses them, even if a script or `make` starts it.

@@ -48,6 +48,34 @@ fn a_planted_bug_is_found_and_a_panic_keeps_its_trace() {
     assert_eq!(record("", "go test ./raft -run Nothing").0, Some(3));
 }
 
+#[cfg(unix)]
+#[test]
+#[ignore = "needs Go: cargo xtask test --only slow"]
+fn an_interrupted_test_keeps_its_trace_and_has_not_failed() {
+    use std::os::unix::process::CommandExt;
+    use std::process::Stdio;
+    use std::time::Duration;
+
+    let traces = folder("interrupted");
+    let mut program = Command::new(PROGRAM);
+    program.args(["trace", "--out"]).arg(&traces).current_dir(LAB).env("BUG", "hang");
+    program.args("-- go test ./raft -run Once".split(' ')).stdout(Stdio::piped());
+    let mut child = program.process_group(0).spawn().unwrap();
+
+    let has_calls = |file: fs::DirEntry| file.metadata().unwrap().len() > 1000;
+    while !fs::read_dir(&traces).unwrap().flatten().any(has_calls) {
+        assert_eq!(child.try_wait().unwrap(), None);
+        std::thread::sleep(Duration::from_millis(20));
+    }
+
+    // A terminal sends Ctrl+C to the whole process group.
+    Command::new("sh").arg("-c").arg(format!("kill -INT -{}", child.id())).status().unwrap();
+    let output = child.wait_with_output().unwrap();
+    let report = String::from_utf8_lossy(&output.stdout);
+    assert!(report.contains("TestOnce3C has no recorded result"), "{report}");
+    assert_eq!(output.status.code(), Some(1));
+}
+
 #[test]
 #[ignore = "needs Go: cargo xtask test --only slow"]
 fn the_go_code_passes_gofmt_and_vet() {

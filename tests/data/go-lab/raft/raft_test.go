@@ -10,7 +10,7 @@ import (
 // churn crashes servers at random, and goes on until the cluster has applied some commands.
 func churn(t *testing.T, n int) {
 	cfg := newConfig(t, n)
-	for round := 0; round < 30 || cfg.applied.Load() < 3; round++ {
+	for round := 0; round < 30 || cfg.applied.Load() < 3 || bug == "hang"; round++ {
 		for i, rf := range cfg.rafts {
 			rf.Start(round*10 + i)
 		}
