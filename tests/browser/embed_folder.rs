@@ -54,7 +54,7 @@ async fn enter(page: &Page, index: usize) -> WebDriverResult<()> {
 }
 
 #[test]
-fn the_folder_has_at_most_100_files_and_10_megabytes() {
+fn the_folder_has_at_most_100_files_and_11_megabytes() {
     let Some(_browser) = Browser::open() else { return };
     let folder = SITE.join("q");
     let list = fs::read_to_string(folder.join("quorarium-files.txt")).unwrap();
