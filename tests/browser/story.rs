@@ -66,6 +66,25 @@ fn a_story_of_five_stops_is_built_and_then_read_everywhere_by_next_alone() {
 }
 
 #[test]
+fn a_new_stop_is_in_view_below_others_of_the_same_step() {
+    in_labs(Lab::with_leaders().take(1), async |page, lab| {
+        page.open(&format!("#/lab/{}", lab.name)).await?;
+        page.press_in_menu("teach", "Story").await?;
+        for number in 1..=6 {
+            page.press(".story .add").await?;
+            let field = format!("document.querySelector('.stops li:nth-child({number}) :focus')");
+            page.until("the new caption's field", &field).await?;
+
+            let is_in_view = format!(
+                "{field}.getBoundingClientRect().bottom <= document.querySelector('.story .stops').getBoundingClientRect().bottom"
+            );
+            assert!(page.is_true(&is_in_view).await?, "stop {number} is out of view");
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn a_link_includes_the_edit_that_the_click_on_copy_ends() {
     in_labs(Lab::with_leaders().take(1), async |page, lab| {
         page.open(&format!("#/lab/{}", lab.name)).await?;

@@ -65,6 +65,8 @@ impl Component for SidePanel {
 
         if self.scrolled_to.replace(props.position) != Some(props.position) {
             browser::keep_in_sight(&props.list, props.follows);
+            // Several stops can share a step, and the one that is being edited matters most.
+            browser::keep_in_sight(&props.list, &format!("{}:focus-within", props.follows));
         }
     }
 
