@@ -116,8 +116,15 @@ impl Fonts {
             let location = font.axes().location([("wght", weight), ("opsz", size)]);
             let metrics = font.glyph_metrics(Size::new(size), &location);
             let own = font.charmap().map(letter).and_then(|glyph| metrics.advance_width(glyph));
-            // The page takes other letters, such as arrows, from the system's fonts.
-            own.unwrap_or(size * if is_mono { 0.6 } else { 0.9 }) + letter_spacing
+
+            // The page takes other letters from the system's fonts. Even in a wide font such as DejaVu Sans Bold, a small
+            // Cyrillic letter is narrower than an arrow.
+            let ems = match letter {
+                _ if is_mono => 0.6,
+                'а'..='я' => 0.75,
+                _ => 0.9,
+            };
+            own.unwrap_or(size * ems) + letter_spacing
         })
     }
 }
