@@ -56,12 +56,14 @@ struct Fixed {
     key: Vec<Shape>,
     /// True if a note or the speed meter takes the end of the key's line.
     has_notes: bool,
+    /// The key explains the tally's marks only once a lesson reveals the tally.
+    hides_count: bool,
     layout: Option<Layout>,
     messages: Vec<MessageScene>,
 }
 
 impl Fixed {
-    fn of(shapes: &[Shape], layout: &Layout, trips: &[Trip]) -> Fixed {
+    fn of(shapes: &[Shape], layout: &Layout, trips: &[Trip], hides_count: bool) -> Fixed {
         let card = |(card, bounds): (&Shape, Bounds)| {
             let is_lit = matches!(&card.form, Form::Group { parts } if parts[0].class == "decides");
             (words(card), is_lit, bounds)
@@ -71,6 +73,7 @@ impl Fixed {
             cards: cards(shapes).into_iter().map(card).collect(),
             key: key.cloned().collect(),
             has_notes: shapes.iter().any(|it| it.key == "notes" || it.key == "meter"),
+            hides_count,
             layout: Some(layout.clone()),
             messages: trips.iter().map(|trip| trip.message.clone()).collect(),
         }
@@ -107,7 +110,9 @@ impl Fixed {
                 wrong.push(format!("the card \"{}\" has moved", card.0));
             }
         }
-        if self.key != before.key && !self.has_notes && !before.has_notes {
+        let may_change =
+            self.has_notes || before.has_notes || self.hides_count != before.hides_count;
+        if self.key != before.key && !may_change {
             wrong.push("the key has changed".to_string());
         }
         wrong
@@ -153,7 +158,7 @@ fn play(
         let moving = stage::frame(scene, layout, params, Flights::new(traffic.trips()), beside);
         let shapes = [&beside[..], &moving].concat();
 
-        let fixed = Fixed::of(&shapes, layout, traffic.trips());
+        let fixed = Fixed::of(&shapes, layout, traffic.trips(), stretch.emphasis.hides_count());
         let mut complaints = fixed.changes_since(&before, &mut findings.stays);
         if number % CHECKED == 0 {
             let look = Look { scene, layout, fonts, class: &stretch.class };
