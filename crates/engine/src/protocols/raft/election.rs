@@ -286,8 +286,9 @@ impl Raft {
 
         // A leader can commit entries from earlier terms only along with one from its own (§5.4.2).
         // Without a no-op, they would stay uncommitted until a client sent a command, and until
-        // then the leader could not tell which entries are committed (§8).
-        if out.is_on(&NO_OP) {
+        // then the leader could not tell which entries are committed (§8). A removed leader accepts
+        // no commands, and steps down only after that commit, so it always needs the no-op.
+        if out.is_on(&NO_OP) || self.has_applied_own_removal(out) {
             let index = self.append(Command::noop(), out);
             out.cite(&NEW_LEADER_NOOP, facts![index, term = self.stable.current_term]);
         }
