@@ -106,7 +106,7 @@ static RESOURCE: Program = resource::program(&CLIENT);
 #[derive(Clone)]
 pub enum ZooKeeper {
     /// The server on a member.
-    Server(Server),
+    Server(Box<Server>),
     /// A client.
     Client(Box<Client>),
     /// The resource that locks protect.
@@ -211,7 +211,7 @@ impl Service for ZooKeeper {
 
     fn start(out: &mut Outbox) -> ZooKeeper {
         match out.cluster().program(out.me) {
-            None => ZooKeeper::Server(Server::default()),
+            None => ZooKeeper::Server(Box::default()),
             Some(program) if *program == CLIENT => ZooKeeper::Client(Box::default()),
             Some(_) => ZooKeeper::Resource(Resource::default()),
         }

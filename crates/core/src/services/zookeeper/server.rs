@@ -25,6 +25,8 @@ pub struct Server {
     pub(crate) tree: Tree,
     /// On the leader, the tree after all proposed transactions, while some of them are not yet delivered.
     proposed: Option<Tree>,
+    /// On the leader, the session and zxid of each proposal that is not yet delivered, oldest first.
+    outstanding: Vec<(Session, Zxid)>,
     /// The epoch that it leads, if it does.
     pub(super) leads: Option<u64>,
     pub(super) tracker: Tracker,
@@ -193,10 +195,12 @@ impl Server {
 
         // A follower completes the sync once it has applied everything proposed so far, so the
         // client's next read sees those writes. The leader treats its own client's sync as a read,
-        // and uses the last transaction that it has applied.
+        // which waits only for the session's own writes. One of those may have come through the
+        // client's previous server, so the queue of this connection is not enough.
+        let own_write = self.outstanding.iter().rfind(|(session, _)| *session == packet.session);
         let zxid = match &self.proposed {
             Some(proposed) if server != out.me => proposed.zxid,
-            _ => self.tree.zxid,
+            _ => own_write.map_or(self.tree.zxid, |(_, zxid)| *zxid),
         };
 
         // No quorum is asked, so a stale leader can complete a sync that misses newer writes.
@@ -230,6 +234,7 @@ impl Server {
         proposed.apply(zxid, &transaction.changes);
         self.tracker.follow(&proposed, out);
         self.proposed = Some(proposed);
+        self.outstanding.push((packet.session, zxid));
 
         let text = transaction.to_string();
         Some(Operation::Service(Payload::new(transaction, text, None)))
@@ -304,6 +309,7 @@ impl Server {
     pub(super) fn apply(&mut self, zxid: Zxid, transaction: &Transaction, out: &mut Outbox) {
         self.tree.apply(zxid, &transaction.changes);
         self.proposed.take_if(|proposed| proposed.zxid <= zxid);
+        self.outstanding.retain(|(_, proposal)| *proposal > zxid);
         self.tracker.follow(self.proposed.as_ref().unwrap_or(&self.tree), out);
 
         // Watches fire first, so a client gets the event before any reply that shows the change.
@@ -406,6 +412,7 @@ impl Server {
 
         self.leads = out.leads().then_some(epoch);
         self.proposed = None;
+        self.outstanding.clear();
         self.touched.clear();
         self.tracker.on_leader(&self.tree, out);
     }

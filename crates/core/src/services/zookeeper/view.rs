@@ -82,7 +82,7 @@ struct Viewer<'w> {
 pub fn view(ghost: &Ghost, nodes: &Nodes) -> Payload {
     let (tree, cluster) = (&ghost.tree, nodes.witness.cluster());
     let servers = nodes.all().into_iter().filter_map(|(node, process)| match process {
-        ZooKeeper::Server(it) => Some((node, it)),
+        ZooKeeper::Server(it) => Some((node, &**it)),
         _ => None,
     });
     let viewer = Viewer { ghost, nodes, servers: servers.collect() };
