@@ -4,11 +4,12 @@ use super::fonts::{Fonts, Text};
 use super::overviews::illegible;
 use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
+use quorarium::handout::images::{Images, Look};
 use quorarium::render::emphasis::Emphasis;
 use quorarium::render::layout::Beside;
 use quorarium::render::plain::{self, PAINTER};
 use quorarium::render::stage::{Seen, StageParams};
-use quorarium::render::stylesheet::{Theme, stylesheet};
+use quorarium::render::stylesheet::Theme;
 use quorarium::render::{Frame, Shape, still};
 use quorarium::session::Session;
 
@@ -37,7 +38,13 @@ fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
 #[test]
 fn the_manual_shows_the_last_stop_of_its_figures() {
     for (name, text) in ["zone", "sites", "paxos"].iter().zip(manual_figures()) {
-        let picture = still::picture(&open(&text), still::COLUMN, &stylesheet(Theme::Auto));
+        let mut look = Look::default();
+        look.width = Some(still::COLUMN);
+        look.theme = Theme::Auto;
+
+        let mut images = Images::of_story(open(&text), "main", look).unwrap();
+        let last = images.select("all").unwrap().end - 1;
+        let picture = images.svg(last);
         generated::check(&format!("docs/figure-{name}.svg"), &picture);
     }
 }
