@@ -35,6 +35,15 @@ fn brackets_around_an_equals_sign_are_printed_as_they_were_typed() {
 }
 
 #[test]
+fn a_key_that_starts_with_a_digit_is_not_a_log_entry() {
+    let text = "given east 1x=3 timestamp=2\n";
+    assert_eq!(parse(text).unwrap().to_string(), text);
+    survives("given east west 1x=3 timestamp=2");
+
+    assert_eq!(parse("given east 1:x=3"), parse("given east log=[1:x=3]"));
+}
+
+#[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn no_bytes_make_it_panic() {
     sweep::each(5_000, |seed| {

@@ -37,6 +37,12 @@ pub(crate) fn is_nothing(text: &str) -> bool {
 /// True for a word that can only be an entry of a log, or a hole in it.
 pub(in crate::scenario) fn is_entry(word: &Token) -> bool {
     let text = &*word.word.text;
+
+    // An entry's command follows a colon, so `1x=3` assigns to a key that starts with a digit.
+    if text.split_once('=').is_some_and(|(name, _)| !name.contains(':')) {
+        return false;
+    }
+
     HOLES.contains(&text)
         || (text.starts_with(|first: char| first.is_ascii_digit())
             && (text.starts_with("0x") || check_name(text).is_err()))
