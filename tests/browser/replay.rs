@@ -72,7 +72,7 @@ fn assert_links_replay(addresses: &[String]) {
             page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
             page.open(address).await?;
             let start = page.fingerprint().await?;
-            let arguments = vec![json!(seed * 7_919), json!(PRESSES)];
+            let arguments = vec![json!(seed.wrapping_mul(7_919)), json!(PRESSES)];
             let pressed: Vec<String> =
                 page.execute_async(PRESS_AT_RANDOM, arguments).await?.convert()?;
             let context = format!("{address}, seed {seed}: {pressed:?}");
