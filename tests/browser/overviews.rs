@@ -109,35 +109,49 @@ async fn read(
     panic!("the lesson does not end");
 }
 
+fn median(counts: &mut [usize]) -> usize {
+    counts.sort_unstable();
+    counts[counts.len() / 2]
+}
+
 #[test]
 fn every_stop_is_short_and_whole_and_in_view() {
     let Some(browser) = Browser::open() else { return };
     let mut wrong = Vec::new();
+    let mut check = |id: &str, window: (u32, u32)| {
+        let (mut counts, mut found) = (Vec::new(), Vec::new());
+        browser.run(async |page| {
+            let first = page.open_overview(id, window).await?;
+            counts = read(page, first, window.1 >= 650, &mut found).await?;
+            page.assert_no_console_errors().await
+        });
+        wrong.extend(found.iter().map(|it| format!("{id} in {window:?}: {it}")));
+        counts
+    };
+
+    let core = || lessons().map(|it| it.id).filter(|it| is_core(it));
+    let sampled = first_and(1, core());
+    let [laptop, others @ ..] = WINDOWS;
     let mut counts = Vec::new();
-    for id in first_and(1, lessons().map(|it| it.id).filter(|it| is_core(it))) {
+    for id in &sampled {
+        counts.extend(check(id, laptop));
+
         // The lessons share their layout, so the overviews stand for all in the zoomed windows.
-        let windows = WINDOWS.into_iter().filter(|it| it.1 >= 650 || OVERVIEWS.contains(&id));
-        for window in first_and(1, windows) {
-            let mut found = Vec::new();
-            browser.run(async |page| {
-                let first = page.open_overview(id, window).await?;
-                let own = read(page, first, window.1 >= 650, &mut found).await?;
-                if window == WINDOWS[0] {
-                    counts.extend(own);
-                }
-                page.assert_no_console_errors().await
-            });
-            wrong.extend(found.iter().map(|it| format!("{id} in {window:?}: {it}")));
+        let windows = others.into_iter().filter(|it| it.1 >= 650 || OVERVIEWS.contains(id));
+        for window in sample(1, windows) {
+            check(id, window);
         }
     }
 
-    counts.sort_unstable();
-    let median = counts[counts.len() / 2];
-    println!(
-        "{} ordinary stops: median {median} words, at most {}",
-        counts.len(),
-        counts[counts.len() - 1]
-    );
+    // The limit applies to the whole course, so the other lessons decide if a sample exceeds it.
+    if median(&mut counts) > MEDIAN_MAX {
+        let rest = core().filter(|id| !sampled.contains(id));
+        counts.extend(rest.flat_map(|id| check(id, laptop)));
+    }
+
+    let median = median(&mut counts);
+    let most = counts.iter().max().unwrap();
+    println!("{} ordinary stops: median {median} words, at most {most}", counts.len());
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(median <= MEDIAN_MAX);
 }
