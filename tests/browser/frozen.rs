@@ -261,6 +261,11 @@ fn links_of_a0462045_open_at_their_moment() {
 }
 
 #[test]
+fn links_of_3de75edd_open_at_their_moment() {
+    assert_links_open("links-3de75edd.json", 25);
+}
+
+#[test]
 fn the_saved_work_of_e84b297b_opens() {
     assert_saved_work_opens("storage-e84b297b.json");
 }
@@ -268,6 +273,11 @@ fn the_saved_work_of_e84b297b_opens() {
 #[test]
 fn the_saved_work_of_a0462045_opens() {
     assert_saved_work_opens("storage-a0462045.json");
+}
+
+#[test]
+fn the_saved_work_of_3de75edd_opens() {
+    assert_saved_work_opens("storage-3de75edd.json");
 }
 
 fn assert_saved_work_opens(file: &str) {
@@ -323,7 +333,7 @@ fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
 fn stored_progress_is_counted() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json", "storage-a0462045.json"] {
+        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json", "storage-a0462045.json", "storage-3de75edd.json"] {
             let sample = sample(file);
             page.open("#/learn").await?;
             let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
@@ -396,6 +406,9 @@ fn the_compiled_course_and_lessons_of_later_releases_are_played() {
             page.lead_on("Run and see").await?;
             page.sees(".opt.right", "Yes").await?;
         }
+
+        page.open("#/learn?file=frozen/own-3de75edd.lesson").await?;
+        page.sees("main", "The entry is on its way to B").await?;
         page.assert_no_console_errors().await
     });
 }

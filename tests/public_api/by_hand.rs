@@ -58,3 +58,12 @@ fn literals() {
 fn warning(it: Warning) -> (u32, String) {
     (it.line, it.message)
 }
+
+// An array's length is part of its type. These arrays are hidden now, so `freeze-api` no longer sees them.
+const _: [(crate::Controls, &str); 3] = crate::Controls::ALL;
+const _: [(crate::Tool, &str); 11] = crate::Tool::ALL;
+const _: [(crate::options_Panel, &str); 4] = crate::options_Panel::ALL;
+const _: [(crate::options_Theme, &str); 3] = crate::options_Theme::ALL;
+const _: [(u32, u32); 9] = crate::font_size::SIZES;
+const _: [crate::Size; 4] = crate::spec::SIZES;
+const _: [crate::Speed; 6] = crate::Speed::ALL;

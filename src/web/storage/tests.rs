@@ -64,19 +64,30 @@ fn the_saved_texts_of_e84b297b_open_whole() {
     }
 }
 
-#[test]
-fn the_texts_forms_and_visits_of_a0462045_open_whole() {
-    let storage = Memory::of_release("a0462045");
-    let work = tab(&storage, "a", 0);
-
+/// Checks that every saved text of a storage opens unchanged, and returns their number.
+fn open_every_text(storage: &Memory) -> usize {
+    let work = tab(storage, "a", 0);
     let names = storage.names();
-    let ids = Vec::from_iter(names.iter().filter_map(|it| it.strip_prefix("quorarium-draft:")));
-    assert_eq!(ids.len(), 12);
-    for id in ids {
+    let ids = Vec::from_iter(names.iter().filter_map(|name| name.strip_prefix("quorarium-draft:")));
+
+    for id in &ids {
         let stored = storage.read(&format!("quorarium-draft:{id}"));
         assert_eq!(work.get(id).expect(id).text, stored.split_once('\n').unwrap().1);
     }
+    ids.len()
+}
 
+#[test]
+fn the_texts_and_visits_of_3de75edd_open_whole() {
+    assert_eq!(open_every_text(&Memory::of_release("3de75edd")), 6);
+}
+
+#[test]
+fn the_texts_forms_and_visits_of_a0462045_open_whole() {
+    let storage = Memory::of_release("a0462045");
+    assert_eq!(open_every_text(&storage), 12);
+
+    let work = tab(&storage, "a", 0);
     assert!(work.form("history").starts_with("ann: |-Wy7-|\n"));
     assert_eq!(work.of_visit("247618198759281", "work").unwrap(), "answers=0000&revealed=true");
 }

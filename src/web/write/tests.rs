@@ -45,7 +45,7 @@ fn the_first_stored_format_keeps_opening() {
 
 #[test]
 fn the_stored_code_of_each_release_opens_whole() {
-    for release in ["e84b297b", "a0462045"] {
+    for release in ["e84b297b", "a0462045", "3de75edd"] {
         let storage = Rc::new(Memory::of_release(release));
         let stored = storage.read("quorarium-write/write-raft/1");
         let place = Place { lesson: "write-raft".into(), part: 0, file: None };

@@ -285,20 +285,14 @@ fn constant(printer: Printer, scope: &Scope, path: &str, ty: &Type) -> Option<St
     let printer = Printer { elided: Some("'static"), ..printer };
     if !scope.parameters().is_empty() {
         Some(anonymous(&function(scope, &format!("() -> {}", printer.ty(ty)?), path)))
-    } else if matches!(ty, Type::Array { .. }) {
-        borrowed(printer, path, ty)
     } else {
         Some(format!("const _: {} = {path};", printer.ty(ty)?))
     }
 }
 
-/// An array is checked as a slice, because a list such as `PROTOCOLS` grows when an item or a variant is added.
+/// A static is checked by reference, because a constant cannot move out of it.
 fn borrowed(printer: Printer, path: &str, ty: &Type) -> Option<String> {
-    let ty = match ty {
-        Type::Array { type_, .. } => format!("[{}]", printer.ty(type_)?),
-        _ => printer.ty(ty)?,
-    };
-    Some(format!("const _: &{ty} = &{path};"))
+    Some(format!("const _: &{} = &{path};", printer.ty(ty)?))
 }
 
 fn alias(printer: Printer, name: &str, generics: &Generics, target: &Type) -> Option<String> {

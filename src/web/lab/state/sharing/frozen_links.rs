@@ -1,4 +1,4 @@
-//! Opens every link to a lab that e84b297b and a0462045 recorded. The browser tests open only a
+//! Opens every link to a lab that e84b297b and later releases recorded. The browser tests open only a
 //! sample of them, but they also cover the comparisons and the answers to questions.
 
 use super::ScenarioText;
@@ -12,7 +12,10 @@ use serde_json::{Value, json};
 /// Opens the part of an address that follows `#/lab/`, and returns the lab with the link's text.
 fn open(address: &str) -> (LabState, ScenarioText) {
     let (protocol, mut query) = Query::split(address);
-    query.take(&|it| QUESTION_PARAMETERS.contains(&it.name()));
+    // The page takes these parameters itself, before it opens the link.
+    query.take(&|parameter| {
+        parameter.name() == "picture" || QUESTION_PARAMETERS.contains(&parameter.name())
+    });
     let (link, problems) = Link::parse(&query.to_string());
 
     let text = match &link.source {
@@ -40,6 +43,10 @@ fn open_lab_links(release: &str) -> usize {
     for link in sample["links"].as_array().unwrap() {
         let fragment = link["fragment"].as_str().unwrap();
         let Some(address) = fragment.strip_prefix("#/lab/") else { continue };
+        // A trace's story runs a recording, which only the browser tests load.
+        if address.starts_with("custom?") {
+            continue;
+        }
         let (lab, text) = open(address);
         let session = lab.run.session();
 
@@ -73,4 +80,9 @@ fn every_lab_link_of_e84b297b_opens_at_its_state() {
 #[test]
 fn every_lab_link_of_a0462045_opens_at_its_state() {
     assert_eq!(open_lab_links("a0462045"), 18);
+}
+
+#[test]
+fn every_lab_link_of_3de75edd_opens_at_its_state() {
+    assert_eq!(open_lab_links("3de75edd"), 18);
 }
