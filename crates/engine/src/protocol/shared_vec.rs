@@ -15,10 +15,13 @@ const FIRST_CAPACITY: usize = 2;
 
 /// A vector in shared chunks.
 ///
-/// A history holds many worlds whose logs differ only in the last few entries. Copies share all chunks, and keep sharing
-/// them as long as they append the same items. A copy costs one pointer per thousand items. Every item stores the digest of
+/// A history holds many worlds whose logs differ only in the last few entries. Copies share all chunks but the ones in which
+/// they have grown apart, and a copy costs one pointer per thousand items. Every item stores the digest of
 /// the prefix that ends with it, so comparing two prefixes takes constant time. This matters because Log Matching is
 /// checked after every event.
+///
+/// A copy never adopts an item that another copy has added, even if their digests are equal. A digest may leave out part of an
+/// item, such as the contents of a service's command, and a copy that has run ahead would then change this one.
 #[derive(Clone)]
 pub struct SharedVec<T> {
     /// The chunks, or `None` before the first item is added.
@@ -114,8 +117,6 @@ impl<T: Clone + Hash> SharedVec<T> {
             Rc::make_mut(racks).push(Chunk::new(capacity));
         }
         let changed = match racks[rack].get(shelf) {
-            // A copy of this sequence has grown by the same item.
-            Some(known) if known.get(index).is_some_and(|item| item.prefix == prefix) => None,
             Some(known) => known.put(index, Item { value, prefix }),
             None => {
                 let new = Chunk::new(capacity);
@@ -235,7 +236,21 @@ impl<T: Clone + Hash + fmt::Debug> fmt::Debug for SharedVec<T> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
+    use crate::protocol::unhashed::Unhashed;
     use proptest::prelude::*;
+
+    #[test]
+    fn a_copy_that_has_run_ahead_supplies_no_item_whose_digest_is_equal() {
+        for length in [0, 1, 2, 31, 32, 33, 1_024] {
+            let mut own: SharedVec<_> = (0..length).map(|_| Unhashed("shared")).collect();
+            let mut ahead = own.clone();
+            ahead.push(Unhashed("ahead"));
+            own.push(Unhashed("own"));
+
+            assert_eq!(own.last().unwrap().0, "own", "after {length} items");
+            assert_eq!(ahead.last().unwrap().0, "ahead", "after {length} items");
+        }
+    }
 
     proptest! {
         #[test]

@@ -1,5 +1,6 @@
 //! Tests of whole tasks in the console.
 
+mod faults;
 mod operations;
 mod syntax;
 mod tutorials;
