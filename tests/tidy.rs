@@ -3,6 +3,7 @@
 
 mod names;
 mod source;
+mod styles;
 
 use quorarium::protocols::all_protocols;
 use source::{Source, sources};

@@ -157,8 +157,6 @@ fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
             "guide.css",
             "lesson-figure.css",
             "lesson-flow.css",
-            "lesson-pictures.css",
-            "diagram-pictures.css",
             "early-picture.css"
         ),
         recalls: lesson.recalls.clone(),

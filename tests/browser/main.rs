@@ -77,6 +77,7 @@ mod loading;
 mod one_button;
 mod partition;
 mod pasting;
+mod picture_styles;
 mod practice;
 mod present;
 mod problem_report;

@@ -18,8 +18,7 @@ use crate::session::past::story_order::StoryStop;
 use crate::text::escaped;
 
 /// The styles of [`Handout::html`], beyond those of the pictures.
-pub const STYLE: &str =
-    style_sheets!("question-pictures.css", "history-pictures.css", "handout.css");
+pub const STYLE: &str = style_sheets!("handout.css");
 
 /// What is printed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -101,9 +100,9 @@ impl Handout {
     /// A whole document. `fonts` has its `@font-face` rules.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn document(&self, options: Options, fonts: &str) -> String {
-        use crate::render::markup::stylesheet::{Theme, stylesheet};
+        use crate::render::markup::stylesheet::{Theme, of_any_document};
 
-        let style = [fonts, &stylesheet(Theme::Light), style_sheets!("base.css"), STYLE].concat();
+        let style = of_any_document(fonts, Theme::Light, STYLE);
         format!(
             "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\

@@ -22,7 +22,7 @@ pub struct Code {
 /// Prepares the plain picture of a scene for a stage of this size, unless the author has chosen the full one.
 type Prepare = fn(&mut Authored, &LabState, &Rc<Scene>, Option<&Subject>, Frame);
 
-const STYLE: &str = style_sheets!("plain-pictures.css", "plain-stage.css");
+const STYLE: &str = style_sheets!("plain-stage.css");
 
 lazy!(CODE: Code, plain_after_scenarios, STYLE, Code { follow, prepare });
 

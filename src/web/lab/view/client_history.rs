@@ -8,14 +8,14 @@ use crate::web::widgets::svg::image;
 use dots::DotPlacer;
 use quorarium_core::language::tr;
 use quorarium_core::render::Frame;
-use quorarium_core::render::client_history::{STYLE, draw};
+use quorarium_core::render::client_history::draw;
 use quorarium_core::session::client_history::ClientHistory;
 use quorarium_core::session::scene::Scene;
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
 
-lazy!(CODE: fn(&mut Band, &LabState, Reveals), client_history, STYLE, update);
+lazy!(CODE: fn(&mut Band, &LabState, Reveals), client_history, "", update);
 
 /// How much of the history the page lets the reader see.
 #[derive(Clone, Copy, Default, PartialEq)]

@@ -36,7 +36,7 @@ pub const CODE: Code = Code {
     subject,
 };
 
-pub const STYLE: &str = style_sheets!("reader.css", "question-pictures.css");
+pub const STYLE: &str = style_sheets!("reader.css");
 
 /// The lengths of a caption, in characters, for which `static/reader.css` computes a type size.
 const LENGTHS: [usize; 13] = [24, 32, 40, 48, 56, 64, 72, 80, 104, 136, 176, 232, 320];

@@ -46,7 +46,7 @@ pub struct Look {
     pub(super) roll_marks: roll_marks::Code,
 }
 
-pub const STYLE: &str = style_sheets!("views.css", "why.css", "space-time-pictures.css");
+pub const STYLE: &str = style_sheets!("views.css", "why.css");
 
 lazy!(CODE: Look, views, STYLE, Look {
     prepare,

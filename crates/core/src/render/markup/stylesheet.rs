@@ -34,22 +34,25 @@ pub fn stylesheet(theme: Theme) -> String {
     compact(current_styles(&parts.concat()))
 }
 
-/// The sheet of an HTML document that looks like the page and has a lesson's pictures inline, followed by its own rules.
+/// The sheet of a static page, followed by its own rules.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn of_document(own: &str) -> String {
-    let parts = [
-        style_sheets!("fonts.css"),
-        &stylesheet(Theme::Auto),
-        style_sheets!(
-            "base.css",
-            "lesson-pictures.css",
-            "diagram-pictures.css",
-            "history-pictures.css",
-            "experiment-pictures.css"
-        ),
-        own,
-    ];
-    compact(current_styles(&parts.concat()))
+    of_any_document(style_sheets!("fonts.css"), Theme::Auto, own)
+}
+
+/// The sheet of an HTML document that looks like the web app, and can have any picture of a lesson or a story inline.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn of_any_document(fonts: &str, theme: Theme, own: &str) -> String {
+    let shared = style_sheets!(
+        "base.css",
+        "question-pictures.css",
+        "space-time-pictures.css",
+        "history-pictures.css",
+        "lesson-pictures.css",
+        "diagram-pictures.css",
+        "experiment-pictures.css"
+    );
+    compact(current_styles(&[fonts, &stylesheet(theme), shared, own].concat()))
 }
 
 /// Makes a still that was drawn with [`Theme::Auto`] light or dark, whatever its surroundings are.

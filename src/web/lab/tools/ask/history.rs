@@ -18,7 +18,7 @@ use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use yew::prelude::*;
 
-const STYLE: &str = style_sheets!("input-dialog.css", "typed-history.css", "history-pictures.css");
+const STYLE: &str = style_sheets!("input-dialog.css", "typed-history.css");
 
 /// The name under which the text is saved. All labs share it.
 const FORM: &str = "history";
