@@ -1,5 +1,7 @@
 //! The statements `picture`, `name` and `group`.
 
+mod removal;
+
 use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
 use quorarium::language::{fill_in, in_english};
 use quorarium::presets;

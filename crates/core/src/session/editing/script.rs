@@ -3,6 +3,8 @@
 //! The text alone does not say at which step a line stands, so a [`Script`] runs the scenario and records where each
 //! statement ended.
 
+mod removal;
+
 use crate::protocol::time::Micros;
 use crate::scenario::parse::{LINE_MAX, first_word};
 use crate::scenario::section;
@@ -120,14 +122,16 @@ impl Script {
     /// The text with another answer to a question, or without one if `answer` is blank.
     pub fn with_answer(&self, stop: usize, answer: &str) -> Option<String> {
         let (stop, new) = (self.stop(stop)?, annotation(AnnotationKind::Reveal, answer));
-        let (line, mut lines) = match &stop.answer {
-            Some(old) => (old.note, Vec::new()),
-            None => own_lines(&stop).max().map(|last| (last, vec![self.lines[last].clone()]))?,
+        let edits = match (&stop.answer, new) {
+            (Some(old), Some(new)) => vec![(old.note, vec![new])],
+            // Its asides pass to the question, so that no speaker note is lost.
+            (Some(old), None) => self.removing(&[old.note]),
+            (None, new) => {
+                let last = self.last_line_of(&stop)?;
+                vec![(last, [self.lines[last].clone()].into_iter().chain(new).collect())]
+            }
         };
-        // The subject of a removed answer would pass to its question.
-        let orphan = stop.answer.and_then(|old| old.subject).filter(|_| new.is_none());
-        lines.extend(new);
-        Some(self.with_lines(&replacing(line, lines, orphan.into_iter())))
+        Some(self.with_lines(&edits))
     }
 
     /// The text in which a stop does or does not show the generated description of its step.
@@ -152,11 +156,10 @@ impl Script {
     /// The text without a stop and the lines that belong to it.
     pub fn without_stop(&self, stop: usize) -> Option<String> {
         let stop = self.stop(stop)?;
-        Some(self.with_lines(&replacing(
-            stop.note,
-            Vec::new(),
-            stop.captions().flat_map(own_lines),
-        )))
+        let mut edits = self.removing(&Vec::from_iter(stop.captions().map(|caption| caption.note)));
+        let asides = stop.captions().flat_map(|caption| &caption.asides);
+        edits.extend(asides.map(|line| (*line, Vec::new())));
+        Some(self.with_lines(&edits))
     }
 
     /// The text with another first title, or without it if `title` is blank.
@@ -214,8 +217,16 @@ impl Script {
 
     /// True if a point of a branch is also on the branch of the script's place.
     fn shares(&self, branch: usize, at: HistoryPoint) -> bool {
-        let (owner, history) = (self.owner(branch, at), &self.opened.session.context.history);
-        history.ancestry().iter().any(|(index, shared)| *index == owner && at <= *shared)
+        self.is_on(self.opened.session.history().current(), branch, at)
+    }
+
+    /// True if a point of a branch is also on the branch `viewed`.
+    fn is_on(&self, viewed: usize, branch: usize, at: HistoryPoint) -> bool {
+        let own = &self.opened.session.history().branches()[viewed];
+        if viewed == self.owner(branch, at) {
+            return at <= own.ends();
+        }
+        at <= own.begins() && own.parent.is_some_and(|parent| self.is_on(parent, branch, at))
     }
 
     /// The branch that stores a point of this branch, which is an ancestor if the point is before the fork.
@@ -226,10 +237,14 @@ impl Script {
 
     /// The step, kind and line of each annotation, in the order of [`Session::annotations`].
     fn annotations(&self) -> Vec<(u64, AnnotationKind, usize)> {
+        self.annotations_of(self.opened.session.history().current())
+    }
+
+    fn annotations_of(&self, branch: usize) -> Vec<(u64, AnnotationKind, usize)> {
         let mut all: Vec<((usize, HistoryPoint), AnnotationKind, usize)> = Vec::new();
         for it in &self.performed {
             if let Statement::Annotation(kind, _) = it.statement
-                && self.shares(it.branch, it.at)
+                && self.is_on(branch, it.branch, it.at)
             {
                 // A parent has a lower index than its branches.
                 let key = (self.owner(it.branch, it.at), it.at);
@@ -245,6 +260,15 @@ impl Script {
 
     fn stop(&self, index: usize) -> Option<Stop<usize>> {
         self.stops().into_iter().nth(index)
+    }
+
+    /// The last line of a caption at its own step. A new caption above that line would take it over.
+    fn last_line_of(&self, caption: &Stop<usize>) -> Option<usize> {
+        let later =
+            self.annotations().into_iter().skip_while(|(.., line)| *line != caption.note).skip(1);
+        let own = later.take_while(|(step, kind, _)| *step == caption.step && !kind.is_caption());
+        let pictures = own.filter(|(_, kind, _)| *kind == AnnotationKind::Picture);
+        pictures.map(|(.., line)| line).chain(own_lines(caption)).max()
     }
 
     fn has_run_of(&self, other: &Script) -> bool {
