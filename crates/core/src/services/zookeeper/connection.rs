@@ -58,19 +58,31 @@ impl Connection {
         }
     }
 
-    /// Handles a read or a ping, which this server serves without the leader.
-    pub fn on_read(&mut self, packet: Packet, tree: &Tree, out: &mut Outbox) {
+    /// Handles a read or a ping, which this server serves without the leader. `own_write` is
+    /// the session's last pending proposal with its zxid, which only the leader knows.
+    pub fn on_read(
+        &mut self,
+        packet: Packet,
+        own_write: Option<(Packet, Zxid)>,
+        tree: &Tree,
+        out: &mut Outbox,
+    ) {
+        // ZooKeeper queues requests by session, so a read also waits for a write that came over an
+        // earlier connection. A ping returns no data, and has no reason to wait for that write.
+        let (write, zxid) = own_write.filter(|_| packet.request != Request::Ping).unzip();
+        let queued = self.queue.first().map(|(earlier, _)| earlier);
+
         // A client can send a read without waiting for the reply to its earlier write or sync. A
         // local read is faster, so it would overtake that request and miss the client's own write.
-        if let Some((earlier, _)) = self.queue.first()
+        if let Some(earlier) = queued.or(write.as_ref())
             && out.enforces(&READ_BEHIND_OWN_WRITES)
         {
             let request = Text(&packet.request);
             let earlier = Text(&earlier.request);
             out.cite(&READ_BEHIND_OWN_WRITES, facts![client = self.client, request, earlier]);
 
-            // The read needs no particular zxid, so it waits only for the requests ahead of it.
-            self.queue.push((packet, Some(Zxid::default())));
+            // Without such a write, the read waits only for the requests ahead of it in the queue.
+            self.queue.push((packet, Some(zxid.unwrap_or_default())));
             return;
         }
 

@@ -25,8 +25,8 @@ pub struct Server {
     pub(crate) tree: Tree,
     /// On the leader, the tree after all proposed transactions, while some of them are not yet delivered.
     proposed: Option<Tree>,
-    /// On the leader, the session and zxid of each proposal that is not yet delivered, oldest first.
-    outstanding: Vec<(Session, Zxid)>,
+    /// On the leader, the request and zxid of each proposal that is not yet delivered, oldest first.
+    outstanding: Vec<(Packet, Zxid)>,
     /// The epoch that it leads, if it does.
     pub(super) leads: Option<u64>,
     pub(super) tracker: Tracker,
@@ -162,13 +162,15 @@ impl Server {
 
     /// Handles a request from one of this server's own clients.
     fn on_request(&mut self, client: NodeId, packet: Packet, out: &mut Outbox) {
+        let own_write = self.last_proposal_of(packet.session).cloned();
+
         // A server serves only the sessions that are connected to it, and only with a leader.
         let Some(connection) = find(&mut self.connections, packet.session) else { return };
         let Some(leader) = out.leader else { return };
 
         // Reads and pings do not involve the leader, so more servers can serve more reads.
         if matches!(packet.request, Request::Read { .. } | Request::Ping) {
-            connection.on_read(packet, &self.tree, out);
+            connection.on_read(packet, own_write, &self.tree, out);
             return;
         }
 
@@ -180,6 +182,12 @@ impl Server {
             out.cite(&FORWARD, facts![client, request = Text(&packet.request), leader]);
         }
         self.send(leader, Message::Forward(packet), out);
+    }
+
+    /// On the leader, a session's last proposal that is not yet delivered. It may have come through
+    /// the client's previous server, so the queue of the present connection need not have it.
+    fn last_proposal_of(&self, session: Session) -> Option<&(Packet, Zxid)> {
+        self.outstanding.iter().rfind(|(packet, _)| packet.session == session)
     }
 
     /// On the leader, handles a write or a sync that `server` received.
@@ -195,9 +203,8 @@ impl Server {
 
         // A follower completes the sync once it has applied everything proposed so far, so the
         // client's next read sees those writes. The leader treats its own client's sync as a read,
-        // which waits only for the session's own writes. One of those may have come through the
-        // client's previous server, so the queue of this connection is not enough.
-        let own_write = self.outstanding.iter().rfind(|(session, _)| *session == packet.session);
+        // which waits only for the session's own writes.
+        let own_write = self.last_proposal_of(packet.session);
         let zxid = match &self.proposed {
             Some(proposed) if server != out.me => proposed.zxid,
             _ => own_write.map_or(self.tree.zxid, |(_, zxid)| *zxid),
@@ -234,7 +241,7 @@ impl Server {
         proposed.apply(zxid, &transaction.changes);
         self.tracker.follow(&proposed, out);
         self.proposed = Some(proposed);
-        self.outstanding.push((packet.session, zxid));
+        self.outstanding.push((packet.clone(), zxid));
 
         let text = transaction.to_string();
         Some(Operation::Service(Payload::new(transaction, text, None)))
