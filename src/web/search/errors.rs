@@ -13,8 +13,13 @@ fn spaced(text: &str) -> String {
 
 /// The longest message of which the line has every constant piece.
 pub(super) fn find<'d>(messages: &'d [Document], line: &str) -> Option<&'d Document> {
-    let line = spaced(line);
-    let found =
-        messages.iter().filter(|it| it.title.split('…').all(|piece| line.contains(&spaced(piece))));
-    found.max_by_key(|it| it.title.len())
+    let (words, letters) = (spaced(line), fold(line));
+    // Without its equals sign, a piece such as `server=` would also match an ordinary question.
+    let has = |piece: &str| match piece.ends_with('=') {
+        true => letters.contains(&fold(piece.trim_start())),
+        false => words.contains(&spaced(piece)),
+    };
+
+    let found = messages.iter().filter(|message| message.title.split('…').all(has));
+    found.max_by_key(|message| message.title.len())
 }

@@ -150,11 +150,34 @@ fn a_result_quotes_the_passage_of_its_part_that_answers() {
 }
 
 #[test]
+fn the_log_lines_of_old_and_new_versions_lead_to_their_cause() {
+    let index = index("en");
+    let silence =
+        "timed out, have not heard from server in 20001ms for session id 0x100000a3c2d0001";
+    let behind = "request for client /192.0.2.7:51234 as it has seen zxid 0x200000005";
+    for (line, cause) in [
+        (format!("Refusing session {behind}"), "higher zxid"),
+        (format!("Refusing session(0x100000a3c2d0001) {behind}"), "higher zxid"),
+        (format!("Client connection {silence}"), "may still be alive"),
+        (format!("Client session {silence}"), "Since 3.9.3, the client has given up"),
+        ("apply error: commit index=1 server=1 1 != server=2 2".into(), "different commands"),
+        ("test.go:258: commit index=1 server=1 1 != server=2 2".into(), "different commands"),
+        ("raft_test.go:151: got index 2 but expected 1".into(), "no-op"),
+    ] {
+        let found = &index.search(&line)[0].document;
+        assert!(found.kind == Kind::ErrorMessage && found.description.contains(cause), "{line}");
+    }
+
+    let question = "why is the commit index of one server behind that of another server";
+    assert_ne!(index.search(question)[0].document.kind, Kind::ErrorMessage);
+}
+
+#[test]
 fn every_error_message_is_found_at_the_end_of_a_long_line() {
     let index = index("en");
     let mut messages = read(DOWNLOADS.answers);
     messages.retain(|it| it.kind == Kind::ErrorMessage);
-    assert_eq!(messages.len(), 30);
+    assert_eq!(messages.len(), 32);
     for message in messages {
         let line =
             format!("{:<300}error=\"{}\"", "12:00:01 WARN", message.title.replace('…', " 17 "));
