@@ -20,13 +20,12 @@ fn a_report_has_the_version_and_a_link_that_opens_the_same_run() {
         let (version, link) = report.split_once("\nLink: ").expect("a link");
         assert_eq!(version, concat!("Version: Quorarium ", env!("CARGO_PKG_VERSION")));
 
+        page.sees(".sheet.report", "send them to whoever runs this site").await?;
+
         // The page was built in the same environment as this test.
-        match option_env!("GITHUB_REPOSITORY").filter(|it| !it.is_empty()) {
-            Some(name) => {
-                let selector = format!(".sheet a[href*='/{name}/issues/new?body=']");
-                page.reach_control(&selector, "Open an issue").await?;
-            }
-            None => page.sees(".sheet.report", "Copy these details").await?,
+        if let Some(name) = option_env!("GITHUB_REPOSITORY").filter(|name| !name.is_empty()) {
+            let selector = format!(".sheet a[href*='/{name}/issues/new?body=']");
+            page.reach_control(&selector, "Open an issue").await?;
         }
         let requests = page.requests().await?;
         assert!(requests.iter().all(|it| it.starts_with(page.base())), "{requests:#?}");

@@ -29,23 +29,22 @@ pub fn report(shared: &Shared) -> Html {
     }
 }
 
-/// The link to a new issue, or advice if the build knows no repository.
+/// Advice, and the link to a new issue if the build knows its repository. The advice stays, because a fork has no issues until
+/// its owner turns them on.
 fn where_to_send(text: &str) -> Html {
     let repository =
         repository_url(option_env!("GITHUB_SERVER_URL"), option_env!("GITHUB_REPOSITORY"));
-    let Some(repository) = repository else {
-        return html! {
-            <p>{ tr!("Copy these details, and send them to whoever runs this site. Say what happened and what you expected.") }</p>
-        };
-    };
+    let issue = repository.map(|repository| new_issue(&repository, text));
 
-    let issue = new_issue(&repository, text);
     html! {
         <>
-            if !issue.has_details {
-                <p>{ tr!("The link is too long to fill in for you. Copy these details, and paste them into the issue.") }</p>
+            <p>{ tr!("Copy these details, and send them to whoever runs this site. Say what happened and what you expected.") }</p>
+            if let Some(issue) = issue {
+                if !issue.has_details {
+                    <p>{ tr!("The link is too long to fill in for you. Copy these details, and paste them into the issue.") }</p>
+                }
+                <p><a class="btn" href={issue.url} target="_blank" rel="noreferrer">{ tr!("Open an issue on GitHub") }</a></p>
             }
-            <p><a class="btn" href={issue.url} target="_blank" rel="noreferrer">{ tr!("Open an issue on GitHub") }</a></p>
         </>
     }
 }
