@@ -43,7 +43,7 @@ fn playback_holds_at_an_election_and_why_pauses_there() {
         // At half speed, the hold outlasts the clicks on a slow machine too.
         page.lab_of("raft", "do timeout A\nspeed 2").await?;
         page.toggle_play().await?;
-        page.sees(".run-status", "Holding at a key moment").await?;
+        page.sees(".run-status", "Key moment").await?;
         assert!(page.is_true("document.querySelector('.play .hold-ring')").await?);
 
         page.press(".brief .cite").await?;

@@ -88,6 +88,10 @@ impl Captions {
         let mut lines = run.shown.lines.iter().map(|line| &line.trace);
         let is_action = |line: &TraceLine| line.event.by_hand && line.event.kind.is_intervention();
         let action = lines.rfind(|it| is_new(it.event.step) && is_action(it));
+        // The last action's caption may no longer be true, so it goes even if it has not been read.
+        if action.is_some() {
+            self.actions = Ticker::default();
+        }
         let action = action.and_then(|line| self::action(line));
         self.actions.follow(action.clone(), at);
         if action.is_some() {

@@ -16,7 +16,7 @@ pub fn status(state: &LabState) -> Html {
         <div class="run-status">
             <b class="clock">{ clock(playback.clock) }</b>
             <span class="steps"><b>{ tr!("Step {step}", step) }</b>{ " " }<span>{ tr!("of {last}", last) }</span></span>
-            if playback.hold().is_some() { <span class="hold-note">{ tr!("Holding at a key moment") }</span> }
+            if playback.hold().is_some() { <span class="hold-note">{ tr!("Key moment") }</span> }
             if shown.branches.len() > 1 { <span class="branch-name">{ shown_name(shown.branch()) }</span> }
             if is_past && !state.is_recording() {
                 <span class="will-branch">{ tr!("An action here starts a new branch") }</span>

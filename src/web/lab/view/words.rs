@@ -28,12 +28,13 @@ pub fn brief(state: &LabState) -> Html {
     html! {
         <p class="brief">
             <b>{ &told.says }</b>
-            if !told.why.is_empty() { { " " }{ &told.why } }
-            { " " }{ why_button() }
-            { off(told.rules_off.clone()) }
+            // A narrow screen cuts the end of this paragraph, and a lost write matters more than the rule.
             if let Some(lost) = scene.consequences.lost_write() {
                 <span class="addendum lost">{ " " }{ lost.sentence() }</span>
             }
+            if !told.why.is_empty() { { " " }{ &told.why } }
+            { " " }{ why_button() }
+            { off(told.rules_off.clone()) }
             if let Some(meanwhile) = &told.meanwhile {
                 <span class="addendum">{ " " }{ meanwhile }</span>
             }

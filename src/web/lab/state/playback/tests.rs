@@ -244,6 +244,21 @@ fn a_step_down_is_always_announced() {
 }
 
 #[test]
+fn a_new_action_replaces_the_caption_of_the_last_one_at_once() {
+    for (statement, word) in [("heal", "again"), ("request x=1", "x←1"), ("crash C", "crash")] {
+        let mut viewer = Viewer::new("cluster raft 5\ntimeout B\nrun 60ms");
+        viewer.act("isolate B");
+        viewer.watch(0.1);
+        assert!(viewer.lab.playback.caption().unwrap().contains("B can no longer reach"));
+
+        viewer.act(statement);
+        viewer.frame();
+        let caption = viewer.lab.playback.caption().unwrap();
+        assert!(caption.contains(word), "after `{statement}`: {caption}");
+    }
+}
+
+#[test]
 fn the_captions_of_actions_have_at_most_twelve_words() {
     let mut all = Vec::new();
     for preset in PRESETS.iter().step_by(9) {
