@@ -32,6 +32,23 @@ fn a_given_leader_warns_about_followers_in_an_older_term() {
 }
 
 #[test]
+fn no_acceptor_is_assumed_to_have_promised_a_proposal_that_ignores_its_value() {
+    let paxos = start("paxos proposers=1 acceptors=3", "A3 accepted=1:red; A1 accepted=2:green");
+    assert!(paxos.contains("A1, A2: promised=2\n  A3: promised=1\n"), "{paxos}");
+    assert!(!paxos.contains("leaves out"), "{paxos}");
+
+    let multi_paxos = start("multi-paxos 3", "C log=[1:red]; A log=[3:green]");
+    assert!(multi_paxos.contains("A, B: promised=3\n  C: promised=1\n"), "{multi_paxos}");
+}
+
+#[test]
+fn an_implied_value_that_the_run_lacks_is_listed_as_left_out() {
+    let homework = start("raft 3", "A log=[1 1 1 1]; B log=[1 1 2 2]; C log=[1 1 2 3]");
+    assert!(homework.contains("A, C: currentTerm=3 votedFor=C"), "{homework}");
+    assert!(homework.contains("The run leaves out C.votedFor,"), "{homework}");
+}
+
+#[test]
 fn each_term_of_possible_logs_gets_a_leader_and_voters() {
     let homework = start("raft 3", "A log=[1 1 1 1]; B log=[1 1 2 2]; C log=[1 1 2 3]");
     for election in [

@@ -4,6 +4,7 @@
 use super::random_runs::{disturb, violation};
 use crate::support::scenarios::open;
 use crate::support::sweep;
+use quorarium::ask::start::Start;
 use quorarium::protocol::value::Value;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
@@ -87,6 +88,55 @@ fn any_part_of_a_real_state_is_accepted_and_stays_safe() {
             let second = open(&text);
             assert_eq!(second.impossible_start(), None, "{text}");
             assert_eq!(violation(&second, 1), None);
+        });
+    }
+}
+
+/// The `given` lines for every assumed value. What the list leaves unsaid is typed as empty, as its last line says.
+fn assumed_lines(session: &Session, text: &str, variables: &[&str]) -> String {
+    let Some(start) = Start::of(session) else { return String::new() };
+    let mut lines = String::new();
+    for name in session.facts().names() {
+        let listed = start.assumed.iter().find(|alike| alike.nodes.contains(&name));
+        for value in listed.iter().flat_map(|alike| &alike.values) {
+            lines += &format!("given {name} {value}\n");
+        }
+
+        for variable in
+            variables.iter().filter(|variable| !["n", "role", "commitIndex"].contains(variable))
+        {
+            let given = format!("given {name} {variable}=");
+            if !text.contains(&given) && !lines.contains(&given) {
+                let empty = if ["log", "history"].contains(variable) { "[]" } else { "none" };
+                lines += &format!("{given}{empty}\n");
+            }
+        }
+    }
+    lines
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn the_assumed_values_of_a_possible_state_can_be_typed_back_in() {
+    for (cluster, variables) in CLUSTERS {
+        sweep::each(if variables == PAXOS { 40 } else { 20 }, |seed| {
+            let mut random = ChaCha8Rng::seed_from_u64(seed.into());
+            let head = format!("cluster {cluster}\nseed {seed}\n");
+            let mut run = open(&head);
+            for _ in 0..=seed % 3 {
+                disturb(&mut run, &mut random);
+            }
+
+            // An exercise leaves out more than a random choice of variables does, above all the promises.
+            let given = given_lines(&run, variables, &mut random).concat();
+            let is_kept = |line: &&str| {
+                seed % 2 == 0
+                    || ["log=", "accepted=", "history="].iter().any(|name| line.contains(name))
+            };
+            let text = given.lines().filter(is_kept).fold(head, |text, line| text + line + "\n");
+
+            let whole = text.clone() + &assumed_lines(&open(&text), &text, variables);
+            assert_eq!(open(&whole).impossible_start(), None, "{text}\n{whole}");
         });
     }
 }

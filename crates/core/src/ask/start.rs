@@ -1,10 +1,11 @@
 //! What a run assumes about its given state: the values that were not stated, and elections that can have led to the logs.
 
 mod elections;
+mod possible;
 
+use self::possible::Assumption;
 use super::topics::declared;
 use crate::language::tr;
-use crate::protocol::value::Value;
 use crate::session::Session;
 use crate::wording::and_list;
 use serde::Serialize;
@@ -16,6 +17,8 @@ use std::fmt;
 pub struct Start {
     /// The values that were not stated and are not empty.
     pub assumed: Vec<AssumedValues>,
+    /// Those of the assumed values that the run starts without, because safety does not depend on them. Each is `NODE.NAME`.
+    pub left_out: Vec<String>,
     /// The elections of one run that leads to the logs. There are none if no such run was found.
     pub elections: Vec<Election>,
 }
@@ -43,30 +46,45 @@ pub struct Election {
 impl Start {
     /// The facts about a session's given state, or `None` if it has none.
     pub fn of(session: &Session) -> Option<Start> {
-        let stated = &session.history().setup().given.as_ref()?.stated;
+        let given = session.history().setup().given.as_ref()?;
         let world = session.history().branches()[0].first_world();
         let grid = declared(world).grid?;
         let cluster = world.cluster();
 
-        let mut assumed: Vec<AssumedValues> = Vec::new();
-        for node in cluster.founders().iter() {
-            let unstated =
-                grid.list.iter().chain(grid.values).filter(|name| !stated.has(node, name));
-            let pair = |name: &&str| match world.variable(node, name)? {
-                Value::None => None,
-                Value::List(items) if items.is_empty() => None,
-                value => Some(format!("{name}={value}")),
-            };
-            let (name, values) =
-                (cluster.name(node).to_string(), unstated.filter_map(pair).collect::<Vec<_>>());
+        let mut all = Vec::new();
+        for &variable in grid.list.iter().chain(grid.values) {
+            for node in cluster.founders().iter().filter(|node| !given.stated.has(*node, variable))
+            {
+                let value = world.variable(node, variable);
+                all.extend(value.map(|value| Assumption {
+                    node,
+                    variable,
+                    value,
+                    is_left_out: false,
+                }));
+            }
+        }
+        possible::complete(&mut all, given, world);
 
-            match assumed.iter_mut().find(|it| it.values == values) {
+        let mut assumed: Vec<AssumedValues> = Vec::new();
+        let mut left_out = Vec::new();
+        for node in cluster.founders().iter() {
+            let name = cluster.name(node).to_string();
+            let mut values = Vec::new();
+            for own in all.iter().filter(|own| own.node == node && !own.is_empty()) {
+                values.push(format!("{}={}", own.variable, own.value));
+                left_out.extend(own.is_left_out.then(|| format!("{name}.{}", own.variable)));
+            }
+
+            match assumed.iter_mut().find(|alike| alike.values == values) {
                 Some(alike) => alike.nodes.push(name),
                 None if values.is_empty() => {}
                 None => assumed.push(AssumedValues { nodes: vec![name], values }),
             }
         }
-        Some(Start { assumed, elections: elections::find(world, stated).unwrap_or_default() })
+
+        let elections = elections::find(world, &given.stated).unwrap_or_default();
+        Some(Start { assumed, left_out, elections })
     }
 
     /// Each heading with its lines.
@@ -75,6 +93,11 @@ impl Start {
             |it: &AssumedValues| format!("{}: {}", it.nodes.join(", "), it.values.join(" "));
         let mut assumed: Vec<String> = self.assumed.iter().map(values).collect();
         assumed.push(tr!("Every other value that was not stated is empty.").to_string());
+        if !self.left_out.is_empty() {
+            let values = and_list(&self.left_out);
+            assumed
+                .push(tr!("The run leaves out {values}, which safety does not depend on.", values));
+        }
 
         let mut sections = vec![(tr!("Assumed values"), assumed)];
         if !self.elections.is_empty() {

@@ -50,19 +50,35 @@ pub(super) fn check_values(
     Ok(())
 }
 
+/// The acceptors whose promises for a proposal would have made its proposer adopt another value.
+pub(super) fn dissenters(accepted: &[Accepted], proposal: Ballot) -> NodeSet {
+    // A proposal in between may have brought the new value, and it would outrank the earlier report.
+    let first_rival = |earlier: &Accepted| {
+        let rivals =
+            accepted.iter().filter(|later| later.n > earlier.n && later.value != earlier.value);
+        rivals.map(|rival| rival.n).min()
+    };
+    let dissenting = accepted.iter().filter(|earlier| first_rival(earlier) == Some(proposal));
+    dissenting.map(|earlier| earlier.acceptor).collect()
+}
+
 /// The acceptors that must be taken to have promised an accepted number, since a quorum has to
-/// promise it first.
+/// promise it first. None of that quorum is among the `dissenters`, if that is possible.
 pub(super) fn presumed_promises(
     accepted: Ballot,
     acceptors: NodeSet,
+    dissenters: NodeSet,
     promised: impl Fn(NodeId) -> Option<Ballot>,
     stated: &Stated,
     cluster: &Cluster,
 ) -> Result<NodeSet, String> {
-    let have = acceptors.iter().filter(|node| promised(*node) >= Some(accepted)).collect();
-    let unknown = acceptors.iter().filter(|node| !stated.has(*node, "promised")).collect();
+    let have: NodeSet = acceptors.iter().filter(|node| promised(*node) >= Some(accepted)).collect();
+    let unknown: NodeSet = acceptors.iter().filter(|node| !stated.has(*node, "promised")).collect();
+    let size = cluster.quorums().election(acceptors.len());
 
-    top_up(have, unknown, cluster.quorums().election(acceptors.len())).ok_or_else(|| {
+    // A state that needs a dissenter still opens, and `unadopted_value` explains what is wrong with it.
+    let agreeing = top_up(have - dissenters, unknown - dissenters, size);
+    agreeing.or_else(|| top_up(have, unknown, size)).ok_or_else(|| {
         let quorum = if cluster.quorums().are_flexible() { "election quorum" } else { "majority" };
         format!(
             "Proposal {} has been accepted, but no {quorum} has promised it.",

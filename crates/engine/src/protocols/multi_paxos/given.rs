@@ -6,7 +6,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::Stated;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::given_proposals::{
-    Accepted, check_values, presumed_promises, unadopted_value,
+    Accepted, check_values, dissenters, presumed_promises, unadopted_value,
 };
 
 /// Checks the given disks, and fills in the promises that they imply.
@@ -38,7 +38,11 @@ pub(super) fn complete(
 
     let Some(highest) = used.into_iter().max() else { return Ok(()) };
     let promised = |node: NodeId| disks[node.index()].promised;
-    let presumed = presumed_promises(highest, nodes, promised, stated, cluster)?;
+
+    // One Phase 1 covers all slots, so its quorum has to agree in each of them.
+    let in_each_slot = slots(disks, nodes).map(|(_, accepted)| dissenters(&accepted, highest));
+    let dissenters = in_each_slot.fold(NodeSet::EMPTY, |all, more| all | more);
+    let presumed = presumed_promises(highest, nodes, dissenters, promised, stated, cluster)?;
 
     // These promises matter only if a node can still use a lower ballot.
     let next = |node| Ballot { round: promised(node).map_or(0, |it| it.round) + 1, node };

@@ -7,7 +7,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::given::Stated;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::given_proposals::{
-    Accepted, check_values, presumed_promises, unadopted_value,
+    Accepted, check_values, dissenters, presumed_promises, unadopted_value,
 };
 
 /// Checks the given disks, and fills in the proposal numbers and promises that they imply.
@@ -44,7 +44,8 @@ pub(super) fn complete(
     }
 
     let Some(highest) = accepted.iter().map(|it| it.n).max() else { return Ok(()) };
-    let presumed = presumed_promises(highest, acceptors, promised, stated, cluster)?;
+    let dissenters = dissenters(&accepted, highest);
+    let presumed = presumed_promises(highest, acceptors, dissenters, promised, stated, cluster)?;
 
     // These promises matter only if a proposer can still use a lower number.
     if next_numbers.iter().any(|next| *next < highest) {
