@@ -12,6 +12,8 @@ use litemap::LiteMap;
 #[derive(Clone, Debug, Default)]
 pub struct Clients {
     clients: LiteMap<ClientId, Client>,
+    /// The node to which each client last sent. It is kept out of `Client`, which is part of a world's fingerprint.
+    asked: LiteMap<ClientId, NodeId>,
     record: SharedVec<CallEvent>,
     /// For each call that waits for matching replies, the replies so far with their senders.
     pub(super) collected: SharedMap<CallId, Vec<(Reply, NodeSet)>>,
@@ -95,6 +97,12 @@ impl Clients {
         self.get(client).map_or(0, |known| known.seen)
     }
 
+    /// The node to which a client last sent a command. Unlike its `target`, a redirect does not change it.
+    #[doc(hidden)]
+    pub fn asked(&self, client: ClientId) -> Option<NodeId> {
+        self.asked.get(&client).copied()
+    }
+
     /// All clients that have sent a call, in order.
     pub fn iter(&self) -> impl Iterator<Item = (ClientId, &Client)> {
         self.clients.iter().map(|(id, client)| (*id, client))
@@ -115,12 +123,14 @@ impl Clients {
         let state =
             Client { sequence, operation, target, heard: None, seen, retry: None, sent_in: step };
         self.clients.insert(client, state);
+        self.asked.insert(client, target);
         sequence
     }
 
     /// Records that the last command is sent again, to `target`.
     pub fn ask_again(&mut self, client: ClientId, target: NodeId, step: u64) -> Option<&Client> {
         let state = self.clients.get_mut(&client)?;
+        self.asked.insert(client, target);
         state.target = target;
         state.sent_in = step;
         Some(state)

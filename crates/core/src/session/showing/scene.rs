@@ -380,7 +380,7 @@ pub struct ClientScene {
     pub heard: Option<String>,
     /// True if a node has rejected its last command, and it has not retried since.
     pub is_rejected: bool,
-    /// The index of the node that it last sent a command to, or was redirected to.
+    /// The index of the node that it last sent a command to.
     pub node: usize,
     /// The number of matching replies that it has so far, and the number that it needs, if it trusts no single node.
     pub matching: Option<(usize, usize)>,
@@ -466,7 +466,7 @@ pub(in crate::session) fn scene_with(
                 sequence: client.sequence,
                 command: client.operation.to_string(),
                 heard: client.heard.as_ref().map(heard),
-                node: client.target.index(),
+                node: world.clients().asked(id).unwrap_or(client.target).index(),
                 matching: world.matching_replies(call),
             }
         });
