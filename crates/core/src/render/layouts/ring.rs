@@ -244,10 +244,11 @@ fn half_chord(height: i32) -> i32 {
     f64::from(1_000_000 - height * height).sqrt() as i32
 }
 
-/// All nodes send each other messages; where one leads the others through phases, only it does.
+/// All nodes send each other messages; where one leads the others through phases, only it does. Once any link is cut, a
+/// missing line would read as a cut too, so all are drawn.
 fn links(scene: &Scene) -> Vec<(usize, usize)> {
     let size = scene.nodes.len();
-    match scene.hub() {
+    match scene.hub().filter(|_| scene.cuts.is_empty()) {
         Some(hub) => {
             (0..size).filter(|it| *it != hub).map(|it| (it.min(hub), it.max(hub))).collect()
         }

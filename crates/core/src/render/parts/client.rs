@@ -105,11 +105,23 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
         let share = (area.right - area.left) / count(scene.clients.len().min(2));
         let forms =
             forms.into_iter().filter(|(room, _)| *room == 0 || room + SQUARE + 120 <= share);
-        let mut forms = forms.map(|it| (it, true)).chain([((0, false), false)]);
+        // A long name, such as that of a lock's resource, takes the room of the status.
+        let name = node::NAME_BELOW.width(&client.name) + 100;
+        let for_name = |is_below| if is_below { name + 20 } else { (name - SQUARE).max(0) };
+        let forms = forms.map(|(room, is_below)| ((room.max(for_name(is_below)), is_below), true));
+        let mut forms = forms.chain([((for_name(false), false), false), ((0, false), false)]);
+
+        // A line that passes through another node would seem to end there, and a card on it would seem to be the client's.
+        let others = (0..layout.places.len()).filter(|other| *other != client.node);
+        let obstacles = others.map(|other| layout.body(other)).chain(layout.docks.rooms());
+        let obstacles = Vec::from_iter(obstacles);
         let spot = forms.find_map(|((room, is_below), spares_links)| {
             let is_free = |spot: &Spot| {
                 let bounds = spot.bounds();
-                free.is_free(bounds) && !(spares_links && layout.is_on_a_link(bounds))
+                let is_blocked =
+                    || obstacles.iter().any(|obstacle| obstacle.is_crossed_by(spot.at, node));
+                free.is_free(bounds)
+                    && !(spares_links && (layout.is_on_a_link(bounds) || is_blocked()))
             };
             // The best distance leaves a link that is long enough to see.
             let distance = |spot: &Spot| length(spot.at.x.0 - node.x.0, spot.at.y.0 - node.y.0);

@@ -54,7 +54,7 @@ pub(crate) enum Side {
 /// The docks of a picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Docks {
-    /// One shared dock, at the first place around the nodes that has neither a node nor words.
+    /// One shared dock, at the first place around the nodes that is free.
     #[default]
     Anywhere,
     Shared(Dock),
@@ -145,28 +145,44 @@ pub(in crate::render) fn of(layout: &Layout, sender: &MessageEnd) -> Option<Dock
 /// The dock that all senders share, if there is one.
 pub(in crate::render) fn shared(layout: &Layout) -> Option<Dock> {
     match &layout.docks {
-        Docks::Anywhere => anywhere(layout),
+        Docks::Anywhere => {
+            let bottom = tenths(layout.frame.height) - key::height(layout.frame);
+            anywhere(layout, Bounds { bottom, ..Bounds::of(layout.frame) })
+        }
         Docks::Shared(dock) => Some(*dock),
         Docks::AtNodes(_) => None,
     }
 }
 
-/// The first free place along the lower and then the upper edge of the picture.
-fn anywhere(layout: &Layout) -> Option<Dock> {
+/// A dock in the band of a partition that has this place, for a card that cannot use the shared one.
+pub(in crate::render) fn in_band(layout: &Layout, place: Point) -> Option<Dock> {
+    let mut bands = (0..layout.places.len()).filter_map(|node| layout.partition.network_of(node));
+    anywhere(layout, bands.find(|band| band.contains(Bounds::at(place, 0, 0)))?)
+}
+
+/// The first place along the lower and then the upper edge of an area that covers no figure, no words and no link.
+fn anywhere(layout: &Layout, area: Bounds) -> Option<Dock> {
     const STEPS: i32 = 8;
-    let spare = tenths(layout.frame.width) - WIDEST;
-    let floor = tenths(layout.frame.height) - key::height(layout.frame);
+    let spare = area.width() - WIDEST;
     let place = |bottom: i32, step: i32| {
-        let left = spare * step / STEPS;
+        let left = area.left + spare * step / STEPS;
         Dock::under(Bounds { left, top: 0, right: left + WIDEST, bottom })
     };
 
     let figures = (0..layout.places.len())
         .filter(|index| !layout.without_figure.contains(NodeId(*index as u8)))
         .map(|index| node::surroundings(index, layout));
-    let mut free = Room::new(Bounds::of(layout.frame));
+    let mut free = Room::new(area);
     free.take(figures.chain(layout.lettered.iter().copied()));
+    free.take(layout.clients.iter().flatten().map(|spot| spot.bounds()));
+    let is_on_link = |room: Bounds| {
+        layout.links.iter().any(|&(from, to)| {
+            let (start, end) = (layout.edge(from, to), layout.edge(to, from));
+            room.is_crossed_by_curve(&|share| layout.on_way(start, end, share))
+        })
+    };
+
     let along = |bottom: i32| (0..=STEPS).map(move |step| place(bottom, step));
-    let mut docks = along(floor).chain(along(CARD.1 + MARGIN));
-    docks.find(|dock| free.is_free(dock.room))
+    let mut docks = along(area.bottom).chain(along(area.top + CARD.1 + MARGIN));
+    docks.find(|dock| free.is_free(dock.room) && !is_on_link(dock.room))
 }

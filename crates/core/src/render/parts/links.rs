@@ -108,11 +108,20 @@ pub(in crate::render) fn cuts(
         let share = mark_position(scene, from, to)?;
         let place =
             |shift: i32| layout.on_way(layout.edge(from, to), layout.edge(to, from), share + shift);
-        let hides_words = |at: &Point| {
+        // On a crossing, the mark would seem to cut the working link too.
+        let harm = |at: &Point| {
             let mark = Bounds::around(*at, 2 * SCISSORS, 2 * SCISSORS);
-            layout.lettered.iter().any(|it| it.meets(&mark))
+            let is_under = |&&(one, other): &&(usize, usize)| {
+                mark_position(scene, one, other).is_none()
+                    && !layout.is_row
+                    && mark
+                        .padded(-SCISSORS / 3)
+                        .is_crossed_by(layout.places[one], layout.places[other])
+            };
+            let hides_words = layout.lettered.iter().any(|words| words.meets(&mark));
+            (hides_words, layout.links.iter().filter(is_under).count())
         };
-        Some((from, to, [0, -120, 120, -240, 240].map(place).into_iter().min_by_key(hides_words)?))
+        Some((from, to, [0, -120, 120, -240, 240].map(place).into_iter().min_by_key(harm)?))
     })
 }
 

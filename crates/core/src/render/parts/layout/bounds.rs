@@ -59,6 +59,13 @@ impl Bounds {
                 || is_left(left, bottom) != is_left(right, top))
     }
 
+    /// True if a curve passes through the rectangle. `at` gives its point after this many thousandths.
+    pub(in crate::render) fn is_crossed_by_curve(&self, at: &dyn Fn(i32) -> Point) -> bool {
+        const PIECE: i32 = 125;
+        (0..1_000 / PIECE)
+            .any(|piece| self.is_crossed_by(at(piece * PIECE), at((piece + 1) * PIECE)))
+    }
+
     /// The rectangle of this size with this upper left corner.
     pub(crate) fn at(corner: Point, width: i32, height: i32) -> Bounds {
         let (left, top) = (corner.x.0, corner.y.0);

@@ -2,7 +2,7 @@
 //! it has a copy of the token, a name and one line.
 
 use super::token::{Face, GLOW};
-use super::{Rank, Shown, words};
+use super::{Rank, Shown, lane, words};
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
@@ -47,10 +47,19 @@ fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
 
 /// The dock for a message's card. A message that the reader or the text has singled out needs a card
 /// even if its sender has no dock, and then takes its receiver's.
-fn dock_of(layout: &Layout, shown: &Shown) -> Option<Dock> {
+///
+/// Across a partition's wall, a card would seem to belong to the other side. It is left out, unless it
+/// is singled out and its own side has room.
+fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
     let is_singled_out = matches!(shown.rank, Rank::Selected | Rank::Named | Rank::Lie);
     let at_receiver = || docks::of(layout, &shown.message.to).filter(|_| is_singled_out);
-    docks::of(layout, shown.dock_owner()).or_else(at_receiver)
+    let dock = docks::of(layout, shown.dock_owner()).or_else(at_receiver)?;
+
+    let sender = lane::center(scene, layout, &shown.message.from)?;
+    if !layout.partition.is_across(sender, dock.room) {
+        return Some(dock);
+    }
+    is_singled_out.then(|| docks::in_band(layout, sender))?
 }
 
 /// Draws the cards. Also returns the numbers of the messages that they cover.
@@ -71,7 +80,7 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
     let mut covered = Vec::new();
     let mut cards = Vec::new();
     for shown in candidates {
-        let Some(dock) = dock_of(layout, shown) else { continue };
+        let Some(dock) = dock_of(scene, layout, shown) else { continue };
         let is_label_back = dock.has_label && shown.trip.is_some_and(|it| !it.is_in_flight());
         if is_label_back || taken.contains(&dock) || covered.contains(&shown.message.number) {
             continue;

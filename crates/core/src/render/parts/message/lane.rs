@@ -138,20 +138,24 @@ pub(super) fn trails<'a>(
     all
 }
 
-/// The points at which a message leaves its sender and reaches its receiver.
-fn ends(scene: &Scene, layout: &Layout, message: &MessageScene) -> Option<(Point, Point)> {
-    let center = |end: &MessageEnd| match end {
+/// The center of a node or a client.
+pub(super) fn center(scene: &Scene, layout: &Layout, end: &MessageEnd) -> Option<Point> {
+    match end {
         MessageEnd::Node(index) => layout.places.get(*index).copied(),
         MessageEnd::Client(name) => {
             let index = scene.clients.iter().position(|client| client.name == *name)?;
             Some(client_position(index, layout))
         }
-    };
+    }
+}
+
+/// The points at which a message leaves its sender and reaches its receiver.
+fn ends(scene: &Scene, layout: &Layout, message: &MessageScene) -> Option<(Point, Point)> {
     let exit = |of: &MessageEnd, at: Point, toward: Point| match of {
         MessageEnd::Node(index) => layout.exit(*index, toward),
         MessageEnd::Client(_) => along(at, toward, CLIENT),
     };
-    let (start, end) = (center(&message.from)?, center(&message.to)?);
+    let (start, end) = (center(scene, layout, &message.from)?, center(scene, layout, &message.to)?);
     Some(match (&message.from, &message.to) {
         (MessageEnd::Node(from), MessageEnd::Node(to)) if from == to => layout.to_itself(*from),
         (MessageEnd::Node(from), MessageEnd::Node(to)) => {

@@ -2,7 +2,7 @@
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::sort::sort_by_number;
-use crate::render::parts::layout::{Beside, Bounds, Layout, Rows, count, tenths};
+use crate::render::parts::layout::{Beside, Bounds, Layout, Rows, count, length, tenths};
 use crate::render::parts::table::{self, Tally};
 use crate::render::{Frame, Point};
 use crate::session::showing::partition::Side;
@@ -69,6 +69,17 @@ impl Areas {
     /// True if two nodes are on different sides.
     pub(crate) fn separates(&self, one: usize, other: usize) -> bool {
         self.side_of(one).zip(self.side_of(other)).is_some_and(|(one, other)| one != other)
+    }
+
+    /// True if a place lies in the area of one side, and a card is nearer to that of another.
+    pub(crate) fn is_across(&self, place: Point, card: Bounds) -> bool {
+        let distance = |area: &Bounds| {
+            let overlap = area.cut_to(card);
+            length(overlap.width().min(0), overlap.height().min(0))
+        };
+        let own = self.boxes.iter().find(|(_, area)| area.contains(Bounds::at(place, 0, 0)));
+        let nearest = self.boxes.iter().min_by_key(|(_, area)| distance(area));
+        own.zip(nearest).is_some_and(|((own, _), (nearest, _))| own != nearest)
     }
 
     /// How far a line goes before it meets a wall between two bands, in thousandths of its length.
@@ -209,7 +220,15 @@ pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> La
         }
         enclose(&nodes, is_row, &layout, &mut areas);
     }
-    layout.links.retain(|(from, to)| !areas.separates(*from, *to));
+
+    // No wall runs between two roles, so a node without any working link keeps its cut links to the other role.
+    let mut working = layout.links.clone();
+    working.retain(|(from, to)| !areas.separates(*from, *to));
+    let is_alone = |node: usize| working.iter().all(|&(from, to)| from != node && to != node);
+    layout.links.retain(|&(from, to)| {
+        let joins_roles = scene.nodes[from].part != scene.nodes[to].part;
+        working.contains(&(from, to)) || (joins_roles && (is_alone(from) || is_alone(to)))
+    });
     Layout { partition: areas, ..layout }
 }
 

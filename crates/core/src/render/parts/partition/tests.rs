@@ -120,10 +120,13 @@ fn every_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall()
                         assert_eq!(around, [place], "{lines} in {frame:?}");
                     }
                 }
-                let is_cut_both_ways = |(a, b): &(usize, usize)| {
-                    scene.cuts.contains(&(*a, *b)) && scene.cuts.contains(&(*b, *a))
+                // Paxos has walls only between nodes of one role.
+                let crosses_wall = |&(a, b): &(usize, usize)| {
+                    let is_walled = scene.picture != crate::protocol::profile::Picture::Ballots
+                        || scene.nodes[a].part == scene.nodes[b].part;
+                    is_walled && scene.cuts.contains(&(a, b)) && scene.cuts.contains(&(b, a))
                 };
-                assert!(!layout.links.iter().any(is_cut_both_ways), "{lines}");
+                assert!(!layout.links.iter().any(crosses_wall), "{lines}");
                 let look = StageParams { frame, clock: scene.now, selected: None, beside };
                 let shapes = stage.picture(&scene, Seen::default(), look);
                 check_keys(&shapes);

@@ -39,6 +39,19 @@ impl Slot {
         Shape::text("label", class, at, Anchor::Middle, text)
     }
 
+    /// A command in one line, or in two if only that keeps it whole and the cell is high enough.
+    fn lines(self, command: &str, room: i32) -> Vec<String> {
+        let font = self.font.command;
+        let fits = |text: &str| font.width(text) <= room;
+        let breaks =
+            command.rmatch_indices(' ').map(|(at, _)| [&command[..at], &command[at + 1..]]);
+        let may_wrap = !fits(command) && self.height >= 2 * font.size;
+        match breaks.filter(|_| may_wrap).find(|[first, second]| fits(first) && fits(second)) {
+            Some(lines) => lines.map(str::to_string).to_vec(),
+            None => vec![font.fit(command, room)],
+        }
+    }
+
     fn group(self, key: String, class: String, parts: Vec<Shape>) -> Shape {
         Shape::new(key, class, Point::new(self.column.x, self.top), Form::Group { parts })
     }
@@ -72,7 +85,8 @@ impl Slot {
         let has_number =
             !command.is_empty() && font.shows_number(node, cell, self.column.is_after_fold);
         let room = width - font.around_command(if has_number { &number } else { "" });
-        let seen = font.command.fit(&command, room);
+        let lines = self.lines(&command, room);
+        let seen = lines.join(" ");
         let mut parts: Vec<Shape> = is_new.then(|| glow(width, height)).into_iter().collect();
         parts.push(self.back());
         let mut left = 0;
@@ -83,7 +97,15 @@ impl Slot {
             let to = Point::new(left, height * 3 / 4);
             parts.push(Shape::new("bar", "n bar", Point::new(left, height / 4), Form::Line { to }));
         }
-        parts.push(self.text("v", left, if command.is_empty() { &number } else { &seen }));
+        if let [first, second] = &lines[..] {
+            for (key, line, side) in [("label", first, -1), ("rest", second, 1)] {
+                let mut text = Shape { key: key.to_string(), ..self.text("v", left, line) };
+                text.at.y.0 += side * font.command.size / 2;
+                parts.push(text);
+            }
+        } else {
+            parts.push(self.text("v", left, if command.is_empty() { &number } else { &seen }));
+        }
         let mut class = scene.cell_class(cell) + font.class;
         let in_memory = is_in_memory(node, cell);
         if in_memory {
