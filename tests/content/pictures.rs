@@ -8,6 +8,7 @@ mod contrast;
 mod diagrams;
 mod fonts;
 mod legibility;
+mod meaning;
 mod messages;
 mod overviews;
 mod plain;
@@ -19,7 +20,8 @@ mod walk;
 
 use walk::Check;
 
-const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check, messages::check];
+const CHECKS: &[Check] =
+    &[legibility::check, colors::check, stillness::check, messages::check, meaning::check];
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]

@@ -1,6 +1,7 @@
 //! The picture of an overview is legible at every step, and draws only what its lesson has introduced.
 
 use super::fonts::{Fonts, Text};
+use super::meaning::misleading;
 use crate::content::lessons::COURSE;
 use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
@@ -8,6 +9,7 @@ use quorarium::lesson::player::{Player, perform};
 use quorarium::render::layout::Beside;
 use quorarium::render::plain::PAINTER;
 use quorarium::render::stage::{Seen, StageParams};
+use quorarium::render::target::Target;
 use quorarium::render::{Frame, Shape};
 use quorarium::session::Session;
 use std::rc::Rc;
@@ -79,8 +81,11 @@ fn no_text_is_cut_off_or_covered_at_any_step() {
         for step in from.max(session.position().saturating_sub(30))..=session.position() {
             session.seek(step);
             for frame in FRAMES {
-                let texts = fonts.texts(&draw(player, &session, frame), "stage");
-                let problems = illegible(&texts, frame).into_iter();
+                let shapes = draw(player, &session, frame);
+                let texts = fonts.texts(&shapes, "stage");
+                let problems = illegible(&texts, frame)
+                    .into_iter()
+                    .chain(misleading(&session.scene(), &shapes));
                 wrong.extend(problems.map(|it| format!("{name} in {frame:?}: {it}")));
             }
         }
@@ -164,4 +169,23 @@ fn a_variable_gets_a_column_and_entries_stand_under_their_indexes() {
     assert_eq!(of("column0"), ["A.matchIndex", "–", "1", "1"]);
     assert_eq!((of("indexes"), of("log-1")), (vec!["1"], vec!["B", "T1 x←1"]));
     assert_eq!(of("client-0"), [""; 0]);
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn the_message_that_a_stop_is_about_has_a_card() {
+    let mut missing = Vec::new();
+    visit("", |name, _, player, session, _| {
+        let mut scene = session.scene();
+        player.emphasis().apply(&mut scene);
+        let Some(number) = scene.extras.message else { return };
+        for frame in &FRAMES[..2] {
+            let shapes = draw(player, session, *frame);
+            let has = |key: &str| shapes.iter().any(|shape| shape.key == key);
+            if has(&Target::Message(number).to_string()) && !has("card") {
+                missing.push(format!("{name} in {frame:?}"));
+            }
+        }
+    });
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
 }

@@ -1,16 +1,19 @@
 //! The plain picture of a scenario.
 
 use super::fonts::{Fonts, Text};
+use super::meaning::{asked, misleading, points};
+use super::messages::cards;
 use super::overviews::illegible;
 use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
 use quorarium::handout::images::{Images, Look};
+use quorarium::presets::LECTURES;
 use quorarium::render::emphasis::Emphasis;
-use quorarium::render::layout::Beside;
+use quorarium::render::layout::{Beside, Bounds};
 use quorarium::render::plain::{self, PAINTER};
 use quorarium::render::stage::{Seen, StageParams};
 use quorarium::render::stylesheet::Theme;
-use quorarium::render::{Frame, Shape, still};
+use quorarium::render::{Form, Frame, Shape, still};
 use quorarium::session::Session;
 
 /// A column of documentation, a phone and a laptop.
@@ -145,6 +148,111 @@ fn a_name_in_any_script_stays_text() {
 }
 
 #[test]
+fn the_line_of_a_rejected_client_ends_at_the_node_that_it_asked() {
+    for picture in ["picture plain", "group West A B; group East C"] {
+        let session = open_inline(&format!(
+            "cluster raft 3; {picture}; timeout A; settle; partition A B | C; request x=1 to C; settle; note Rejected."
+        ));
+        for width in WIDTHS {
+            assert_eq!(asked(&draw(&session, width).0), [2], "{picture} at {width} px");
+        }
+    }
+}
+
+#[test]
+fn a_recipe_says_who_holds_the_lock_and_who_waits() {
+    let recipes = [
+        ("etcd", "lock", "has lock"),
+        ("zookeeper", "lock", "has lock"),
+        ("zookeeper", "election", "leads"),
+    ];
+    for (service, recipe, holds) in recipes {
+        let both = format!(
+            "cluster {service} 3; picture plain without logs; run 1s; recipe c1 {recipe} /job to A; run 200ms; \
+            recipe c2 {recipe} /job to B; run 200ms"
+        );
+        let outcomes = |rest: &str| {
+            let session = open_inline(&format!("{both}{rest}"));
+            ["node-3", "node-4"].map(|client| {
+                let last = words(&session, 1_180, client).pop().unwrap();
+                last.rsplit(": ").next().unwrap().to_string()
+            })
+        };
+        assert_eq!(outcomes(""), [holds, "waiting"], "{both}");
+        assert_eq!(outcomes("; recipe c1 use; run 100ms"), [holds, "waiting"], "{both}");
+        assert_eq!(outcomes("; recipe c1 release; run 200ms"), ["idle", holds], "{both}");
+        assert_eq!(outcomes("; crash c1; run 6s"), ["crashed", holds], "{both}");
+    }
+}
+
+#[test]
+fn a_card_keeps_off_a_cut_link() {
+    let session = open_inline(
+        "cluster raft 3; picture plain with terms without logs; timeout C; settle; cut A-C; timeout A; note A asks B.; \
+        about message A->B RequestVote",
+    );
+    for width in WIDTHS {
+        let (shapes, _) = draw(&session, width);
+        let [(_, card)] = cards(&shapes)[..] else { panic!("no card at {width} px") };
+        let is_near = |key: &str, margin: i32| {
+            let link = points(shapes.iter().find(|shape| shape.key == key).unwrap());
+            link.iter().any(|point| card.meets(&Bounds::around(*point, margin, margin)))
+        };
+        assert!(is_near("link-0-1", 800) && !is_near("link-0-2", 0), "at {width} px");
+    }
+}
+
+#[test]
+fn the_followers_on_a_side_without_a_leader_are_linked() {
+    let session = open_inline(
+        "cluster raft 3; picture plain; timeout A; settle; isolate A; note A is alone.",
+    );
+    assert!(draw(&session, 686).0.iter().any(|shape| shape.key == "link-1-2"));
+}
+
+/// A lecture at the caption that begins with these words.
+fn lecture_at(protocol: &str, caption: &str) -> Session {
+    let text = LECTURES.iter().find(|lecture| lecture.protocol == protocol).unwrap().text;
+    let mut session = open(text);
+    let stops = session.stops();
+    let step = stops.iter().find(|stop| stop.note.starts_with(caption)).unwrap().step;
+    drop(stops);
+    session.seek(step);
+    session
+}
+
+#[test]
+fn the_paxos_lecture_shows_the_values_that_its_captions_name() {
+    let at = |caption, owner| words(&lecture_at("paxos", caption), 686, owner);
+    assert_eq!(at("Two proposers want", "value"), ["tea", "coffee"]);
+    assert_eq!(at("Phase 2a", "card"), ["Accept", "1.P1 tea"]);
+    assert_eq!(at("P1 hears of both", "card"), ["Promise", "1.P1 tea", "Promise", "2.P2 coffee"]);
+}
+
+#[test]
+fn the_zab_lecture_marks_entries_without_changing_their_colors() {
+    let classes = |session: &Session, log: &str| {
+        let row = draw(session, 1_180).0.into_iter().find(|shape| shape.key == log).unwrap();
+        let Form::Group { parts } = row.form else { panic!("{log} has no parts") };
+        let entries = parts.into_iter().filter(|part| part.key.starts_with("entry"));
+        Vec::from_iter(entries.map(|entry| entry.class.to_string()))
+    };
+
+    // The tally counts 2.1, so A's 1.3 at the same index is not marked.
+    let committed = lecture_at("zab", "Broadcast resumes");
+    assert_eq!(classes(&committed, "log-0"), ["cell ok t1", "cell ok t1", "cell hol t1"]);
+    assert_eq!(classes(&committed, "log-1"), ["cell ok t1", "cell ok t1", "cell ok t2 replica"]);
+
+    let stale = lecture_at("zab", "B has not received the COMMIT");
+    assert_eq!(classes(&stale, "log-1")[2], "cell unapplied t2");
+    assert_eq!(classes(&stale, "log-2")[2], "cell ok t2");
+    assert_eq!(words(&stale, 686, "caption-1"), ["x←7 not applied"]);
+    for width in WIDTHS {
+        assert_eq!(misleading(&stale.scene(), &draw(&stale, width).0), [""; 0]);
+    }
+}
+
+#[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn random_figures_are_legible_at_every_stop() {
     let fonts = Fonts::new();
@@ -157,6 +265,7 @@ fn random_figures_are_legible_at_every_stop() {
                 let (shapes, frame) = draw(&session, width);
                 let texts = fonts.texts(&shapes, "stage");
                 let mut wrong = illegible(&texts, (width, frame.height));
+                wrong.extend(misleading(&session.scene(), &shapes));
                 let is_small = |it: &&Text| it.size < 14.0;
                 wrong.extend(
                     texts.iter().filter(is_small).map(|it| format!("{} is small", it.text)),

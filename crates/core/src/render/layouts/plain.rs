@@ -1,8 +1,9 @@
-//! The plain picture: a few large nodes, their clients and their logs, and at most one card.
+//! The plain picture: a few large nodes, their clients and their logs, and a card for the message that matters.
 //!
 //! A scenario chooses its parts with `picture`, and an overview reveals them one by one. `plan` gives everything its place,
 //! in a `ring`, in `columns` or in `rows`. The other modules draw at those places.
 
+mod card;
 mod clients;
 mod columns;
 mod entries;
@@ -124,7 +125,7 @@ fn frame(
 
     all.extend(clients::shapes(&mut plan));
     all.extend(figures::shapes(&mut plan, layout, params));
-    all.extend(messages.card(&mut plan));
+    all.extend(messages.cards(&mut plan));
     all.extend(network::cut_marks(&mut plan));
     all.extend(messages.tokens(&mut plan));
     all

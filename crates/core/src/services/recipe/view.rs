@@ -2,7 +2,7 @@
 
 use super::observer::{Holding, Observer};
 use super::resource::Resource;
-use super::{Belief, Lock, Recipe, Token};
+use super::{Belief, Kind, Lock, Recipe, Token};
 use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::service::Payload;
@@ -76,6 +76,9 @@ pub struct Column {
     /// The lines of the recipe that it runs, and the index of the current line.
     pub program: Option<(&'static [&'static str], usize)>,
     pub lock: Lock,
+    /// The recipe that it runs, or ran last.
+    #[doc(hidden)]
+    pub recipe: Option<Recipe>,
 }
 
 /// A session or a lease, whose timeout the leader and the client track separately.
@@ -95,6 +98,7 @@ impl Column {
     /// Adds a client's belief about a lock. `name` gives the display name of the client's own node.
     pub fn believe(&mut self, belief: &Belief, observer: &Observer, name: &dyn Fn(&str) -> String) {
         self.lock = belief.lock;
+        self.recipe = belief.recipe.clone();
         let Some((recipe, lock)) = belief.recipe.as_ref().zip(observer.lock.as_ref()) else {
             return;
         };
@@ -105,6 +109,21 @@ impl Column {
         if let (None, Some((own, token))) = (&self.node, &belief.own) {
             self.node = Some(Node { name: name(own), note: token.to_string(), ..Node::default() });
         }
+    }
+
+    /// Its state in a few words, for a picture that does not show the service's own view beside it.
+    pub(crate) fn standing(&self) -> String {
+        let is_election =
+            |recipe: &Recipe| matches!(recipe.kind, Kind::Election | Kind::Controller);
+        let is_mistaken = self.is_wrong && !self.holds;
+        let words = match (self.lock, self.recipe.as_ref().is_some_and(is_election)) {
+            (Lock::Held, true) if is_mistaken => tr!("thinks it leads"),
+            (Lock::Held, false) if is_mistaken => tr!("thinks it has lock"),
+            (Lock::Held, true) => tr!("leads"),
+            (Lock::Lost, true) => tr!("does not lead"),
+            _ => &self.believes,
+        };
+        words.to_string()
     }
 }
 

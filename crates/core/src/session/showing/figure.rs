@@ -7,9 +7,10 @@ use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
 use crate::language::{NameScope, lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::written;
-use crate::protocol::profile::Workload;
+use crate::protocol::profile::{Picture, Workload};
 use crate::scenario::drawing::{Part, PictureChoice, PictureKind};
 use crate::scenario::statement::AnnotationKind;
+use crate::services::recipe::{self, Lock};
 use crate::session::Session;
 use crate::sim::action::Action;
 use crate::sim::event::EventKind;
@@ -27,6 +28,8 @@ pub(crate) struct Figure {
     pub clients: Vec<Caller>,
     /// The commands of the whole story, for which the logs keep room.
     pub commands: Vec<String>,
+    /// The name of each proposer with the first value that the story gives it, at a stop before any proposal.
+    pub wishes: Vec<(String, String)>,
     /// True if the author has a caption for this step.
     pub is_at_stop: bool,
     /// True if that caption is a question, whose answer a label must not give away.
@@ -177,6 +180,7 @@ impl Session {
             }
         }
 
+        self.add_changes(&mut figure, scene, counts);
         self.add_requests(&mut figure, scene);
         let pictures = self.pictures();
         let is_kept = |part| pictures.len() > 1 && pictures.iter().any(|it| it.has(part));
@@ -185,7 +189,6 @@ impl Session {
         if !choice.has(Part::Clients) {
             figure.clients.clear();
         }
-        self.add_changes(&mut figure, scene, counts);
 
         scene.extras.revealed = Revealed {
             count: counts,
@@ -203,6 +206,9 @@ impl Session {
 
     /// Adds the commands and the clients of every branch, and then those that act by themselves.
     fn add_requests(&self, figure: &mut Figure, scene: &Scene) {
+        let mut views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
+        let has_proposal = !scene.ballots.is_empty() || views.any(|view| view.proposal.is_some());
+        let is_opening = figure.is_at_stop && scene.picture == Picture::Ballots && !has_proposal;
         let mut callers = Vec::new();
         for (_, action) in self.history().branches().iter().flat_map(|it| it.actions()) {
             match action {
@@ -210,7 +216,13 @@ impl Session {
                     figure.commands.push(written(&operation.brief()));
                     callers.push(Caller { home: to.index(), ..self.caller(*client, scene) });
                 }
-                Action::Propose { value, .. } => figure.commands.push(written(&value.brief())),
+                Action::Propose { proposer, value, .. } => {
+                    let value = written(&value.brief());
+                    if is_opening && let Some(node) = scene.nodes.get(proposer.index()) {
+                        figure.wishes.push((node.name.clone(), value.clone()));
+                    }
+                    figure.commands.push(value);
+                }
                 _ => {}
             }
         }
@@ -249,13 +261,30 @@ impl Session {
         };
 
         let mut caller = Caller::idle(MessageEnd::Node(program.index()), name);
-        if let Some((_, client)) = self.world().clients().iter().find(|(it, _)| *it == id) {
-            // A program fails over by itself, so its target says nothing once that server is down.
-            let is_up = scene.nodes.get(client.target.index()).is_some_and(|it| it.up);
-            caller.node = is_up.then_some(client.target.index());
-            caller.command = client.operation.to_string();
-            caller.outcome =
-                client.heard.as_ref().map_or_else(|| tr!("waiting").to_string(), heard);
+        let Some(client) = self.world().clients().get(id) else { return caller };
+        let column = scene.recipes().and_then(|view| view.column(program.index()));
+
+        // A program fails over by itself, so its target says nothing once that server is down.
+        let target = Some(client.target).filter(|server| scene.nodes[server.index()].up);
+        caller.node = column.and_then(|column| column.server).or(target).map(NodeId::index);
+
+        // The reply to a recipe's command only says that the program has received it.
+        let is_for_recipe = recipe::Command::of(&client.operation).is_some();
+        caller.command = client.operation.to_string();
+        match column.filter(|column| is_for_recipe || column.lock != Lock::None) {
+            Some(column) => {
+                let running = column.recipe.as_ref().filter(|_| column.program.is_some());
+                caller.command = running.map_or(client.operation.brief(), ToString::to_string);
+                caller.outcome = column.standing();
+            }
+            None if is_for_recipe => {
+                caller.command = client.operation.brief();
+                caller.outcome = tr!("idle").to_string();
+            }
+            None => {
+                caller.outcome =
+                    client.heard.as_ref().map_or_else(|| tr!("waiting").to_string(), heard);
+            }
         }
         caller
     }

@@ -5,10 +5,14 @@ use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::profile::Picture;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::session::showing::consequences::Mark;
+use crate::session::showing::scene::{ClientScene, NodeScene, Scene};
 
 /// The most entries that a figure shows of a log.
 pub(super) const LATEST: usize = 3;
+
+/// The end of the class of an entry that the tally counts.
+pub(super) const COUNTED: &str = " replica";
 
 /// The room for the entries of the whole story.
 #[derive(Default)]
@@ -73,6 +77,22 @@ fn subject(scene: &Scene) -> Option<u64> {
     }
 }
 
+/// The first committed entry that a node has not applied, if it has just served a stale read. Its log would
+/// otherwise look like the leader's.
+pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s LogCell> {
+    let is_marked = |client: &&ClientScene| {
+        let mut marks = scene.consequences.marks.iter();
+        marks.any(|mark| matches!(mark, Mark::Tag { name, .. } if *name == client.name))
+    };
+    let mut readers = scene.clients.iter().filter(is_marked);
+    let has_served = readers.any(|client| scene.nodes[client.node].name == node.name);
+    if !has_served || scene.extras.revealed.hides("consequences") {
+        return None;
+    }
+    let log = &node.view.as_ref()?.log;
+    log.iter().find(|cell| !cell.committed && !cell.is_noop() && scene.is_decided(cell))
+}
+
 /// The entries of one node that the picture may show.
 pub(super) struct Log<'s> {
     scene: &'s Scene,
@@ -81,6 +101,9 @@ pub(super) struct Log<'s> {
     missing: usize,
     /// The number of cells up to the one that must be in view, which is the subject or else the last.
     end: usize,
+    /// The index of the subject, if the tally counts this node's replica of it.
+    counted: Option<u64>,
+    unapplied: Option<&'s LogCell>,
 }
 
 impl<'s> Log<'s> {
@@ -104,7 +127,10 @@ impl<'s> Log<'s> {
         };
         let end =
             cells.iter().position(|it| Some(it.index) == subject).map_or(cells.len(), |it| it + 1);
-        Log { scene, cells, missing, end }
+        let mut holders = scene.count.iter().flat_map(|count| count.known.iter());
+        let is_counted = holders.any(|holder| scene.nodes[holder.index()].name == node.name);
+        let counted = subject.filter(|_| is_counted);
+        Log { scene, cells, missing, end, counted, unapplied: unapplied(scene, node) }
     }
 
     fn boxed(&self, cell: &LogCell) -> Boxed {
@@ -112,8 +138,11 @@ impl<'s> Log<'s> {
         if is_log(self.scene) && self.scene.extras.revealed.indexes {
             entry.text = format!("{}: {}", cell.index, entry.text);
         }
-        if subject(self.scene).is_some_and(|it| it != cell.index) {
-            entry.class = format!("{} t0", entry.class.rsplit_once(' ').unwrap_or_default().0);
+        if self.counted == Some(cell.index) {
+            entry.class += COUNTED;
+        }
+        if self.unapplied.is_some_and(|first| first.index <= cell.index) {
+            entry.class = entry.class.replace(" ok ", " unapplied ");
         }
         entry
     }
@@ -158,9 +187,13 @@ fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
     (count > 0).then(|| Boxed { class: "cell folded".to_string(), text })
 }
 
-/// The value that a node without a log is proposing or has learned.
+/// The value that a node without a log wants, is proposing or has learned.
 pub(super) fn value(scene: &Scene, node: &NodeScene) -> Option<Boxed> {
     let view = node.view.as_ref()?;
+    let mut wishes = scene.extras.revealed.figure.iter().flat_map(|figure| &figure.wishes);
+    if let Some((_, value)) = wishes.find(|(proposer, _)| *proposer == node.name) {
+        return Some(Boxed::plain(scene, value));
+    }
     Some(match &view.proposal {
         Some(it) => Boxed::plain(scene, it.value.as_ref().or(it.own.as_ref())?),
         None => {

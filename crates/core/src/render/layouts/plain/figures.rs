@@ -2,11 +2,12 @@
 
 use super::entries::{self, Log};
 use super::plan::{Arrangement, GAP, Labels, Plan};
-use super::words::hue;
+use super::words::{hue, named};
 use super::{logs, ring, variables};
 use crate::custom::UNKNOWN_ROLE;
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Glyph, Signatures};
 use crate::render::layouts::stage::StageParams;
@@ -183,9 +184,12 @@ fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     }
 }
 
-/// What a figure says about a node in place of its role: the value that a proposer has given up, a participant's lock, or
+/// What a figure says about a node in place of its role: the entry that its stale read missed, the value that a proposer has given up, a participant's lock, or
 /// the signatures that a replica has for the subject.
 fn remark(plan: &Plan, index: usize) -> Option<String> {
+    if let Some(cell) = entries::unapplied(plan.scene, &plan.scene.nodes[index]) {
+        return Some(tr!("{entry} not applied", entry = named(plan.scene, &written(cell.name()))));
+    }
     plan.figure?;
     let view = plan.scene.nodes[index].view.as_ref()?;
     if let Some(proposal) = &view.proposal

@@ -2,9 +2,10 @@
 
 use super::entries::Log;
 use super::plan::{GAP, Plan};
-use super::words::named;
+use super::words::{hue, named};
 use crate::language::{displayed, lookup, tr};
 use crate::protocol::command::written;
+use crate::protocol::epoch::Epoch;
 use crate::protocol::invariant;
 use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
@@ -36,6 +37,11 @@ pub(super) fn free_line(plan: &Plan) -> Option<Bounds> {
         return Some(first_line(plan));
     }
     (plan.figure.is_none() && trouble(plan).is_none()).then(|| second_line(plan))
+}
+
+/// True if nothing stands below the picture, so that a card can have its whole width.
+pub(super) fn is_blank(plan: &Plan) -> bool {
+    tally(plan).is_none() && trouble(plan).is_none() && key(plan).is_empty()
 }
 
 fn second_line(plan: &Plan) -> Bounds {
@@ -151,7 +157,8 @@ fn key(plan: &Plan) -> Vec<Shape> {
     let size = plan.font.size;
     let mut rest = second_line(plan);
     let mut parts = Vec::new();
-    for (class, is_decided) in [("swatch ok t0", true), ("swatch hol t0", false)] {
+    for (look, is_decided) in [("ok", true), ("hol", false)] {
+        let class = format!("swatch {look} {}", hue(scene, Epoch::default()));
         let words = verdict(plan, is_decided);
         let corner = Point::new(rest.left, rest.middle().y.0 - size / 2);
         parts.push(Shape::new("", class, corner, Form::rect(size * 3 / 2, size, 30)));

@@ -24,6 +24,14 @@ pub(super) fn walls(plan: &Plan) -> Vec<(Point, Point)> {
     if walls.len() + 1 == sides.len() { walls } else { Vec::new() }
 }
 
+/// True if one of these walls, which are level or upright, runs between two points.
+pub(super) fn is_across(walls: &[(Point, Point)], one: Point, other: Point) -> bool {
+    walls.iter().any(|(from, to)| match from.y == to.y {
+        true => (one.y < from.y) != (other.y < from.y),
+        false => (one.x < from.x) != (other.x < from.x),
+    })
+}
+
 /// What has happened to a whole group.
 #[derive(Default)]
 struct Status {

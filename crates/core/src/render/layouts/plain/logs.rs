@@ -150,13 +150,19 @@ fn latest(plan: &Plan, index: usize, place: Bounds) -> Vec<Shape> {
     let mut parts = Vec::new();
     let mut left = PADDING;
     for (position, value) in (0..).zip(&values) {
-        let key = format!("entry{position}");
-        if is_stack {
-            let y = (PADDING + pitch - height) / 2 + position * pitch;
-            parts.push(font.boxed_in(key, Point::new(left, y), value, room));
-        } else {
-            let (width, _) = font.box_size(&value.text, room);
-            parts.push(font.boxed_in(key, Point::new(left, 0), value, width));
+        let (own_width, own_height) = font.box_size(&value.text, room);
+        let (y, width) = match is_stack {
+            true => ((PADDING + pitch - height) / 2 + position * pitch, room),
+            false => (0, own_width),
+        };
+        if value.class.ends_with(entries::COUNTED) {
+            let entry = Bounds::at(Point::new(left, y - own_height / 2), width, own_height);
+            // A question hides the tally's highlights, but must still point out its entry.
+            let back = tally::highlight("subject".to_string(), entry.padded(PADDING - 10));
+            parts.push(Shape { class: "replica-back".to_string(), ..back });
+        }
+        parts.push(font.boxed_in(format!("entry{position}"), Point::new(left, y), value, width));
+        if !is_stack {
             left += width + PADDING;
         }
     }

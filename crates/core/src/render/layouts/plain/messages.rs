@@ -1,28 +1,25 @@
-//! Draws the messages of a plain picture as small tokens on their links, and one card that says what is being sent.
+//! Draws the messages of a plain picture as small tokens on their links, and chooses those that get a card.
 
 use super::entries::shows_noops;
-use super::footer;
-use super::plan::{Arrangement, GAP, Plan};
+use super::plan::Plan;
 use super::route::Route;
-use super::words::{Boxed, hue, named};
-use crate::language::{displayed, tr};
+use super::words::{hue, named};
+use super::{card, network};
+use crate::language::tr;
 use crate::protocol::inspect::LogCell;
+use crate::protocol::profile::Picture;
 use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, along, length};
-use crate::render::parts::message;
 use crate::render::parts::message::Flights;
 use crate::render::parts::target::Target;
-use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::MessageScene;
+use crate::render::{Form, Length, Point, Shape};
+use crate::session::showing::scene::{MessageEnd, MessageScene};
 
 /// The radius of a heartbeat.
 const DOT: i32 = 50;
 
 /// How far a token moves aside for a word or another token. If that is not enough, only its trail is drawn.
 const REACH: i32 = 300;
-
-/// The longest detail that the card of a stop's subject shows, in characters.
-const NOTE_MAX: usize = 16;
 
 /// The messages of one frame, each with the part of its route that it has crossed.
 pub(super) struct Messages<'a> {
@@ -111,22 +108,66 @@ impl<'a> Messages<'a> {
         all
     }
 
-    /// Explains the selected message, the author's subject, or else the latest message that is not a heartbeat.
-    pub fn card(&self, plan: &mut Plan) -> Option<Shape> {
-        let is_dock_taken = plan.arrangement != Arrangement::Ring && footer::tally(plan).is_some();
-        if is_dock_taken || plan.scene.extras.revealed.hides("card") {
-            return None;
-        }
+    /// The messages that get a card: the selected one, the author's subject, or else the latest that is not a heartbeat.
+    fn explained(&self, plan: &Plan) -> Vec<&'a MessageScene> {
         let messages = || self.all.iter().map(|(message, _)| *message);
-        let chosen = messages().find(|it| Some(it.number) == self.selected);
-        // Any other message would compete with the caption of a figure.
-        let is_at_stop = plan.figure.is_some_and(|it| it.is_at_stop);
-        let message = chosen.or(messages().rfind(|it| !it.card.is_heartbeat && !is_at_stop))?;
-        card(plan, message).or_else(|| {
-            plan.shared_dock = Some(footer::free_line(plan)?);
-            card(plan, message)
-        })
+        if let Some(chosen) = messages().find(|message| Some(message.number) == self.selected) {
+            return vec![chosen];
+        }
+        if !plan.figure.is_some_and(|figure| figure.is_at_stop) {
+            return Vec::from_iter(messages().rfind(|message| !message.card.is_heartbeat));
+        }
+
+        // Other messages would compete with the caption. But proposals have no log that says which value is in flight.
+        let mut valued: Vec<&MessageScene> = Vec::new();
+        for message in messages().filter(|message| !message.card.cells.is_empty()) {
+            if plan.scene.picture == Picture::Ballots
+                && valued.iter().all(|other| other.card != message.card)
+            {
+                valued.push(message);
+            }
+        }
+        valued
     }
+
+    pub fn cards(&self, plan: &mut Plan) -> Vec<Shape> {
+        if plan.scene.extras.revealed.hides("card") {
+            return Vec::new();
+        }
+        let mut lines = network::lines(plan);
+        let traveling = self.all.iter().filter(|(message, _)| !message.card.is_heartbeat);
+        lines.extend(traveling.map(|(message, _)| [message.from.clone(), message.to.clone()]));
+
+        let mut all = Vec::new();
+        for message in self.explained(plan) {
+            let is_copy =
+                |other: &MessageScene| other.from == message.from && other.card == message.card;
+            let copies = self.all.iter().map(|(other, _)| *other).filter(|other| is_copy(other));
+            let own = Vec::from_iter(
+                copies.filter(|copy| copy.number == message.number || !is_cut(plan, copy)),
+            );
+            let is_own = |ends: &[MessageEnd; 2]| {
+                own.iter().any(|copy| ends.contains(&copy.from) && ends.contains(&copy.to))
+            };
+            let others = lines.iter().filter(|ends| !is_own(ends));
+            let others = Vec::from_iter(others.filter_map(|[from, to]| Route::new(plan, from, to)));
+
+            let key =
+                if all.is_empty() { "card".to_string() } else { format!("card{}", all.len()) };
+            all.extend(
+                card::draw(plan, message, &others, all.is_empty())
+                    .map(|card| Shape { key, ..card }),
+            );
+        }
+        all
+    }
+}
+
+fn is_cut(plan: &Plan, message: &MessageScene) -> bool {
+    let (MessageEnd::Node(from), MessageEnd::Node(to)) = (&message.from, &message.to) else {
+        return false;
+    };
+    plan.scene.cuts.contains(&(*from, *to))
 }
 
 /// True for a heartbeat, and for a message with nothing but no-ops that the logs leave out.
@@ -186,76 +227,4 @@ fn token(plan: &Plan, message: &MessageScene, at: Point, ahead: Point) -> Shape 
     let way = tr!("from {from} to {to}", from, to = scene.name_of(&message.to));
     let words = tr!("{messages}, in flight {way}", messages = message.card.name, way);
     shape.labelled("button", named(scene, &words))
-}
-
-/// Draws the card next to its message's sender, or else in the shared dock, where it names the sender.
-fn card(plan: &mut Plan, message: &MessageScene) -> Option<Shape> {
-    let scene = plan.scene;
-    let font = plan.font;
-    let card = &message.card;
-    let mut name = named(scene, &card.name);
-    let mut value = match card.label.as_str() {
-        "" => card.cells.first().map(|cell| Boxed::entry(scene, cell)),
-        label if label.eq_ignore_ascii_case(&card.name) => None,
-        label => Some(Boxed::plain(scene, label)),
-    };
-
-    if value.is_none()
-        && plan.figure.is_some_and(|it| it.is_at_stop)
-        && (1..=NOTE_MAX).contains(&card.note.len())
-    {
-        value = Some(Boxed::plain(scene, &card.note));
-    }
-    let padding = font.size / 2;
-    let width_of =
-        |value: &Option<Boxed>| value.as_ref().map_or(0, |it| font.box_width(&it.text) + padding);
-    if let Some(dock) = plan.shared_dock {
-        // The dock has one line, so the sender and then the value are left out if necessary.
-        let room = dock.width() - 2 * padding;
-        let with_sender =
-            format!("{}: {name}", named(scene, &displayed(scene.name_of(&message.from))));
-        if font.width(&with_sender) + width_of(&value) <= room {
-            name = with_sender;
-        } else if font.width(&name) + width_of(&value) > room {
-            value = None;
-            name = font.bold().fit(&name, room);
-        }
-    }
-
-    let value_width = width_of(&value);
-    let width = font.width(&name) + value_width + 2 * padding;
-    let height = font.box_height() + padding;
-    let place = match plan.shared_dock {
-        Some(dock) => Bounds::around(dock.middle(), width, height),
-        None => plan.reserve_beside(plan.bounds(&message.from)?, width, height)?,
-    };
-    let sender = plan.bounds(&message.from)?.middle();
-
-    let middle = place.top + height / 2;
-    let corner = Point::new(place.left, place.top);
-    let name_at = Point::new(place.left + (width - value_width) / 2, middle);
-    let mut parts = vec![
-        Shape::new("bx", "bx", corner, Form::rect(width, height, 80)),
-        font.text("word strong", name_at, Anchor::Middle, &name),
-    ];
-    parts.extend(plan.shared_dock.is_none().then(|| tail(place, sender)));
-    let value_at = Point::new(place.right - value_width, middle);
-    parts.extend(value.map(|it| font.boxed("value".to_string(), value_at, &it)));
-
-    let class = format!("docked {}", hue(scene, message.epoch));
-    Some(font.group("card", &class, Point::default(), parts))
-}
-
-/// The tail that points from a card at its sender.
-fn tail(card: Bounds, sender: Point) -> Shape {
-    let is_level = sender.x.0 < card.left || card.right < sender.x.0;
-    let inset = 2 * GAP;
-    let tip = match is_level {
-        true => Point::new(
-            sender.x.0.clamp(card.left - GAP, card.right + GAP),
-            sender.y.0.min(card.bottom - inset).max(card.top + inset),
-        ),
-        false => Point::new(sender.x.0, sender.y.0.clamp(card.top - GAP, card.bottom + GAP)),
-    };
-    message::tail(card, tip)
 }

@@ -9,20 +9,22 @@ use crate::protocol::inspect::Glyph;
 use crate::render::parts::layout::{Bounds, along};
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::scene::MessageEnd;
+use crate::session::showing::scene::{MessageEnd, Scene};
 
-/// True if a link is faulty, or belongs to a leader, a candidate, a proposer or a coordinator.
+/// True for a leader, a candidate, a proposer or a coordinator.
+fn is_hub(scene: &Scene, index: usize) -> bool {
+    let node = &scene.nodes[index];
+    let view = node.view.as_deref();
+    view.is_some_and(|view| view.leads || view.glyph == Glyph::Diamond || view.proposal.is_some())
+        || (scene.coordinates(node) && !scene.has_leaders())
+}
+
+/// True if a link is faulty, or belongs to a hub.
 fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
     let scene = plan.scene;
-    let is_hub = |index: usize| {
-        let node = &scene.nodes[index];
-        let view = node.view.as_deref();
-        view.is_some_and(|it| it.leads || it.glyph == Glyph::Diamond || it.proposal.is_some())
-            || (scene.coordinates(node) && !scene.has_leaders())
-    };
     let is_faulty =
         links::mark_position(scene, from, to).is_some() || links::is_lossy(scene, from, to);
-    is_faulty || is_hub(from) || is_hub(to)
+    is_faulty || is_hub(scene, from) || is_hub(scene, to)
 }
 
 /// The links that cross no wall. A figure has only those in use, whereas a lesson's goals need them all.
@@ -31,11 +33,29 @@ fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
     let walled = if groups::walls(plan).is_empty() { Vec::new() } else { scene.sides() };
     let side = |node: usize| walled.iter().position(|it| it.nodes.contains(NodeId(node as u8)));
 
+    // Without any line, the nodes of a side that has no leader would seem to be cut off from each other too.
+    let mut leaderless = scene.sides();
+    leaderless.retain(|side| !side.nodes.iter().any(|node| is_hub(scene, node.index())));
+    let is_leaderless =
+        |node: usize| leaderless.iter().any(|side| side.nodes.contains(NodeId(node as u8)));
+
     let is_drawn = |&(from, to): &(usize, usize)| {
-        side(from) == side(to) && (plan.figure.is_none() || is_in_use(plan, from, to))
+        side(from) == side(to)
+            && (plan.figure.is_none() || is_in_use(plan, from, to) || is_leaderless(from))
     };
     let pairs = plan.links().into_iter().filter(is_drawn);
     pairs.filter_map(|(from, to)| Some((from, to, Route::of_link(plan, from, to)?))).collect()
+}
+
+/// The ends of every line in the picture, between two nodes or from a client.
+pub(super) fn lines(plan: &Plan) -> Vec<[MessageEnd; 2]> {
+    let links = drawn(plan).into_iter().map(|(from, to, _)| [from, to].map(MessageEnd::Node));
+    let callers = plan.callers.iter();
+    links
+        .chain(
+            callers.filter_map(|caller| Some([caller.end.clone(), MessageEnd::Node(caller.node?)])),
+        )
+        .collect()
 }
 
 pub(super) fn links(plan: &Plan) -> Vec<Shape> {
@@ -92,8 +112,8 @@ pub(super) fn cut_marks(plan: &mut Plan) -> Vec<Shape> {
     for (from, to, route) in drawn(plan) {
         let Some(position) = links::mark_position(plan.scene, from, to) else { continue };
         let side = 2 * links::SCISSORS;
-        let places = [0, -120, 120, -240, 240]
-            .map(|it| Bounds::around(route.until(position + it).end(), side, side));
+        let places =
+            [0, -120, 120, -240, 240].map(|it| Bounds::around(route.at(position + it), side, side));
         if let Some(place) = plan.token_room.claim(&places, &|_| 0) {
             all.push(links::cut_mark(
                 plan.scene,

@@ -1,6 +1,7 @@
 //! The places in a plain picture, and the choice among its three arrangements.
 
 use super::grid::Grid;
+use super::route::Route;
 use super::variables::Column;
 use super::words::{Type, named};
 use super::{columns, entries, footer, groups, ring, rows, variables};
@@ -132,8 +133,10 @@ impl<'a> Plan<'a> {
         for (from, to) in groups::walls(&plan) {
             plan.room.take([Bounds::at(from, to.x.0 - from.x.0, to.y.0 - from.y.0).padded(40)]);
         }
-        plan.token_room.take(plan.logs.iter().map(|(_, place)| *place));
-        plan.token_room.take(plan.groups.iter().map(|it| it.words));
+        let logs = plan.logs.iter().map(|(_, place)| *place);
+        for place in Vec::from_iter(logs.chain(plan.groups.iter().map(|group| group.words))) {
+            plan.reserve(place);
+        }
         plan
     }
 
@@ -282,22 +285,21 @@ impl<'a> Plan<'a> {
     /// away from the other nodes and the other side of a partition, to which it would seem to belong.
     pub fn reserve_beside(&mut self, figure: Bounds, width: i32, height: i32) -> Option<Bounds> {
         let links = self.links().into_iter().map(|(from, to)| (self.places[from], self.places[to]));
-        let requests = self.callers.iter().zip(&self.clients);
-        let requests = requests
-            .filter_map(|(it, place)| Some((place.body.middle(), *self.places.get(it.node?)?)));
-        let lines = Vec::from_iter(links.chain(requests));
+        let links = Vec::from_iter(links);
+        let request =
+            |caller: &Caller| Route::new(self, &caller.end, &MessageEnd::Node(caller.node?));
+        let requests = Vec::from_iter(self.callers.iter().filter_map(request));
         let crossings = |place: &Bounds| {
-            count(lines.iter().filter(|(from, to)| place.is_crossed_by(*from, *to)).count())
+            let links = links.iter().filter(|(from, to)| place.is_crossed_by(*from, *to));
+            count(links.count() + requests.iter().filter(|route| route.crosses(*place)).count())
         };
 
         let walls = groups::walls(self);
         let is_ambiguous = |place: &Bounds| {
             let reach = 2 * (outer_radius(self.radius) + 2 * GAP);
             let nodes = self.places.iter().map(|it| Bounds::around(*it, reach, reach));
-            let is_across = |(from, _): &(Point, Point)| {
-                (place.middle().y.0 < from.y.0) != (figure.middle().y.0 < from.y.0)
-            };
-            nodes.filter(|it| it.meets(place)).count() > 1 || walls.iter().any(is_across)
+            nodes.filter(|it| it.meets(place)).count() > 1
+                || groups::is_across(&walls, figure.middle(), place.middle())
         };
 
         let cost = |place: Bounds| crossings(&place) + 2 * i32::from(is_ambiguous(&place));

@@ -1,6 +1,6 @@
 //! The path of a link: a straight line, or an arc past the nodes between its ends.
 
-use super::plan::{Arrangement, Plan};
+use super::plan::{Arrangement, GAP, Plan};
 use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::{Form, Point};
 use crate::session::showing::scene::MessageEnd;
@@ -45,14 +45,55 @@ impl Route {
                 });
                 Route([start, first, second, end])
             }
+            _ if ranks[0].is_none() => Route::from_client(plan, ends[0], ends[1]),
+            _ if ranks[1].is_none() => Route::from_client(plan, ends[1], ends[0]).reversed(),
             _ => {
-                let [start, end] = [(0, other), (1, one)].map(|(side, toward)| match ranks[side] {
-                    Some(_) => along(ends[side].middle(), toward, ends[side].width() / 2 + 10),
-                    None => Point::new(ends[side].right, ends[side].middle().y.0),
-                });
+                let [start, end] = [(ends[0], other), (ends[1], one)]
+                    .map(|(node, toward)| along(node.middle(), toward, node.width() / 2 + 10));
                 Route([start, between(start, end, 333), between(start, end, 667), end])
             }
         })
+    }
+
+    /// The route from a client to a node of a ring. It bends around the other nodes, at which it would seem to end.
+    fn from_client(plan: &Plan, client: Bounds, node: Bounds) -> Route {
+        let start = Point::new(client.right, client.middle().y.0);
+        let target = node.middle();
+        let others = plan.members.iter().map(|member| plan.places[*member]);
+        let others = Vec::from_iter(others.filter(|place| *place != target));
+
+        let bent = |bend: i32| {
+            let [first, second] = [333, 667].map(|share| {
+                let Point { x, y } = between(start, target, share);
+                Point::new(x.0, y.0 + bend * plan.radius)
+            });
+            Route([start, first, second, along(target, second, node.width() / 2 + 10)])
+        };
+        let intrusion = |route: &Route| {
+            let distances = others.iter().map(|other| route.distance(*other));
+            distances.map(|distance| node.width() / 2 + GAP - distance).fold(0, i32::max)
+        };
+        [0, -1, 1, -2, 2, -3, 3].map(bent).into_iter().min_by_key(intrusion).unwrap_or(bent(0))
+    }
+
+    fn reversed(mut self) -> Route {
+        self.0.reverse();
+        self
+    }
+
+    /// The point after this many thousandths.
+    pub fn at(self, thousandths: i32) -> Point {
+        self.until(thousandths).end()
+    }
+
+    /// About how near it comes to a point.
+    pub fn distance(self, point: Point) -> i32 {
+        let own = (0..=1_000).step_by(50).map(|share| self.at(share));
+        own.map(|own| length(own.x.0 - point.x.0, own.y.0 - point.y.0)).fold(i32::MAX, i32::min)
+    }
+
+    pub fn crosses(self, place: Bounds) -> bool {
+        place.is_crossed_by_curve(&|share| self.at(share))
     }
 
     pub fn of_link(plan: &Plan, from: usize, to: usize) -> Option<Route> {
