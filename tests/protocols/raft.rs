@@ -19,4 +19,5 @@ mod disks;
 mod invariants;
 mod membership;
 mod tables;
+mod tallies;
 mod wording;

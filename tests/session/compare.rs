@@ -66,7 +66,7 @@ fn a_half_finished_write_is_safe_with_a_later_entry_in_raft_and_by_a_new_ballot_
         |title| run(&comparison, title).fate.clone().expect("watched").committed.expect("safe");
     let raft = answer("Raft, no-op off");
     assert!(raft.section.contains("Raft §5.4.2"), "{}", raft.section);
-    assert!(raft.says.contains("This also commits entry 3."), "{}", raft.says);
+    assert!(raft.says.contains("including entry 3."), "{}", raft.says);
     let paxos = answer("Multi-Paxos");
     assert!(paxos.section.contains("PMMC"), "{}", paxos.section);
     assert!(paxos.says.contains("z←3 is chosen in slot 3"), "{}", paxos.says);
@@ -111,7 +111,7 @@ fn order_is_kept_in_zab_and_not_in_multi_paxos() {
 fn an_old_entry_arrives_late_in_raft_and_never_in_zab() {
     let comparison = open("old-entry");
     let raft = run(&comparison, "Raft, no-op off").fate.clone().expect("watched").committed;
-    assert!(raft.expect("safe").says.contains("This also commits entries 1 to 2."));
+    assert!(raft.expect("safe").says.contains("including entries 1 to 2."));
     let zab = run(&comparison, "ZAB, election oracle").fate.clone().expect("watched");
     assert!(zab.committed.is_none() && zab.holders.is_empty());
 }

@@ -75,7 +75,7 @@ use headline::{Count, Headline, Present};
 use inspect::{BallotRow, Inspect, LogCell, NodeView};
 use invariant::{Check, Invariant, Report, Witness};
 use key_moment::{KeyMoment, LastStep};
-use membership::{AdminRequest, Configuration};
+use membership::{AdminRequest, Configuration, Membership};
 use options::Settings;
 use outbox::{Outbox, Proposal, Request, WriteId};
 use profile::Profile;
@@ -256,6 +256,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// The configuration that the latest leader uses, or `None` while it is the initial one.
     fn members(_ghost: &Self::Ghost) -> Option<&Configuration> {
         None
+    }
+    /// The configuration that a node uses, or without a node the committed one. Headlines, tallies, labels and reasons all ask this.
+    #[doc(hidden)]
+    fn membership(ghost: &Self::Ghost, _node: Option<&Self>, cluster: &Cluster) -> Membership {
+        Membership::fixed(Self::voters(ghost, cluster), cluster)
     }
     /// The headlines, in order of priority. The first that is true is shown above the picture.
     fn headlines() -> &'static [Headline<Self>] {

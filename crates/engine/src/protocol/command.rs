@@ -57,6 +57,7 @@ impl Operation {
         match self {
             Operation::Put { .. } => CommandKind::Put,
             Operation::Service(command) => command.kind().clone(),
+            Operation::Config(_) => CommandKind::Configuration,
             _ => CommandKind::Other,
         }
     }
@@ -79,6 +80,8 @@ pub enum CommandKind {
     ConditionalWrite(Arc<str>),
     /// Any other command.
     Other,
+    /// A new configuration, labeled with its voters.
+    Configuration,
 }
 
 /// The text of [`Operation::Noop`].

@@ -18,7 +18,7 @@ use super::inspect::{BallotRow, LogCell};
 use super::invariant::{self, Invariant};
 use super::key_moment::{KeyMoment, LastStep};
 use super::lies::{Choice, Field, Liar};
-use super::membership::Configuration;
+use super::membership::{Configuration, Membership};
 use super::options::Settings;
 use super::outbox::Environment;
 use super::profile::Profile;
@@ -233,6 +233,16 @@ pub trait AnyProtocol: Sync {
     fn voters(&self, ghost: &AnyGhost, cluster: &Cluster) -> NodeSet;
     /// The configuration that the latest leader uses, or `None` while it is the initial one.
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration>;
+    /// The configuration that a node uses, or without a node the committed one.
+    #[doc(hidden)]
+    fn membership(
+        &self,
+        ghost: &AnyGhost,
+        _node: Option<&dyn AnyNode>,
+        cluster: &Cluster,
+    ) -> Membership {
+        Membership::fixed(self.voters(ghost, cluster), cluster)
+    }
     /// Records in the ghost a message that a node is about to handle.
     fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage);
     /// Forgets a node's obligations after its disk was wiped.
@@ -501,6 +511,14 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration> {
         P::members(ghost.read())
+    }
+    fn membership(
+        &self,
+        ghost: &AnyGhost,
+        node: Option<&dyn AnyNode>,
+        cluster: &Cluster,
+    ) -> Membership {
+        P::membership(ghost.read(), node.map(|node| node.process_as::<P>()), cluster)
     }
     fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage) {
         P::observe_delivery(ghost.write(), from, node, message.read());

@@ -14,6 +14,8 @@ use super::fact::{Fact, facts};
 use super::inspect::Variable;
 use super::invariant::Witness;
 use super::key_moment::Phrase;
+use super::membership::Membership;
+use super::quorum_sizes::QuorumKind::{self, Commit};
 use super::value::Value;
 use crate::translation::{fill, is_translating, lookup, msg, tr};
 use std::fmt;
@@ -130,6 +132,20 @@ pub struct Count {
     pub late: NodeSet,
     /// The phases of the election or request that it belongs to.
     pub checklist: Option<Checklist>,
+    /// A joint configuration has two groups of voters. The other fields count the weaker group, and this one the other.
+    #[doc(hidden)]
+    pub other_group: Option<OtherGroup>,
+}
+
+/// The part of a [`Count`] that is about the second group of a joint configuration.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OtherGroup {
+    pub is_old: bool,
+    pub known: NodeSet,
+    pub unheard: NodeSet,
+    pub of: usize,
 }
 
 /// The phases of an election or a request.
@@ -219,6 +235,42 @@ impl Count {
         let enough = fill(enough, &[&capitalised(&in_words(needed))]);
         let quorum = Some(needed).filter(|needed| *needed != of / 2 + 1);
         Count { what: what.to_string(), known, unheard, of, quorum, enough, ..Count::default() }
+    }
+
+    /// Counts toward a quorum of a configuration, and leaves out the nodes that have no vote. In `enough`, `{n}` is that quorum.
+    #[doc(hidden)]
+    pub fn among(
+        members: &Membership,
+        kind: QuorumKind,
+        (known, done): (NodeSet, NodeSet),
+        (what, enough): (&str, &str),
+    ) -> Count {
+        let group = members.weakest_group(kind, known);
+        let size = (members.needed(kind, group), group.len());
+        let count = Count::toward_quorum(what, known & group, done & group, size, enough);
+
+        let is_old = group == members.voters;
+        let other = if is_old { members.old_voters } else { members.voters };
+        let unheard = (done & other) - known;
+        let other = OtherGroup { is_old, known: known & other, unheard, of: other.len() };
+        Count { other_group: members.is_joint().then_some(other), ..count }
+    }
+
+    /// The nodes that the counting node knows about, in both groups of a joint configuration.
+    #[doc(hidden)]
+    pub fn in_all_groups(&self) -> NodeSet {
+        self.other_group.map_or(self.known, |other| self.known | other.known)
+    }
+
+    /// The count in digits: "2 of 3", or "2 of 3 old and 1 of 3 new".
+    #[doc(hidden)]
+    pub fn share(&self) -> String {
+        let share = |known: NodeSet, all: usize| tr!("{have} of {all}", have = known.len(), all);
+        let own = share(self.known, self.of);
+        let Some(other) = self.other_group else { return own };
+        let theirs = share(other.known, other.of);
+        let (old, new) = if other.is_old { (theirs, own) } else { (own, theirs) };
+        tr!("{old} old and {new} new", old, new)
     }
 
     /// The number of nodes that are enough.
@@ -332,12 +384,17 @@ impl<'a, P: Protocol> Present<'a, P> {
         P::voters(self.ghost, self.cluster())
     }
 
-    /// The number of voters that elect a leader.
+    /// The configuration that a node uses, or the committed one while the node is down.
+    pub(crate) fn membership_at(&self, node: NodeId) -> Membership {
+        P::membership(self.ghost, self.witness.node(node), self.cluster())
+    }
+
+    /// The number of voters that elect a leader, in a protocol whose membership is fixed.
     pub(crate) fn election_quorum(&self) -> usize {
         self.cluster().quorums().election(self.voters().len())
     }
 
-    /// The number of voters that commit a value.
+    /// The number of voters that commit a value, in such a protocol.
     pub(crate) fn commit_quorum(&self) -> usize {
         self.cluster().quorums().commit(self.voters().len())
     }
@@ -361,7 +418,8 @@ impl<'a, P: Protocol> Present<'a, P> {
 
     /// True if a commit quorum would still accept this leader.
     fn is_heeded(&self, leader: &P) -> bool {
-        (self.disks(|disk| P::heeds(disk, leader)) & self.voters()).len() >= self.commit_quorum()
+        let members = P::membership(self.ghost, Some(leader), self.cluster());
+        members.has_quorum(Commit, self.disks(|disk| P::heeds(disk, leader)))
     }
 
     /// The nodes whose disks match a predicate.
@@ -391,9 +449,14 @@ impl<'a, P: Protocol> Present<'a, P> {
         (self.hearers(node) & self.voters()).len() >= needed
     }
 
+    /// True if this node can reach a quorum of its own configuration.
+    pub(crate) fn reaches_quorum(&self, node: NodeId, kind: QuorumKind) -> bool {
+        self.membership_at(node).has_quorum(kind, self.hearers(node))
+    }
+
     /// True if there is a leader that can reach a commit quorum.
     pub fn is_led(&self) -> bool {
-        self.leader().is_some_and(|(leader, _)| self.reaches(leader, self.commit_quorum()))
+        self.leader().is_some_and(|(leader, _)| self.reaches_quorum(leader, Commit))
     }
 
     /// The facts of a headline that is true.
@@ -413,9 +476,16 @@ impl<'a, P: Protocol> Present<'a, P> {
 
 /// Too few voters are running to commit, or to elect a leader while there is none.
 pub fn too_few_run<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
-    let running = (now.running().map(|(node, _)| node).collect::<NodeSet>() & now.voters()).len();
-    let cannot_elect = running < now.election_quorum() && now.leader().is_none();
-    (cannot_elect || running < now.commit_quorum()).then(HeadlineFacts::default)
+    let running: NodeSet = now.running().map(|(node, _)| node).collect();
+    let could_lead = |node: NodeId| {
+        let members = now.membership_at(node);
+        members.electable.contains(node) && members.has_both_quorums(running)
+    };
+    let has_quorum = match now.leader() {
+        Some((leader, _)) => now.membership_at(leader).has_quorum(Commit, running),
+        None => running.iter().any(could_lead),
+    };
+    (!has_quorum).then(HeadlineFacts::default)
 }
 
 /// Several nodes are candidates. Up to three of them are named.
@@ -433,9 +503,10 @@ pub fn leads_no_more<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let (old, _) = now.leaders().find(|(node, _)| *node != leader)?;
     let replies = |node: &NodeId| !now.cuts.contains(&(*node, leader));
-    let quorum = (now.hearers(leader) & now.voters()).iter().filter(replies).count();
+    let reached = now.hearers(leader).iter().filter(replies).collect();
+    let can_commit = now.membership_at(leader).has_quorum(Commit, reached);
     let count = capitalised(&in_words(now.leaders().count()));
-    let claim = now.claim(facts![old, leader, count]).filter(|_| quorum >= now.commit_quorum())?;
+    let claim = now.claim(facts![old, leader, count]).filter(|_| can_commit)?;
     let caption =
         msg!("{old} is a stale leader. It has not learned that {leader} has replaced it.");
     Some(claim.with_caption(caption, claims![is stale(old, leader)]))
@@ -448,7 +519,7 @@ pub(crate) fn both_can_commit<P: Protocol>(now: &Present<P>) -> Option<HeadlineF
     }
     let can_commit = |(node, leader): &(NodeId, &P)| {
         let heeding = now.disks(|disk| P::heeds(disk, leader)) & now.hearers(*node);
-        heeding.len() >= now.commit_quorum()
+        now.membership_at(*node).has_quorum(Commit, heeding)
     };
     let mut leaders = now.leaders().filter(can_commit).map(|(node, _)| node);
     let (one, other) = (leaders.next()?, leaders.next()?);
@@ -464,14 +535,14 @@ pub fn is_deposed<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
 /// The leader cannot reach any other node.
 pub fn leads_alone<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
-    let needs_no_other = now.cluster().quorums().are_flexible() && now.commit_quorum() == 1;
+    let needs_no_other = now.membership_at(leader).has_quorum(Commit, leader.into());
     if now.is_alone(leader) && !needs_no_other { now.claim(facts![leader]) } else { None }
 }
 
 /// The leader cannot reach a commit quorum.
 pub fn leads_too_few<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
-    if now.reaches(leader, now.commit_quorum()) { None } else { now.claim(facts![leader]) }
+    if now.reaches_quorum(leader, Commit) { None } else { now.claim(facts![leader]) }
 }
 
 /// There is a leader.

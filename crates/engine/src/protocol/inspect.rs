@@ -294,6 +294,9 @@ pub struct NodeView {
     pub received_snapshot: u64,
     /// Its view of the configuration, if the membership can change.
     pub members: Option<MembersView>,
+    /// What it is in the cluster's configuration, which it may not know. It is `None` for a founder until the membership changes.
+    #[doc(hidden)]
+    pub standing: Option<super::membership::Standing>,
     /// Its part in a transaction, if the protocol commits one.
     #[doc(hidden)]
     pub transaction: Option<Box<TransactionView>>,
@@ -393,6 +396,7 @@ impl NodeView {
             covered: 0,
             received_snapshot: 0,
             members: None,
+            standing: None,
             transaction: None,
             proposal: None,
             certificates: None,

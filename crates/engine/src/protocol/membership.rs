@@ -137,6 +137,91 @@ impl Hash for Configuration {
     }
 }
 
+/// Who is a member and what a quorum is, as a protocol [declares](super::Protocol::membership) it for one node.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Membership {
+    /// The voters, or in a joint configuration the new voters.
+    pub voters: NodeSet,
+    /// The old voters of a joint configuration.
+    pub old_voters: NodeSet,
+    pub learners: NodeSet,
+    /// The servers that a committed configuration has removed, whether or not the node knows that.
+    pub removed: NodeSet,
+    /// The nodes that can be elected under it. A node whose configuration is out of date is not among them.
+    pub electable: NodeSet,
+    sizes: QuorumSizes,
+}
+
+impl Membership {
+    /// The membership of a cluster with only these voters.
+    pub(crate) fn fixed(voters: NodeSet, cluster: &Cluster) -> Membership {
+        Membership { voters, electable: voters, sizes: cluster.quorums(), ..Membership::default() }
+    }
+
+    pub fn is_joint(&self) -> bool {
+        !self.old_voters.is_empty()
+    }
+
+    pub fn all_voters(&self) -> NodeSet {
+        self.voters | self.old_voters
+    }
+
+    /// The number of voters that a quorum needs from one group.
+    pub fn needed(&self, kind: QuorumKind, group: NodeSet) -> usize {
+        self.sizes.size(kind, group.len())
+    }
+
+    /// The number of voters that these nodes lack for a quorum in one group.
+    fn missing_in(&self, kind: QuorumKind, group: NodeSet, nodes: NodeSet) -> usize {
+        self.needed(kind, group).saturating_sub((group & nodes).len())
+    }
+
+    /// The group in which these nodes are furthest from a quorum.
+    pub fn weakest_group(&self, kind: QuorumKind, nodes: NodeSet) -> NodeSet {
+        let missing = |group| self.missing_in(kind, group, nodes);
+        let is_old = self.is_joint() && missing(self.old_voters) > missing(self.voters);
+        if is_old { self.old_voters } else { self.voters }
+    }
+
+    /// The number of voters that these nodes lack in their weakest group.
+    pub(crate) fn missing(&self, kind: QuorumKind, nodes: NodeSet) -> usize {
+        self.missing_in(kind, self.weakest_group(kind, nodes), nodes)
+    }
+
+    /// True if these nodes include a quorum of the voters, and in a joint configuration also one of the old voters.
+    pub fn has_quorum(&self, kind: QuorumKind, nodes: NodeSet) -> bool {
+        self.missing(kind, nodes) == 0
+    }
+
+    /// True if these nodes can both elect a leader and commit.
+    pub fn has_both_quorums(&self, nodes: NodeSet) -> bool {
+        self.has_quorum(QuorumKind::Election, nodes) && self.has_quorum(QuorumKind::Commit, nodes)
+    }
+
+    pub(crate) fn standing(&self, node: NodeId) -> Standing {
+        match () {
+            () if self.removed.contains(node) => Standing::Removed,
+            () if self.all_voters().contains(node) => Standing::Voter,
+            () if self.learners.contains(node) => Standing::Learner,
+            () => Standing::Outside,
+        }
+    }
+}
+
+/// What a server is in a [`Membership`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Standing {
+    Voter,
+    Learner,
+    Removed,
+    /// It has not been added yet, or its removal is not committed.
+    Outside,
+}
+
 /// What an operator can ask of the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AdminRequest {

@@ -2,6 +2,7 @@
 
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
+use crate::protocol::inspect::MemberGroup;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::extras::Revealed;
@@ -258,6 +259,16 @@ impl Emphasis {
 pub(in crate::render) fn recount_members(scene: &mut Scene) {
     let subject = scene.count.as_ref().map(|it| crate::render::parts::count::subject(scene, it));
     if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
+        // The brackets may be those of another node, such as a candidate that was removed.
+        let counter = count.owner.or(scene.extras.deciding_node);
+        let own =
+            counter.and_then(|node| scene.nodes.get(node.index())?.view.as_ref()?.members.as_ref());
+        let is_drawn =
+            |group: &MemberGroup| members.groups.iter().any(|drawn| drawn.nodes == group.nodes);
+        if let Some(own) = own.filter(|own| !own.groups.iter().all(is_drawn)) {
+            members.clone_from(own);
+        }
+
         members.entry = count.entry;
         members.what = match count.entry {
             Some(index) => tr!("Entry {index}", index),
@@ -265,7 +276,7 @@ pub(in crate::render) fn recount_members(scene: &mut Scene) {
         };
         members.says.clone_from(&count.what);
         for group in &mut members.groups {
-            group.counted = count.known & group.nodes;
+            group.counted = count.in_all_groups() & group.nodes;
             group.subject = subject.clone().unwrap_or_default();
         }
     }

@@ -59,7 +59,7 @@ pub(in crate::render) fn sign_of(scene: &Scene, counted: &Count, node: NodeId) -
         scene.messages.iter().any(|it| it.from == from && Some(&it.to) == to.as_ref())
     };
     match () {
-        () if counted.known.contains(node) => Some(Sign::Yes),
+        () if counted.in_all_groups().contains(node) => Some(Sign::Yes),
         () if counted.late.contains(node) => Some(Sign::Late),
         () if counted.rejected.contains(node) => Some(Sign::No),
         () => (counted.unheard.contains(node) && is_replying()).then_some(Sign::Pending),
@@ -143,6 +143,10 @@ pub(in crate::render) fn needed(scene: &Scene, counted: &Count) -> usize {
 pub(in crate::render) fn enough(scene: &Scene, counted: &Count) -> String {
     match weakened_quorum(scene, counted) {
         Some(n) => tr!("With the rule off, a quorum is {n}.", n),
+        // The number above it shows only the weaker group.
+        None if counted.other_group.is_some() && !counted.has_no_threshold => {
+            tr!("Joint: {share}.", share = counted.share())
+        }
         None => counted.enough.clone(),
     }
 }

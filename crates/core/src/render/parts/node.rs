@@ -10,6 +10,7 @@ use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
+use crate::protocol::membership::Standing;
 use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
@@ -445,7 +446,10 @@ pub fn role(node: &NodeScene) -> String {
 /// The role as it reads inside a line: "leader", "crashed".
 #[doc(hidden)]
 pub fn role_name(node: &NodeScene) -> &'static str {
+    let standing = node.latest_view().and_then(|view| view.standing);
     match &node.view {
+        // A removed server may still act as a follower or a candidate, and in etcd it shuts itself down.
+        _ if standing == Some(Standing::Removed) && !node.leads() => tr!("removed"),
         Some(view) if node.up => lookup(view.role),
         _ => tr!("crashed"),
     }

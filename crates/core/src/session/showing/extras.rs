@@ -8,6 +8,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::CallId;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::protocol::membership::Membership;
 use crate::protocol::timers::TimerKind;
 use crate::protocol::window::Window;
 use crate::protocols::quorum::majority;
@@ -88,6 +89,11 @@ pub struct Extras {
     /// The results that a waiting client has received from each node, if they differ.
     #[doc(hidden)]
     pub differing_replies: Vec<(NodeId, String)>,
+    /// The configuration in which an observer counts, and the node that uses it.
+    #[doc(hidden)]
+    pub membership: Membership,
+    #[doc(hidden)]
+    pub deciding_node: Option<NodeId>,
 }
 
 /// The details that a picture leaves out.
@@ -224,6 +230,8 @@ impl Extras {
             has_zxids: profile.has_zxids(),
             recent_log: recent_log.and_then(|it| Some((it.name, (it.length)(world.settings())?))),
             differing_replies: differing_replies(world),
+            membership: world.membership(),
+            deciding_node: world.deciding_node(),
             counts,
             rivals,
             decided,
@@ -246,7 +254,11 @@ impl Extras {
         let is_learned = cell_at(&self.decided, index).is_some_and(|cell| cell.committed);
         if is_learned && count.known.len() < count.needed() {
             let known = count.known | count.unheard;
-            return Count { known, unheard: NodeSet::EMPTY, owner: None, ..count };
+            let mut other_group = count.other_group;
+            if let Some(other) = &mut other_group {
+                other.known = other.known | other.unheard;
+            }
+            return Count { known, unheard: NodeSet::EMPTY, owner: None, other_group, ..count };
         }
         let owner = count.owner.or(count.hub).or(world.leader());
         received(Count { owner, ..count }, world, nodes, majority)

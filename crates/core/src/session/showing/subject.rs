@@ -2,10 +2,10 @@
 
 use super::scene::{MessageScene, NodeScene, Scene};
 use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{CommandKind, written};
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::LogCell;
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::scenario::statement::LEADER;
 use crate::scenario::subject::{CountChoice, Counted, Subject, Topic};
 use crate::session::Session;
@@ -172,34 +172,29 @@ impl CountChoice {
                 counts.max_by_key(|(rank, _)| *rank).map(|(_, count)| count.clone())
             }
             Counted::Up => {
-                let up = voters_with(scene, |node| node.up);
-                Some(Count { kind: CountKind::Up, ..quorum_count(scene, String::new(), up) })
+                Some(Count { kind: CountKind::Up, ..quorum_count(scene, "", &|node| node.up) })
             }
             Counted::Newest | Counted::Index(_) => Some(replicas(scene, self.entry_in(scene)?)),
             Counted::Command(command) => Some(match self.entry_in(scene) {
                 Some(cell) => replicas(scene, cell),
                 None if !scene.extras.window.is_whole() => return None,
-                None => quorum_count(scene, written(command), NodeSet::EMPTY),
+                None => quorum_count(scene, &written(command), &|_| false),
             }),
         }
     }
 }
 
-/// The voting members that match a predicate.
-fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
-    let votes = |id: NodeId| scene.members.as_ref().is_none_or(|it| it.voters().contains(id));
-    let nodes = (0..).map(NodeId).zip(scene.members());
+/// An observer's count of the voters that match a predicate.
+fn quorum_count(scene: &Scene, what: &str, matches: &dyn Fn(&NodeScene) -> bool) -> Count {
+    // Proposers and coordinators are members, but no quorum includes them.
     let role = scene.sized_role();
     let has_role = |node: &NodeScene| role.zip(node.part).is_none_or(|(role, own)| own.plays(role));
-    nodes
-        .filter(|(id, node)| votes(*id) && has_role(node) && matches(node))
-        .map(|(id, _)| id)
-        .collect()
-}
+    let mut members = scene.extras.membership;
+    members.voters = members.voters & scene.nodes_where(has_role);
 
-fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
-    let of = voters_with(scene, |_| true).len();
-    let (election, commit) = (scene.quorums.election(of), scene.quorums.commit(of));
+    let known = scene.nodes_where(matches);
+    let count = Count::among(&members, QuorumKind::Commit, (known, known), (what, ""));
+    let (election, commit) = (scene.quorums.election(count.of), count.needed());
     let quorum = scene.quorums.are_flexible().then_some(commit);
     let enough = match quorum {
         _ if scene.has_certificates() => String::new(),
@@ -207,7 +202,7 @@ fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
         None if scene.has_leaders() => tr!("A majority is {n}.", n = commit),
         None => String::new(),
     };
-    Count { what, known, of, quorum, enough, ..Count::default() }
+    Count { quorum, enough, ..count }
 }
 
 /// The nodes that have an entry on disk. If the headline counts the same entry, its count is kept, so that the
@@ -219,21 +214,22 @@ fn replicas(scene: &Scene, entry: &LogCell) -> Count {
             && (cell.number == entry.number || ignores_view)
             && (cell.index == entry.index || !scene.has_leaders())
     };
-    let holders = voters_with(scene, |node| {
+    let has_entry = |node: &NodeScene| {
         let disk = node.disk_view.as_ref().or(node.view.as_ref());
         disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
-    });
+    };
     // The label of a configuration entry is a list of nodes, which would not read as an entry.
-    let is_unnamed = entry.is_noop() || (scene.members.is_some() && entry.kind != CommandKind::Put);
+    let is_unnamed = entry.is_noop() || entry.kind == CommandKind::Configuration;
     let what = match written(&entry.label) {
         command if is_unnamed || command.is_empty() || command.chars().count() > SHORT => {
             tr!("entry {index}", index = entry.index)
         }
         command => command,
     };
+    let counted = quorum_count(scene, &what, &has_entry).of_entry(entry.index);
     let is_same = |own: &&Count| {
-        own.entry == Some(entry.index) && own.known | own.late | own.unheard == holders
+        (own.entry, own.of, own.other_group) == (counted.entry, counted.of, counted.other_group)
+            && own.known | own.late | own.unheard == counted.known
     };
-    let counted = Count { entry: Some(entry.index), ..quorum_count(scene, what, holders) };
     scene.count.as_ref().filter(is_same).cloned().unwrap_or(counted)
 }

@@ -102,7 +102,11 @@ fn toward_choice(
     let quorum = (now.commit_quorum(), now.cluster().size());
     let count =
         Count::toward_quorum(&value, known, voters, quorum, msg!("{n} needed to choose a value."))
-            .with_label(tr!("acceptances in {ballot}", ballot = ballot.shown(now.cluster())))
+            .with_label(tr!(
+                "acceptances of {value} in {ballot}",
+                value,
+                ballot = ballot.shown(now.cluster())
+            ))
             .with_checklist(Checklist::new(tr!("Slot {slot}", slot), WRITE, phase));
     Count { kind: CountKind::Accepts, ..count.of_entry(slot) }
 }

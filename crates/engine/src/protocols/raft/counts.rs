@@ -2,6 +2,7 @@
 
 use super::log::Entry;
 use super::node::{Persistent, Raft, Role};
+use crate::protocol::Protocol;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::headline::{Checklist, Count, CountKind, Named, Present};
 use crate::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
@@ -25,12 +26,11 @@ fn toward(
     now: &Present<Raft>,
     server: &Raft,
     (quorum, kind): (QuorumKind, CountKind),
-    (known, done): (NodeSet, NodeSet),
-    (what, enough): (&str, &str),
+    nodes: (NodeSet, NodeSet),
+    words: (&str, &str),
 ) -> Count {
-    let (voters, needed) = server.weakest_group(quorum, known, now.cluster());
-    let size = (needed, voters.len());
-    Count::toward_quorum(what, known & voters, done & voters, size, enough).of_kind(kind, server.me)
+    let members = Raft::membership(now.ghost, Some(server), now.cluster());
+    Count::among(&members, quorum, nodes, words).of_kind(kind, server.me)
 }
 
 /// The servers whose disks hold a vote for this server in its current term.

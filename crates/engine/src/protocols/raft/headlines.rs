@@ -8,14 +8,15 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::protocol::membership::Configuration;
+use crate::protocol::quorum_sizes::QuorumKind::Election;
 use crate::translation::{msg, tr};
 use std::ops::RangeInclusive;
 
 pub const HEADLINES: &[Headline<Raft>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
     ("{one} and {other} can both commit.", both_can_commit),
-    ("No side has an election quorum.", |now| if_flexible(now, compete_in_vain)),
-    ("No side has a majority of the nodes.", compete_in_vain),
+    ("No side has an election quorum running.", |now| if_flexible(now, compete_in_vain)),
+    ("No side has a majority of the voters running.", compete_in_vain),
     ("The vote is split, {most} against {fewest}.", |now| is_split(now, 2..=2)),
     ("The vote is split {ways} ways.", |now| is_split(now, 3..=usize::MAX)),
     ("{candidates} compete for votes.", are_rivals),
@@ -60,14 +61,15 @@ fn candidates<'a>(now: &Present<'a, Raft>) -> Vec<&'a Raft> {
         return Vec::new();
     }
     let candidates = latest.into_iter().filter(|it| matches!(it.role, Role::Candidate { .. }));
-    candidates
-        .filter(|server| !now.is_led() || now.reaches(server.me, now.election_quorum()))
-        .collect()
+    candidates.filter(|server| !now.is_led() || now.reaches_quorum(server.me, Election)).collect()
 }
 
 /// Several nodes are candidates, but a partition keeps every node from reaching an election quorum.
 fn compete_in_vain(now: &Present<Raft>) -> Option<HeadlineFacts> {
-    let is_split = now.running().all(|(node, _)| !now.reaches(node, now.election_quorum()));
+    let can_win = |node: NodeId| {
+        now.membership_at(node).electable.contains(node) && now.reaches_quorum(node, Election)
+    };
+    let is_split = !now.running().any(|(node, _)| can_win(node));
     (is_split && candidates(now).len() > 1).then(HeadlineFacts::default)
 }
 
@@ -86,9 +88,8 @@ fn is_split(now: &Present<Raft>, rivals: RangeInclusive<usize>) -> Option<Headli
     let (most, fewest, ways) = (Number(most), Number(fewest), Number(candidates.len()));
     let mut claim = are_rivals(now)?;
     claim.facts.extend(now.claim(facts![most, fewest, ways])?.facts);
-    now.running()
-        .all(|(node, _)| voted.contains(node) || !now.voters().contains(node))
-        .then_some(claim)
+    let is_asked = |node| candidates.iter().any(|rival| rival.config().all_voters().contains(node));
+    now.running().all(|(node, _)| voted.contains(node) || !is_asked(node)).then_some(claim)
 }
 
 fn are_rivals(now: &Present<Raft>) -> Option<HeadlineFacts> {
@@ -156,18 +157,20 @@ fn about_entry(
 /// A server without the entry could still be elected, because an election quorum has no log that is more up to date.
 fn can_be_lost(now: &Present<Raft>, index: u64, entry: &Entry) -> bool {
     let could_win = |node: NodeId| {
-        let (disk, members) = (now.witness.disk(node), now.voters());
-        let voters = now.disks(|other| other.log.end() <= disk.log.end()) & members;
-        !holds(disk, index, entry) && voters.len() >= now.election_quorum()
+        let (disk, members) = (now.witness.disk(node), now.membership_at(node));
+        let voters = now.disks(|other| other.log.end() <= disk.log.end());
+        !holds(disk, index, entry)
+            && members.electable.contains(node)
+            && members.has_quorum(Election, voters)
     };
-    now.voters().iter().any(could_win)
+    now.cluster().nodes().any(could_win)
 }
 
 /// A removed server requests votes, because it does not know that it was removed.
 fn is_removed(now: &Present<Raft>) -> Option<HeadlineFacts> {
     let asks = |server: &Raft| {
         matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
-            && !now.ghost.config(now.cluster()).members().contains(server.me)
+            && now.membership_at(server.me).removed.contains(server.me)
     };
     let (server, _) = now.running().find(|(_, server)| asks(server))?;
     now.claim(facts![server])

@@ -2,6 +2,7 @@
 
 use super::counts;
 use super::headlines::news;
+use super::inspect::Share;
 use super::node::Raft;
 use super::rules::*;
 use crate::protocol::assertion::claims;
@@ -73,13 +74,19 @@ fn commits(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
         return None;
     }
 
-    let count = counts::replicas_of(now, leader, counted, cited.nodes("holders")).reached();
+    // The commit may have changed the configuration, and then its quorum is not one of the present voters.
+    let holders = cited.nodes("holders");
+    let share = Share(leader.config(), holders).value(now.cluster());
+    let has_same_voters = cited.fact("share") == Some(&share);
+
+    let count = counts::replicas_of(now, leader, counted, holders).reached();
     let have = Number(count.known.len());
     let all = Number(count.of);
     let ahead = count.unheard;
     let entry = Named(&entry.command, msg!("entry"), Some(index));
     let says = match () {
         () if index < counted => msg!("{me} commits {entry} along with a newer entry."),
+        () if !has_same_voters => msg!("{me} commits {entry}."),
         () if leader.config().is_joint() => msg!("{me} commits {entry} with both quorums."),
         () if have == all => msg!("{me} commits {entry}."),
         () => msg!("{me} commits {entry}: {have} of {all} is enough."),
@@ -87,7 +94,8 @@ fn commits(now: &Present<Raft>, step: &LastStep) -> Option<KeyMoment> {
     let sender = step.sender;
     let moment = cited.moment(says, claims![is committed(index)]);
     let moment = moment.with_facts(now.cluster(), facts![index, counted, entry, have, all]);
-    let moment = moment.with_facts(now.cluster(), facts![sender, ahead]).with_count(count);
+    let moment = moment.with_facts(now.cluster(), facts![sender, ahead]);
+    let moment = if has_same_voters { moment.with_count(count) } else { moment };
 
     let moment = match (sender, ahead.len()) {
         (None, _) => moment,

@@ -22,7 +22,7 @@ use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::lies::{Field, Lies};
-use crate::protocol::membership::{AdminRequest, Configuration};
+use crate::protocol::membership::{AdminRequest, Configuration, Membership};
 use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
@@ -439,6 +439,33 @@ impl Protocol for Raft {
 
     fn members(ghost: &Ghost) -> Option<&Configuration> {
         ghost.present.as_ref()
+    }
+
+    fn membership(ghost: &Ghost, server: Option<&Self>, cluster: &Cluster) -> Membership {
+        let committed = ghost.committed_config();
+        let mut members = Membership::fixed(cluster.voters(), cluster);
+        members.removed = ghost.removed(cluster);
+        if let Some(config) = server.map(Raft::config).or(committed) {
+            (members.voters, members.old_voters) = (config.voters, config.old_voters);
+            members.learners = config.learners;
+            members.electable = config.all_voters();
+        }
+        let Some(server) = server else { return members };
+
+        // A leader that removes itself can be elected again until that entry is committed.
+        let config = server.config();
+        let is_leaving =
+            !config.members().contains(server.me) && server.stable.config_index > ghost.committed();
+        if is_leaving {
+            members.electable.insert(server.me);
+        }
+
+        // A server that lacks a committed entry gets no quorum, however many of its own voters it reaches.
+        let is_committed = committed.map_or(config.is_first(cluster), |own| own == config);
+        if !is_committed && !ghost.is_covered_by(&server.stable.log) {
+            members.electable = NodeSet::EMPTY;
+        }
+        members
     }
 
     fn headlines() -> &'static [Headline<Self>] {

@@ -208,8 +208,8 @@ rules! {
     COMMIT_EARLIER = "commit-earlier", "Raft §5.4.2", Switch::Fixed,
         "Committing an entry from the current term also commits all earlier entries, because all logs that contain that entry are identical up to its index.",
         ["on commitIndex := N:", "  all entries before N are committed too"],
-        what "This also commits {places}.",
-        why "Entries from earlier terms are committed only indirectly, never by counting replicas.",
+        what "{me} now knows that its log is committed up to that index, including {places}.",
+        why "A leader commits entries from earlier terms only indirectly, never by counting replicas. It may not know that an earlier leader has already committed them.",
         claims [mentions committed()];
     FOLLOWER_COMMIT = "follower-commit", "Raft Figure 2", safety(&["commit_min_lastlog"], "State Machine Safety"),
         "When a follower accepts an AppendEntries, it advances its commitIndex to the leader's commitIndex, but not past the last entry that the message covers.",

@@ -19,12 +19,16 @@ impl World {
     /// The same, but its log may lack the entries outside the window.
     #[doc(hidden)]
     pub fn node_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
-        self.host(node).process.as_ref().map(|process| self.view_of(&**process, window))
+        self.host(node).process.as_ref().map(|process| self.view_of(node, &**process, window))
     }
 
-    fn view_of(&self, node: &dyn AnyNode, window: &Window) -> NodeView {
-        let certificates = node.certificates(&self.environment);
-        NodeView { certificates, ..node.view_in(self.cluster(), window) }
+    fn view_of(&self, node: NodeId, process: &dyn AnyNode, window: &Window) -> NodeView {
+        let view = process.view_in(self.cluster(), window);
+        let certificates = process.certificates(&self.environment);
+        let may_differ = self.members().is_some() || !self.cluster().founders().contains(node);
+        let standing =
+            (may_differ && view.members.is_some()).then(|| self.membership().standing(node));
+        NodeView { certificates, standing, ..view }
     }
 
     /// The node as it would restart from its disk, if it is down or has writes that are not fsynced yet.
@@ -36,7 +40,7 @@ impl World {
     #[doc(hidden)]
     pub fn disk_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
         let host = self.host(node);
-        let started = || self.view_of(&*self.started(node, &host.disk.durable), window);
+        let started = || self.view_of(node, &*self.started(node, &host.disk.durable), window);
         (host.process.is_none() || !host.disk.is_synced()).then(started)
     }
 

@@ -4,8 +4,9 @@ use super::*;
 use crate::protocol::digest::{Digest, UNUSED};
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::list::SharedList;
-use crate::protocol::membership::Configuration;
+use crate::protocol::membership::{Configuration, Membership};
 use crate::protocol::options::{OptionSpec, OptionValue};
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::value::Value;
 use crate::translation::msg;
 use std::hash::{Hash, Hasher};
@@ -158,6 +159,59 @@ impl World {
     /// The configuration that the latest leader uses, or `None` while it is the initial one.
     pub fn members(&self) -> Option<&Configuration> {
         self.protocol.members(&self.ghost)
+    }
+
+    /// The configuration that a node uses, or the committed one while the node is down.
+    #[doc(hidden)]
+    pub fn membership_at(&self, node: NodeId) -> Membership {
+        self.protocol.membership(&self.ghost, self.host(node).process.as_deref(), self.cluster())
+    }
+
+    /// The node whose configuration matters now: the leader, or else the best candidate if that can be elected.
+    #[doc(hidden)]
+    pub fn deciding_node(&self) -> Option<NodeId> {
+        self.leader().or_else(|| self.best_candidate().filter(|node| self.is_electable(*node)))
+    }
+
+    /// The configuration of the deciding node, or else the committed one.
+    #[doc(hidden)]
+    pub fn membership(&self) -> Membership {
+        let process = self.deciding_node().and_then(|node| self.host(node).process.as_deref());
+        self.protocol.membership(&self.ghost, process, self.cluster())
+    }
+
+    /// False for a learner, and for a node whose configuration is out of date.
+    #[doc(hidden)]
+    pub fn is_electable(&self, node: NodeId) -> bool {
+        self.membership_at(node).electable.contains(node)
+    }
+
+    /// The voters of a node's configuration that can exchange messages with it.
+    #[doc(hidden)]
+    pub fn reachable_voters(&self, node: NodeId) -> NodeSet {
+        let is_reached =
+            |voter: &NodeId| self.host(*voter).is_awake() && self.links().is_whole(node, *voter);
+        self.membership_at(node).all_voters().iter().filter(is_reached).collect()
+    }
+
+    /// True if a node can exchange messages with a quorum of its own configuration.
+    #[doc(hidden)]
+    pub fn reaches_quorum(&self, node: NodeId, kind: QuorumKind) -> bool {
+        self.membership_at(node).has_quorum(kind, self.reachable_voters(node))
+    }
+
+    /// The running voter that is closest to reaching an election quorum.
+    #[doc(hidden)]
+    pub fn best_candidate(&self) -> Option<NodeId> {
+        let committed = self.protocol.membership(&self.ghost, None, self.cluster()).all_voters();
+        let is_voter = |node: &NodeId| committed.contains(*node) || self.is_electable(*node);
+        let awake = self.cluster().nodes().filter(|node| self.host(*node).is_awake());
+        awake.filter(is_voter).max_by_key(|node| {
+            let reached = self.reachable_voters(*node);
+            let missing = self.membership_at(*node).missing(QuorumKind::Election, reached);
+            let epoch = self.status(*node).map(|status| status.epoch);
+            (self.is_electable(*node), std::cmp::Reverse(missing), reached.len(), epoch)
+        })
     }
 
     /// True if a leader has started a membership change.

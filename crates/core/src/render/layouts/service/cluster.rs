@@ -119,6 +119,9 @@ impl Numbering {
         for nodes in [&mut count.known, &mut count.unheard, &mut count.rejected, &mut count.late] {
             *nodes = self.set(*nodes);
         }
+        if let Some(other) = &mut count.other_group {
+            other.known = self.set(other.known);
+        }
     }
 
     fn renumber_members(&self, members: &mut MembersView) {

@@ -1,16 +1,17 @@
 //! The answer and the roll call for each kind of wait.
 
-use super::cause::stopped;
+use super::cause::{names, stopped};
 use super::fate::Fate;
-use super::fix::best_connected;
 use super::roll_call::RollCall;
-use super::wait::{Wait, cell_at, committed_at, has_entry, reachable};
+use super::wait::{Wait, cell_at, committed_at, has_entry};
 use super::{Outlook, WhyNot, churn, client};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
+use crate::language::{fill_in, lookup, msg, tr};
+use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{CallId, written};
-use crate::protocol::headline::{CountKind, in_words};
+use crate::protocol::headline::{Count, CountKind, in_words};
 use crate::protocol::inspect::LogCell;
+use crate::protocol::membership::Membership;
+use crate::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
 use crate::protocol::waiting::{Round, Task};
 use crate::sim::history::History;
 use crate::sim::world::World;
@@ -102,6 +103,9 @@ fn of_round(history: &History, world: &World, wait: &Wait, round: &Round) -> Why
 
     let mut why = WhyNot { rule, began, ..plain(wait, says, Some(roll_call)) };
     why.answer.extend(round.note.map(String::from));
+    if round.obstacle.is_none() {
+        why.answer.extend(without_vote(world, &world.membership_at(round.counter)));
+    }
     if world.host(round.counter).paused {
         why.answer.insert(0, stopped(world, round.counter));
     }
@@ -118,6 +122,21 @@ fn shortfall(world: &World, Round { count, counter, .. }: &Round) -> String {
     }
     if count.known.len() >= count.needed() {
         return tr!("{node} has enough {label}, but has not acted on them yet.", node, label);
+    }
+
+    if count.other_group.is_some() {
+        let kind = if matches!(count.kind, CountKind::Votes | CountKind::PreVotes) {
+            Election
+        } else {
+            Commit
+        };
+        return tr!(
+            "{node} is counting {label}. It needs {quorum}, and has {share}.",
+            node,
+            label,
+            quorum = quorum(world, &world.membership_at(*counter), kind),
+            share = count.share()
+        );
     }
 
     // A node that has the entry only in memory, or has lost its disk, makes the shorter sentence false.
@@ -234,13 +253,10 @@ fn after(first: String, mut why: WhyNot) -> WhyNot {
     why
 }
 
-fn election_quorum(world: &World) -> usize {
-    world.cluster().quorums().election(world.voters().len())
-}
-
 /// False if no election can succeed, so that it does not matter which one is in progress.
 pub(super) fn can_elect(world: &World) -> bool {
-    best_connected(world).is_some_and(|it| reachable(world, it).len() >= election_quorum(world))
+    let best = world.best_candidate();
+    best.is_some_and(|node| world.is_electable(node) && world.reaches_quorum(node, Election))
 }
 
 /// The protocol's word for its leader.
@@ -250,37 +266,112 @@ pub(super) fn leader_role(world: &World) -> &'static str {
 
 fn without_leader(history: &History) -> WhyNot {
     let world = history.world();
-    let center = world.leader().or_else(|| best_connected(world));
-    let reached = center.map_or(0, |it| reachable(world, it).len());
-    let all = world.voters().len();
-    let commit_quorum = world.cluster().quorums().commit(all);
+    let center = world.leader().or_else(|| world.best_candidate());
+    let role = leader_role(world);
 
-    let says = match world.leader().map(|it| (world.cluster().name(it), world.host(it).paused)) {
-        Some((leader, true)) => tr!("{leader} leads, but is paused.", leader),
-        Some((leader, _)) if reached < commit_quorum => {
-            tr!(
-                "{leader} can reach {reached} of {all} nodes, and needs {needed}.",
-                leader,
-                reached,
-                all,
-                needed = commit_quorum
-            )
+    let says = match world.leader().map(|leader| (leader, world.cluster().name(leader))) {
+        Some((node, leader)) if world.host(node).paused => {
+            tr!("{leader} leads, but is paused.", leader)
         }
-        Some((leader, _)) => {
+        Some((node, _)) if !world.reaches_quorum(node, Commit) => out_of_reach(world, node, Commit),
+        Some((_, leader)) => {
             let epoch = lookup(world.protocol().profile().vocabulary.epoch);
             tr!("Too many nodes have moved past {leader}'s {epoch}.", leader, epoch)
         }
-        None if reached == 0 => tr!("Every voter is down or paused.").to_string(),
-        None if can_elect(world) => {
-            tr!("There is no {role}, and no node is a candidate.", role = leader_role(world))
-        }
-        None => tr!(
+        None if can_elect(world) => tr!("There is no {role}, and no node is a candidate.", role),
+        None => match center {
+            None => tr!("Every voter is down or paused.").to_string(),
+            Some(node) if world.is_electable(node) => out_of_reach(world, node, Election),
+            Some(_) => tr!(
+                "No running voter uses the committed configuration, so none of them can be elected."
+            )
+            .to_string(),
+        },
+    };
+
+    let roll_call = RollCall::of_voters(history, center, &|_| Fate::Running);
+    let mut why = plain(&Wait::Leader, says, Some(roll_call));
+    why.answer.extend(without_vote(world, &world.membership()));
+    why
+}
+
+/// Says how far the leader is from reaching a commit quorum, or the best candidate from reaching an election quorum.
+fn out_of_reach(world: &World, center: NodeId, kind: QuorumKind) -> String {
+    let (members, role) = (world.membership_at(center), leader_role(world));
+    let node = world.cluster().name(center);
+    let voters = world.reachable_voters(center);
+
+    // Once the membership has changed, not every node is a voter, and the nodes may disagree about who is.
+    if world.members().is_some() || members.all_voters() != world.voters() {
+        let share = Count::among(&members, kind, (voters, voters), ("", "")).share();
+        let quorum = quorum(world, &members, kind);
+        return match kind {
+            Commit => {
+                tr!("{node} needs {quorum}, but can reach only {share}.", node, quorum, share)
+            }
+            Election => tr!(
+                "A new {role} needs {quorum}, but {node} can reach only {share}.",
+                role,
+                quorum,
+                node,
+                share
+            ),
+        };
+    }
+
+    let (reached, all) = (voters.len(), members.voters.len());
+    let needed = members.needed(kind, members.voters);
+    match kind {
+        Commit => tr!(
+            "{leader} can reach {reached} of {all} nodes, and needs {needed}.",
+            leader = node,
+            reached,
+            all,
+            needed
+        ),
+        Election => tr!(
             "A new {role} needs {needed} of {all} nodes, but no node can reach more than {reached}.",
-            role = leader_role(world),
-            needed = election_quorum(world),
+            role,
+            needed,
             all,
             reached
         ),
+    }
+}
+
+/// A quorum in words, such as "2 of the voters (A, B and C)".
+fn quorum(world: &World, members: &Membership, kind: QuorumKind) -> String {
+    let (needed, voters) = (members.needed(kind, members.voters), names(world, members.voters));
+    if !members.is_joint() {
+        return tr!("{needed} of the voters ({voters})", needed, voters);
+    }
+    tr!(
+        "{needed_old} of the old voters ({old}) and {needed} of the new voters ({voters}) in the joint configuration",
+        needed_old = members.needed(kind, members.old_voters),
+        old = names(world, members.old_voters),
+        needed,
+        voters
+    )
+}
+
+/// Names the servers that are running but have no vote, because a reader would count them.
+fn without_vote(world: &World, members: &Membership) -> Option<String> {
+    let say = |nodes: NodeSet, one: &str, several: &str| {
+        let awake =
+            (nodes - members.all_voters()).iter().filter(|node| world.host(*node).is_awake());
+        let awake: NodeSet = awake.collect();
+        let says = if awake.len() == 1 { one } else { several };
+        (!awake.is_empty()).then(|| fill_in(says, &[&names(world, awake)]))
     };
-    plain(&Wait::Leader, says, Some(RollCall::of_voters(history, center, &|_| Fate::Running)))
+    let learners = say(
+        members.learners,
+        msg!("{node} is running, but is a learner and has no vote."),
+        msg!("{nodes} are running, but are learners and have no vote."),
+    );
+    let removed = say(
+        members.removed - members.learners,
+        msg!("{node} is running, but has been removed and has no vote."),
+        msg!("{nodes} are running, but have been removed and have no vote."),
+    );
+    learners.into_iter().chain(removed).reduce(|first, second| format!("{first} {second}"))
 }

@@ -28,6 +28,10 @@ pub struct Ghost {
     committed_earlier: Vec<Log>,
     /// The latest committed configuration, or `None` while it is the initial one.
     config: Option<Configuration>,
+    /// The initial configuration, if `given` lines have left some nodes out of it.
+    given: Option<Configuration>,
+    /// The members of all configurations that have been committed.
+    ever_members: NodeSet,
     /// The configuration that the latest leader uses, or `None` while it is the initial one.
     pub(in crate::protocols::raft) present: Option<Configuration>,
     /// The state of each server after its last event.
@@ -94,7 +98,28 @@ impl Ghost {
 
     /// The committed configuration.
     pub(in crate::protocols::raft) fn config(&self, cluster: &Cluster) -> Configuration {
-        self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
+        self.committed_config().cloned().unwrap_or_else(|| Configuration::first(cluster))
+    }
+
+    /// The committed configuration, or `None` while it consists of the cluster's founders.
+    pub(in crate::protocols::raft) fn committed_config(&self) -> Option<&Configuration> {
+        self.config.as_ref().or(self.given.as_ref())
+    }
+
+    /// The servers that were members, and are in neither the committed configuration nor the latest leader's.
+    pub(in crate::protocols::raft) fn removed(&self, cluster: &Cluster) -> NodeSet {
+        let members = |config: Option<&Configuration>| {
+            config.map_or(cluster.founders(), Configuration::members)
+        };
+        let present = self.present.as_ref().map_or(NodeSet::EMPTY, Configuration::members);
+        (members(self.given.as_ref()) | self.ever_members)
+            - members(self.committed_config())
+            - present
+    }
+
+    /// True if a log has every committed entry.
+    pub(in crate::protocols::raft) fn is_covered_by(&self, log: &Log) -> bool {
+        self.has_prefix(log, &self.committed, self.committed())
     }
 }
 
@@ -179,6 +204,7 @@ pub(super) fn record(ghost: &mut Ghost, witness: AnyServers) {
     let is_given = server.stable.config_index == 0 && !server.config.voters.is_empty();
     if ghost.present.is_none() && is_given && server.config.voters != witness.cluster().founders() {
         ghost.present = Some(server.config.clone());
+        ghost.given = Some(server.config.clone());
     }
 
     // Record the first honest leader of each term, with the log that it was elected with.
@@ -198,6 +224,7 @@ pub(super) fn record(ghost: &mut Ghost, witness: AnyServers) {
     {
         if let Some(config) = entry.command.config() {
             ghost.config = Some(config.clone());
+            ghost.ever_members = ghost.ever_members | config.members();
         }
         ghost.committed.push(entry.clone());
         ghost.committed_in.push(term);
