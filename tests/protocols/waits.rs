@@ -1,6 +1,7 @@
 //! The explanations of waits: in known stuck states, and in random ones for every protocol.
 
 mod advice;
+mod causes;
 mod fates;
 mod random;
 mod stuck;

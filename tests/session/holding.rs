@@ -46,3 +46,20 @@ fn a_link_selects_the_oldest_message_that_the_verb_applies_to() {
         assert!(refusal.message.contains(error), "{}", refusal.message);
     }
 }
+
+#[test]
+fn hold_all_holds_each_message_of_a_fifo_link_so_that_one_release_frees_one() {
+    let start = "cluster raft 3\nset order fifo\ntimers manual\ntimeout A\ntimeout A\nhold all";
+    assert_eq!(held(&played(&format!("{start}\nrelease A->B"))), [2, 3, 4]);
+    played(&format!("{start}\nrelease A->B\nsettle\nexpect B.currentTerm = 1"));
+}
+
+#[test]
+fn the_delay_of_an_overdue_message_counts_from_now() {
+    for (stop, go_on) in [("hold #1", "release #1"), ("pause B", "resume B")] {
+        played(&format!(
+            "cluster raft 2\ntimers manual\ntimeout A\n{stop}\nrun 100ms\ndelay #1 by 20ms\n{go_on}\n\
+             run 19ms\nexpect B.currentTerm = 0\nrun 2ms\nexpect B.currentTerm = 1"
+        ));
+    }
+}

@@ -120,11 +120,11 @@ fn most_clusters_whose_leader_keeps_changing_get_a_cause_and_a_remedy() {
         else {
             return Some(Some(format!("{scenario}: no remedy")));
         };
-        println!("{scenario}\n  {} {}", why.forecast, remedy.label());
+        println!("{scenario}\n  {} {}", why.answer.join(" "), remedy.label());
 
         remedy.statements.iter().for_each(|it| session.perform(it).unwrap());
         session.perform(&Statement::Run(Micros::from_millis(5_000))).unwrap();
-        let has_cause = why.forecast.contains("times out");
+        let has_cause = why.answer.join(" ").contains("times out");
         let is_calm = elections_in_two_seconds(&session) == 0 && session.world().leader().is_some();
         Some((!has_cause || !is_calm).then(|| format!("{scenario}: {why}")))
     });

@@ -151,8 +151,11 @@ fn check_relevant(mut session: Session, subject: Subject, why: &WhyNot) -> Resul
         return Ok(());
     }
 
+    // The cause at the start can change, because another remedy may work at a later step.
     match session.why_not(subject) {
-        Some(later) if later.answer == why.answer && rows(&later) == rows(why) => Ok(()),
+        Some(later) if later.answer.last() == why.answer.last() && rows(&later) == rows(why) => {
+            Ok(())
+        }
         later => Err(format!(
             "routine steps lead to another answer:\n{}",
             later.map(|it| it.to_string()).unwrap_or_default()

@@ -19,7 +19,7 @@ const STUCK: [(&str, &str, &str); 28] = [
     ("RAFT; timers manual; crash B", "Timers are manual, so no new election starts.", "Trigger A's election timeout"),
     ("RAFT; network manual; request x=1", "messages are waiting.", "Deliver automatically"),
     ("cluster raft 2; set order fifo; timeout A; settle; request x=1; step; hold B->A", "message from B to A is held.", "Release B's"),
-    ("cluster raft 3; timers manual; timeout A; settle; request x=1; hold all", "2 messages are held.", "Send a heartbeat from A"),
+    ("cluster raft 3; timers manual; timeout A; settle; request x=1; hold all", "The AppendEntries messages from A to B and C are held.", "Release A's AppendEntries to B"),
     ("cluster paxos 5", "No running proposer has a proposal in progress.", "Propose X at P1"),
     ("cluster paxos 5; propose P1 X; crash P1", "P1 is down.", "Propose Y at P2"),
     ("cluster paxos 5; partition P1 A1 A2 | P2 A3 A4 A5 L1; propose P1 X", "A partition separates P1, A1 and A2", "Heal the network"),
@@ -31,7 +31,7 @@ const STUCK: [(&str, &str, &str); 28] = [
     ("cluster etcd 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
     ("cluster zookeeper 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
     ("cluster raft 5; set commit-quorum 5; timeout B; run 20ms; crash A; request x=1", "commit-quorum is set to 5, so a majority is not enough.", "Restart A"),
-    ("cluster raft 5; set latency 400ms", "A round trip takes longer than the election timeout", "Set latency"),
+    ("cluster raft 5; set latency 400ms", "times out after 150 ms to 300 ms, and starts over before its replies arrive.", "Set latency"),
     ("cluster raft 3; timers manual; timeout A; settle; request x=1; drop all", "A sends no heartbeat and resends nothing.", "Send a heartbeat from A"),
     ("cluster raft 3; timeout A; run 20ms; set disk B 20s; set disk C 20s; request x=1", "B's disk is slow: an fsync takes 20 s.", "Finish B's fsync"),
     ("cluster raft 3; timeout A; run 20ms; crash C; transfer to C; request x=1", "A is transferring leadership to C.", "Retry c1's request"),
@@ -73,7 +73,8 @@ fn every_stuck_state_gives_its_cause_and_a_remedy_that_works() {
         );
 
         let why = session.why_not(stall.subject).unwrap();
-        assert!(sentences(&why).join(" ").split(' ').count() <= 50, "{why}");
+        assert!(sentences(&why).join(" ").split(' ').count() <= 80, "{why}");
+        assert!(why.to_string().starts_with(&stall.cause), "{why}\n{stall:?}");
         why.roll_call.iter().for_each(|it| fates::check(&session, it).unwrap());
         assert!(ends(&mut session, &why.remedies[0].statements, &why.wait, 10), "{why}");
     }
@@ -100,6 +101,8 @@ fn an_uncommitted_entry_has_the_same_roll_call_after_any_number_of_heartbeats() 
         assert_eq!(
             sentences(&why),
             [
+                "B and D are down.",
+                "E is cut off.",
                 "y←7 is on only two nodes. It needs three to commit.",
                 "A acknowledged it.",
                 "B received it, but crashed before it was on disk.",

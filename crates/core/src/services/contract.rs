@@ -91,6 +91,11 @@ pub trait Service: Clone + 'static {
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(client: ClientId, operation: &Operation) -> Option<String>;
+    /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
+    #[doc(hidden)]
+    fn caveat(_: &Self::Ghost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {
+        None
+    }
 
     /// Starts the process with empty state.
     fn start(out: &mut Outbox<Self>) -> Self;

@@ -428,6 +428,15 @@ impl Service for Etcd {
         ghost.consequence.as_ref()
     }
 
+    fn caveat(
+        ghost: &Ghost,
+        cluster: &Cluster,
+        client: ClientId,
+        operation: &Operation,
+    ) -> Option<String> {
+        ghost.locks.vain_release(cluster, client, operation)
+    }
+
     fn globals(ghost: &Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)> {
         view::globals(ghost, &nodes)
     }

@@ -510,6 +510,16 @@ impl<S: Service> AnyService for Layer<S> {
         S::parse(client, words).map(Operation::Service)
     }
 
+    fn caveat(
+        &self,
+        ghost: &AnyGhost,
+        cluster: &Cluster,
+        client: ClientId,
+        operation: &Operation,
+    ) -> Option<String> {
+        S::caveat(&ghost.read::<Ghosts<S>>().1, cluster, client, operation)
+    }
+
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String> {
         S::told(client, operation)
     }

@@ -282,9 +282,12 @@ impl Belief {
     pub fn release<S: Service>(&mut self, out: &mut Outbox<S>) {
         let reason = match std::mem::take(&mut self.lock) {
             Lock::Held => tr!(
-                "It stops using the lock before it deletes its entry, which lets the next client in"
+                "It stops using the lock before it deletes its entry, because the delete can let the next client in"
             ),
-            _ => tr!("It was not using a lock, so it only has to end its recipe"),
+            Lock::Suspended => tr!("It is disconnected, so it does not know who holds the lock"),
+            Lock::Lost => tr!("Its entry has already expired, so it only has to end its recipe"),
+            Lock::Waiting => tr!("It was still waiting for the lock, so it only stops waiting"),
+            Lock::None => tr!("It was not using a lock, so it only has to end its recipe"),
         };
         if let Some(Recipe { path, .. }) = &self.recipe {
             out.cite(&RELEASE, facts![path, reason]);

@@ -46,7 +46,7 @@ use super::recipe::{self as recipes, observer};
 use super::words::Parsed;
 use crate::language::tr;
 use crate::protocol::about::About;
-use crate::protocol::cluster::{ClientId, NodeId};
+use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
 use crate::protocol::consequence::Consequence;
 use crate::protocol::epoch::Epoch;
@@ -305,6 +305,15 @@ impl Service for ZooKeeper {
 
     fn consequence(ghost: &Ghost) -> Option<&(u64, Rc<Consequence>)> {
         ghost.consequence.as_ref()
+    }
+
+    fn caveat(
+        ghost: &Ghost,
+        cluster: &Cluster,
+        client: ClientId,
+        operation: &Operation,
+    ) -> Option<String> {
+        ghost.locks.vain_release(cluster, client, operation)
     }
 
     fn globals(ghost: &Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)> {

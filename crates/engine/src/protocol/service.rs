@@ -4,7 +4,7 @@
 //! A program is a node like any other: it takes steps, crashes, pauses and loses messages. It is not a member, has no
 //! durable state, and always uses connections, whatever transport the protocol uses.
 
-use super::cluster::{ClientId, NodeId};
+use super::cluster::{ClientId, Cluster, NodeId};
 use super::command::{CommandKind, Operation};
 use super::consequence::Consequence;
 use super::erased::{AnyGhost, AnyMessage, AnyNode, Witness};
@@ -58,6 +58,11 @@ pub trait AnyService {
     fn parse(&self, client: ClientId, words: &[&str]) -> Result<Operation, (usize, String)>;
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String>;
+    /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
+    #[doc(hidden)]
+    fn caveat(&self, _: &AnyGhost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {
+        None
+    }
     /// The server that a client stays connected to, if any.
     fn server_of(&self, client: &dyn AnyNode) -> Option<NodeId>;
     /// True for a message of the service, and false for one of the protocol below it.

@@ -16,6 +16,12 @@ pub struct TimerSpec {
     pub option: Option<&'static str>,
     /// True if a follower gives up on its leader when it fires.
     pub watches_leader: bool,
+    /// The option that sets its length instead, until a new leader has synchronized its followers.
+    #[doc(hidden)]
+    pub startup_option: Option<&'static str>,
+    /// The switch that makes its length random, so that rivals do not retry in step.
+    #[doc(hidden)]
+    pub backoff_option: Option<&'static str>,
 }
 
 impl TimerSpec {
@@ -31,7 +37,15 @@ impl TimerSpec {
 
     /// A timer of this kind.
     pub const fn new(name: &'static str, kind: TimerKind) -> TimerSpec {
-        TimerSpec { name, kind, label: None, option: None, watches_leader: false }
+        TimerSpec {
+            name,
+            kind,
+            label: None,
+            option: None,
+            watches_leader: false,
+            startup_option: None,
+            backoff_option: None,
+        }
     }
 
     /// A timer of the kind [`TimerKind::Timeout`].

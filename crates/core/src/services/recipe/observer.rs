@@ -2,10 +2,11 @@
 
 use super::resource::{Arrival, Resource};
 use super::rules::HOLD;
-use super::{Belief, Kind, Lock, Recipe};
+use super::{Belief, Command, Kind, Lock, Recipe};
 use crate::language::{msg, tr};
 use crate::protocol::assertion::claims;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use crate::protocol::command::Operation;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
 use crate::protocol::inspect::Variable;
@@ -136,6 +137,28 @@ impl Observer {
         self.late = (token < highest).then(|| last.clone());
         (token < highest && last.is_checked && last.is_taken)
             .then(|| (TOKENS_RISE, tr!("The resource accepted fencing token {token} after it had accepted token {highest}.", token, highest)))
+    }
+
+    /// Says so if a client is told to release a lock that another client holds. The client itself may not know that.
+    pub(crate) fn vain_release(
+        &self,
+        cluster: &Cluster,
+        client: ClientId,
+        operation: &Operation,
+    ) -> Option<String> {
+        let (node, holders) = (cluster.client(client)?, self.now().holders);
+        let (_, wanted) = self.asking.iter().find(|(asker, _)| *asker == node)?;
+        let is_vain = matches!(Command::of(operation), Some(Command::Release))
+            && wanted.contends_with(self.lock.as_ref()?)
+            && !holders.contains(node);
+
+        let holder = cluster.name(holders.iter().next().filter(|_| is_vain)?);
+        Some(tr!(
+            "But {holder} holds {path}, so {client} releases nothing.",
+            holder,
+            path = &wanted.path,
+            client
+        ))
     }
 
     /// The global values that conditions can read.

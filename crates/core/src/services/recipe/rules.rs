@@ -54,7 +54,7 @@ rules! {
     RELEASE = "release", "ZooKeeper, Recipes: Locks", Switch::Fixed,
         "To release a lock, a client first stops treating the lock as held, and only then deletes its own entry from the lock's queue.",
         ["lock ← none", "delete my own node"],
-        what "{me} releases {path}.",
+        what "{me} gives up its claim to {path}.",
         why "{reason}.",
         claims [not believes_lock(me)];
 

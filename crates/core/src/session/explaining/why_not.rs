@@ -11,6 +11,7 @@ mod fate;
 mod fix;
 mod journeys;
 mod remedy;
+mod retries;
 mod roll_call;
 mod staging;
 mod stall;
@@ -30,6 +31,7 @@ use crate::protocol::time::Micros;
 use crate::session::Session;
 use crate::sim::action::Action;
 use crate::sim::world::World;
+use retries::Retries;
 use std::fmt;
 use trial::Trial;
 
@@ -46,6 +48,8 @@ pub enum Subject {
     Client(ClientId),
     /// The election or proposal that a node is running, or else the last election if it lost that.
     Node(usize),
+    /// The first client that will not get its result or its lock soon, whatever the headline says.
+    BlockedClient,
 }
 
 /// The reason why something has not happened.
@@ -53,7 +57,7 @@ pub enum Subject {
 #[non_exhaustive]
 pub struct WhyNot {
     pub wait: Wait,
-    /// The answer, in up to three sentences.
+    /// The answer in sentences: the cause if the wait is a stall, and then how far the wait has come.
     pub answer: Vec<String>,
     /// The rule that the answer names, if a count does not explain the wait.
     pub rule: Option<&'static Rule>,
@@ -61,9 +65,9 @@ pub struct WhyNot {
     pub began: Option<u64>,
     pub roll_call: Option<RollCall>,
     pub outlook: Outlook,
-    /// The outlook in words. For a stall, that is its cause, unless the answer already gives it.
+    /// The outlook in words. It is empty for a stall that has a remedy.
     pub forecast: String,
-    /// The ways to end a stall, with the fewest actions first.
+    /// The ways to end a stall, with the most direct one first.
     pub remedies: Vec<Remedy>,
 }
 
@@ -108,8 +112,15 @@ impl Session {
             }
             Trial::Lasts => {
                 why.outlook = Outlook::Stalled;
-                why.remedies = remedy::find(world, &wait);
-                why.forecast = why.unless_said(cause::of(self.history(), &wait, &why.remedies));
+                let retries = Retries::read(world, &wait);
+                why.remedies = remedy::find(world, &wait, &retries);
+
+                let cause = cause::of(self.history(), &wait, &retries, &why.remedies);
+                why.answer.retain(|sentence| !cause.contains(sentence));
+                why.answer = [cause, why.answer].concat();
+                if why.remedies.is_empty() {
+                    why.forecast = cause::without_remedy(world, &wait).into();
+                }
             }
             Trial::Unknown => {
                 why.outlook = Outlook::Unknown;
@@ -143,17 +154,6 @@ impl Session {
     /// A learner's code declares no rounds, and a trial would run it without a limit.
     fn explainable_world(&self) -> Option<&World> {
         Some(self.world()).filter(|world| !world.has_code())
-    }
-}
-
-impl WhyNot {
-    /// The cause without the answer's sentences, or nothing if the roll call has all the others.
-    fn unless_said(&self, mut cause: Vec<String>) -> String {
-        cause.retain(|sentence| !self.answer.contains(sentence));
-
-        let rows = || self.roll_call.iter().flat_map(|it| &it.rows);
-        let is_said = cause.iter().all(|sentence| rows().any(|row| row.says == *sentence));
-        if is_said { String::new() } else { cause.join(" ") }
     }
 }
 

@@ -150,7 +150,13 @@ impl Session {
         let mut ahead = self.world().clone();
         for _ in 0..SKIPPED_MAX {
             let event = self.context.history.step_ahead(&mut ahead)?;
-            if ahead.has_just_decided() {
+
+            // No key moments are recorded under load or after a violation, so the plain outcomes count there.
+            let is_loaded = ahead.load().is_on();
+            let is_unrecorded = is_loaded || !ahead.breaches().is_empty();
+            let is_outcome =
+                event.elected || !event.broke.is_empty() || (event.committed && !is_loaded);
+            if ahead.has_just_decided() || (is_unrecorded && is_outcome) {
                 return Some(event.step);
             }
         }

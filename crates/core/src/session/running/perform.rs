@@ -327,9 +327,16 @@ impl Session {
             && matches!(action(numbers[0]), Action::Hold(_) | Action::Release(_))
         {
             let every = Selector::Link { link: link.clone(), kind: kind.clone(), all: true };
-            let mut matching = resolve::messages(self.world(), &every)?.into_iter();
-            let possible = matching.find(|it| self.world().check(&action(*it)).is_ok());
-            numbers[0] = possible.unwrap_or(numbers[0]);
+            let world = self.world();
+            let is_waiting = |number: &u64| {
+                let mut packets = world.in_flight().iter();
+                packets.any(|packet| packet.number == *number && world.is_held(packet))
+            };
+
+            // A message that is still moving is held before one that waits behind a held message.
+            let matching = resolve::messages(world, &every)?.into_iter();
+            let possible = matching.filter(|number| world.check(&action(*number)).is_ok());
+            numbers[0] = possible.min_by_key(is_waiting).unwrap_or(numbers[0]);
         }
 
         let all = matches!(selector, Selector::All | Selector::Link { all: true, .. });

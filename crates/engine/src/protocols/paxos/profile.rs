@@ -2,7 +2,7 @@
 
 use super::design_choices::DESIGN_CHOICES;
 use super::node::*;
-use super::options::OPTIONS;
+use super::options::{BACKOFF, OPTIONS, RETRY_AFTER};
 use super::rules::*;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
@@ -48,7 +48,11 @@ pub(super) const PROFILE: Profile = Profile {
     has_log: Some(true),
     picture: Some(Picture::Ballots),
     leadership: Some(Leadership::FIXED_ROLES),
-    timers: &[TimerSpec::timeout("retry")],
+    timers: &[TimerSpec {
+        option: Some(RETRY_AFTER.name),
+        backoff_option: Some(BACKOFF.name),
+        ..TimerSpec::timeout("retry")
+    }],
     variables: Some(Variables {
         numbered: &["n", "promised", "accepted", "reported"],
         proposals: Some(ProposalVariables {

@@ -62,9 +62,12 @@ pub(super) const PROFILE: Profile = Profile {
     timers: &[
         TimerSpec::new("election", TimerKind::Election),
         TimerSpec::HEARTBEAT,
-        TimerSpec::new("connection", TimerKind::KeepAlive)
-            .labeled(msg!("Time out connection"))
-            .watching_leader(SYNC_LIMIT.name),
+        TimerSpec {
+            startup_option: Some(INIT_LIMIT.name),
+            ..TimerSpec::new("connection", TimerKind::KeepAlive)
+                .labeled(msg!("Time out connection"))
+                .watching_leader(SYNC_LIMIT.name)
+        },
         TimerSpec::timeout("finalize").labeled(msg!("Finalize election")),
     ],
     variables: Some(Variables {

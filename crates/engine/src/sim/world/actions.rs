@@ -136,7 +136,8 @@ impl World {
         self.scheduled += 1;
         let order = self.scheduled;
         let packet = &mut self.in_flight[place];
-        packet.due += by;
+        // A message that is overdue, as after a pause or a hold, would arrive now, so its delay counts from now.
+        packet.due = packet.due.max(self.now) + by;
         packet.order = order;
         let (label, to, due) = (label(packet), packet.to.node(), packet.due);
         let (ways, number) = ((packet.from, packet.to), packet.number);
@@ -323,15 +324,19 @@ impl World {
         self.tickets.insert(client, self.meter.ask(self.now));
         self.await_replies(call);
         let service = self.protocol.service();
+        let caveat = service
+            .filter(|_| self.scratch.telling)
+            .and_then(|service| service.caveat(&self.ghost, self.cluster(), client, operation));
         self.remark(|cluster| {
-            service.and_then(|it| it.told(client, operation)).unwrap_or_else(|| {
+            let told = service.and_then(|it| it.told(client, operation)).unwrap_or_else(|| {
                 tr!(
                     "{client} sends {command} to {node}.",
                     client,
                     command = in_sentence(&operation.to_string()),
                     node = cluster.name(to)
                 )
-            })
+            });
+            Vec::from_iter([told].into_iter().chain(caveat)).join(" ")
         });
         self.send_request(client, sequence, operation.clone(), to);
         self.finish(event)

@@ -77,7 +77,8 @@ impl World {
                 self.cluster().name(node)
             )),
             (Action::Deliver(_), Some(_)) => self.check_order_of_arrival(packet),
-            (Action::Hold(_), _) if self.is_held(packet) => {
+            // A message that only waits behind a held one would leave with it, so it can be held too.
+            (Action::Hold(_), _) if self.on_hold.contains(&number) => {
                 Err(format!("message #{number} is already held"))
             }
             (Action::Release(_), _) if !self.is_held(packet) => {

@@ -1,48 +1,124 @@
-//! Words the cause of a stall. A kind of fault is named only if undoing it is part of a remedy.
+//! Words the cause of a stall. What the run shows comes first, and a kind of fault is named only if undoing it is part of a remedy.
 
 use super::fix::isolated;
 use super::remedy::Remedy;
+use super::retries::Retries;
 use super::wait::Wait;
-use super::{churn, client};
+use super::{Fate, answer, churn, client, roll_call};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::written;
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::timers::TimerKind;
+use crate::protocol::window::Window;
 use crate::sim::action::Action;
 use crate::sim::event::EventKind;
 use crate::sim::history::History;
 use crate::sim::local::Local;
-use crate::sim::network::{DISK, LATENCY, LOSS};
+use crate::sim::network::{DISK, LATENCY, LOSS, Packet};
 use crate::sim::world::World;
 use crate::wording::and_list;
 
+/// The number of slots after a gap that are searched for a decided command.
+const GAP_WINDOW: u64 = 64;
+
 /// The cause in sentences, each of which appears once.
-pub(super) fn of(history: &History, wait: &Wait, remedies: &[Remedy]) -> Vec<String> {
+pub(super) fn of(
+    history: &History,
+    wait: &Wait,
+    retries: &Retries,
+    remedies: &[Remedy],
+) -> Vec<String> {
     let world = history.world();
-    let Some((first, others)) = remedies.split_first() else {
-        return lost_disks(history).into_iter().chain(without_remedy(history, wait)).collect();
-    };
-    if *wait == Wait::StableLeader {
-        return churn::cause(world, &first.actions);
+    let mut all = retries.cause(world);
+    all.extend(last_defeat(history, wait).filter(|_| retries.pattern.is_none()));
+
+    match (remedies.split_first(), wait) {
+        (None, Wait::Client(call)) => {
+            all.extend(lost_disks(history).into_iter().chain([client::fate(history, *call)]))
+        }
+        (None, _) => all.extend(lost_disks(history)),
+        (Some((first, _)), Wait::StableLeader) => {
+            all.extend(churn::cause(world, retries, &first.actions))
+        }
+        (Some((first, others)), _) => all.extend(faults(history, wait, retries, first, others)),
     }
+    all.extend(gap(world, wait));
 
-    // A request that is only an alternative to a repair is a way around the fault, not its cause.
-    let repairs = others.iter().flat_map(|it| &it.actions).filter_map(|it| fault(world, it));
-    let own = first.actions.iter().flat_map(|it| match fault(world, it) {
-        Some(fault) => vec![fault],
-        None => missing_request(history, wait, it),
-    });
-
-    // A client's retry is usual after any fault, but a cluster that needs another request has forgotten something.
-    let is_request = |it: &Action| matches!(it, Action::Propose { .. } | Action::Request { .. });
-    let needs_request = first.actions.iter().any(is_request);
-    let mut sentences = Vec::from_iter(lost_disks(history).filter(|_| needs_request));
-    for sentence in own.chain(repairs).chain(large_quorums(world, first)) {
+    let mut sentences = Vec::new();
+    for sentence in all {
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
         }
     }
     sentences
+}
+
+/// The faults that the remedies undo.
+fn faults(
+    history: &History,
+    wait: &Wait,
+    retries: &Retries,
+    first: &Remedy,
+    others: &[Remedy],
+) -> Vec<String> {
+    let world = history.world();
+    let is_open = |action: &&Action| !retries.explains(action);
+
+    // A request that is only an alternative to a repair is a way around the fault, not its cause.
+    let alternatives = others.iter().flat_map(|remedy| &remedy.actions).filter(is_open);
+    let repairs = alternatives.filter_map(|action| fault(world, action));
+    let own = first.actions.iter().filter(is_open).flat_map(|action| match fault(world, action) {
+        Some(fault) => vec![fault],
+        None => missing_request(history, wait, action),
+    });
+
+    // A client's retry is usual after any fault, but a cluster that needs another request has forgotten something.
+    let is_request =
+        |action: &Action| matches!(action, Action::Propose { .. } | Action::Request { .. });
+    let forgotten = lost_disks(history).filter(|_| first.actions.iter().any(is_request));
+    forgotten.into_iter().chain(own).chain(repairs).chain(large_quorums(world, first)).collect()
+}
+
+/// Says why the last election was lost, if no node has stood or won since then.
+fn last_defeat(history: &History, wait: &Wait) -> Option<String> {
+    let world = history.world();
+    if *wait != Wait::Leader || wait.round(world).is_some() || !answer::can_elect(world) {
+        return None;
+    }
+
+    let records = (1..=world.steps()).rev().filter_map(|step| history.record(step));
+    let mut leaderless = records.take_while(|record| !record.elected);
+    let timeout = leaderless.find(|record| record.kind == EventKind::Timer && record.changed)?;
+    let candidate = NodeId(timeout.node);
+
+    let rows = answer::lost_election(history, candidate)?.roll_call?.rows;
+    let rejection = rows.iter().find(|row| row.fate == Fate::Rejected)?;
+    let (_, reason) = roll_call::reason(history, rejection.fate, rejection.step)?;
+    Some(tr!(
+        "{node} has lost the last election: {reason}",
+        node = world.cluster().name(candidate),
+        reason
+    ))
+}
+
+/// Names a command that is decided, but has to wait for the earlier entry that is being counted.
+fn gap(world: &World, wait: &Wait) -> Option<String> {
+    let round = wait.round(world)?;
+    let index = round.count.entry?;
+    let window = Window::of(vec![(index + 1, index + GAP_WINDOW)]);
+    let log = world.node_view_in(round.counter, &window)?.log;
+    let later = log.into_iter().find(|cell| cell.index > index && cell.committed)?;
+
+    let vocabulary = world.protocol().profile().vocabulary;
+    Some(tr!(
+        "{command} is {decided} at {place} {later}, but cannot be applied before the gap at {place} {index} is filled.",
+        command = written(&later.label),
+        decided = lookup(vocabulary.decided),
+        place = lookup(vocabulary.place),
+        later = later.index,
+        index
+    ))
 }
 
 /// The quorum sizes that exceed a majority, if a remedy has to bring nodes back to reach them.
@@ -67,14 +143,13 @@ fn large_quorums(world: &World, remedy: &Remedy) -> Vec<String> {
 fn setting(world: &World, name: &str) -> Option<String> {
     let (option, value) = world.settings().iter().find(|(it, _)| it.name == name)?;
 
-    Some(match slow_round_trip(world) {
+    Some(match name {
         _ if name == DISK.name => tr!("Each fsync takes {value}.", value = churn::in_prose(value)),
         _ if name == LOSS.name => tr!("The network loses {value} of the messages.", value),
-        Some(says) => says,
-        None if name == LATENCY.name => {
+        _ if name == LATENCY.name => {
             tr!("Each message takes {value}.", value = churn::in_prose(value))
         }
-        None => tr!(
+        _ => tr!(
             "The option {option} is set to {value} instead of {default}, and a round trip takes up to {round_trip}.",
             option = name,
             value,
@@ -104,31 +179,14 @@ fn lost_disks(history: &History) -> Option<String> {
     }
 }
 
-/// Says so if no vote can return before its candidate has timed out again.
-fn slow_round_trip(world: &World) -> Option<String> {
-    let timers = world.voters().iter().flat_map(|node| world.host(node).timers.iter().enumerate());
-    let elections = timers.filter(|(timer, _)| world.timer_kind(*timer) == TimerKind::Election);
-    let timeout = elections.filter_map(|(_, timer)| Some(timer.as_ref()?.longest)).max()?;
-
-    let latency = *world.settings().range(&LATENCY).start();
-    (latency + latency > timeout).then(|| {
-        tr!(
-            "A round trip takes longer than the election timeout of at most {timeout}.",
-            timeout = timeout.in_prose()
-        )
-    })
-}
-
-fn without_remedy(history: &History, wait: &Wait) -> Vec<String> {
-    let world = history.world();
-    let unknown = tr!("No restart, repair or request was found that ends this wait.");
-    let Wait::Client(call) = wait else { return vec![unknown.to_string()] };
-
-    let advice = match client::can_retry(world, call.client) {
-        true => unknown,
-        false => tr!("A retry is unsafe, so read the key to see whether the write took effect."),
-    };
-    vec![client::fate(history, *call), advice.to_string()]
+/// What the reader is told in place of a remedy.
+pub(super) fn without_remedy(world: &World, wait: &Wait) -> &'static str {
+    match wait {
+        Wait::Client(call) if !client::can_retry(world, call.client) => {
+            tr!("A retry is unsafe, so read the key to see whether the write took effect.")
+        }
+        _ => tr!("No restart, repair or request was found that ends this wait."),
+    }
 }
 
 pub(super) fn names(world: &World, nodes: NodeSet) -> String {
@@ -198,8 +256,20 @@ fn held(world: &World) -> Option<String> {
     let (from, to) = (world.endpoint_name(first.from), world.endpoint_name(first.to));
     let kind = first.body.kind();
 
+    // One sender's broadcast is still short enough to name.
+    let is_alike = |packet: &Packet| (packet.from, packet.body.kind()) == (first.from, kind);
+    let receivers: NodeSet = world.held_messages().filter_map(|packet| packet.to.node()).collect();
+
     Some(match world.held_messages().count() {
         1 => tr!("The {kind} message from {from} to {to} is held.", kind, from, to),
+        _ if !receivers.is_empty() && world.held_messages().all(is_alike) => {
+            tr!(
+                "The {kind} messages from {from} to {to} are held.",
+                kind,
+                from,
+                to = names(world, receivers)
+            )
+        }
         count => tr!("{count} messages are held.", count),
     })
 }

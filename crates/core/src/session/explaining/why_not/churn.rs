@@ -2,9 +2,10 @@
 
 use super::answer::leader_role;
 use super::cause::fault;
+use super::retries::{Retries, Timeout};
 use super::wait::lacks_leader;
 use crate::language::tr;
-use crate::protocol::cluster::NodeId;
+use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::options::{OptionSpec, OptionValue, Settings};
 use crate::protocol::profile::Profile;
 use crate::protocol::time::Micros;
@@ -22,11 +23,21 @@ pub(super) const USUAL_CLOCK: u32 = 1_000;
 const ELECTIONS: usize = 3;
 const RECENT: Micros = Micros::from_millis(2_000);
 
+/// With long timeouts, the recent past is this many of the longest one.
+const RECENT_TIMEOUTS: u64 = 5;
+
 /// A leader that lasts this long is stable.
 const CALM: Micros = Micros::from_millis(5_000);
 
 /// The most steps that are taken to see whether more elections follow.
 const STEPS_MAX: usize = 10_000;
+
+fn recent(world: &World) -> Micros {
+    let timers = world.protocol().profile().timers.iter().filter(|timer| timer.watches_leader);
+    let options = timers.flat_map(|timer| [timer.option, timer.startup_option]).flatten();
+    let longest = options.filter_map(|name| Some(*lengths(world.settings(), name)?.1.end())).max();
+    RECENT.max(Micros(longest.unwrap_or_default().0.saturating_mul(RECENT_TIMEOUTS)))
+}
 
 fn elections_within(world: &World, time: Micros) -> usize {
     world.observer().elections_since(world.now().saturating_sub(time))
@@ -34,14 +45,15 @@ fn elections_within(world: &World, time: Micros) -> usize {
 
 /// True if the leader keeps changing without any further action. The reader may also have crashed one leader after another.
 pub(super) fn goes_on(world: &World) -> bool {
-    if elections_within(world, RECENT) < ELECTIONS {
+    let recent = recent(world);
+    if elections_within(world, recent) < ELECTIONS {
         return false;
     }
 
     let mut ahead = world.unwatched();
     let start = world.now() + Micros(1);
     for _ in 0..STEPS_MAX {
-        if ahead.advance(false).is_none() || ahead.now() > start + CALM {
+        if ahead.advance(false).is_none() || ahead.now() > start + CALM.max(recent) {
             return false;
         }
         if ahead.observer().elections_since(start) >= ELECTIONS {
@@ -59,20 +71,26 @@ pub(super) fn answer(world: &World) -> String {
     tr!(
         "No {role} lasts: there were {count} elections in the last {time}.",
         role = leader_role(world),
-        count = elections_within(world, RECENT),
-        time = RECENT.in_prose()
+        count = elections_within(world, recent(world)),
+        time = recent(world).in_prose()
     )
 }
 
-/// Says why the followers time out, given the actions that have ended it.
-pub(super) fn cause(world: &World, remedy: &[Action]) -> Vec<String> {
+/// Says why the followers time out, given the timer that fires and the actions that have ended it.
+pub(super) fn cause(world: &World, retries: &Retries, remedy: &[Action]) -> Vec<String> {
     let mut sentences = Vec::new();
-    for sentence in remedy.iter().filter_map(|it| conflict(world, it).or_else(|| fault(world, it)))
-    {
-        if !sentences.contains(&sentence) {
-            sentences.push(sentence);
+    let mut source = None;
+    for action in remedy {
+        let fired = retries.timeout.as_ref();
+        match fired.and_then(|timeout| conflict(world, timeout, action)) {
+            Some(conflict) => {
+                sentences.push(conflict);
+                source = source.or(fired.filter(|_| matches!(action, Action::Set { .. })));
+            }
+            None => sentences.extend(fault(world, action)),
         }
     }
+    sentences.extend(source.map(Timeout::source));
 
     // A node that is paused or down starts no election, whatever it hears.
     if !remedy.is_empty() && remedy.iter().all(|it| matches!(it, Action::Heal(_))) {
@@ -84,15 +102,16 @@ pub(super) fn cause(world: &World, remedy: &[Action]) -> Vec<String> {
 }
 
 /// The two numbers that conflict, if an action changes one of them.
-fn conflict(world: &World, action: &Action) -> Option<String> {
-    let (timeout_option, usual) = timeout_option(world.protocol().profile(), world.settings())?;
+fn conflict(world: &World, fired: &Timeout, action: &Action) -> Option<String> {
+    let (_, usual) = lengths(world.settings(), fired.option.name)?;
+    let longest = || longest_delay(world, !fired.is_startup());
     let name = |node: &NodeId| world.cluster().name(*node);
 
     let (delay, follower) = match action {
         Action::Set { option, .. } if option == LOSS.name => (fault(world, action)?, None),
-        Action::Set { option, .. } if option == timeout_option.name => (longest_delay(world), None),
+        Action::Set { option, .. } if option == fired.option.name => (longest(), None),
         Action::Set { option, .. } => {
-            let (_, _, says) = delays(world).into_iter().find(|(name, ..)| name == option)?;
+            let (_, _, says) = delays(world, true).into_iter().find(|(name, ..)| name == option)?;
             (says, None)
         }
         Action::SetLocal(Local::Latency(from, to, _)) => {
@@ -109,15 +128,12 @@ fn conflict(world: &World, action: &Action) -> Option<String> {
         }
         Action::SetLocal(Local::Disk(..) | Local::Loss(..)) => (fault(world, action)?, None),
         Action::SetLocal(Local::ElectionTimeout(node, _)) | Action::Clock(node, _) => {
-            (longest_delay(world), Some(*node))
+            (longest(), Some(*node))
         }
         _ => return None,
     };
 
-    let Some(node) = follower else {
-        let timeout = range_in_prose(&usual);
-        return Some(tr!("{delay} But a follower times out after {timeout}.", delay, timeout));
-    };
+    let Some(node) = follower else { return Some(fired.conflict(world, &delay, false)) };
     let own = world.locals().election_timeout(node).unwrap_or(&usual);
     let on_its_clock =
         |time: &Micros| Micros(time.0 * u64::from(USUAL_CLOCK) / u64::from(world.host(node).clock));
@@ -140,10 +156,10 @@ fn conflict(world: &World, action: &Action) -> Option<String> {
     })
 }
 
-/// What keeps a follower waiting, each with its option, its length and its sentence.
-fn delays(world: &World) -> Vec<(&'static str, Micros, String)> {
+/// What keeps a node waiting, each with its option, its length and its sentence.
+fn delays(world: &World, awaits_heartbeats: bool) -> Vec<(&'static str, Micros, String)> {
     let trip = round_trip(world);
-    let fsync = world.voters().iter().map(|it| world.sync_time(it)).max().unwrap_or_default();
+    let fsync = longest_fsync(world);
     let mut all = vec![
         (LATENCY.name, trip, tr!("A round trip takes up to {time}.", time = trip.in_prose())),
         (DISK.name, fsync, tr!("An fsync takes {time}.", time = fsync.in_prose())),
@@ -151,6 +167,7 @@ fn delays(world: &World) -> Vec<(&'static str, Micros, String)> {
 
     let timers = world.protocol().profile().timers.iter();
     let heartbeat = timers.filter(|it| it.kind == TimerKind::Heartbeat).find_map(|it| it.option);
+    let heartbeat = heartbeat.filter(|_| awaits_heartbeats);
     if let Some((option, interval)) = heartbeat.and_then(|it| lengths(world.settings(), it)) {
         let says = tr!(
             "The {role} sends a heartbeat every {time}.",
@@ -162,16 +179,27 @@ fn delays(world: &World) -> Vec<(&'static str, Micros, String)> {
     all
 }
 
-fn longest_delay(world: &World) -> String {
-    delays(world).into_iter().max_by_key(|(_, time, _)| *time).map(|it| it.2).unwrap_or_default()
+pub(super) fn longest_delay(world: &World, awaits_heartbeats: bool) -> String {
+    let longest = delays(world, awaits_heartbeats).into_iter().max_by_key(|(_, time, _)| *time);
+    longest.map(|(_, _, says)| says).unwrap_or_default()
 }
 
-/// The longest time that a message and its reply can take between two voters.
+/// The nodes that run the protocol. A proposer is one, although it has no vote.
+fn servers(world: &World) -> NodeSet {
+    world.cluster().nodes().filter(|node| world.cluster().program(*node).is_none()).collect()
+}
+
+pub(super) fn longest_fsync(world: &World) -> Micros {
+    servers(world).iter().map(|node| world.sync_time(node)).max().unwrap_or_default()
+}
+
+/// The longest time that a message and its reply can take between a server and a voter.
 pub(super) fn round_trip(world: &World) -> Micros {
     let one_way = |from, to| *world.latency(Endpoint::Node(from), Endpoint::Node(to)).end();
     let voters = world.voters();
-    let pairs =
-        voters.iter().flat_map(|from| (voters - from.into()).iter().map(move |to| (from, to)));
+    let pairs = servers(world)
+        .iter()
+        .flat_map(|from| (voters - from.into()).iter().map(move |to| (from, to)));
     pairs.map(|(from, to)| one_way(from, to) + one_way(to, from)).max().unwrap_or_default()
 }
 
@@ -183,7 +211,8 @@ pub(super) fn timeout_option(
     lengths(settings, profile.timers.iter().find(|it| it.watches_leader)?.option?)
 }
 
-fn lengths(
+/// The shortest and the longest time that an option allows.
+pub(super) fn lengths(
     settings: &Settings,
     name: &str,
 ) -> Option<(&'static OptionSpec, RangeInclusive<Micros>)> {
@@ -203,7 +232,7 @@ pub(super) fn in_prose(value: &OptionValue) -> String {
     }
 }
 
-fn range_in_prose(range: &RangeInclusive<Micros>) -> String {
+pub(super) fn range_in_prose(range: &RangeInclusive<Micros>) -> String {
     let (least, most) = (range.start().in_prose(), range.end().in_prose());
     if least == most { least } else { tr!("{least} to {most}", least, most) }
 }

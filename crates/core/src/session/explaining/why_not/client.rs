@@ -8,13 +8,17 @@ use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, in_sentence};
 use crate::protocol::inspect::LogCell;
 use crate::sim::client::Client;
-use crate::sim::history::History;
-use crate::sim::network::{Body, Endpoint};
+use crate::sim::event::EventKind;
+use crate::sim::history::{History, NOBODY};
+use crate::sim::network::{Body, Endpoint, Packet};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
 
 /// How many steps after it was sent the arrival of a request is looked for.
 const RECEPTION_STEPS: u64 = 50;
+
+/// How many of the latest lost messages are examined, each of which takes a replay.
+const LOSSES_MAX: usize = 16;
 
 /// False if the protocol forbids a retry of the client's last request.
 pub(super) fn can_retry(world: &World, client: ClientId) -> bool {
@@ -34,6 +38,7 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
 
     if is_committed(world, call) {
         let decided = lookup(world.protocol().profile().vocabulary.decided);
+        let lost_reply = || last_loss(history, call).filter(|(_, packet)| packet.body.is_reply());
         return match world.matching_replies(call) {
             Some((have, needed)) => tr!(
                 "{command} is {decided}, but {client} has only {have} of {needed} matching replies.",
@@ -43,12 +48,22 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
                 have,
                 needed
             ),
-            None => tr!(
-                "{command} is {decided}, but no reply has confirmed that to {client}.",
-                command,
-                decided,
-                client
-            ),
+            None => match lost_reply() {
+                Some((step, reply)) => tr!(
+                    "{command} is {decided}, but {node}'s reply to {client} was lost in step {step}.",
+                    command,
+                    decided,
+                    node = world.endpoint_name(reply.from),
+                    client,
+                    step
+                ),
+                None => tr!(
+                    "{command} is {decided}, but no reply has confirmed that to {client}.",
+                    command,
+                    decided,
+                    client
+                ),
+            },
         };
     }
     if let Some(round) = Wait::Client(call).round(world) {
@@ -72,20 +87,50 @@ pub(super) fn is_committed(world: &World, call: CallId) -> bool {
         && world.observer().committed().any(|command| command.call() == Some(call))
 }
 
-fn in_flight(world: &World, CallId { client, sequence: own }: CallId) -> Option<String> {
-    let me = Endpoint::Client(client);
-    world.in_flight().iter().filter(|it| !it.doomed).find_map(|it| match it.body {
-        Body::Request { sequence, .. } if (it.from, sequence) == (me, own) => Some(tr!(
+/// The requests and replies of a call that are in flight.
+fn messages(world: &World, call: CallId) -> impl Iterator<Item = &Packet> {
+    let own = (Endpoint::Client(call.client), call.sequence);
+    world.in_flight().iter().filter(move |packet| match packet.body {
+        Body::Request { sequence, .. } => (packet.from, sequence) == own,
+        Body::Reply { sequence, .. } => (packet.to, sequence) == own,
+        _ => false,
+    })
+}
+
+fn in_flight(world: &World, call: CallId) -> Option<String> {
+    let packet = messages(world, call).find(|packet| !packet.doomed)?;
+    let client = call.client;
+    Some(match packet.body.is_reply() {
+        true => tr!(
+            "{node}'s reply is in flight to {client}.",
+            node = world.endpoint_name(packet.from),
+            client
+        ),
+        false => tr!(
             "{client}'s request is in flight to {node}.",
             client,
-            node = world.endpoint_name(it.to)
-        )),
-        Body::Reply { sequence, .. } if (it.to, sequence) == (me, own) => Some(tr!(
-            "{node}'s reply is in flight to {client}.",
-            node = world.endpoint_name(it.from),
-            client
-        )),
-        _ => None,
+            node = world.endpoint_name(packet.to)
+        ),
+    })
+}
+
+/// The last message of a call's latest attempt that was lost, with the step of its loss.
+fn last_loss(history: &History, call: CallId) -> Option<(u64, Packet)> {
+    let world = history.world();
+    let sent_in = world.clients().get(call.client)?.sent_in;
+
+    // A reply is lost at no node, and the loss of a request goes back to the step that sent it.
+    let may_be_own = |step: &u64| {
+        history.record(*step).is_some_and(|record| {
+            record.kind == EventKind::Lose
+                && (record.node == NOBODY || record.by_hand || u64::from(record.cause) == sent_in)
+        })
+    };
+    (sent_in + 1..=world.steps()).rev().filter(may_be_own).take(LOSSES_MAX).find_map(|step| {
+        let lost = history.trace(step, step).pop()?.event.message?.number;
+        let before = history.world_at(step - 1);
+        let packet = messages(&before, call).find(|packet| packet.number == lost)?;
+        Some((step, packet.clone()))
     })
 }
 
@@ -112,12 +157,28 @@ fn unattended(history: &History, call: CallId, state: &Client, command: &str) ->
         );
     }
 
+    // If a request was lost because its node is down, the crash is the better explanation.
+    let host = world.host(state.target);
+    let node = world.cluster().name(state.target);
+    match last_loss(history, call) {
+        Some((step, reply)) if reply.body.is_reply() => {
+            let node = world.endpoint_name(reply.from);
+            return tr!("{node}'s reply to {client} was lost in step {step}.", node, client, step);
+        }
+        Some((step, _)) if host.process.is_some() => {
+            return tr!(
+                "{client}'s request to {node} was lost in step {step}.",
+                client,
+                node,
+                step
+            );
+        }
+        _ => {}
+    }
+
     if let Some(reason) = reception(history, call, state) {
         return reason;
     }
-
-    let host = world.host(state.target);
-    let node = world.cluster().name(state.target);
     match &host.process {
         None => tr!("{client} sent {command} to {node}, which is down.", client, command, node),
         _ if host.paused => {

@@ -1,12 +1,13 @@
 //! The single actions that a remedy can be made of, and the labels of their buttons.
 
 use super::churn::{self, USUAL_CLOCK};
+use super::retries::{Pattern, Retries};
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader, reachable};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::Operation;
-use crate::protocol::options::{OptionKind, OptionSpec};
+use crate::protocol::options::{OptionKind, OptionSpec, Settings};
 use crate::protocol::profile::Workload;
 use crate::protocol::time::{Micros, display_range};
 use crate::protocol::timers::TimerKind;
@@ -21,6 +22,10 @@ const VALUES: [&str; 3] = ["X", "Y", "Z"];
 
 /// An fsync that ends within this time is simply waited for.
 const SLOW_FSYNC: Micros = Micros::from_millis(1_000);
+
+/// A longer timeout allows for this many requests with their replies, each rounded up to a multiple of the grain.
+const EXCHANGES: u64 = 4;
+const TIMEOUT_GRAIN: Micros = Micros::from_millis(100);
 
 /// An action, or a plan for one whose node depends on the actions before it.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,7 +90,14 @@ fn propose(proposer: NodeId, value: &str) -> Action {
     Action::Propose { proposer, value: Operation::Word(value.to_string()), round: None }
 }
 
-/// The actions that undo a fault or a manual mode.
+/// The actions that release the held messages, in the order in which those were sent.
+pub(super) fn releases(world: &World) -> Vec<Fix> {
+    let mut numbers = Vec::from_iter(world.held_messages().map(|packet| packet.number));
+    numbers.sort_unstable();
+    possible(world, numbers.into_iter().map(Action::Release))
+}
+
+/// The actions that undo a fault, and then those that end a manual mode.
 pub(super) fn repairs(world: &World) -> Vec<Fix> {
     let nodes = world.cluster().nodes().flat_map(|it| [Action::Restart(it), Action::Resume(it)]);
     let modes = [
@@ -98,9 +110,8 @@ pub(super) fn repairs(world: &World) -> Vec<Fix> {
         world.host(*node).disk.syncing.as_ref().is_some_and(|it| it.due > world.now() + SLOW_FSYNC)
     };
     let syncs = world.cluster().nodes().filter(is_slow).map(Action::Sync);
-    let releases = world.held_messages().map(|it| Action::Release(it.number));
-    let faults = releases.chain(nodes).chain([heal]).chain(syncs);
-    possible(world, modes.into_iter().flatten().chain(faults))
+    let others = nodes.chain([heal]).chain(syncs).chain(modes.into_iter().flatten());
+    [releases(world), possible(world, others)].concat()
 }
 
 /// The requests that give the cluster something to do about a wait.
@@ -140,10 +151,7 @@ pub(super) fn requests(world: &World, wait: &Wait) -> Vec<Fix> {
 /// The actions that restore the default timing and rules. They are the last resort, because the
 /// reader has chosen those settings.
 pub(super) fn resets(world: &World) -> Vec<Fix> {
-    let profile = world.protocol().profile();
-    let mut defaults = network::settings(profile);
-    profile.runs_with.iter().for_each(|(option, value)| drop(defaults.set(option, value)));
-
+    let defaults = default_settings(world);
     let is_timing = |option: &OptionSpec| {
         use OptionKind::{Length, LengthOrOff, Range, Share};
         matches!(option.kind, Length { .. } | LengthOrOff { .. } | Range { .. } | Share)
@@ -159,10 +167,7 @@ pub(super) fn resets(world: &World) -> Vec<Fix> {
         Local::Loss(from, to, _) => Some(Local::Loss(from, to, 0)),
         Local::Latency(from, to, _) => Some(Local::Latency(from, to, defaults.range(&LATENCY))),
         Local::Disk(node, _) => Some(Local::Disk(node, Micros::ZERO)),
-        Local::ElectionTimeout(node, _) => {
-            let (_, usual) = churn::timeout_option(world.protocol().profile(), &defaults)?;
-            Some(Local::ElectionTimeout(node, usual))
-        }
+        Local::ElectionTimeout(node, _) => usual_timeout(world, node),
         Local::Region(..) => None,
     });
     let fast = world.cluster().nodes().filter(|it| world.host(*it).clock != USUAL_CLOCK);
@@ -171,20 +176,33 @@ pub(super) fn resets(world: &World) -> Vec<Fix> {
     possible(world, options.chain(locals.map(Action::SetLocal)).chain(clocks).chain(rules))
 }
 
-/// The action that gives the followers time for several round trips. No reset helps if the nodes are far apart.
-pub(super) fn longer_timeouts(world: &World, wait: &Wait) -> Vec<Fix> {
-    let option = churn::timeout_option(world.protocol().profile(), world.settings());
-    let Some((option, _)) = option.filter(|_| *wait == Wait::StableLeader) else {
-        return Vec::new();
-    };
+fn default_settings(world: &World) -> Settings {
+    let profile = world.protocol().profile();
+    let mut defaults = network::settings(profile);
+    profile.runs_with.iter().for_each(|(option, value)| drop(defaults.set(option, value)));
+    defaults
+}
 
-    let least = Micros::from_millis((churn::round_trip(world).0 / 1_000 / 100 + 1) * 400);
-    let value = match option.kind {
+/// The setting that gives one node the default election timeout.
+pub(super) fn usual_timeout(world: &World, node: NodeId) -> Option<Local> {
+    let (_, usual) = churn::timeout_option(world.protocol().profile(), &default_settings(world))?;
+    Some(Local::ElectionTimeout(node, usual))
+}
+
+/// The action that makes the timer that keeps firing allow for several round trips and fsyncs. No reset helps if the
+/// nodes are far apart.
+pub(super) fn longer_timeout(world: &World, wait: &Wait, retries: &Retries) -> Vec<Fix> {
+    let is_short = *wait == Wait::StableLeader || retries.pattern == Some(Pattern::Impatient);
+    let Some(timeout) = retries.timeout.as_ref().filter(|_| is_short) else { return Vec::new() };
+
+    let fsync = churn::longest_fsync(world);
+    let exchange = churn::round_trip(world) + fsync + fsync;
+    let least = Micros((exchange.0 / TIMEOUT_GRAIN.0 + 1) * TIMEOUT_GRAIN.0 * EXCHANGES);
+    let value = match timeout.option.kind {
         OptionKind::Range { .. } => display_range(&(least..=least + least)),
         _ => least.to_string(),
     };
-    let longer = Action::Set { option: option.name.to_string(), value };
-    [resets(world), possible(world, [longer].into_iter())].concat()
+    possible(world, [Action::Set { option: timeout.option.name.to_string(), value }].into_iter())
 }
 
 /// The timers that the reader can trigger.
@@ -195,7 +213,7 @@ pub(super) fn timeouts(world: &World) -> Vec<Fix> {
     possible(world, set.map(|(node, timer)| Action::Fire(node, timer)))
 }
 
-fn possible(world: &World, actions: impl Iterator<Item = Action>) -> Vec<Fix> {
+pub(super) fn possible(world: &World, actions: impl Iterator<Item = Action>) -> Vec<Fix> {
     actions.filter(|action| world.check(action).is_ok()).map(Fix::Do).collect()
 }
 
@@ -213,6 +231,7 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
     let name = |node: &NodeId| world.cluster().name(*node);
     Some(match action {
         Action::Restart(node) => tr!("restart {node}", node = name(node)),
+        Action::Crash(node) => tr!("stop {node}", node = name(node)),
         Action::Resume(node) => tr!("resume {node}", node = name(node)),
         Action::Sync(node) => tr!("finish {node}'s fsync", node = name(node)),
         Action::Heal(_) => match isolated(world) {

@@ -1,9 +1,11 @@
 //! Searches for the fewest actions that end a wait.
 //!
-//! Every single action is tried first. If none is enough, all are applied together, and then left
+//! The first plans undo what the run shows to be in the way: held messages, or a pattern of retries.
+//! Then every single action is tried. If none is enough, all are applied together, and then left
 //! out one by one for as long as the wait still ends. No action of a remedy is therefore spare.
 
 use super::fix::{self, Fix};
+use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
 use crate::protocol::headline::capitalised;
@@ -43,8 +45,8 @@ impl Remedy {
 
 /// The remedies for a wait that does not end by itself. One that ends it by losing the write is
 /// offered only if none commits the write.
-pub(super) fn find(world: &World, wait: &Wait) -> Vec<Remedy> {
-    let search = Search { world, wait, settling: Micros::ZERO, accepts_loss: false };
+pub(super) fn find(world: &World, wait: &Wait, retries: &Retries) -> Vec<Remedy> {
+    let search = Search { world, wait, retries, settling: Micros::ZERO, accepts_loss: false };
     let found = search.remedies();
     if !found.is_empty() || !wait.can_fail(world) {
         return found;
@@ -56,6 +58,7 @@ pub(super) fn find(world: &World, wait: &Wait) -> Vec<Remedy> {
 struct Search<'a> {
     world: &'a World,
     wait: &'a Wait,
+    retries: &'a Retries,
     /// The time that passes before the first request.
     settling: Micros,
     /// True if it is enough that the wait ends, even without what was waited for.
@@ -71,16 +74,25 @@ struct Success {
 
 impl Search<'_> {
     fn remedies(self) -> Vec<Remedy> {
-        let Search { world, wait, .. } = self;
+        let Search { world, wait, retries, .. } = self;
         let repairs = fix::repairs(world);
         let requests = fix::requests(world, wait);
         let alone = |fix: &Fix| self.attempt(vec![fix.clone()]);
 
+        let plans = retries.plans(world);
+        let direct = [fix::releases(world)].into_iter().chain(plans.iter().cloned());
+        let mut found =
+            Vec::from_iter(direct.filter_map(|plan| Some(self.shrunk(self.attempt(plan)?))));
+
         // If a rule is in the way, the request that satisfies it teaches more than a repair.
         let is_ruled = wait.round(world).is_some_and(|it| it.obstacle.is_some());
         let order = if is_ruled { [&requests, &repairs] } else { [&repairs, &requests] };
-        let mut found: Vec<Success> =
-            order.into_iter().flatten().filter_map(alone).take(OFFERED).collect();
+        for fix in order.into_iter().flatten() {
+            let is_known = found.iter().any(|known| known.fixes == std::slice::from_ref(fix));
+            if found.len() < OFFERED && !is_known {
+                found.extend(alone(fix));
+            }
+        }
 
         // If all timers run, the wrong one may fire first.
         if found.is_empty() && world.timers_manual() {
@@ -89,10 +101,25 @@ impl Search<'_> {
         if found.is_empty() {
             found.extend(self.combination(&repairs, &requests));
         }
-        for settings in [fix::resets(world), fix::longer_timeouts(world, wait)] {
-            if found.is_empty() && !settings.is_empty() {
-                found.extend(self.combination(&[&settings[..], &repairs].concat(), &requests));
+
+        // Each further attempt adds a more drastic kind of action.
+        let longer = fix::longer_timeout(world, wait, retries);
+        let mut drastic = Vec::new();
+        for more in
+            [fix::resets(world), longer.clone(), plans.into_iter().next().unwrap_or_default()]
+        {
+            if found.is_empty() && !more.is_empty() {
+                drastic.extend(more);
+                found.extend(self.combination(&[&drastic[..], &repairs].concat(), &requests));
             }
+        }
+
+        // A reader who wants to keep a slow disk or network can allow more time instead.
+        let fired = retries.timeout.as_ref().map(|timeout| timeout.option.name);
+        let sets_timeout = |action: &Action| matches!(action, Action::Set { option, .. } if Some(option.as_str()) == fired);
+        if found.len() < OFFERED && !found.iter().flat_map(|known| &known.actions).any(sets_timeout)
+        {
+            found.extend(longer.iter().find_map(alone));
         }
         found.into_iter().map(|it| self.remedy(self.with_one_timeout(it))).collect()
     }

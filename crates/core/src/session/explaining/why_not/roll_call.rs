@@ -63,7 +63,7 @@ impl RollCall {
             let evidence = fate_in_round(history, world, round, &journeys, voter);
             let mut row = row(world, Some(round), Some(round.counter), voter, evidence);
 
-            match reason(history, evidence) {
+            match reason(history, evidence.fate, evidence.step) {
                 Some((_, says)) if row.fate == Fate::Received => row.says = says,
                 // Nodes that follow the same rule have the same reason, so it is given once.
                 Some((rule, reason)) if !explained.contains(&rule) => {
@@ -239,9 +239,12 @@ fn row(
     let is_counter = counter == Some(node);
     let (label, template) =
         fate.words(round.map(|it| it.count.kind).unwrap_or_default(), is_counter);
-    let template = round
-        .filter(|it| fate == Fate::Silent && (!is_counter || it.obstacle.is_some()))
-        .map_or(template, |it| it.silence);
+
+    // A node does not ask itself, so it can be silent only in a round that other nodes start too.
+    let can_be_silent =
+        |round: &&Round| !is_counter || (round.obstacle.is_some() && round.has_early_messages);
+    let silence = round.filter(can_be_silent).filter(|_| fate == Fate::Silent);
+    let template = silence.map_or(template, |round| round.silence);
 
     let says = substitute(lookup(template), &mut |text, name| {
         text.push_str(match name {
@@ -255,9 +258,13 @@ fn row(
 }
 
 /// The reason that a step gives for not helping, with the ID of its rule.
-fn reason(history: &History, evidence: Evidence) -> Option<(&'static str, String)> {
-    let is_decision = matches!(evidence.fate, Fate::Received | Fate::Rejected | Fate::NotCounted);
-    let step = evidence.step.filter(|_| is_decision)?;
+pub(super) fn reason(
+    history: &History,
+    fate: Fate,
+    step: Option<u64>,
+) -> Option<(&'static str, String)> {
+    let is_decision = matches!(fate, Fate::Received | Fate::Rejected | Fate::NotCounted);
+    let step = step.filter(|_| is_decision)?;
     let line = history.trace(step, step).pop()?;
 
     let sentence = line
@@ -265,7 +272,7 @@ fn reason(history: &History, evidence: Evidence) -> Option<(&'static str, String
         .iter()
         .filter(|it| it.rule.is_some() && !it.what.is_empty())
         .max_by_key(|it| (it.rule.is_some_and(|rule| !rule.is_aside), !it.why.is_empty()))?;
-    let is_said = evidence.fate == Fate::Rejected && !sentence.why.is_empty();
+    let is_said = fate == Fate::Rejected && !sentence.why.is_empty();
     let reason = if is_said { &sentence.why } else { &sentence.what };
     Some((sentence.rule?.id, reason.split_inclusive(". ").next()?.trim_end().to_string()))
 }

@@ -4,6 +4,7 @@
 //! Most frames therefore only compare a few numbers.
 
 use super::remedy::{self, Remedy};
+use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
 use super::{Subject, cause};
@@ -53,6 +54,7 @@ pub struct StallWatch {
 #[derive(Debug)]
 struct Found {
     wait: Wait,
+    retries: Retries,
     remedies: Vec<Remedy>,
     /// The leader at that time. With another one, other remedies work.
     leader: Option<NodeId>,
@@ -99,7 +101,7 @@ impl StallWatch {
             self.found = self.search(world);
         }
 
-        self.stall = self.found.as_ref().and_then(|Found { wait, remedies, .. }| {
+        self.stall = self.found.as_ref().and_then(|Found { wait, retries, remedies, .. }| {
             let subject = match wait {
                 // A client that nothing can help does not stall a cluster that is otherwise busy.
                 Wait::Client(_) if remedies.is_empty() && world.next_due().is_some() => {
@@ -108,7 +110,13 @@ impl StallWatch {
                 Wait::Client(call) => Subject::Client(call.client),
                 _ => Subject::Cluster,
             };
-            let cause = cause::of(history, wait, remedies).join(" ");
+            let mut sentences = cause::of(history, wait, retries, remedies);
+            sentences
+                .extend(remedies.is_empty().then(|| cause::without_remedy(world, wait).into()));
+
+            // The line below the headline is short, and the Why panel has the rest.
+            sentences.truncate(if retries.pattern.is_some() { 1 } else { usize::MAX });
+            let cause = sentences.join(" ");
             Some(Stall { cause, remedy: remedies.first().map(Remedy::label), subject })
         });
     }
@@ -121,11 +129,13 @@ impl StallWatch {
                 Trial::Ends(end) => self.next_check = self.next_check.max(end.steps()),
                 Trial::Unknown => self.next_check = u64::MAX,
                 Trial::Lasts => {
+                    let retries = Retries::read(world, &wait);
+                    let remedies = remedy::find(world, &wait, &retries);
+
                     // If the remedy begins by letting time pass, the cluster still has work to do.
-                    let remedies = remedy::find(world, &wait);
                     let first = remedies.first().and_then(|it| it.actions.first());
                     let is_early = matches!(first, Some(Action::Wait(_))) && lacks_leader(world);
-                    let found = Found { wait, remedies, leader: world.leader() };
+                    let found = Found { wait, retries, remedies, leader: world.leader() };
                     if !found.remedies.is_empty() {
                         return (!is_early).then_some(found);
                     }

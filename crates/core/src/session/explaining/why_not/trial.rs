@@ -1,7 +1,8 @@
 //! Runs a copy of the world ahead, to see whether a wait ends.
 
-use super::wait::Wait;
+use super::wait::{Wait, lacks_leader};
 use crate::protocol::time::Micros;
+use crate::protocol::timers::TimerKind;
 use crate::sim::action::Action;
 use crate::sim::event::{Event, EventKind};
 use crate::sim::world::World;
@@ -11,6 +12,9 @@ const PATIENCE: Micros = Micros::from_millis(10_000);
 
 /// A trial also runs at least this many steps, so that long timeouts do not look like a stall.
 const STEPS_MIN: u64 = 400;
+
+/// A wait is also a stall once the nodes have started over this many times, however short their timeouts are.
+const RESTARTS_MAX: usize = 500;
 
 /// A trial gives up after this many steps.
 const STEPS_MAX: u64 = 40_000;
@@ -38,18 +42,30 @@ pub(super) fn run(world: &World, actions: &[Action], wait: &Wait) -> Trial {
     }
 
     let mut is_examined = true;
+    let mut restarts = 0;
     for _ in 0..STEPS_MAX {
         if is_examined && wait.is_over(&world) {
             return Trial::Ends(world);
         }
 
-        let is_late = world.steps() >= last_step && world.now() > deadline;
+        let is_late =
+            restarts >= RESTARTS_MAX || (world.steps() >= last_step && world.now() > deadline);
         let Some(event) = (!is_late).then(|| world.advance(false)).flatten() else {
             return if wait.is_over(&world) { Trial::Ends(world) } else { Trial::Lasts };
         };
         is_examined = can_end(wait, &world, &event) || event.step.is_multiple_of(ROUTINE_STEPS);
+        restarts += usize::from(is_restart(wait, &world, &event));
     }
     Trial::Unknown
+}
+
+/// True if a step begins another election, or another attempt at the task that is waited for.
+fn is_restart(wait: &Wait, world: &World, event: &Event) -> bool {
+    match (wait, event.timer_kind) {
+        (_, Some(TimerKind::Election)) => lacks_leader(world),
+        (Wait::Task(..), Some(TimerKind::Timeout)) => wait.round(world).is_some(),
+        _ => event.elected,
+    }
 }
 
 fn can_end(wait: &Wait, world: &World, event: &Event) -> bool {

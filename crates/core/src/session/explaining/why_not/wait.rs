@@ -7,12 +7,17 @@ use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Reply};
 use crate::protocol::inspect::LogCell;
+use crate::protocol::time::Micros;
 use crate::protocol::waiting::{Focus, Purpose, Round, Task};
 use crate::protocol::window::Window;
 use crate::services::dialect::Dialect;
 use crate::session::showing::decided::is_same_entry;
+use crate::sim::action::Action;
 use crate::sim::world::NewsSource;
 use crate::sim::world::World;
+
+/// A client that gets its result within this time is not blocked.
+const PROMPT: Micros = Micros::from_millis(1_000);
 
 /// Something that has not happened yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +70,7 @@ impl Wait {
                 let lasts = |it: &&Wait| matches!(trial::run(world, &[], it), Trial::Lasts);
                 all.iter().find(lasts).or(all.first()).cloned()
             }
+            Subject::BlockedClient => Wait::of_blocked_client(world),
             Subject::Entry(place, index) => Wait::of_entry(world, node(place)?, index),
             Subject::Client(client) => Wait::of_client(world, client),
             Subject::Node(place) => Wait::of_node(world, node(place)?),
@@ -122,6 +128,21 @@ impl Wait {
             }
             _ => Wait::of_cluster(world).next(),
         }
+    }
+
+    fn of_blocked_client(world: &World) -> Option<Wait> {
+        let is_of_client = |wait: &Wait| {
+            matches!(wait, Wait::Client(_) | Wait::Task(Task { holder: Some(_), .. }, _))
+        };
+
+        // A reader who delivers each message by hand is not blocking anything.
+        let is_blocked =
+            |wait: &Wait| match trial::run(world, &[Action::NetworkManual(false)], wait) {
+                Trial::Ends(end) => end.now() > world.now() + PROMPT,
+                Trial::Lasts => true,
+                Trial::Unknown => false,
+            };
+        Wait::all(world).into_iter().filter(is_of_client).find(is_blocked)
     }
 
     fn of_entry(world: &World, node: NodeId, index: u64) -> Option<Wait> {
