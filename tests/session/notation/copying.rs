@@ -148,3 +148,104 @@ fn a_damaged_history_keeps_its_verdict_or_gets_the_cause() {
 fn damaged_logs_are_read_as_the_original() {
     sweep::each(200, copy_logs);
 }
+
+#[test]
+fn a_skipped_line_never_decides_a_verdict() {
+    let (first, second) = ("A: |-Wx1-|\nB:          |-Rx1-|", "C: |-Wx2-|\nD:          |-Rx2-|");
+    for label in [
+        "(b)",
+        "b)",
+        "2.",
+        "**Part B**",
+        "History B",
+        "Execution 2:",
+        "Now consider this one",
+        "-----",
+    ] {
+        let error = check(&format!("(a)\n{first}\n{label}\n{second}")).err().expect(label);
+        assert!(error.line == 4 && error.message.contains("another history"), "{label}: {error}");
+    }
+    let marked = "(a) A: Wx1 0 1\nB: Rx1 4 5\n(b) C: Wx2 0 1\nD: Rx2 4 5";
+    assert_eq!(check(marked).err().map(|error| error.line), Some(3));
+
+    let calls = "c1: Wx1 0 5\nc2: Rx5 1 9";
+    for sentence in [
+        "x is initially 5",
+        "The initial value is five.",
+        "Note: x starts at 5",
+        "Assume that the register is 7",
+        "x holds 5",
+    ] {
+        let error = check(&format!("{sentence}\n{calls}")).err().expect(sentence);
+        assert!(
+            error.line == 1 && error.message.contains("`initially x=5`"),
+            "{sentence}: {error}"
+        );
+    }
+
+    for (text, verdict) in [
+        (format!("Question 5\n{calls}\n(a) Can x be 5?\n(b) Why?"), false),
+        (format!("# x is initially 5\n{calls}"), false),
+        ("c1: Wx1 0 5\nMeanwhile\nc2: Wx2 1 9".to_string(), true),
+        ("c1: Wx1 0 5\n-----\nc2: Rx none 6 9".to_string(), false),
+    ] {
+        let answer = check(&text).unwrap_or_else(|error| panic!("{text}\n{error}"));
+        assert_eq!((answer.linearizable, answer.warnings.len()), (Some(verdict), 0), "{text}");
+    }
+    assert_eq!(check("c1: Wx1 0 5\nAnother one\nc2: Rx1 6 9").unwrap().warnings.len(), 1);
+}
+
+/// The `given` lines of a blank grid after a paste, and the number of lines that it could not read.
+fn paste(protocol: &str, text: &str) -> (String, usize) {
+    let scenario = parse(&format!("cluster {protocol} 3")).unwrap();
+    let mut grid = Grid::of(&Session::open(&scenario).unwrap()).unwrap();
+    grid.paste((0, Column::Name), text);
+    (Vec::from_iter(grid.scenario().0.lines().skip(1)).join("; "), grid.unread.len())
+}
+
+#[test]
+fn a_stray_line_never_overwrites_a_log() {
+    let logs = "given S1 log=[1 1]; given S2 log=[1 1 1]";
+    for stray in ["    1 2 3", "2 2", "[1][2]", "index: 1 2 3", "Index 1 2 3", "S1: 1 4"] {
+        let pasted = paste("raft", &format!("S1: 1 1\nS2: 1 1 1\n{stray}"));
+        assert_eq!(pasted, (logs.to_string(), 1), "{stray}");
+    }
+    assert_eq!(paste("raft", "S1: 1 1\n  2 2\nS2: 1 1 1"), (logs.to_string(), 1));
+
+    for title in ["Who can win?", "Logs of the servers:", "Problem 2\t(10 points)"] {
+        assert_eq!(paste("raft", &format!("{title}\nS1: 1 1\nS2: 1 1 1")).0, logs, "{title}");
+    }
+    assert_eq!(paste("raft", "Server 1:  1 1\nServer 2\t1\t1\t1"), (logs.to_string(), 0));
+}
+
+#[test]
+fn the_rows_below_unknown_columns_are_left_out() {
+    for (protocol, table) in [
+        ("raft", "Server\tcurrentTerm\t1\t2\t3\nS1\t2\t2\t2\t2\nS2\t2\t2\t2\t"),
+        ("raft", "term 1 2 3\nS1 2 1 1\nS2 2 1"),
+        ("raft", "Node  Term  Log\nS1    2     1 1\nS2    2     1"),
+        ("raft", "Server\tAge\t1\t2\nS1\t2\t1\t1\nS2\t2\t1"),
+        ("raft", "| Server | commitIndex | 1 |\n|---|---|---|\n| S1 | 1 | 1 |\n| S2 | 0 | 1 |"),
+        ("raft", "term\t1\t2\n2\t1\t1\n2\t1"),
+        ("zab", "Server\tepoch\thistory\nS1\t2\t1.1\nS2\t2\t1.1"),
+    ] {
+        let (given, unread) = paste(protocol, table);
+        assert!(given.is_empty() && unread >= 3, "{table}\n{given}");
+    }
+}
+
+#[test]
+fn entries_can_be_drawn_as_boxes() {
+    let given = |line: &str| {
+        let scenario = parse(&format!("cluster raft n1\n{line}")).ok()?;
+        scenario.statements().last().map(|(_, statement)| statement.to_string())
+    };
+    for (boxes, list) in [
+        ("n1: [1][1][4]", "n1: 1 1 4"),
+        ("n1: [ 1] [10] [  ] currentTerm=10", "n1: 1 10 currentTerm=10"),
+        ("given n1 log=[1:x=1][ ][2]", "n1: 1:x=1 - 2"),
+    ] {
+        assert_eq!(given(boxes), Some(given(list).unwrap()), "{boxes}");
+    }
+    assert_eq!(given("n1: [1,1][1,2]"), None);
+}

@@ -1,8 +1,9 @@
 //! The grid in which the reader types the state of an exercise, with a row for each node.
 //!
-//! This file has its cells and how typing moves among them. `reading` fills them from text, `writing` turns them into a
-//! scenario, and `record` is the form in which the page saves them.
+//! This file has its cells and how typing moves among them. `reading` fills them from a scenario, `pasting` from pasted
+//! lines, `writing` turns them into a scenario, and `record` is the form in which the page saves them.
 
+mod pasting;
 mod reading;
 mod record;
 #[cfg(test)]
@@ -108,6 +109,8 @@ pub struct Grid {
     pub problem: Option<Problem>,
     /// The pasted lines that could not be read.
     pub unread: Vec<String>,
+    /// True if some of those were left out because of the heading above them.
+    pub has_unknown_columns: bool,
     /// The pasted lines that were taken for a heading or a border.
     pub skipped: Vec<String>,
     /// The first number of a skipped row of indexes, unless that is 1.

@@ -8,6 +8,7 @@ mod layout;
 mod operation;
 mod row;
 mod search;
+mod skipped;
 mod surroundings;
 #[cfg(test)]
 mod tests;
@@ -53,6 +54,12 @@ pub fn check(text: &str) -> Result<Answer, Diagnostic> {
     let document = Document::read(&text, Ruler::USUAL)?;
     let verdict = judge(&document);
     let mut warning = layout::warning(&document, &text);
+
+    if let Ok(Answer { linearizable: Some(holds), .. }) = &verdict {
+        let of_part =
+            |part: &str| judge(&Document::read(part, Ruler::USUAL).ok()?).ok()?.linearizable;
+        warning = warning.or(skipped::compare_parts(&document, &text, *holds, of_part)?);
+    }
 
     for (letter, ruler, message, kind) in OTHER_RULERS {
         let mut rows =

@@ -5,7 +5,7 @@ use super::statement::Statement;
 use crate::text::{is_invisible, plain_letter, plain_stroke};
 
 /// The words of a heading above logs.
-const HEADINGS: [&str; 13] = [
+pub(crate) const HEADINGS: [&str; 13] = [
     "index", "indexes", "indices", "idx", "log", "logs", "slot", "slots", "position", "entry",
     "entries", "server", "node",
 ];

@@ -2,6 +2,7 @@
 
 use super::operation::{Access, Values};
 use super::row::{Call, FORMS, Notation, Ruler};
+use super::skipped;
 use super::surroundings::{self, resembles_call};
 use crate::protocol::sort::sort_by_number;
 use crate::scenario::diagnostic::Diagnostic;
@@ -59,6 +60,7 @@ impl Document {
         }
 
         document.check_notation()?;
+        skipped::check(&document, text)?;
         document.check_initial_values()?;
         document
             .calls

@@ -41,7 +41,7 @@ pub(super) fn calls(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call<Stri
 }
 
 /// True for a line such as `0----5----10`, `time --->` or `+---+---+`.
-fn is_axis(text: &str) -> bool {
+pub(super) fn is_axis(text: &str) -> bool {
     let lowercase = text.to_lowercase();
     lowercase.split(|it: char| !it.is_alphabetic()).all(|it| it.is_empty() || AXIS.contains(&it))
 }

@@ -70,7 +70,32 @@ pub(super) fn add_verb(words: &mut Vec<Token>) {
 /// The words after `given`, with every value as `NAME=VALUE` or `NAME=[LIST]`.
 pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
     name_the_log(&mut words)?;
+    join_boxes(&mut words);
     Ok(assignments(words))
+}
+
+/// Reads entries that are drawn as boxes, `[1][1][4]`, as one list. An empty box before a filled one is a hole.
+fn join_boxes(words: &mut Vec<Token>) {
+    let Some(start) = words.iter().position(|word| word.is("[")) else { return };
+
+    let (mut boxes, mut rest) = (Vec::new(), &words[start..]);
+    while rest.first().is_some_and(|word| word.is("[")) {
+        // `[1,1][1,2]` could be two entries or four.
+        let Some(close @ 1..=2) = rest.iter().position(|word| word.is("]")) else { return };
+        boxes.push(rest[1..close].first().cloned());
+        rest = &rest[close + 1..];
+    }
+    if boxes.len() < 2 {
+        return;
+    }
+
+    while boxes.pop_if(|entry| entry.is_none()).is_some() {}
+    let hole = Token { kind: TokenKind::Bare, ..added("-", &words[start]) };
+    let entries = boxes
+        .into_iter()
+        .map(|entry| Token { glued: false, ..entry.unwrap_or_else(|| hole.clone()) });
+    let last_bracket = words.len() - rest.len() - 1;
+    words.splice(start + 1..last_bracket, entries);
 }
 
 /// The words of a `change` from its field on. A command is spelled as it is in a given log.

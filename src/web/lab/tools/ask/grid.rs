@@ -210,6 +210,9 @@ impl Component for Dialog {
                         if !grid.unread.is_empty() {
                             <p class="state-problem">
                                 { tr!("These pasted lines are not in the grid. Each line needs a name and a state, and there can be at most 9 nodes.") }
+                                if grid.has_unknown_columns {
+                                    { " " }{ tr!("The grid cannot read the columns of this table, so write each value as NAME=VALUE, or type it into its cell.") }
+                                }
                                 <code>{ grid.unread.join("\n") }</code>
                             </p>
                         }
