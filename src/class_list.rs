@@ -4,6 +4,7 @@
 mod columns;
 mod heading;
 mod name;
+mod plain;
 mod table;
 
 pub use columns::names;
@@ -14,6 +15,13 @@ use std::collections::BTreeMap;
 
 /// Receives each warning.
 type Warn<'w> = &'w dyn Fn(String);
+
+/// What to do about a wrong column. The page has no option for it.
+const CHOOSE: &str = if cfg!(target_arch = "wasm32") {
+    "paste only the column with the names"
+} else {
+    "choose the column with --name-column, by its heading or its number"
+};
 
 /// A longer line is not a name, so the file is probably not a list of names.
 const LETTERS_MAX: usize = 120;

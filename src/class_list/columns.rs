@@ -1,10 +1,10 @@
 //! Finds the names in a class list. A file counts as a table only if it has a header or the user chooses a column, because
 //! the lines of a plain list can have commas too.
 
-use super::Warn;
-use super::heading::{Heading, key};
-use super::name::{Listed, normalized};
-use super::table::{DELIMITERS, Row, lines, rows};
+use super::heading::{Heading, is_preview, is_total, key};
+use super::name::{Listed, is_data, normalized};
+use super::table::{DELIMITERS, Row, lines, rows, without_borders};
+use super::{CHOOSE, Warn, plain};
 use quorarium_core::scenario::word::unknown;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,19 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The number of rows that are examined to find the header and the columns.
 const SAMPLE_ROWS: usize = 30;
 
-/// Rows of a gradebook that are not students, in the form that [`key`] returns.
-const TOTALS: [&str; 5] = ["pointspossible", "total", "totals", "average", "overallaverage"];
-
-/// Canvas adds a student for its preview to every gradebook.
+/// Only Canvas has this heading.
 const CANVAS_HEADING: &str = "sisloginid";
-const CANVAS_PREVIEW: [&str; 2] = ["student,test", "teststudent"];
 
-/// What to do about a wrong column and about two students with one name. The page has no options for these.
-const CHOOSE: &str = if cfg!(target_arch = "wasm32") {
-    "paste only the column with the names"
-} else {
-    "choose the column with --name-column, by its heading or its number"
-};
+/// What to do about two students with one name. The page has no option for it.
 const ADD_ID: &str = if cfg!(target_arch = "wasm32") {
     "add it to their names"
 } else {
@@ -47,41 +38,59 @@ struct Layout<'s> {
 
 /// The names in the columns that the user has chosen, or else in those that the header suggests, or else on each line.
 pub fn names(file: &str, text: &str, chosen: &[String], warn: Warn) -> Result<Vec<Listed>, String> {
-    let sample =
-        |delimiter| Sample { delimiter, rows: rows(text, delimiter).take(SAMPLE_ROWS).collect() };
-    let mut samples = DELIMITERS.map(sample);
-    samples.sort_by_key(|sample| Reverse(sample.rows.iter().filter(|row| row.width() > 1).count()));
+    let listed = read(file, &without_borders(text), chosen, warn)?;
+    if listed.is_empty() {
+        return Err(format!(
+            "{file}: no names found: write one name per line, because a header and a line that starts with # are skipped"
+        ));
+    }
+    Ok(listed)
+}
+
+fn read(file: &str, text: &str, chosen: &[String], warn: Warn) -> Result<Vec<Listed>, String> {
+    let samples = Sample::all(text);
     let has_one_column =
-        lines(file, text).next().is_some_and(|it| Heading::of(&it.written).is_some());
+        lines(file, text).next().is_some_and(|line| Heading::of(&line.written).is_some());
     let headers = samples.iter().filter_map(|sample| Some((sample, sample.header()?)));
     let found = headers.min_by_key(|(_, header)| (header.line, Reverse(header.width())));
     // The heading "Last, First" looks like two columns, but it is above a plain list.
     let found =
         found.filter(|(sample, header)| !has_one_column || header.line > sample.rows[0].line);
-    let layout = match found {
-        _ if !chosen.is_empty() => {
-            as_chosen(&samples, found, chosen).map_err(|why| format!("{file}: {why}"))?
-        }
-        Some((sample, header)) => Layout {
+    let role = found.and_then(|(sample, row)| sample.role_column(row));
+
+    let layout = match (found, role) {
+        _ if !chosen.is_empty() => as_chosen(&samples, found.filter(|_| role.is_none()), chosen)
+            .map_err(|why| format!("{file}: {why}"))?,
+        (Some((sample, _)), Some(role)) => sample.beside_roles(file, role, warn)?,
+        (Some((sample, header)), None) => Layout {
             sample,
             header: Some(header),
             columns: sample.name_columns(file, header, warn),
         },
-        None => {
-            let listed: Vec<Listed> = lines(file, text).skip(usize::from(has_one_column)).collect();
-            warn_if_not_a_list(file, &samples, &listed, warn);
+        (None, _) => {
+            let all = lines(file, text).skip(usize::from(has_one_column));
+            let listed = plain::students(all.collect(), warn);
+            warn_if_not_a_list(file, &listed, warn);
             return Ok(listed);
         }
     };
     layout.names(file, text, warn)
 }
 
-/// True for a cell such as an ID, a score or an email address.
-fn is_data(cell: &str) -> bool {
-    cell.contains(|letter: char| letter.is_ascii_digit() || letter == '@')
-}
-
 impl Sample {
+    /// The sample for each delimiter, beginning with the one that splits the most rows.
+    fn all(text: &str) -> [Sample; DELIMITERS.len()] {
+        let sample = |delimiter| Sample {
+            delimiter,
+            rows: rows(text, delimiter).take(SAMPLE_ROWS).collect(),
+        };
+        let mut samples = DELIMITERS.map(sample);
+        samples.sort_by_key(|sample| {
+            Reverse(sample.rows.iter().filter(|row| row.width() > 1).count())
+        });
+        samples
+    }
+
     /// True if most of the rows below a line meet a condition.
     fn mostly(&self, line: usize, condition: impl Fn(&Row) -> bool) -> bool {
         let below = || self.rows.iter().filter(|row| row.line > line);
@@ -104,6 +113,45 @@ impl Sample {
             has_both || (has_name || has_part && is_first) && (is_export || has_data)
         };
         self.rows.iter().filter(|row| row.width() > 1).find(is_header)
+    }
+
+    /// The column in which a supposed header has a role such as "Student", which makes it a student's row. A heading is not
+    /// repeated by the other rows, and does not stand beside an email address.
+    fn role_column(&self, row: &Row) -> Option<usize> {
+        let is_address =
+            |cell: &str| cell.contains('@') && cell.contains('.') && !cell.trim().contains(' ');
+        let others = || self.rows.iter().filter(|other| other.cells != row.cells);
+        let is_repeated = |column: usize| {
+            let repeats = others().filter(|other| other.cell(column) == row.cell(column)).count();
+            // Teachers and assistants have other roles, so a third of the rows is enough.
+            repeats > 0 && 3 * repeats >= others().count()
+        };
+
+        (0..row.width()).find(|&column| {
+            Heading::of(row.cell(column)) == Some(Heading::Full)
+                && (row.cells.iter().any(is_address) || is_repeated(column))
+        })
+    }
+
+    /// The layout of a table that has a column of roles but no header. Its names are in the first columns that hold words.
+    fn beside_roles(&self, file: &str, role: usize, warn: Warn) -> Result<Layout<'_>, String> {
+        let has_words = |column: &usize| {
+            let is_word = |cell: &str| cell.contains(char::is_alphabetic) && !is_data(cell);
+            *column != role && self.mostly(0, |row| is_word(row.cell(*column)))
+        };
+        let width = self.rows.iter().map(Row::width).max().unwrap_or(0);
+        let first = (0..width).find(has_words);
+        let first =
+            first.ok_or_else(|| format!("{file}: no column seems to hold names: {CHOOSE}"))?;
+
+        // A first and a last name may have a column each.
+        let is_whole = self.mostly(0, |row| row.cell(first).contains(' '));
+        let columns = (first..width).take_while(has_words).take(if is_whole { 1 } else { 2 });
+        warn(format!(
+            "{file}: warning: this table has no header, so the names are taken to begin in column {}: if that is wrong, {CHOOSE}",
+            first + 1
+        ));
+        Ok(Layout { sample: self, header: None, columns: columns.collect() })
     }
 
     /// The column of the whole name, or those of the first and the last name.
@@ -183,33 +231,30 @@ fn as_chosen<'s>(
 }
 
 /// Warns if a file that is read as a plain list seems to have columns or a header.
-fn warn_if_not_a_list(file: &str, samples: &[Sample], listed: &[Listed], warn: Warn) {
+fn warn_if_not_a_list(file: &str, listed: &[Listed], warn: Warn) {
     let has_cells =
         |row: &Row| row.width() > 2 || row.width() == 2 && row.cells.iter().any(is_data);
-    let is_heading = |text: &str| Heading::of(text).is_some();
-    let first = listed.first().filter(|it| it.written.split(',').any(is_heading));
-    let header = first.or_else(|| listed.iter().find(|it| is_heading(&it.written)));
-    if samples.iter().any(|sample| sample.mostly(0, has_cells)) {
+    let text = Vec::from_iter(listed.iter().map(|line| line.written.trim_start())).join("\n");
+
+    if Sample::all(&text).iter().any(|sample| sample.mostly(0, has_cells)) {
         warn(format!(
             "{file}: warning: this looks like a table, but no column has a heading such as \"Name\", so each whole line is taken as a name: {CHOOSE}"
         ));
-    } else if let Some(Listed { written, at }) = header {
-        warn(format!(
-            "{at}: warning: \"{}\" may be a header, but it is taken as a name: start a line with # to skip it, or {CHOOSE}",
-            normalized(written)
-        ));
+    } else {
+        plain::warn_about_header(listed, warn);
     }
 }
 
 impl Layout<'_> {
-    /// The name in a row. It is `None` for a row that is not a student, such as a repeated header or a total.
+    /// The name in a row. It is `None` for a row that is not a student, such as a repeated header, a total or a name that is commented out.
     fn name(&self, row: &Row) -> Option<String> {
         let cells = self.columns.iter().map(|column| row.cell(*column));
         let name = cells.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ");
         let is_canvas = |header: &Row| header.cells.iter().any(|it| key(it) == CANVAS_HEADING);
-        let is_skipped = TOTALS.contains(&&*key(&name))
+        let is_skipped = is_total(&name)
+            || row.cell(0).starts_with('#') && name.starts_with('#') && !row.text.ends_with('#')
             || self.header.is_some_and(|header| header.cells == row.cells)
-            || CANVAS_PREVIEW.contains(&&*key(&name)) && self.header.is_some_and(is_canvas);
+            || is_preview(&name) && self.header.is_some_and(is_canvas);
         (!is_skipped).then_some(name)
     }
 

@@ -1,4 +1,4 @@
-//! The headings under which course systems and spreadsheets list names.
+//! The headings under which course systems and spreadsheets list names, and the rows that they add to the students.
 
 use super::name::normalized;
 
@@ -34,6 +34,20 @@ const HEADINGS: [(Heading, &str); 4] = [
          apelido cognome achternaam efternamn etternavn efternavn nazwisko příjmení фамилия 姓",
     ),
 ];
+
+/// Rows of a gradebook that are not students, in the same form and without their numbers.
+const TOTALS: &str = "pointspossible total totals totalstudents average overallaverage";
+
+/// True for a row that sums up the class, such as "Total: 3".
+pub(super) fn is_total(name: &str) -> bool {
+    let letters = key(name).replace(|letter: char| !letter.is_alphabetic(), "");
+    TOTALS.split(' ').any(|total| total == letters)
+}
+
+/// True for the student that Canvas adds to every gradebook for its preview.
+pub(super) fn is_preview(name: &str) -> bool {
+    ["student,test", "teststudent"].contains(&&*key(name))
+}
 
 impl Heading {
     /// The kind of a heading, if it is about names.

@@ -16,6 +16,11 @@ impl Listed {
     }
 }
 
+/// True for a cell such as an ID, a score or an email address.
+pub(super) fn is_data(cell: &str) -> bool {
+    cell.contains(|letter: char| letter.is_ascii_digit() || letter == '@')
+}
+
 /// The name as a keyboard types it: in Unicode's composed form (NFC), with ASCII apostrophes, quotes and hyphens.
 pub fn normalized(written: &str) -> String {
     let mut plain = String::new();

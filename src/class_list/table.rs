@@ -2,6 +2,7 @@
 
 use super::name::{Listed, cleaned};
 use csv::{ReaderBuilder, StringRecord};
+use std::collections::BTreeSet;
 use std::io::Cursor;
 use std::iter;
 
@@ -61,10 +62,39 @@ pub(super) fn rows(text: &str, delimiter: u8) -> impl Iterator<Item = Row> + use
         (start, line) = (end, line + read.matches('\n').count());
         Some(row)
     });
-    // A column of row numbers is often headed "#", which does not make the header a comment.
-    let is_comment =
-        |row: &Row| row.cell(0).starts_with('#') && (row.cell(0) != "#" || row.width() == 1);
-    all.filter(move |row| row.width() > 0 && !is_comment(row))
+
+    let mut lengths = BTreeSet::new();
+    all.filter(move |row| {
+        let has_all_columns = row.width() > 1 && lengths.contains(&row.cells.len());
+        let is_comment = match row.cell(0).strip_prefix('#') {
+            None => false,
+            // A column of row numbers is often headed "#".
+            Some("") => row.width() == 1,
+            // Brightspace writes its IDs as `#001`.
+            Some(rest) => rest.starts_with([' ', '#']) || !has_all_columns,
+        };
+
+        let is_kept = row.width() > 0 && !is_comment;
+        lengths.extend(is_kept.then_some(row.cells.len()));
+        is_kept
+    })
+}
+
+/// A text in which a table that is drawn with strokes, as in Markdown, has tabs instead. Every line keeps its number.
+pub(super) fn without_borders(text: &str) -> String {
+    let is_border =
+        |line: &str| line.contains("--") && line.chars().all(|sign| "-=+|: \t".contains(sign));
+    let has_border = text.lines().any(|line| is_border(line) && line.contains(['|', '+']));
+
+    let plain = |line: &str| {
+        let inner = line.trim().strip_prefix('|').and_then(|rest| rest.strip_suffix('|'));
+        match inner.or((has_border && line.contains('|')).then_some(line)) {
+            _ if is_border(line) => String::new(),
+            Some(cells) => Vec::from_iter(cells.split('|').map(str::trim)).join("\t"),
+            None => line.to_string(),
+        }
+    };
+    Vec::from_iter(text.lines().map(plain)).join("\n") + "\n"
 }
 
 /// CSV treats a quote after a space as part of the cell, but people type `1, "Lovelace, Ada"`.

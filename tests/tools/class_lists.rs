@@ -112,6 +112,50 @@ fn doubtful_lists_are_read_with_a_warning() {
 }
 
 #[test]
+fn a_role_does_not_make_a_student_the_header() {
+    for text in [
+        "Ada Lovelace\tada@example.edu\tStudent\nJosé Müller\tjose@example.edu\tStudent\n",
+        "Ada Lovelace\tada@example.edu\tTeacher\nJosé Müller\tjose@example.edu\tStudent\n",
+        "1;Student;Ada;Lovelace\n2;Student;José;Müller\n",
+        "Ada Lovelace,Learner\nJosé Müller,Learner\n",
+    ] {
+        assert_reads(text, &[], TWO, "this table has no header");
+    }
+    assert_reads("Ada Lovelace,Student\nJosé Müller,Student\n", &["--name-column", "1"], TWO, "");
+    assert_reads("Student,Role\nAda Lovelace,Student\nJosé Müller,Student\n", &[], TWO, "");
+}
+
+#[test]
+fn markers_borders_and_totals_are_not_part_of_the_class() {
+    for text in [
+        "OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator\n#001,#ada,Lovelace,Ada,#\n#002,#jo,Müller,José,#\n",
+        "Name,ID\nAda Lovelace,1\n#Dropped Out,2\n# A note, with a comma\nJosé Müller,3\n",
+        "1. Ada Lovelace\n2)\tJosé Müller\n",
+        "- Ada Lovelace\n• José Müller\n",
+        "| Name | ID |\n|:--|--:|\n| Ada Lovelace | 1 |\n| José Müller | 2 |\n",
+        "ID | Name\n---|---\n1 | Ada Lovelace\n2 | José Müller\n",
+        "+------+\n| Name |\n+------+\n| Ada Lovelace |\n| José Müller |\n+------+\n",
+    ] {
+        assert_reads(text, &[], TWO, "");
+    }
+    assert_reads("1. Li Wei\n2. Li Wei\nA. Turing\n", &[], "Li Wei|2. Li Wei|A. Turing", "");
+
+    assert_reads("Ada Lovelace\nJosé Müller\nTotal: 2\n", &[], TWO, "\"Total: 2\" is skipped");
+    let canvas = "Student\n    Points Possible\nLovelace, Ada\nMüller, José\nStudent, Test\n";
+    assert_reads(canvas, &[], INVERTED, "\"Points Possible\" is skipped");
+    for title in ["Email", "CS 101", "Class list", "Tuesday:"] {
+        assert_reads(format!("{title}\nAda"), &[], &format!("{title}|Ada"), "may be a header");
+    }
+}
+
+#[test]
+fn the_names_that_were_read_are_shown() {
+    let names = file("class.txt", "Name\nLovelace, Ada\nMüller, José\n");
+    let (_, _, shown) = quorarium(&["practice", "raft-append", "--count", "1", "--names", &names]);
+    assert_eq!(shown, "read 2 names: Lovelace, Ada; Müller, José\n");
+}
+
+#[test]
 fn columns_can_be_chosen_by_heading_or_number() {
     let finnish = "Numero;Sukunimi;Etunimi\n1;Lovelace;Ada\n2;Müller;José\n";
     assert_reads(finnish, &["--name-column", "etunimi", "--name-column", "Sukunimi"], TWO, "");

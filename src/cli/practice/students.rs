@@ -46,10 +46,7 @@ pub(super) fn from_file(
             normalized(written)
         ));
     }
-    match listed.is_empty() {
-        true => Err(invalid("no names found: write one name per line".to_string())),
-        false => checked(listed, &warn).map_err(Failure::invalid),
-    }
+    checked(listed, &warn).map_err(Failure::invalid)
 }
 
 pub(super) fn from_arguments(names: &[String]) -> Result<Vec<String>, Failure> {

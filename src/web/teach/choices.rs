@@ -4,7 +4,7 @@ use super::WORKSHEETS;
 use crate::class_list;
 use quorarium_core::language::{in_english, tr};
 use quorarium_core::link::{Query, quotable};
-use quorarium_core::practice::worksheet::{self, Sheet};
+use quorarium_core::practice::worksheet::{self, LONG_SEEDS, Sheet};
 use quorarium_core::practice::{Family, Group, families};
 use std::cell::RefCell;
 
@@ -29,8 +29,9 @@ pub struct Choices {
     count: Option<u32>,
     /// The number of different sheets.
     pub students: u32,
-    pub seed: u32,
-    /// True if each group gets a problem. The sheets of a seed depend on this, so it goes wherever the seed goes.
+    pub seed: u64,
+    /// True if the teacher has asked for a problem for each group, which a long seed gives anyway. The sheets of any other seed
+    /// depend on this, so it goes wherever the seed goes.
     pub each_group: bool,
     /// The names from a class list, which take the place of the number of sheets.
     pub names: Vec<String>,
@@ -38,7 +39,7 @@ pub struct Choices {
 
 impl Choices {
     /// Reads an address. Also returns a sentence for each mistake in it.
-    pub fn open(query: &Query, seed: u32, each_group: bool) -> (Choices, Vec<String>) {
+    pub fn open(query: &Query, seed: u64, each_group: bool) -> (Choices, Vec<String>) {
         // An address with a seed says everything about its sheets.
         let each_group = each_group && query.get("seed").is_none();
         let mut choices = Choices {
@@ -58,7 +59,7 @@ impl Choices {
 
     /// Sets a choice by its name in the address. After an error, the choice is as it was.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
-        let number = |what: &str, least: u32, most: u32| {
+        let number = |what: &str, least: u64, most: u64| {
             let number = value.trim().parse().ok().filter(|it| (least..=most).contains(it));
             number.ok_or_else(|| {
                 tr!(
@@ -76,10 +77,14 @@ impl Choices {
                 self.topics =
                     topics.map_err(|why| tr!("Showing the default topics: {why}", why))?;
             }
-            "count" => self.count = Some(number(tr!("Problems per sheet"), 1, COUNT_MAX)?),
-            "students" => self.students = number(tr!("Different sheets"), 1, STUDENTS_MAX)?,
+            "count" => {
+                self.count = Some(number(tr!("Problems per sheet"), 1, COUNT_MAX.into())? as u32)
+            }
+            "students" => {
+                self.students = number(tr!("Different sheets"), 1, STUDENTS_MAX.into())? as u32
+            }
             "each-group" => self.each_group = !matches!(value, "off" | "0" | "false"),
-            "seed" => self.seed = number(tr!("Seed"), 0, u32::MAX)?,
+            "seed" => self.seed = number(tr!("Seed"), 0, *LONG_SEEDS.end())?,
             _ => {
                 return Err(tr!(
                     "\"{name}\" was ignored, because a worksheet has only topics, count, students, seed and each-group.",
@@ -118,6 +123,10 @@ impl Choices {
             warnings.borrow_mut().push(located(warning).replacen("warning: ", "", 1))
         };
         self.names.clear();
+        if text.trim().is_empty() {
+            return Ok(Vec::new());
+        }
+
         let listed = class_list::names(LIST, text, &[], &warn);
         self.names = listed.and_then(|it| class_list::checked(it, &warn)).map_err(located)?;
         Ok(warnings.into_inner())
@@ -223,7 +232,7 @@ mod tests {
             ("count=0", "from 1 to 50"),
             ("count=2.5", "\"2.5\""),
             ("students=41", "from 1 to 40"),
-            ("seed=-1", "from 0 to 4294967295"),
+            ("seed=-1", "from 0 to 8589934591"),
             ("topics=raft,rafft", "rafft"),
             ("color=red", "\"color\""),
         ] {
@@ -255,6 +264,8 @@ mod tests {
 
         let error = choices.set_names("Ada\nLi\nada").unwrap_err();
         assert!(error.starts_with("Line 3: \"ada\" is listed twice (first at line 1)"), "{error}");
+        assert!(choices.set_names("#001,#ada\n").unwrap_err().contains("no names found"));
+        assert_eq!((choices.set_names(" \n"), choices.sheets()), (Ok(Vec::new()), 1));
     }
 
     #[test]

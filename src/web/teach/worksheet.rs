@@ -19,7 +19,7 @@ use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::link::Query;
 use quorarium_core::live::style_sheets;
 use quorarium_core::practice::Group;
-use quorarium_core::practice::worksheet::{self, Document, Sheet, to_articles};
+use quorarium_core::practice::worksheet::{self, Document, LONG_SEEDS, Sheet, to_articles};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ lazy!(CODE: Draw, worksheet in teach_after_scenarios, STYLE, |page, _, query| {
 /// The browser remembers the seed under this name, so that a later visit prints the key to the same sheets.
 const SEED: &str = "quorarium-worksheet-seed";
 
-/// The seed is also stored under this name if its sheets give each group a problem.
+/// The seed is also stored under this name if the teacher has asked for a problem for each group.
 const SEED_WITH_GROUPS: &str = "quorarium-worksheet-each-group";
 
 /// The documents that each tab shows.
@@ -70,15 +70,16 @@ struct Worksheets {
     _style: StyleSheet,
 }
 
-fn random_seed() -> u32 {
-    (js_sys::Math::random() * 1e9) as u32
+/// A long seed gives each group a problem, so the seed alone reproduces new sheets.
+fn random_seed() -> u64 {
+    LONG_SEEDS.start() + (js_sys::Math::random() * 1e9) as u64
 }
 
 impl Worksheets {
     fn open(remote: &Remote, query: &Query) -> Worksheets {
         let seed = files::stored(SEED).parse().unwrap_or_else(|_| random_seed());
         let (choices, mistakes) =
-            Choices::open(query, seed, files::stored(SEED_WITH_GROUPS) == files::stored(SEED));
+            Choices::open(query, seed, files::stored(SEED_WITH_GROUPS) == seed.to_string());
         remote.notify(mistakes.join(" "));
         // This takes a seed out of the address before anything is printed.
         remote.with_address(|_| async {});
@@ -178,7 +179,9 @@ impl Worksheets {
         self.restart();
     }
 
+    /// The pasted list, and below it the names that were read, because only the teacher can tell a stray line from a student.
     fn class_list(&self) -> Html {
+        let names = &self.choices.names;
         let oninput = self.handle.callback(|page, event: InputEvent| {
             let text = dom_events::element(event.target()).map(|it| dom_events::value(&it));
             page.set_list(text.unwrap_or_default());
@@ -191,13 +194,19 @@ impl Worksheets {
                     <textarea class="field" rows="3" spellcheck="false" placeholder={tr!("One name per line, or paste a gradebook")} value={self.list.clone()} {oninput} />
                 </label>
                 <div class="doubts" role="status">{ for self.list_report.iter().flatten().map(|it| html! { <p>{ it }</p> }) }</div>
+                if !names.is_empty() {
+                    <ol tabindex="0" aria-label={tr!("Names: {count}", count = names.len())}>
+                        { for names.iter().map(|name| html! { <li>{ name }</li> }) }
+                    </ol>
+                }
             </div>
         }
     }
 
     fn form(&self) -> Html {
-        let Choices { students, seed, .. } = self.choices;
-        let number = |label: &'static str, name: &str, value: u32, min: u32, max: u32| {
+        let Choices { students, seed, each_group, .. } = self.choices;
+        let is_long = LONG_SEEDS.contains(&seed);
+        let number = |label: &'static str, name: &str, value: u64, min: u32, max: u64| {
             let action = String::from(Command::Set(name.to_string(), "{}".to_string()));
             html! {
                 <label>
@@ -209,19 +218,19 @@ impl Worksheets {
         html! {
             <div class="order">
                 <div class="amounts">
-                    { number(tr!("Problems per sheet"), "count", self.choices.count() as u32, 1, COUNT_MAX) }
+                    { number(tr!("Problems per sheet"), "count", self.choices.count() as u64, 1, COUNT_MAX.into()) }
                     if self.choices.names.is_empty() {
-                        { number(tr!("Different sheets"), "students", students, 1, STUDENTS_MAX) }
+                        { number(tr!("Different sheets"), "students", students.into(), 1, STUDENTS_MAX.into()) }
                     } else {
                         <p>{ tr!("Names: {count}", count = self.choices.sheets()) }</p>
                     }
-                    { number(tr!("Seed"), "seed", seed, 0, u32::MAX) }
+                    { number(tr!("Seed"), "seed", seed, 0, *LONG_SEEDS.end()) }
                     { button("btn", tr!("New problems"), Command::NewSeed) }
                 </div>
                 { self.class_list() }
                 <fieldset><legend>{ tr!("Topics") }</legend>{ for Group::ALL.map(|it| self.topics(it)) }</fieldset>
                 <label class="each-group">
-                    <input type="checkbox" checked={self.choices.each_group} data-do={Command::Set("each-group".to_string(), "{}".to_string())} />
+                    <input type="checkbox" checked={each_group || is_long} disabled={is_long} data-do={Command::Set("each-group".to_string(), "{}".to_string())} />
                     { tr!("Give each group a problem") }
                 </label>
                 <div class="doubts" role="status">
@@ -294,15 +303,10 @@ impl Playable for Worksheets {
         let Some(command) = Command::of(&action) else { return unhandled(&action) };
         match command {
             Command::Topic(id, switch) => self.choices.toggle(&id, switch == "on"),
-            Command::Set(name, value) => {
-                let seed = self.choices.seed;
-                self.choices.set(&name, &value)?;
-                // A typed seed is usually a reprint, whose key says if it needs the option.
-                self.choices.each_group &= seed == self.choices.seed;
-            }
+            Command::Set(name, value) => self.choices.set(&name, &value)?,
             Command::NewSeed => {
                 self.choices.seed = random_seed();
-                self.choices.each_group = true;
+                self.choices.each_group = false;
             }
             Command::Retry => {}
             Command::Show(tab) => {

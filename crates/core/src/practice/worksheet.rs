@@ -11,6 +11,12 @@ use crate::random::Random;
 use crate::scenario::word::unknown;
 use crate::session::explaining::sources::source_name;
 use serde::Serialize;
+use std::ops::RangeInclusive;
+
+/// The seeds that give each group a problem without being asked. Every 32-bit seed already has its sheets, so these follow
+/// them, and each has the sheets that its lower 32 bits have with that option.
+#[doc(hidden)]
+pub const LONG_SEEDS: RangeInclusive<u64> = 1 << 32..=(1 << 33) - 1;
 
 /// A problem's seed is at most this, so that its link is easy to type from paper.
 const SEED_MAX: usize = 999_999;
@@ -55,19 +61,19 @@ pub fn usual_count(topics: &[&Family]) -> usize {
     topics.len().max(USUAL_COUNT)
 }
 
-/// The family of each problem, in the order of the course. With `each_group`, no group gets a second problem while another has none.
+/// The family of each problem, in the order of the course. With `each_group` or a long seed, no group gets a second problem while another has none.
 #[doc(hidden)]
 pub fn choose(
     topics: &[&Family],
     count: usize,
-    seed: u32,
+    seed: u64,
     each_group: bool,
 ) -> Vec<&'static Family> {
     let topics =
         Vec::from_iter(families().filter(|family| topics.iter().any(|it| it.id == family.id)));
     let mut order: Vec<usize> = (0..topics.len()).collect();
-    Random::named("topics", seed).shuffle(&mut order);
-    if each_group {
+    Random::named("topics", seed as u32).shuffle(&mut order);
+    if each_group || LONG_SEEDS.contains(&seed) {
         let firsts =
             Group::ALL.map(|group| order.iter().copied().find(|at| topics[*at].group == group));
         order.sort_by_key(|at| !firsts.contains(&Some(*at)));
@@ -97,8 +103,13 @@ pub fn numbered_student(number: usize) -> String {
 pub struct Sheet {
     /// The student's name, or `None` if all students get this sheet.
     pub student: Option<String>,
-    /// The seed of the whole set of sheets.
+    /// The seed of the whole set of sheets, without any bits above the lower 32.
+    #[serde(skip)]
     pub seed: u32,
+    /// The seed as the teacher knows it, which may be one of the [`LONG_SEEDS`].
+    #[serde(rename = "seed")]
+    #[doc(hidden)]
+    pub whole_seed: u64,
     /// The problems, in the order of the course.
     pub problems: Vec<Exercise>,
     /// True if the topics were chosen so that each group has a problem, which a reprint has to know.
@@ -139,12 +150,14 @@ impl Sheet {
         seed: u32,
         student: Option<&str>,
     ) -> Result<Sheet, String> {
-        Sheet::of(&choose(topics, count, seed, false), seed, student)
+        Sheet::of(&choose(topics, count, seed.into(), false), seed.into(), student)
     }
 
     /// Draws one problem for each family that [`choose`] has returned.
     #[doc(hidden)]
-    pub fn of(chosen: &[&Family], seed: u32, student: Option<&str>) -> Result<Sheet, String> {
+    pub fn of(chosen: &[&Family], whole_seed: u64, student: Option<&str>) -> Result<Sheet, String> {
+        let seed = whole_seed as u32;
+
         // The seed is part of the name, so that two students never swap sheets from one seed to another.
         let mut random =
             Random::named(&format!("{seed} {}", student.unwrap_or_default().to_lowercase()), 0);
@@ -158,7 +171,13 @@ impl Sheet {
             }
             problems.push(exercise);
         }
-        Ok(Sheet { student: student.map(String::from), seed, problems, each_group: false })
+        Ok(Sheet {
+            student: student.map(String::from),
+            seed,
+            whole_seed,
+            problems,
+            each_group: false,
+        })
     }
 
     fn title(&self, document: Document) -> String {
@@ -175,9 +194,12 @@ impl Sheet {
             (Document::Questions, None) => format!("Name: {}", "_".repeat(30)),
             (Document::Questions, Some(_)) => "Mark one answer for each part.".to_string(),
             (Document::Key, _) if self.each_group => {
-                format!("Generated with seed {}, and with a problem for each group.", self.seed)
+                format!(
+                    "Generated with seed {}, and with a problem for each group.",
+                    self.whole_seed
+                )
             }
-            (Document::Key, _) => format!("Generated with seed {}.", self.seed),
+            (Document::Key, _) => format!("Generated with seed {}.", self.whole_seed),
         }
     }
 }
