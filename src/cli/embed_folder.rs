@@ -3,7 +3,7 @@
 //! It leaves out the static pages, the early pictures and the offline copy. What the program downloads later is stored in
 //! compressed packs, which `unpack.js` reads.
 
-use super::output::say;
+use super::output::{save, save_with_folder, say};
 use super::serve::offline;
 use super::serve::page::{self, Files};
 use super::{Failure, folder};
@@ -38,7 +38,7 @@ pub fn write(Arguments { out, page }: &Arguments) -> Result<u8, Failure> {
     let failed = |error| Failure::of_path(out, error);
     let earlier = earlier_files(out).map_err(failed)?;
     let files = shrunk(page::load(page.as_deref())?).map_err(failed)?;
-    replace(out, &earlier, &files).map_err(failed)?;
+    replace(out, &earlier, &files)?;
 
     let kilobytes = files.values().map(Vec::len).sum::<usize>() / 1_000;
     say(format!("wrote {} files ({kilobytes} KB) to {}", files.len() + 1, out.display()));
@@ -61,20 +61,21 @@ fn earlier_files(out: &Path) -> io::Result<Vec<String>> {
     Ok(list.lines().skip(1).filter(is_inside).map(str::to_string).collect())
 }
 
-fn replace(out: &Path, earlier: &[String], files: &Files) -> io::Result<()> {
-    let outdated = earlier.iter().filter(|name| !files.contains_key(*name));
-    outdated.map(|name| out.join(name)).filter(|it| it.is_file()).try_for_each(fs::remove_file)?;
-
-    let names: String = files.keys().flat_map(|name| [name, "\n"]).collect();
-    fs::create_dir_all(out)?;
-    fs::write(out.join(LIST), LIST_HEADER.to_string() + &names)?;
+/// Outdated files are removed last, so that the old version still has its files after a failed write.
+fn replace(out: &Path, earlier: &[String], files: &Files) -> Result<(), Failure> {
+    let outdated = Vec::from_iter(earlier.iter().filter(|name| !files.contains_key(*name)));
+    let list = files.keys().fold(LIST_HEADER.to_string(), |list, name| list + name + "\n");
+    let with_outdated = outdated.iter().fold(list.clone(), |list, name| list + name + "\n");
+    save_with_folder(&out.join(LIST), with_outdated)?;
 
     for (name, bytes) in files {
-        let path = out.join(name);
-        fs::create_dir_all(path.parent().unwrap_or(out))?;
-        fs::write(path, bytes)?;
+        save_with_folder(&out.join(name), bytes)?;
     }
-    Ok(())
+
+    for path in outdated.iter().map(|name| out.join(name)).filter(|path| path.is_file()) {
+        fs::remove_file(&path).map_err(|error| Failure::of_path(&path, error))?;
+    }
+    save(&out.join(LIST), list)
 }
 
 fn shrunk(mut files: Files) -> io::Result<Files> {

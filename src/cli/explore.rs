@@ -3,7 +3,7 @@
 mod ask;
 
 use super::input::{self, Input};
-use super::output::{is_closed, progress, say};
+use super::output::{is_closed, progress, save, say};
 use super::strict::Strict;
 use super::{Failure, corrections, run};
 use quorarium_core::find::reach::left_out::LeftOut;
@@ -18,7 +18,6 @@ use quorarium_core::sim::explore::{Bounds, End, Job, Limits, Question, Search, T
 use quorarium_core::sim::swarm::Failure as SearchFailure;
 use quorarium_core::sim::world::World;
 use quorarium_core::wording::plural;
-use std::fs;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::thread;
@@ -112,7 +111,7 @@ impl Arguments {
     fn deliver(&self, scenario: &str) -> Result<(), Failure> {
         match &self.out {
             Some(out) => {
-                fs::write(out, scenario).map_err(|error| Failure::of_path(out, error))?;
+                save(out, scenario)?;
                 say(format!("to replay it: quorarium run {}", out.display()));
             }
             None => say(format!("\n{}", scenario.trim_end())),

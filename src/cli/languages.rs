@@ -1,11 +1,10 @@
 //! Language files on the command line: what `check` says about them, and their compiled form for the page.
 
 use super::input::{Input, Limits};
-use super::output::say;
+use super::output::{save_with_folder, say};
 use super::{Failure, folder};
 use quorarium_core::language::file::File;
 use quorarium_core::language::is_tag;
-use std::fs;
 use std::path::Path;
 
 /// The name of a TOML file without its extension.
@@ -56,10 +55,7 @@ pub fn compile(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure>
     let paths = folder::files(folder).map_err(|error| Failure::of_path(folder, error))?;
     for path in paths.iter().filter(|path| is_named_after_language(path)) {
         let file = out.join(folder::file_name(&path.with_extension("bin")));
-        let bytes = read(path, limits)?.compiled();
-        fs::create_dir_all(out)
-            .and_then(|()| fs::write(&file, bytes))
-            .map_err(|error| Failure::of_path(&file, error))?;
+        save_with_folder(&file, read(path, limits)?.compiled())?;
     }
     Ok(())
 }

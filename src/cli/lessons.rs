@@ -7,7 +7,7 @@ pub mod pages;
 use super::Failure;
 use super::folder::file_name;
 use super::input::Limits;
-use super::output::say;
+use super::output::{save, say};
 use files::Lessons;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::collection::{Collection, id_of, lesson_stem};
@@ -39,10 +39,10 @@ pub struct New {
 /// Writes the files that the page fetches. Lessons are not played here: `check` does that.
 pub fn compile(Compile { paths, out }: &Compile, limits: Limits) -> Result<u8, Failure> {
     let Lessons { collection, .. } = Lessons::read_valid(paths, limits)?;
-    let write = |(name, bytes)| fs::write(out.join::<String>(name), bytes);
-    let written = fs::create_dir_all(out)
-        .and_then(|()| compiled(&collection).into_iter().try_for_each(write));
-    written.map_err(|error| Failure::of_path(out, error))?;
+    fs::create_dir_all(out).map_err(|error| Failure::of_path(out, error))?;
+    for (name, bytes) in compiled(&collection) {
+        save(&out.join(name), bytes)?;
+    }
     say(format!("compiled {} into {}", plural(collection.lessons.len(), "lesson"), out.display()));
     Ok(0)
 }

@@ -1,5 +1,6 @@
 //! `quorarium compile-manual`: writes the pages of the manual, and the lists that Search downloads.
 
+use super::output::save;
 use super::{Failure, folder};
 use quorarium_core::static_pages::{self, File};
 use std::fs;
@@ -16,12 +17,11 @@ pub fn compile(checkout: &Path, out: &Path) -> Result<(), Failure> {
 
     fs::create_dir_all(out).map_err(|error| Failure::of_path(out, error))?;
     for (name, text) in files {
-        let path = out.join(name);
-        fs::write(&path, text).map_err(|error| Failure::of_path(&path, error))?;
+        save(&out.join(name), text)?;
     }
     for image in paths(&checkout.join("docs"), &["svg", "png"])? {
-        fs::copy(&image, out.join(folder::file_name(&image)))
-            .map_err(|error| Failure::of_path(&image, error))?;
+        let bytes = fs::read(&image).map_err(|error| Failure::of_path(&image, error))?;
+        save(&out.join(folder::file_name(&image)), bytes)?;
     }
     Ok(())
 }

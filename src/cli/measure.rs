@@ -1,14 +1,13 @@
 //! `quorarium measure`: an experiment as CSV or JSON.
 
 use super::input::{Input, Limits};
-use super::output::{progress, warn, write};
+use super::output::{progress, save, warn, write};
 use super::strict::Strict;
 use super::{Failure, folder};
 use quorarium_core::experiment::measurement::Measurement;
 use quorarium_core::experiment::{Experiment, Listed};
 use quorarium_core::wording::plural;
 use serde_json::json;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The arguments of `measure`.
@@ -118,5 +117,5 @@ pub fn list(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure> {
         }
     }
     let bytes = postcard::to_allocvec(&all).map_err(|error| Failure::of_path(out, error))?;
-    fs::write(out, bytes).map_err(|error| Failure::of_path(out, error))
+    save(out, bytes)
 }

@@ -1,13 +1,14 @@
 //! Everything that the command line prints goes through here, so that a failed write is never ignored.
 
-use super::Failure;
+mod files;
+
+pub use files::{save, save_with_folder, warn_about_leftovers};
+
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::fmt::Display;
-use std::fs;
 use std::io::{self, ErrorKind, Write};
-use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 static IS_CLOSED: AtomicBool = AtomicBool::new(false);
@@ -29,20 +30,6 @@ pub fn write(bytes: impl AsRef<[u8]>) {
             std::process::exit(2);
         }
     }
-}
-
-/// Writes a file under another name and then renames it, so that a failure leaves no partial file.
-pub fn save(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    // A rename would replace a device or a symbolic link instead of writing to it.
-    if path.symlink_metadata().is_ok_and(|it| !it.is_file()) {
-        return fs::write(path, bytes).map_err(|error| Failure::of_path(path, error));
-    }
-
-    let partial = path.with_added_extension(format!("{}.partial", std::process::id()));
-    fs::write(&partial, bytes).and_then(|()| fs::rename(&partial, path)).map_err(|error| {
-        let _ = fs::remove_file(&partial);
-        Failure::of_path(path, error)
-    })
 }
 
 /// Writes a line to standard output.

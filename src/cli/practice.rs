@@ -4,9 +4,11 @@ mod students;
 
 use super::Failure;
 use super::input::Limits;
-use super::output::{progress, say, warn, write};
+use super::output::{self, progress, say, warn, warn_about_leftovers, write};
 use clap::{ValueEnum, value_parser};
-use quorarium_core::practice::worksheet::{self, Document, Sheet, to_html, to_markdown};
+use quorarium_core::practice::worksheet::{
+    self, Document, LONG_SEEDS, Sheet, to_html, to_markdown,
+};
 use quorarium_core::practice::{Family, families};
 use quorarium_core::wording::plural;
 use std::fs;
@@ -26,9 +28,9 @@ pub struct Arguments {
     /// The number of problems on each sheet [default: one for each topic, and at least 5].
     #[arg(long, value_parser = value_parser!(u16).range(1..=200))]
     count: Option<u16>,
-    /// The seed. Anyone who knows it can print the answer keys.
-    #[arg(long, default_value_t = 1)]
-    seed: u32,
+    /// The seed. Anyone who knows it can print the answer keys. A seed above 4294967295 implies --each-group.
+    #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(0..=*LONG_SEEDS.end()))]
+    seed: u64,
     /// Give each group of topics a problem before any group gets a second. This changes the sheets of a seed.
     #[arg(long)]
     each_group: bool,
@@ -100,10 +102,15 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         (_, Some(file)) => students::from_file(file, &arguments.reading, limits)?,
         _ => students::from_arguments(&arguments.name)?,
     };
+    // Only the teacher can tell a stray line from a student. JSON has each name in a field of its own.
+    if arguments.names.is_some() && !arguments.json {
+        warn(format!("read {}: {}", plural(names.len(), "name"), names.join("; ")));
+    }
+
     let count = arguments.count.map_or(worksheet::usual_count(&topics), usize::from);
     let chosen = worksheet::choose(&topics, count, arguments.seed, arguments.each_group);
     if let Some(missing) = worksheet::missing_groups(&topics, &chosen) {
-        let advice = if arguments.each_group {
+        let advice = if arguments.each_group || LONG_SEEDS.contains(&arguments.seed) {
             "raise --count"
         } else {
             "add --each-group, or raise --count"
@@ -139,7 +146,7 @@ fn list(topics: &[&Family], as_json: bool) {
 }
 
 /// A sheet for each name, or a single sheet if there are no names.
-fn sheets(chosen: &[&Family], seed: u32, names: &[String]) -> Result<Vec<Sheet>, Failure> {
+fn sheets(chosen: &[&Family], seed: u64, names: &[String]) -> Result<Vec<Sheet>, Failure> {
     let count = chosen.len();
     if names.len() * count > PROBLEMS_MAX {
         return Err(Failure::invalid(format!(
@@ -163,11 +170,14 @@ fn save(sheets: &[Sheet], kind: Document, format: Format, out: &Path) -> Result<
     };
     fs::create_dir_all(&folder).map_err(|error| Failure::of_path(&folder, error))?;
     let names = sheets.iter().map(|sheet| sheet.student.as_deref().unwrap_or("worksheet"));
+    let mut written = Vec::new();
     for (sheet, stem) in sheets.iter().zip(students::file_stems(names)) {
         let path = folder.join(format!("{stem}.{}", format.extension()));
-        fs::write(&path, format.text(&[(sheet, kind)]))
-            .map_err(|error| Failure::of_path(&path, error))?;
+        output::save(&path, format.text(&[(sheet, kind)]))?;
+        written.push(path);
     }
+
     say(format!("wrote {} to {}", plural(sheets.len(), noun), folder.display()));
+    warn_about_leftovers(&folder, &written, |name| name.ends_with(format.extension()));
     Ok(())
 }

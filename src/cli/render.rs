@@ -19,7 +19,11 @@ use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
 use quorarium_core::session::fleet::FleetSession;
 use std::io::{self, IsTerminal};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+
+/// The extensions of images and videos that this command cannot write.
+const OTHER_FORMATS: [&str; 10] =
+    ["pdf", "eps", "jpg", "jpeg", "webp", "avif", "apng", "mp4", "webm", "mov"];
 
 const NO_HISTORY: &str =
     "--history applies only to a scenario of one cluster whose clients read and write";
@@ -33,9 +37,9 @@ pub struct Arguments {
     /// The step to show, on the branch where the scenario ends. Defaults to the end of the scenario.
     #[arg(long, value_name = "STEP")]
     at: Option<u64>,
-    /// The output format: an SVG or PNG image, a story as an animated GIF, a Mermaid sequence diagram up to the selected step, or plain text.
-    #[arg(long, value_enum, default_value_t = Format::Svg)]
-    format: Format,
+    /// The output format: an SVG or PNG image, a story as an animated GIF, a Mermaid sequence diagram up to the selected step, or plain text [default: by the extension of --out, or else svg].
+    #[arg(long, value_enum)]
+    format: Option<Format>,
     /// Draw the clients' history, with its verdict on linearizability, instead of the cluster.
     #[arg(long)]
     history: bool,
@@ -68,13 +72,41 @@ pub struct Arguments {
 }
 
 impl Arguments {
+    /// The extension of the file to write, in lowercase.
+    fn extension(&self) -> Option<String> {
+        let file = self.out.as_ref().filter(|path| !path.is_dir())?;
+        Some(file.extension()?.to_str()?.to_lowercase())
+    }
+
+    fn format(&self) -> Format {
+        self.format.or_else(|| Format::of_extension(&self.extension()?)).unwrap_or(Format::Svg)
+    }
+
+    /// Warns if the file's name announces another format than the one that it gets.
+    fn check_extension(&self, file: &Path) {
+        let (Some(extension), format) = (self.extension(), self.format()) else { return };
+        let advice = match Format::of_extension(&extension) {
+            Some(Format::Text) if format == Format::Mermaid => return,
+            Some(announced) if announced != format => "rename the file, or leave out --format",
+            None if OTHER_FORMATS.contains(&&*extension) => "convert it with another program",
+            _ => return,
+        };
+
+        let Some(format) = format.to_possible_value() else { return };
+        warn(format!(
+            "{}: warning: this file has the format {}, although its name ends in .{extension}: {advice}",
+            file.display(),
+            format.get_name()
+        ));
+    }
+
     fn width(&self) -> u32 {
         self.width.unwrap_or(still::WIDTH)
     }
 
     /// A still in the chosen format. For a PNG, `text` is the SVG to rasterize.
     fn encode(&self, text: String) -> Result<Vec<u8>, Failure> {
-        match self.format {
+        match self.format() {
             Format::Png => png::encode(&text, self.scale.unwrap_or(1)).map_err(Failure::invalid),
             _ => Ok(text.into_bytes()),
         }
@@ -82,7 +114,10 @@ impl Arguments {
 
     fn write(&self, bytes: &[u8]) -> Result<(), Failure> {
         match &self.out {
-            Some(path) => output::save(path, bytes)?,
+            Some(file) => {
+                output::save(file, bytes)?;
+                self.check_extension(file);
+            }
             None => output::write(bytes),
         }
         Ok(())
@@ -96,6 +131,16 @@ enum Format {
     Gif,
     Mermaid,
     Text,
+}
+
+impl Format {
+    fn of_extension(extension: &str) -> Option<Format> {
+        match extension {
+            "mmd" => Some(Format::Mermaid),
+            "txt" => Some(Format::Text),
+            name => Format::from_str(name, true).ok(),
+        }
+    }
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -134,7 +179,7 @@ impl From<Colours> for Theme {
 /// your own.
 pub fn render(arguments: &Arguments, limits: Limits) -> Result<(), Failure> {
     let is_to_terminal = arguments.out.is_none() && io::stdout().is_terminal();
-    let problem = match arguments.format {
+    let problem = match arguments.format() {
         Format::Png if is_to_terminal => {
             Some("a PNG cannot be printed to a terminal: add `--out picture.png` to save it")
         }
@@ -197,7 +242,7 @@ fn still(arguments: &Arguments, input: &Input, limits: Limits) -> Result<String,
     }
     let (session, name) = (session(arguments, input, limits)?, &input.name);
     let from = match (arguments.from, session.position()) {
-        (Some(_), _) if arguments.format != Format::Mermaid => {
+        (Some(_), _) if arguments.format() != Format::Mermaid => {
             return Err(Failure::invalid("--from applies only to --format mermaid"));
         }
         (Some(from), to) if from > to => {
@@ -213,7 +258,7 @@ fn still(arguments: &Arguments, input: &Input, limits: Limits) -> Result<String,
     if let Some(layout) = arguments.space_time {
         return of_diagram(arguments, &session, layout);
     }
-    Ok(match arguments.format {
+    Ok(match arguments.format() {
         Format::Svg | Format::Png | Format::Gif => {
             still::picture(&session, arguments.width(), &stylesheet(arguments.theme.into()))
         }
@@ -229,7 +274,7 @@ fn still(arguments: &Arguments, input: &Input, limits: Limits) -> Result<String,
 }
 
 fn of_diagram(arguments: &Arguments, session: &Session, layout: Layout) -> Result<String, Failure> {
-    if !matches!(arguments.format, Format::Svg | Format::Png) {
+    if !matches!(arguments.format(), Format::Svg | Format::Png) {
         return Err(Failure::invalid(
             "a space-time diagram can be rendered only as svg or png; for text, use --format mermaid without --space-time",
         ));
@@ -242,7 +287,7 @@ fn of_history(arguments: &Arguments, session: &Session) -> Result<String, Failur
     if session.world().protocol().profile().workload != Workload::Requests {
         return Err(Failure::invalid(NO_HISTORY));
     }
-    match arguments.format {
+    match arguments.format() {
         Format::Svg | Format::Png => {
             let style = stylesheet(arguments.theme.into());
             Ok(client_history::picture(session, arguments.width(), &style))
@@ -256,7 +301,7 @@ fn of_history(arguments: &Arguments, session: &Session) -> Result<String, Failur
 
 fn of_comparison(arguments: &Arguments, input: &Input) -> Result<String, Failure> {
     let comparison = super::compare::open(input, arguments.strict)?;
-    match (arguments.format, arguments.at.or(arguments.from)) {
+    match (arguments.format(), arguments.at.or(arguments.from)) {
         (Format::Svg | Format::Png, None) => {
             let style = stylesheet(arguments.theme.into());
             Ok(compare::still::picture(
@@ -275,7 +320,7 @@ fn of_comparison(arguments: &Arguments, input: &Input) -> Result<String, Failure
 }
 
 fn of_experiment(arguments: &Arguments, input: &Input) -> Result<String, Failure> {
-    let (Format::Svg | Format::Png, None) = (arguments.format, arguments.at.or(arguments.from))
+    let (Format::Svg | Format::Png, None) = (arguments.format(), arguments.at.or(arguments.from))
     else {
         return Err(Failure::invalid(
             "an experiment can be rendered only as a whole, as svg or png; for its numbers, use `quorarium measure FILE`",
@@ -291,7 +336,7 @@ fn of_experiment(arguments: &Arguments, input: &Input) -> Result<String, Failure
 
 fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, Failure> {
     let moment = Moment::new(session, session.fleet().now());
-    match (arguments.format, arguments.at.or(arguments.from)) {
+    match (arguments.format(), arguments.at.or(arguments.from)) {
         (Format::Svg | Format::Png, None) => Ok(fleet::still::picture(
             &moment,
             arguments.width(),

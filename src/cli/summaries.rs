@@ -1,5 +1,6 @@
 //! `quorarium compile-summaries`: builds the reference pages that the web app downloads.
 
+use super::output::save;
 use super::{Failure, folder};
 use quorarium_core::lesson::collection::File;
 use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
@@ -24,7 +25,7 @@ pub fn compile(sources: &Path, out: &Path) -> Result<(), Failure> {
     for (summary, html) in all(sources)? {
         let Some(file) = summary.file() else { continue };
         let path = out.join(folder::file_name(Path::new(&file)));
-        fs::write(&path, html).map_err(|error| Failure::of_path(&path, error))?;
+        save(&path, html)?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
-use super::output::{progress, say};
+use super::output::{self, progress, say};
 use quorarium_core::catalog::{entries, find_protocol, words};
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::erased::AnyProtocol;
@@ -295,9 +295,9 @@ fn tell(protocol: &'static dyn AnyProtocol, hit: &Hit, options: &SwarmOptions) {
 /// Writes a scenario to a file, and says how to replay it.
 fn save(name: &str, seed: u32, scenario: &str) -> String {
     let file = std::env::temp_dir().join(format!("{name}-{seed}.scenario"));
-    match std::fs::write(&file, scenario) {
+    match output::save(&file, scenario) {
         Ok(()) => format!("to replay it: quorarium run {}", file.display()),
-        Err(error) => format!("{}: {error}", file.display()),
+        Err(failure) => failure.message,
     }
 }
 

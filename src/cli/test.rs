@@ -8,7 +8,7 @@ mod watchdog;
 
 use super::Failure;
 use super::input::{Input, Limits};
-use super::output::{is_closed, progress, say, warn};
+use super::output::{is_closed, progress, save, say, warn};
 use process::Process;
 use quorarium_core::custom::{NodeCode, quickjs};
 use quorarium_core::exercise::failed::Failed;
@@ -19,7 +19,6 @@ use quorarium_core::exercise::tester::Tester;
 use quorarium_core::protocol::code::Fault;
 use quorarium_core::session::recording::record;
 use std::ffi::OsString;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use watchdog::Watched;
@@ -213,7 +212,7 @@ fn conclude(
     let Some(failed) = reports.iter().find_map(Report::failure) else {
         return Ok(if reports.iter().all(Report::has_passed) { 0 } else { 3 });
     };
-    fs::write(out, scenario_of(failed)?).map_err(|error| Failure::of_path(out, error))?;
+    save(out, scenario_of(failed)?)?;
     say(format!("Saved the failing run. To step through it: quorarium open {}", out.display()));
     Ok(1)
 }

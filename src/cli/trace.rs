@@ -6,7 +6,7 @@ mod recording;
 use self::recording::Outcome;
 use super::input::{Input, Limits, is_stdin};
 use super::output::{say, write};
-use super::{Failure, exit_code};
+use super::{Failure, exit_code, folder};
 use quorarium_core::trace::{self, Names, Trace};
 use std::ffi::OsString;
 use std::fs::File;
@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Traces to check, which may be gzipped. `-` reads standard input.
+    /// Traces to check, which may be gzipped, or folders that contain them. `-` reads standard input.
     #[arg(required_unless_present = "command", conflicts_with = "command")]
     files: Vec<PathBuf>,
     /// The command that runs your tests, such as `go test -run 3C`.
@@ -61,16 +61,38 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         None => (arguments.files.clone(), Outcome::Passed),
     };
 
+    let check = |path: &PathBuf| {
+        let mut trace = read(path, &names, limits)?;
+        if outcome == Outcome::Failed {
+            trace.assume_failure();
+        }
+        print(arguments, path, &trace)
+    };
     let mut codes = vec![u8::from(outcome != Outcome::Passed)];
     for path in &files {
-        codes.push(exit_code(read(path, &names, limits).and_then(|mut trace| {
-            if outcome == Outcome::Failed {
-                trace.assume_failure();
-            }
-            print(arguments, path, &trace)
-        })));
+        match traces_at(path) {
+            Ok(traces) => codes.extend(traces.iter().map(|trace| exit_code(check(trace)))),
+            Err(failure) => codes.push(exit_code(Err(failure))),
+        }
     }
-    Ok([2, 1, 3].into_iter().find(|it| codes.contains(it)).unwrap_or(0))
+    Ok([2, 1, 3].into_iter().find(|code| codes.contains(code)).unwrap_or(0))
+}
+
+/// The traces below a folder. Any other path stands for itself.
+fn traces_at(path: &Path) -> Result<Vec<PathBuf>, Failure> {
+    if is_stdin(path) || !path.is_dir() {
+        return Ok(vec![path.to_path_buf()]);
+    }
+
+    let mut files = folder::files(path).map_err(|error| Failure::of_path(path, error))?;
+    files.retain(|file| {
+        folder::file_name(file).to_lowercase().trim_end_matches(".gz").ends_with(".jsonl")
+    });
+    if files.is_empty() {
+        let why = "this folder has no traces, whose names end in .jsonl or .jsonl.gz: name the files, or record some with `quorarium trace --out FOLDER -- go test`";
+        return Err(Failure::of_path(path, why));
+    }
+    Ok(files)
 }
 
 fn read(path: &Path, names: &Names, limits: Limits) -> Result<Trace, Failure> {
@@ -102,7 +124,7 @@ fn print(arguments: &Arguments, path: &Path, trace: &Trace) -> Result<u8, Failur
         object["file"] = path.display().to_string().into();
         say(object);
     } else {
-        if arguments.files.len() != 1 {
+        if arguments.files != [path] {
             say(format!("\n== {}", path.display()));
         }
         write(report.text());

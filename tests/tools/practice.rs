@@ -90,3 +90,27 @@ fn bad_input_is_explained() {
         assert!(complaint.contains(expected), "{complaint}");
     }
 }
+
+#[test]
+fn a_long_seed_alone_gives_each_group_a_problem() {
+    let sheet = |options: &[&str]| -> serde_json::Value {
+        let text = practice(&[&["--count", "4", "--json", "--seed"], options].concat()).1;
+        serde_json::from_str(&text).unwrap()
+    };
+
+    // Without the option, the seed 1 misses a group.
+    let long = sheet(&["4294967297"]);
+    assert_eq!(long["problems"], sheet(&["1", "--each-group"])["problems"]);
+    assert_ne!(long["problems"], sheet(&["1"])["problems"]);
+
+    assert_eq!(long["seed"], 4_294_967_297_u64);
+    assert!(printed(&["--count", "4", "--seed", "4294967297"]).contains("with seed 4294967297."));
+}
+
+#[test]
+fn the_sheets_of_an_earlier_class_get_a_warning() {
+    let out = folder("quiz");
+    let print = |name| practice(&["raft-append", "--name", name, "--out", out.to_str().unwrap()]).2;
+    assert_eq!([print("Ada"), print("Ada")], ["", ""]);
+    assert!(print("Bo").contains("1 file from an earlier export, such as ada.md"));
+}

@@ -153,3 +153,61 @@ fn the_readme_has_the_animation_of_its_story() {
         &render(&["docs/partition.scenario", "--animate", "--theme", "auto"]),
     );
 }
+
+#[test]
+#[cfg(feature = "png")]
+fn the_extension_chooses_the_format_unless_one_is_stated() {
+    let (path, out) = (file("story.scenario", STORY), folder("out"));
+    for (name, options, start, warning) in [
+        ("story.gif", "--stop 1-2 --animate", &b"GIF89a"[..], ""),
+        ("third.PNG", "--stop 3 --slide --scale 2", b"\x89PNG", ""),
+        ("steps.mmd", "", b"sequenceDiagram", ""),
+        ("picture", "", b"<svg", ""),
+        (
+            "stated.png",
+            "--format svg",
+            b"<svg",
+            "has the format svg, although its name ends in .png",
+        ),
+        ("picture.pdf", "", b"<svg", "convert it"),
+    ] {
+        let target = out.join(name);
+        let mut arguments =
+            vec!["render", &path, "--width", "320", "--out", target.to_str().unwrap()];
+        arguments.extend(options.split_whitespace());
+
+        let (code, _, errors) = quorarium(&arguments);
+        assert_eq!((code, errors.is_empty()), (Some(0), warning.is_empty()), "{name}: {errors}");
+        assert!(errors.contains(warning), "{errors}");
+        assert!(fs::read(&target).unwrap().starts_with(start), "{name}");
+    }
+}
+
+#[test]
+fn the_images_of_a_longer_story_get_a_warning_and_stay() {
+    let (path, out) = (file("story.scenario", STORY), folder("out"));
+    let export =
+        |stops| quorarium(&["render", &path, "--stop", stops, "--out", out.to_str().unwrap()]).2;
+
+    assert_eq!([export("all"), export("all")], ["", ""]);
+    assert!(
+        export("1-2").contains("2 files from an earlier export, such as stop-03a-question.svg")
+    );
+    assert_eq!(fs::read_dir(&out).unwrap().count(), 4);
+}
+
+#[test]
+fn an_animation_with_fewer_frames_keeps_its_length_and_its_holds() {
+    let session = open_scenario(STORY).unwrap().session;
+    let mut images = Images::of_story(session, "main", Look::default()).unwrap();
+    let mut animation = Animation::new(&mut images, 0..4).unwrap();
+    while animation.draw_next_stop() {}
+
+    let all = Vec::from_iter(animation.frames());
+    animation.thin_out(all.len() / 3);
+    let fewer = Vec::from_iter(animation.frames());
+
+    let length = |frames: &[(String, u64)]| frames.iter().map(|(_, ms)| ms).sum::<u64>();
+    assert!(fewer.len() <= all.len() / 3 && length(&fewer) == length(&all));
+    assert!(all.iter().filter(|(_, ms)| *ms >= 1_000).all(|hold| fewer.contains(hold)));
+}

@@ -6,7 +6,7 @@ mod random;
 mod simulated;
 
 use crate::support::generated;
-use crate::support::program::{file, quorarium};
+use crate::support::program::{file, folder, quorarium, written};
 use flate2::write::GzEncoder;
 use quorarium::link::LINK_MAX;
 use quorarium::reference::address;
@@ -14,7 +14,7 @@ use quorarium::render::still;
 use quorarium::session::open::open_scenario;
 use quorarium_core::trace::{self, Names, Trace};
 use serde_json::Value;
-use std::io::Write;
+use std::io::{self, BufReader, Read, Write};
 
 const FROZEN: &str = include_str!("../data/frozen/trace-format1.jsonl");
 
@@ -79,6 +79,27 @@ fn each_kind_of_input_gets_its_exit_code_and_its_message() {
             "{words}: {ended:?} {out}{errors}"
         );
     }
+}
+
+#[test]
+fn a_folder_stands_for_its_traces() {
+    let out = folder("traces");
+    let check = || quorarium(&["trace", out.to_str().unwrap()]);
+    written(&out, "notes.txt", "not a trace");
+    assert!(matches!(check(), (Some(2), _, errors) if errors.contains("has no traces")));
+
+    written(&out, "first.jsonl", FROZEN);
+    written(&out, "second.jsonl.gz", gzipped(FROZEN));
+    let (code, printed, errors) = check();
+    assert_eq!((code, printed.matches("\n== ").count(), &*errors), (Some(1), 2, ""));
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn an_endless_line_is_rejected_before_it_fills_the_memory() {
+    let mut source = BufReader::new(FROZEN.as_bytes().chain(io::repeat(b'x')));
+    let error = trace::read(&mut source, &Names::default(), (2_000_000_000, "")).err().unwrap();
+    assert!(error.contains("longer than the limit of 250000000 bytes"), "{error}");
 }
 
 #[test]

@@ -2,13 +2,14 @@
 
 use super::files::Lessons;
 use crate::cli::input::Limits;
+use crate::cli::output::save_with_folder;
 use crate::cli::{Failure, languages, png, summaries};
 use quorarium_core::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::player::PlayError;
 use quorarium_core::static_pages;
-use std::path::{Path, PathBuf};
-use std::{fs, panic, thread};
+use std::path::PathBuf;
+use std::{panic, thread};
 
 /// The arguments of `static-pages`.
 #[derive(clap::Args)]
@@ -38,7 +39,7 @@ pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let lectures = lectures.transpose().map_err(Failure::invalid)?.unwrap_or_default();
     let shared = [static_pages::style(), static_pages::reference_style(), static_pages::index()];
     for (name, text) in shared.into_iter().chain(summaries).chain(lectures) {
-        save(&arguments.out.join(name), text.as_bytes())?;
+        save_with_folder(&arguments.out.join(name), text)?;
     }
     // A thread keeps the language that was installed in it, so every lesson gets a thread of its own.
     thread::scope(|scope| {
@@ -69,7 +70,10 @@ fn lesson(
     let lang = &source.lesson.lang;
     if lang == ENGLISH && cfg!(feature = "png") {
         for (name, svg) in static_pages::previews(&source.lesson).map_err(failure)? {
-            save(&arguments.out.join(name), &png::encode(&svg, 1).map_err(Failure::invalid)?)?;
+            save_with_folder(
+                &arguments.out.join(name),
+                png::encode(&svg, 1).map_err(Failure::invalid)?,
+            )?;
         }
     } else if lang != ENGLISH && LANGUAGES.iter().any(|(tag, _)| tag == lang) {
         let file = arguments.languages.join(format!("{lang}.toml"));
@@ -77,10 +81,5 @@ fn lesson(
         translate_if_covered(&[]);
     }
     let files = static_pages::lesson(source, translations).map_err(failure)?;
-    files.iter().try_for_each(|(name, text)| save(&arguments.out.join(name), text.as_bytes()))
-}
-
-fn save(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    let made = path.parent().map_or(Ok(()), fs::create_dir_all);
-    made.and_then(|()| fs::write(path, bytes)).map_err(|error| Failure::of_path(path, error))
+    files.iter().try_for_each(|(name, text)| save_with_folder(&arguments.out.join(name), text))
 }

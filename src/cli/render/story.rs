@@ -2,7 +2,7 @@
 
 use super::{Arguments, Format, is_cluster, session};
 use crate::cli::input::{Input, Limits};
-use crate::cli::output::{progress, save, say, warn};
+use crate::cli::output::{progress, save, say, warn, warn_about_leftovers};
 use crate::cli::{Failure, gif};
 use quorarium_core::handout::animation::Animation;
 use quorarium_core::handout::images::{Images, Look};
@@ -13,6 +13,9 @@ use std::ops::Range;
 
 /// The size of the largest GIF, by the estimate that is made before any frame is drawn.
 const GIF_MEGABYTES_MAX: u64 = 50;
+
+/// Google Slides is reported to reject a GIF with more frames.
+const GIF_FRAMES_MAX: usize = 1_000;
 
 /// A frame of a GIF takes about one byte for this many pixels, because little of it changes.
 const PIXELS_PER_BYTE: u64 = 150;
@@ -33,28 +36,23 @@ pub struct Options {
     no_caption: bool,
 }
 
-pub fn is_asked_for(Arguments { story, format, .. }: &Arguments) -> bool {
-    story.stop.is_some()
-        || story.animate
-        || story.slide
-        || story.no_caption
-        || *format == Format::Gif
+pub fn is_asked_for(arguments: &Arguments) -> bool {
+    let story = &arguments.story;
+    story.stop.is_some() || story.slide || story.no_caption || is_animated(arguments)
 }
 
 fn is_animated(arguments: &Arguments) -> bool {
-    arguments.story.animate || arguments.format == Format::Gif
+    arguments.story.animate || arguments.format() == Format::Gif
 }
 
 /// Why the options cannot be combined, if they cannot.
 fn conflict(arguments: &Arguments, input: &Input) -> Option<&'static str> {
-    Some(match arguments.format {
+    Some(match arguments.format() {
         _ if !is_cluster(input) => "stops, slides and animations need a scenario of one cluster",
         Format::Mermaid | Format::Text => {
             "stops, slides and animations can be rendered only as svg, png or gif"
         }
-        Format::Png if is_animated(arguments) => {
-            "a PNG cannot be animated: use --format svg or gif"
-        }
+        Format::Png if is_animated(arguments) => "a PNG cannot be animated: choose svg or gif",
         _ if is_animated(arguments) && arguments.at.is_some() => {
             "an animation goes from stop to stop: replace --at with a range, such as --stop 2-5"
         }
@@ -125,7 +123,7 @@ fn animation(
     let pixels =
         u64::from(animation.size().width * animation.size().height) * u64::from(scale).pow(2);
     let megabytes = animation.estimated_frames() * pixels / PIXELS_PER_BYTE / 1_000_000;
-    if arguments.format == Format::Gif && megabytes > GIF_MEGABYTES_MAX {
+    if arguments.format() == Format::Gif && megabytes > GIF_MEGABYTES_MAX {
         return Err(format!(
             "the GIF would take about {megabytes} MB, and the limit is {GIF_MEGABYTES_MAX}: lower --width or --scale, or choose fewer stops, as in --stop 1-5"
         ));
@@ -136,8 +134,11 @@ fn animation(
         bar.inc(1);
     }
     drop(bar);
-    match arguments.format {
-        Format::Gif => gif::encode(&animation, scale),
+    match arguments.format() {
+        Format::Gif => {
+            animation.thin_out(GIF_FRAMES_MAX);
+            gif::encode(&animation, scale)
+        }
         _ => Ok(animation.svg().into_bytes()),
     }
 }
@@ -154,11 +155,16 @@ fn save_all(
     };
     fs::create_dir_all(folder).map_err(|error| Failure::of_path(folder, error))?;
 
-    let extension = if arguments.format == Format::Png { "png" } else { "svg" };
+    let extension = if arguments.format() == Format::Png { "png" } else { "svg" };
+    let mut current = Vec::new();
     for index in progress(Some(stops.len() as u64), "images").wrap_iter(stops.clone()) {
         let path = folder.join(images.file_stem(index)).with_extension(extension);
-        save(&path, &arguments.encode(images.svg(index))?)?;
+        save(&path, arguments.encode(images.svg(index))?)?;
+
+        // The same stop in the other format is no leftover, because a teacher may want both.
+        current.extend(["svg", "png"].map(|format| path.with_extension(format)));
     }
     say(format!("wrote {} to {}", plural(stops.len(), "image"), folder.display()));
+    warn_about_leftovers(folder, &current, |name| name.starts_with("stop-"));
     Ok(())
 }

@@ -100,3 +100,53 @@ fn completions_know_the_commands_and_their_options() {
         );
     }
 }
+
+#[cfg(unix)]
+#[test]
+fn a_failed_write_keeps_the_old_file_also_behind_a_link() {
+    use crate::support::program::{folder, written};
+    use std::fs::{self, Permissions};
+    use std::os::unix::fs::{PermissionsExt, symlink};
+
+    let lesson = format!("{CASES}/lessons/bom/mine.md");
+    let calls: [(&[&str], &str); 3] = [
+        (&["render", "raft/split-vote"], "picture.svg"),
+        (&["practice", "raft-append", "--only", "keys"], ""),
+        (&["compile", &lesson], ""),
+    ];
+    for (call, name) in calls {
+        let (out, elsewhere) = (folder("out"), folder("elsewhere"));
+        let run = |limit: &str| {
+            let script = format!("ulimit -f {limit}; exec \"$@\"");
+            let mut shell = Command::new("sh");
+            ended(
+                shell
+                    .args(["-c", &script, "sh", PROGRAM])
+                    .args(call)
+                    .arg("--out")
+                    .arg(out.join(name)),
+            )
+            .0
+        };
+        let first_in = |folder: &std::path::Path| {
+            fs::read_dir(folder).unwrap().next().unwrap().unwrap().path()
+        };
+
+        assert_eq!(run("unlimited"), Some(0), "{call:?}");
+        let first = first_in(&out);
+        let link = if first.is_dir() { first_in(&first) } else { first };
+        let new = fs::read(&link).unwrap();
+        assert_eq!((run("0"), fs::read(&link).unwrap()), (Some(2), new.clone()), "{call:?}");
+
+        let target = written(&elsewhere, "target", "old");
+        fs::set_permissions(&target, Permissions::from_mode(0o600)).unwrap();
+        fs::remove_file(&link).unwrap();
+        symlink(&target, &link).unwrap();
+        assert_eq!((run("0"), fs::read(&target).unwrap()), (Some(2), b"old".to_vec()), "{call:?}");
+        assert_eq!(fs::read_dir(&elsewhere).unwrap().count(), 1, "a partial file is left");
+
+        assert_eq!((run("unlimited"), fs::read(&target).unwrap()), (Some(0), new), "{call:?}");
+        assert!(link.is_symlink());
+        assert_eq!(fs::metadata(&target).unwrap().permissions().mode() & 0o777, 0o600);
+    }
+}

@@ -32,7 +32,7 @@ impl<'i> Animation<'i> {
     pub fn new(images: &'i mut Images, stops: Range<usize>) -> Result<Animation<'i>, String> {
         let mut moving_ms = 0;
         for index in stops.clone().skip(1) {
-            images.go_to(index);
+            images.seek(index);
             moving_ms += skipped_in_story(&images.session, images.entries[index].start).1;
         }
 
@@ -46,6 +46,8 @@ impl<'i> Animation<'i> {
                 limit = SECONDS_MAX
             ));
         }
+
+        images.lay_out();
         Ok(Animation { images, next: stops.start, stops, moving_ms, book: FlipBook::default() })
     }
 
@@ -76,7 +78,7 @@ impl<'i> Animation<'i> {
     }
 
     fn play_to(&mut self, index: usize) {
-        self.images.go_to(index);
+        self.images.seek(index);
         let (start, end) = (self.images.entries[index].start, self.images.session.position());
         let (skipped, _) = skipped_in_story(&self.images.session, start);
         self.images.session.seek(start);
@@ -139,6 +141,11 @@ impl<'i> Animation<'i> {
         };
         let caption = (MUTED, entry.lead_in.unwrap_or(headline));
         self.images.draw(staged, caption, is_question, traffic.trips(), clock)
+    }
+
+    /// Lowers the frame rate of the movements until at most this many frames are left. The holds keep their frames.
+    pub fn thin_out(&mut self, most: usize) {
+        self.book.thin_out(most, FRAME_MS);
     }
 
     /// The frames so far as one SVG, which plays in a loop without a script.

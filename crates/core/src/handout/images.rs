@@ -53,6 +53,8 @@ pub struct Images {
     /// The room for the cluster, and the height above it.
     stage: Frame,
     top: u32,
+    /// True once the canvas, the stage and its top suit the look.
+    is_laid_out: bool,
 }
 
 impl Images {
@@ -83,19 +85,25 @@ impl Images {
 
     fn new(session: Session, entries: Vec<Entry>, look: Look) -> Images {
         let canvas = Canvas { frame: FULL, width: FULL.width, style: String::new() };
-        let mut images = Images { session, entries, canvas, look, stage: FULL, top: 0 };
-        images.set_look(look);
-        images
+        Images { session, entries, canvas, look, stage: FULL, top: 0, is_laid_out: false }
     }
 
-    /// Finds the smallest canvas with this look that holds every stop.
     pub fn set_look(&mut self, look: Look) {
-        self.look = look;
+        (self.look, self.is_laid_out) = (look, false);
+    }
+
+    /// Finds the smallest canvas that holds every stop. This takes long for a long story, so it waits until something is drawn.
+    /// It keeps one scene at a time, because each has the whole logs.
+    pub(super) fn lay_out(&mut self) {
+        if std::mem::replace(&mut self.is_laid_out, true) {
+            return;
+        }
+
+        let look = self.look;
         let width = look.width.unwrap_or(if look.is_slide { SLIDE_WIDTH } else { still::COLUMN });
-        let mut stops = Vec::new();
         let mut below = MARGIN as u32 / 2;
         for index in 0..self.entries.len() {
-            stops.push(self.go_to(index));
+            self.seek(index);
             let narrowest = if look.is_slide { still::COLUMN } else { width };
             if has_history_below(&self.session) {
                 below = below.max(
@@ -106,29 +114,17 @@ impl Images {
         }
 
         if look.is_slide {
-            for unit in 48..200 {
-                self.top = self.caption_height(16 * unit);
-                self.stage = Frame {
-                    width: 16 * unit,
-                    height: (9 * unit).saturating_sub(self.top + below).max(1),
-                };
-                let fits = |it: &Staged| match it.kind {
-                    PictureKind::Plain | PictureKind::History => plain::fits(&it.scene, self.stage),
-                    _ => self.stage.width >= FULL.width && self.stage.height >= FULL.height,
-                };
-                if stops.iter().all(fits) {
-                    break;
-                }
-            }
+            self.fit_slide(below);
         } else {
-            let height = |it: &Staged| match it.kind {
+            let height = |staged: Staged| match staged.kind {
                 PictureKind::Plain | PictureKind::History => {
-                    plain::natural_frame(&it.scene, width).height
+                    plain::natural_frame(&staged.scene, width).height
                 }
                 _ => FULL.height,
             };
+            let tallest = (0..self.entries.len()).map(|index| height(self.go_to(index))).max();
             self.top = self.caption_height(width);
-            self.stage = Frame { width, height: stops.iter().map(height).max().unwrap_or(1) };
+            self.stage = Frame { width, height: tallest.unwrap_or(1) };
         }
 
         let own =
@@ -140,6 +136,36 @@ impl Images {
             width,
             style,
         };
+    }
+
+    /// Enlarges a stage of the proportions 16:9 until every stop fits, with this much room below it.
+    fn fit_slide(&mut self, below: u32) {
+        let count = self.entries.len();
+        let (mut index, mut staged) = (0, self.go_to(0));
+
+        for unit in 48..200 {
+            self.top = self.caption_height(16 * unit);
+            let height = (9 * unit).saturating_sub(self.top + below).max(1);
+            self.stage = Frame { width: 16 * unit, height };
+
+            // The stop that was too large for the last stage is tried first.
+            let all_fit = (0..count).all(|_| {
+                let fits = match staged.kind {
+                    PictureKind::Plain | PictureKind::History => {
+                        plain::fits(&staged.scene, self.stage)
+                    }
+                    _ => self.stage.width >= FULL.width && self.stage.height >= FULL.height,
+                };
+                if fits {
+                    index = (index + 1) % count;
+                    staged = self.go_to(index);
+                }
+                fits
+            });
+            if all_fit {
+                return;
+            }
+        }
     }
 
     fn caption_style(width: u32) -> TextStyle {
@@ -227,13 +253,18 @@ impl Images {
         tr!("An animation. {captions}", captions)
     }
 
-    pub(super) fn go_to(&mut self, index: usize) -> Staged {
-        let entry = &self.entries[index];
-        self.session.perform(&entry.place.statement()).expect("a stop is a step of its own run");
-        Staged::new(&self.session, Some(entry), self.look.is_slide)
+    pub(super) fn seek(&mut self, index: usize) {
+        let place = &self.entries[index].place;
+        self.session.perform(&place.statement()).expect("a stop is a step of its own run");
+    }
+
+    fn go_to(&mut self, index: usize) -> Staged {
+        self.seek(index);
+        Staged::new(&self.session, Some(&self.entries[index]), self.look.is_slide)
     }
 
     pub(super) fn at_stop(&mut self, index: usize) -> Vec<Shape> {
+        self.lay_out();
         let staged = self.go_to(index);
         let now = staged.scene.now;
         let entry = &self.entries[index];

@@ -5,13 +5,18 @@ use super::telling::plain;
 use super::{At, Call, Event, Trace, What};
 use flate2::bufread::MultiGzDecoder;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, ErrorKind, Read};
 
 const VERSION: u64 = 1;
 const SERVERS_MAX: usize = 64;
+
+/// A line is held in memory, so it may take only this share of the limit on a trace, or this many bytes if that is more.
+const LINE_SHARE: u64 = 8;
+const LINE_BYTES: u64 = 250_000_000;
+
 const GZIP: &[u8] = &[0x1f, 0x8b];
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 const HEADER: &str =
@@ -40,10 +45,11 @@ pub fn read(
 
     let trace = Trace { dialect: Dialect::new(names), ..Trace::default() };
     let mut reader = Reader { trace, ids: BTreeMap::new(), lives: Vec::new() };
+    let longest = (most / LINE_SHARE).max(LINE_BYTES);
     let mut bytes = Vec::new();
     for number in 1.. {
         bytes.clear();
-        let mut is_cut = match source.read_until(b'\n', &mut bytes) {
+        let mut is_cut = match source.by_ref().take(longest + 1).read_until(b'\n', &mut bytes) {
             Err(error) if error.kind() == ErrorKind::UnexpectedEof => true,
             Err(error) => return Err(format!("line {number}: {error}")),
             Ok(_) => false,
@@ -51,13 +57,18 @@ pub fn read(
         if source.limit() == 0 {
             return Err(too_large.to_string());
         }
+        if bytes.len() as u64 > longest {
+            return Err(format!(
+                "line {number}: this line is longer than the limit of {longest} bytes: write one JSON object on each line, or raise --max-file-size"
+            ));
+        }
 
         let text = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&bytes).trim_ascii();
         if !text.is_empty()
             && let Err(why) = reader.add(number, text)
         {
             let is_unfinished =
-                serde_json::from_slice::<serde_json::Value>(text).is_err_and(|it| it.is_eof());
+                serde_json::from_slice::<IgnoredAny>(text).is_err_and(|it| it.is_eof());
             is_cut = is_unfinished
                 && reader.trace.servers > 0
                 && source.fill_buf().unwrap_or_default().is_empty();

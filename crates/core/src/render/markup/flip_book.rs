@@ -50,6 +50,22 @@ impl FlipBook {
         (index, at)
     }
 
+    /// Lowers the frame rate in steps of `step` milliseconds, until at most this many frames are left. The total time stays
+    /// the same, and so does every frame that is held for longer.
+    pub fn thin_out(&mut self, most: usize, step: u64) {
+        let all = self.frames.clone();
+        let mut shortest = step;
+        while self.frames.len() > most.max(1) {
+            shortest += step;
+            self.frames.clone_from(&all);
+            self.frames.dedup_by(|(_, duration), (_, kept)| {
+                let is_dropped = *kept < shortest && *duration < shortest;
+                *kept += if is_dropped { *duration } else { 0 };
+                is_dropped
+            });
+        }
+    }
+
     pub fn frames(&self) -> impl ExactSizeIterator<Item = (Vec<Shape>, u64)> {
         let shape = |&(index, at): &Placed| Shape { at, ..self.shapes[index].clone() };
         self.frames

@@ -1,0 +1,98 @@
+//! Writes the files of every command, so that a failed write keeps the old file.
+
+use super::warn;
+use crate::cli::{Failure, folder};
+use quorarium_core::wording::plural;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+/// The longest chain of symbolic links that Linux follows.
+const LINKS_MAX: usize = 40;
+
+/// Writes a file under another name and then renames it, so that a failure leaves neither a partial file nor a damaged one.
+pub fn save(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), Failure> {
+    let bytes = bytes.as_ref();
+    let written = match ordinary_file(path).map(|file| replace(&file, bytes)) {
+        // A file can be writable although it cannot be replaced, as in a read-only folder or when it is mounted by itself.
+        Some(Err(error))
+            if matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ResourceBusy) =>
+        {
+            fs::write(path, bytes)
+        }
+        Some(result) => result,
+        None => fs::write(path, bytes),
+    };
+    written.map_err(|error| Failure::of_path(path, error))
+}
+
+/// Like [`save`], and creates the file's folder first.
+pub fn save_with_folder(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), Failure> {
+    if let Some(folder) = path.parent() {
+        fs::create_dir_all(folder).map_err(|error| Failure::of_path(folder, error))?;
+    }
+    save(path, bytes)
+}
+
+/// The file at the end of a path's symbolic links, which need not exist yet. It is `None` for a device, a pipe or a file
+/// descriptor, because a rename would replace those instead of writing to them.
+fn ordinary_file(path: &Path) -> Option<PathBuf> {
+    let mut path = path.to_path_buf();
+    for _ in 0..LINKS_MAX {
+        if path.starts_with("/proc") || path.starts_with("/dev/fd") {
+            return None;
+        }
+        match fs::read_link(&path) {
+            Ok(target) => path = path.parent()?.join(target),
+            Err(_) => return (path.is_file() || !path.exists()).then_some(path),
+        }
+    }
+    None
+}
+
+fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
+    // Several threads may be saving into one folder.
+    static SAVED: AtomicUsize = AtomicUsize::new(0);
+    let number = SAVED.fetch_add(1, Ordering::Relaxed);
+    let partial = file.with_file_name(format!(".quorarium-{}-{number}", std::process::id()));
+
+    // A limit on file size would otherwise end the program before it can remove the partial file.
+    #[cfg(unix)]
+    if number == 0 {
+        let unread = std::sync::Arc::new(std::sync::atomic::AtomicBool::new(false));
+        let _ = signal_hook::flag::register(signal_hook::consts::SIGXFSZ, unread);
+    }
+
+    // A read-only file stays protected, and a private one, such as an answer key, stays private.
+    let permissions = match File::options().write(true).open(file) {
+        Err(error) if error.kind() == ErrorKind::NotFound => None,
+        old => Some(old?.metadata()?.permissions()),
+    };
+    let mut new = File::create(&partial)?;
+    if let Some(permissions) = permissions {
+        // Some file systems have no permissions.
+        let _ = new.set_permissions(permissions);
+    }
+
+    let written = new.write_all(bytes);
+    drop(new);
+    written.and_then(|()| fs::rename(&partial, file)).inspect_err(|_| {
+        let _ = fs::remove_file(&partial);
+    })
+}
+
+/// Warns about the files of an earlier export that this one has not replaced, because they look like a part of it.
+pub fn warn_about_leftovers(out: &Path, written: &[PathBuf], is_exported: impl Fn(&str) -> bool) {
+    let mut leftovers = folder::entries(out).unwrap_or_default();
+    leftovers.retain(|path| is_exported(&folder::file_name(path)) && !written.contains(path));
+
+    if let Some(first) = leftovers.first() {
+        warn(format!(
+            "{}: warning: this folder also has {} from an earlier export, such as {}: delete what is outdated, or choose an empty folder",
+            out.display(),
+            plural(leftovers.len(), "file"),
+            folder::file_name(first)
+        ));
+    }
+}
