@@ -195,7 +195,8 @@ impl Tally {
             let is_heard = |node: &NodeId| {
                 world.voters().iter().any(|voter| !world.links().is_cut(*node, voter))
             };
-            let removed: NodeSet = (restless - world.voters()).iter().filter(is_heard).collect();
+            let removed: NodeSet =
+                (restless & world.membership().removed).iter().filter(is_heard).collect();
             return (!removed.is_empty()).then_some(Pattern::Removed(removed));
         }
 
