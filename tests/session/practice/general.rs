@@ -116,3 +116,16 @@ fn shows_history(problem: &Problem, part: &Part, session: &Session) -> bool {
                 })
         })
 }
+
+#[test]
+fn four_problems_fit_on_one_sheet_of_paper() {
+    let arguments =
+        ["practice", "--count", "4", "--students", "12", "--only", "sheets", "--format", "html"];
+    let (_, printed, _) = crate::support::program::quorarium(&arguments);
+
+    let students = Vec::from_iter(printed.split("<article>").skip(1));
+    assert_eq!(students.len(), 12);
+    for student in students {
+        assert_eq!(student.matches("class=\"leaf\"").count(), 2, "{student}");
+    }
+}

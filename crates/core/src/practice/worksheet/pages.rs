@@ -3,23 +3,43 @@
 //!
 //! Heights are in tenths of a line of `print.css`. They are estimates that hold for a font as wide as Verdana.
 
-use super::{Document, Exercise, citation, html};
-use crate::practice::problem::{Figure, Part, Problem};
+use super::{Document, Exercise, citation, described, html};
+use crate::practice::problem::{Figure, Part, Problem, Side};
 
-/// The height of a Letter page below the title, plus the tenth by which the estimates are at least too high. A4 is taller.
-const PAGE: usize = 465;
+/// The height of a Letter page below a title of two lines, less 3% for the error of the estimates. A4 is taller.
+const FIRST_PAGE: usize = 455;
+
+/// The same below a running head.
+const LATER_PAGE: usize = 478;
+
+const LINE: usize = 10;
+const HEADING_LINE: usize = 11;
+const CHOICE_LINE: usize = 12;
+
+/// The rule above a problem, with its margins.
+const RULE: usize = 11;
+
+/// A part that stands beside the figure.
+const SHORT_PART: usize = 15;
+
+/// The box that shows a message's fields.
+const MESSAGE: usize = 37;
 
 /// The characters in a line of an A4 page. Letter is wider.
-const COLUMNS: usize = 80;
+const COLUMNS: usize = 88;
+
+/// The characters that a choice's box and margins take.
+const CHECKBOX: usize = 5;
 
 /// The problems of each page.
 pub(super) fn divide(mut rest: &[Exercise], document: Document) -> Vec<&[Exercise]> {
     let mut pages = Vec::new();
     while !rest.is_empty() {
+        let room = if pages.is_empty() { FIRST_PAGE } else { LATER_PAGE };
         let mut used = 0;
         let fitting = rest.iter().take_while(|it| {
             used += height(it, document);
-            used <= PAGE
+            used <= room
         });
         let (page, later) = rest.split_at(fitting.count().max(1));
         pages.push(page);
@@ -28,49 +48,76 @@ pub(super) fn divide(mut rest: &[Exercise], document: Document) -> Vec<&[Exercis
     pages
 }
 
+fn lines(characters: usize) -> usize {
+    characters.div_ceil(COLUMNS)
+}
+
 fn paragraph(characters: usize) -> usize {
-    10 * characters.div_ceil(COLUMNS) + 4
+    LINE * lines(characters) + 3
+}
+
+/// The width of a bold text, in ordinary characters.
+fn bold(text: &str) -> usize {
+    text.len() * 8 / 7
 }
 
 fn height(Exercise { problem, link, .. }: &Exercise, document: Document) -> usize {
-    let heading = 13 + paragraph(problem.question.len() * 5 / 4);
+    let heading = RULE + HEADING_LINE * lines(problem.question.len() * 5 / 4);
     if document == Document::Questions {
         return heading + questions(problem);
     }
 
-    let answer = |it: &Part| {
-        paragraph(
-            it.label.len() + it.verdict.len() + it.explanation.len() + citation(it).len() + 10,
-        )
+    // The allowance covers an item's indent and its punctuation, or the words before the link.
+    let allowance = 16;
+    let answer = |part: &Part| {
+        let texts = [&part.label, &part.verdict, &part.explanation, &citation(part)];
+        paragraph(texts.iter().map(|text| text.len()).sum::<usize>() + allowance)
     };
     heading
         + problem.parts.iter().map(answer).sum::<usize>()
         + paragraph(problem.takeaway.len())
-        + paragraph(link.len() + 16)
+        + paragraph(link.len() + allowance)
 }
 
 fn questions(problem: &Problem) -> usize {
-    let figure = match &problem.figure {
-        Figure::Logs { rows, .. } => 15 * (rows.len() + 1),
-        Figure::Table { rows, .. } => 15 * (rows.len() + 1),
-        Figure::Network { sides } => 35 * sides.len(),
-        Figure::History { operations } => 14 * operations.len(),
-    };
-    let message = if problem.message.is_some() { 45 } else { 0 };
+    let message = if problem.message.is_some() { MESSAGE } else { 0 };
+    let figure = figure(&problem.figure) + message;
+    let prompt = LINE * lines(bold(&problem.prompt));
 
-    let part = |it: &Part| {
-        if html::has_short_parts(problem) {
-            return 15;
-        }
-        let choices: usize = it.choices.iter().map(|it| it.len() + 5).sum();
-        let lines =
-            if choices <= COLUMNS { 1 } else { it.choices.len().min(2 * choices / COLUMNS) };
-        paragraph(it.label.len() * 8 / 7) + 12 * lines
+    let body = if html::has_short_parts(problem) {
+        figure.max(prompt + SHORT_PART * problem.parts.len())
+    } else {
+        let parts = problem.parts.iter().map(|own| part(own, problem.prompt.is_empty()));
+        figure + prompt + parts.sum::<usize>()
     };
-    paragraph(problem.assumptions.len())
-        + figure
-        + message
-        + paragraph(problem.prompt.len() * 8 / 7)
-        + problem.parts.iter().map(part).sum::<usize>()
-        + 5
+    paragraph(problem.assumptions.len()) + body
+}
+
+fn figure(figure: &Figure) -> usize {
+    let (margins, table_row, log_row, row_of_sides) = (9, 12, 15, 33);
+    let width =
+        |side: &Side| side.nodes.iter().map(|node| described(node).len() + 2).sum::<usize>() + 6;
+
+    margins
+        + match figure {
+            Figure::Logs { rows, .. } => log_row * rows.len() + table_row,
+            Figure::Table { rows, .. } => table_row * (rows.len() + 1) + 2,
+            Figure::Network { sides } => row_of_sides * lines(sides.iter().map(width).sum()),
+            Figure::History { operations } => table_row * operations.len(),
+        }
+}
+
+/// A label and the choices after it. A choice that does not fit moves to the next line as a whole.
+fn part(part: &Part, is_bold: bool) -> usize {
+    let label = if is_bold { bold(&part.label) } else { part.label.len() };
+    let (mut lines, mut used) = (1 + label / COLUMNS, label % COLUMNS);
+
+    for choice in &part.choices {
+        let width = choice.len() + CHECKBOX;
+        if used + width > COLUMNS {
+            (lines, used) = (lines + 1, 0);
+        }
+        used += width;
+    }
+    CHOICE_LINE * lines + 3
 }
