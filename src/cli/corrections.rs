@@ -7,7 +7,8 @@ type Correction = (&'static str, fn(&Script) -> bool);
 
 /// The corrections that can change a run, by the anchor of their section, newest first. Each section comes with words that
 /// the release before it did not accept, so a script that has one is not affected by that section or by the older ones.
-const SECTIONS: [(&str, &[Correction], &[&str]); 5] = [
+const SECTIONS: [(&str, &[Correction], &[&str]); 6] = [
+    ("corrections-since-3de75edd", SINCE_3DE75EDD, &[]),
     (
         "corrections-since-e84b297b",
         SINCE_E84B297B,
@@ -30,6 +31,19 @@ const NEW_IN_E84B297B: &[&str] = &[
 
 const NEW_IN_958BF616: &[&str] =
     &["backup", "corrupt", "restore", "tell", "commit-quorum", "election-quorum"];
+
+const SINCE_3DE75EDD: &[Correction] = &[
+    ("`hold all`", |script| script.has(&["hold"]) && script.has(&["all"])),
+    ("the delay of an overdue message", |script| {
+        script.has(&["delay"]) && script.has(&["hold", "pause"])
+    }),
+    ("reads on ZooKeeper's leader", |script| {
+        script.has(&["zookeeper"])
+            && script.has(&["get", "ls", "exists"])
+            && script.has(&["to"])
+            && script.has(&["disk"])
+    }),
+];
 
 const SINCE_E84B297B: &[Correction] = &[
     ("two-phase commit", |it| {
