@@ -254,9 +254,16 @@ impl LabState {
 
     fn skip(&mut self) {
         let Some(step) = self.run.session().next_key_moment() else {
+            // Timers can keep firing while the messages that matter wait for the reader.
+            let scene = &self.run.shown.scene;
+            let is_waiting =
+                scene.messages.iter().any(|message| message.is_held || scene.network_manual);
             self.refusal = match self.run.session().next_due() {
-                Some(_) => tr!("No key moment is coming up. Act on the cluster first.").to_string(),
-                None => self.run.needs_request(),
+                Some(_) if !is_waiting => {
+                    tr!("No key moment is coming up soon. Keep playing, or act on the cluster.")
+                        .to_string()
+                }
+                _ => self.run.needs_request(),
             };
             return;
         };

@@ -159,6 +159,7 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
                 explore(state, true, Stride::Step);
                 return Ok(());
             }
+            UiAction::Skip if is_detour => let_run(state),
             UiAction::TogglePlay if is_detour && !state.playback.is_playing => let_run(state),
             _ => {}
         }

@@ -19,7 +19,16 @@ pub struct Explained {
     pub(crate) why_not: Option<Rc<WhyNot>>,
     /// Its roll call, if that describes the current step.
     pub(crate) roll_call: Option<Rc<RollCall>>,
+    /// How the panel orders the two, if `why` explains the headline and `why_not` a client's wait.
+    pub(crate) order: Option<Order>,
     asked: Option<(Rc<Scene>, Vec<Question>, bool)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Order {
+    /// The step has just made the headline, so that is what the reader asks about.
+    HeadlineFirst,
+    WaitFirst,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,8 +52,11 @@ impl Question {
             Question::Why(about) => Some((Some(session.why(about)?), None)),
             Question::WhyNot(subject) => {
                 let why_not = session.why_not(subject)?;
-                let beginning = why_not.began.and_then(|step| session.why(About::Step(step)));
-                Some((beginning, Some(why_not)))
+                let why = match subject {
+                    Subject::BlockedClient => session.why(About::Headline),
+                    _ => why_not.began.and_then(|step| session.why(About::Step(step))),
+                };
+                Some((why, Some(why_not)))
             }
         }
     }
@@ -71,13 +83,26 @@ impl LabRun {
         }
 
         let session = self.session();
-        let (why, why_not) = questions.iter().find_map(|it| it.answer(session)).unwrap_or_default();
-        let roll_call = why_not.as_ref().and_then(|it| it.roll_call.clone());
+        let answered =
+            questions.iter().find_map(|question| Some((*question, question.answer(session)?)));
+        let is_aside = matches!(answered, Some((Question::WhyNot(Subject::BlockedClient), _)));
+        let (why, why_not) = answered.map(|(_, answer)| answer).unwrap_or_default();
+
+        let order = is_aside.then(|| {
+            let news = session.world().news();
+            let is_fresh = news.is_harm() || news.deciding_step() == Some(scene.step);
+            if is_fresh { Order::HeadlineFirst } else { Order::WaitFirst }
+        });
+
+        // The marks would replace the tally of the headline that the reader asks about.
+        let marked = why_not.as_ref().filter(|_| order != Some(Order::HeadlineFirst));
+        let roll_call = marked.and_then(|why_not| why_not.roll_call.clone());
         self.explained = Explained {
             why: why.map(Rc::new),
             quorums: Rc::new(if asks_who { session.quorums() } else { Vec::new() }),
             why_not: why_not.map(Rc::new),
             roll_call: roll_call.filter(|it| it.step == scene.step).map(Rc::new),
+            order,
             asked: Some((scene.clone(), questions, asks_who)),
         };
     }

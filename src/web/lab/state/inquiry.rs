@@ -153,7 +153,8 @@ impl LabState {
             let stall =
                 self.run.stall_line.shown().filter(|_| self.run.shown.scene.broken.is_empty());
             let subject = stall.map_or(Subject::Headline, |it| it.subject);
-            all.extend([Question::WhyNot(subject), Question::Why(About::Headline)]);
+            all.extend([subject, Subject::BlockedClient].map(Question::WhyNot));
+            all.push(Question::Why(About::Headline));
         }
         all.push(Question::Why(About::Step(self.run.step())));
         all

@@ -157,3 +157,25 @@ fn a_fresh_lab_and_a_manual_step_keep_their_sentences() {
         assert!(!is_stalled(&lab), "{run}");
     }
 }
+
+#[test]
+fn why_explains_a_blocked_client_whatever_the_headline_is_about() {
+    let cases = [
+        (
+            "cluster zookeeper 3; set session-timeout 4s; run 1s; recipe c1 lock /a; run 100ms; \
+             recipe c2 lock /a; run 100ms; crash c1; run 500ms",
+            "c1 holds the lock, but has crashed.",
+        ),
+        (
+            "cluster multi-paxos 3; timers manual; timeout A; run 20ms; request x=1; \
+             hold A->* Accept all; request y=2 as c2; run 50ms",
+            "The Accept messages from A to B and C are held.",
+        ),
+    ];
+    for (run, cause) in cases {
+        let mut page = Page::open(run);
+        page.act("end; panel why");
+        let why = page.lab.run.explained.why_not.as_ref().expect(run);
+        assert!(why.answer[0].starts_with(cause), "{why}");
+    }
+}

@@ -44,7 +44,8 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
     let is_stuck = action == UiAction::StepBy(1)
         && state.view_options.story.is_some()
         && state.run.session().next_due().is_none();
-    if is_stuck || (action == UiAction::TogglePlay && !state.playback.is_playing) {
+    let is_skip = action == UiAction::Skip;
+    if is_stuck || is_skip || (action == UiAction::TogglePlay && !state.playback.is_playing) {
         let session = state.run.session();
         let extends_detour = session.is_on_detour()
             && session.position() == session.last_step()
@@ -53,7 +54,7 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
             let_run(state);
         }
         // Playing on beyond the story needs the lab's own bar. In an embed, it is the parent page that plays and pauses.
-        if state.reader.is_reading() && !state.sharing.is_embedded {
+        if state.reader.is_reading() && !state.sharing.is_embedded && !is_skip {
             run(state, Command::TakeOver);
         }
     }

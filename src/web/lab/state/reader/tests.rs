@@ -176,6 +176,18 @@ fn after_taking_over_a_scripted_cluster_runs_by_itself() {
 }
 
 #[test]
+fn skip_lets_a_scripted_cluster_run_in_a_detour() {
+    let mut lab = story();
+    send(&mut lab, Command::Stop(2));
+    send(&mut lab, UiAction::Statement("crash A".to_string()));
+    let before = lab.run.step();
+
+    send(&mut lab, UiAction::Skip);
+    assert_eq!(lab.refusal, "");
+    assert!(lab.run.step() > before && !lab.run.shown.scene.timers_manual);
+}
+
+#[test]
 fn an_embed_plays_the_first_fault_of_a_visitor_but_not_that_of_its_parent_page() {
     for has_taken_over in [false, true] {
         let mut lab = story();

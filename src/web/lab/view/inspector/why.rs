@@ -2,6 +2,7 @@
 
 use super::wait;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::explained::Order;
 use crate::web::lab::state::inquiry::{Help, Topic};
 use crate::web::lab::view::rule_source::{Excerpt, Sources};
 use crate::web::lab::view::run_views::ViewCache;
@@ -24,6 +25,7 @@ pub struct WhyPanel {
     /// The explanation of what has happened, or of the step in which the wait began.
     pub why: Option<Rc<Why>>,
     why_not: Option<Rc<WhyNot>>,
+    order: Option<Order>,
     /// What the panel says if it has neither.
     placeholder: &'static str,
     offers_remedies: bool,
@@ -68,6 +70,7 @@ impl WhyPanel {
         WhyPanel {
             why: explained.why.clone(),
             why_not: explained.why_not.clone(),
+            order: explained.order,
             placeholder,
             offers_remedies: state.help() == Help::Remedies,
             offers_step: state.inquiry.topic != Topic::Step && explained.why.is_some(),
@@ -83,11 +86,16 @@ impl WhyPanel {
 
 impl Memo for WhyPanel {
     fn draw(&self) -> Html {
+        let headline = |order: Order| {
+            self.why.as_ref().filter(|_| self.order == Some(order)).map(|why| self.answer(why))
+        };
         let answer = match (&self.why_not, &self.why) {
             (Some(why_not), _) => html! {
                 <>
+                    { headline(Order::HeadlineFirst) }
                     { wait::explanation(why_not, &self.names, &self.hue) }
                     if self.offers_remedies { { wait::remedies(&why_not.remedies) } }
+                    { headline(Order::WaitFirst) }
                 </>
             },
             (None, Some(why)) => html! { <>{ self.answer(why) }{ self.ways() }</> },
@@ -166,10 +174,11 @@ impl WhyPanel {
 
         let marked = |it: &Citation| it.rule.line.filter(|_| !it.facts.is_empty());
         let mut rules = Vec::from_iter(citations.iter().map(|it| (it.rule, marked(it))));
-        let deciding = match &self.why_not {
-            Some(why_not) => why_not.rule,
-            None => self.why.as_ref().and_then(|why| why.sentences.first()?.rule),
-        };
+        let deciding =
+            match self.why_not.as_ref().filter(|_| self.order != Some(Order::HeadlineFirst)) {
+                Some(why_not) => why_not.rule,
+                None => self.why.as_ref().and_then(|why| why.sentences.first()?.rule),
+            };
         if let Some(rule) = deciding {
             let cited =
                 rules.iter().position(|(it, _)| it.id == rule.id).map(|at| rules.remove(at));
