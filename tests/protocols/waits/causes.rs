@@ -53,9 +53,19 @@ fn a_duel_is_named_with_its_rivals_and_its_missing_backoff() {
         check(scenario, opening, &["Set backoff to on", "Stop P2"]);
     }
 
-    let stall =
-        StallWatch::default().follow(&open_inline(&format!("{DUEL}; network manual"))).cloned();
-    assert!(stall.is_some_and(|stall| stall.cause.starts_with("Delivery is manual")));
+    let (mut session, mut watch) = (open_inline(DUEL), StallWatch::default());
+    let stall = (0..2_000).find_map(|_| session.step().then(|| watch.follow(&session).cloned())?);
+    assert_eq!(stall.unwrap().cause, "Dueling proposers: P1 and P2 keep preempting each other.");
+}
+
+#[test]
+fn a_timeout_is_not_blamed_for_messages_that_never_arrive() {
+    check(
+        "cluster zab 3; set loss 60%; run 5s",
+        "The network loses 60% of the messages.",
+        &["Set loss"],
+    );
+    check("cluster raft 3; network manual; run 1s", "Delivery is manual", &["Deliver"]);
 }
 
 #[test]
@@ -252,9 +262,9 @@ fn a_client_whose_lock_has_passed_to_another_releases_nothing() {
 
 #[test]
 fn skip_finds_the_next_election_under_load_and_after_a_violation() {
-    let violated = "cluster raft 3; set election-quorum 1; timeout A; timeout B; run 1s";
-    for start in ["cluster raft 3; set clients 2; run 1s", violated] {
-        let mut session = open_inline(&format!("{start}; crash leader"));
+    let violated = "cluster raft 3; set election-quorum 1; timeout A; timeout B; crash A B";
+    for start in ["cluster raft 3; set clients 2; run 1s; crash leader", violated] {
+        let mut session = open_inline(start);
         assert_eq!(session.world().breaches().is_empty(), start != violated);
 
         let step = session.next_key_moment().expect(start);

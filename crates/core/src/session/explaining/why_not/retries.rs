@@ -27,6 +27,9 @@ const STEPS_MAX: usize = 2_000;
 /// A failure is a pattern if it occurs this many times.
 const REPEATED: usize = 3;
 
+/// No attempt takes more than this many requests with their replies, so a longer timeout is not too short.
+const EXCHANGES_MAX: u64 = 8;
+
 /// A timer with which a node gave up on its leader or on its own attempt.
 #[derive(Clone, Debug)]
 pub(super) struct Timeout {
@@ -163,13 +166,16 @@ impl Retries {
         plans.into_iter().map(|actions| fix::possible(world, actions.into_iter())).collect()
     }
 
-    /// True if the pattern says all that there is to say about the setting that an action changes.
+    /// True if the pattern says all that there is to say about the need for an action.
     pub fn explains(&self, action: &Action) -> bool {
-        let is_setting = matches!(
+        let is_about_timing = matches!(
             action,
-            Action::Set { .. } | Action::Fire(..) | Action::SetLocal(Local::ElectionTimeout(..))
+            Action::Set { .. }
+                | Action::Fire(..)
+                | Action::Propose { .. }
+                | Action::SetLocal(Local::ElectionTimeout(..))
         );
-        self.pattern.is_some() && is_setting
+        self.pattern.is_some() && is_about_timing
     }
 }
 
@@ -190,6 +196,11 @@ impl Tally {
     fn pattern(&self, world: &World, wait: &Wait) -> Option<Pattern> {
         let restless: NodeSet = self.timeouts.iter().map(|timeout| timeout.node).collect();
 
+        // No reply arrives while the reader delivers the messages, however patient the nodes are.
+        if world.network_manual() {
+            return None;
+        }
+
         // If the leader keeps changing, the attempts do not fail, so only their origin matters.
         if *wait == Wait::StableLeader {
             let is_heard = |node: &NodeId| {
@@ -205,10 +216,18 @@ impl Tally {
             return Some(Pattern::Duel(restless));
         }
 
+        // A timeout that is long enough can still fire if messages are lost or held.
+        let fsync = churn::longest_fsync(world);
+        let needed = Micros((churn::round_trip(world) + fsync + fsync).0 * EXCHANGES_MAX);
+        let is_tight = self
+            .timeouts
+            .iter()
+            .any(|timeout| timeout.was_early == Some(true) && *timeout.lengths.start() <= needed);
+
         // Impatient candidates share terms too, but they would fail without a rival as well.
         let is_usual = |some: usize, all: usize| some >= REPEATED && 2 * some > all;
         let waits = || self.timeouts.iter().filter_map(|timeout| timeout.was_early);
-        if is_usual(waits().filter(|was_early| *was_early).count(), waits().count()) {
+        if is_tight && is_usual(waits().filter(|was_early| *was_early).count(), waits().count()) {
             return Some(Pattern::Impatient);
         }
 
