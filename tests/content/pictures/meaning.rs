@@ -68,7 +68,7 @@ fn nodes(shapes: &[Shape]) -> impl Iterator<Item = (usize, Point)> {
 
 fn links(shapes: &[Shape]) -> impl Iterator<Item = (usize, usize, &Shape)> {
     shapes.iter().filter_map(|shape| match shape.key.parse() {
-        Ok(Target::Link(from, to)) => Some((from, to, shape)),
+        Ok(Target::Link(from, to)) if shape.class.starts_with("link") => Some((from, to, shape)),
         _ => None,
     })
 }

@@ -178,7 +178,8 @@ fn the_message_that_a_stop_is_about_has_a_card() {
     visit("", |name, _, player, session, _| {
         let mut scene = session.scene();
         player.emphasis().apply(&mut scene);
-        let Some(number) = scene.extras.message else { return };
+        let subject = scene.extras.message.filter(|_| !scene.extras.revealed.hides("card"));
+        let Some(number) = subject else { return };
         for frame in &FRAMES[..2] {
             let shapes = draw(player, session, *frame);
             let has = |key: &str| shapes.iter().any(|shape| shape.key == key);

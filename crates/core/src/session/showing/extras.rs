@@ -134,7 +134,7 @@ pub struct Revealed {
 }
 
 impl Revealed {
-    pub(crate) fn hides(&self, name: &str) -> bool {
+    pub fn hides(&self, name: &str) -> bool {
         self.hidden.iter().any(|it| it == name)
     }
 }

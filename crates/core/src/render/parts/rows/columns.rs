@@ -30,6 +30,9 @@ const LETTERS_LEAST: i32 = 5;
 const LETTERS_WHOLE: i32 = 60;
 const LETTERS_CUT: i32 = 13;
 
+/// The same for the latest entry, which the reader has usually just written.
+const LETTERS_LATEST: i32 = 20;
+
 /// The classes of the entries on a slide, each with its font size. All texts of such an entry have the same size.
 const HALL: [(&str, i32); 3] = [(" hall hall-3", 240), (" hall hall-2", 200), (" hall", 160)];
 
@@ -226,6 +229,7 @@ impl<'a> Plan<'a> {
         let Plan { scene, font, .. } = *self;
         let room = self.right - self.left;
 
+        let letters = self.letters.max(if index == self.last { LETTERS_LATEST } else { 0 });
         let mut widths = [0; 2];
         for node in &scene.nodes {
             let Some(cell) = cell_of(node, index) else { continue };
@@ -243,7 +247,7 @@ impl<'a> Plan<'a> {
                         .max(font.command.width(&number) + 80),
                     _ => {
                         font.around_command(digits)
-                            + label.clamp(least, font.command.digits(self.letters))
+                            + label.clamp(least, font.command.digits(letters))
                     }
                 });
             }
