@@ -60,7 +60,7 @@ fn a_failed_zone_is_down_and_the_other_two_commit_the_write() {
         assert_eq!(words("groups"), ["eu-west-1a", "down", "eu-west-1b", "eu-west-1c"]);
         assert_eq!(words("caption"), ["crashed", "leader", "follower"]);
         assert_eq!(words("log"), ["put /config v2"; 2]);
-        assert_eq!(words("tally"), ["2 of 3: committed"]);
+        assert_eq!(words("tally"), ["2 of 3 have put /config v2: committed"]);
 
         let (shapes, _) = draw(&session, width);
         let arrows = shapes.iter().filter_map(|it| it.key.strip_prefix("arrow-"));
@@ -125,7 +125,7 @@ fn the_tally_counts_replicas_that_the_quorum_did_not_need() {
     let session = open_inline(
         "cluster raft 5; picture plain; timeout A; settle; request x=1; settle; note Done.; about replicas",
     );
-    assert_eq!(words(&session, 686, "tally"), ["5 of 5: committed"]);
+    assert_eq!(words(&session, 686, "tally"), ["5 of 5 have x←1: committed"]);
 }
 
 #[test]
@@ -275,4 +275,39 @@ fn random_figures_are_legible_at_every_stop() {
         }
         Some(())
     });
+}
+
+#[test]
+fn learners_and_removed_servers_are_named_and_configuration_entries_are_hidden() {
+    let learner = open_inline(
+        "cluster raft 3; picture plain; timeout A; settle; add D learner; run 200ms; note Look.",
+    );
+    assert!(words(&learner, 686, "caption").contains(&"learner".to_string()));
+    assert_eq!(words(&learner, 686, "log"), [""; 0]);
+
+    for protocol in ["raft", "etcd"] {
+        let session = open_inline(&format!(
+            "cluster {protocol} 5; group \"East\" A B C; group \"West\" D E; timeout A; run 6s; remove E; run 1s; remove D; run 1s; note Look."
+        ));
+        assert_eq!(
+            words(&session, 686, "caption"),
+            ["leader", "follower", "follower", "removed", "removed"]
+        );
+        let (shapes, _) = draw(&session, 686);
+        assert_eq!(
+            shapes.iter().filter(|shape| shape.key.starts_with("link")).count(),
+            2,
+            "{protocol}"
+        );
+    }
+}
+
+#[test]
+fn a_tally_names_its_entry_and_both_groups_of_a_joint_configuration() {
+    let session = open_inline(
+        "cluster raft 3; picture plain; timers manual; timeout A; settle; add D learner; settle; add E learner; settle; \
+        crash B C; reconfigure A D E; settle; note Look.; about replicas",
+    );
+    let tally = words(&session, 686, "tally").concat();
+    assert!(tally.starts_with("1 of 3 old and 3 of 3 new have "), "{tally}");
 }

@@ -3,9 +3,10 @@
 use super::proof::Vote;
 use super::question::Predicate;
 use super::search::Search;
-use crate::language::tr;
+use crate::language::{msg, tr};
 use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::{Count, CountKind, capitalised, in_words};
+use crate::protocol::headline::{Count, CountKind};
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::session::explaining::why_not::{Fate, RollCall, Row};
 use crate::sim::world::World;
 
@@ -35,17 +36,14 @@ pub fn of(search: &Search, world: &World) -> Option<RollCall> {
     });
 
     let granted: NodeSet = votes().filter(|(_, vote)| vote.is_granted).map(|it| it.0).collect();
-    let voters = world.voters().len();
-    let needed = world.cluster().quorums().election(voters);
-    let count = Count {
-        what: name.into(),
-        known: granted,
-        of: voters,
-        is_observed: true,
-        quorum: Some(needed),
-        enough: tr!("{n} needed to elect a leader.", n = capitalised(&in_words(needed))),
-        ..Count::default()
-    };
+    let words = (name, msg!("{n} needed to elect a leader."));
+    let count = Count::among(
+        &world.membership_at(candidate),
+        QuorumKind::Election,
+        (granted, granted),
+        words,
+    );
+    let count = Count { is_observed: true, quorum: Some(count.needed()), ..count };
 
     Some(RollCall {
         step: world.steps(),

@@ -16,7 +16,7 @@ use crate::protocol::headline::{Count, HeadlineFacts};
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::membership::Configuration;
+use crate::protocol::membership::{Configuration, Membership};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::Effect;
 use crate::protocol::profile::Profile;
@@ -472,6 +472,16 @@ impl<S: Service> AnyProtocol for Layer<S> {
 
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration> {
         self.below().members(&ghost.read::<Ghosts<S>>().0)
+    }
+
+    fn membership(
+        &self,
+        ghost: &AnyGhost,
+        node: Option<&dyn AnyNode>,
+        cluster: &Cluster,
+    ) -> Membership {
+        let member = node.and_then(|node| Node::<S>::of(node)?.member.as_deref());
+        self.below().membership(&ghost.read::<Ghosts<S>>().0, member, cluster)
     }
 
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {

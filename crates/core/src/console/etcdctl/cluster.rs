@@ -100,8 +100,9 @@ fn restore(call: &mut Call) -> Result<Plan, String> {
 
 /// The members of the cluster, and whether each is a learner.
 fn members(terminal: &Terminal) -> Vec<(NodeId, bool)> {
-    let learners = terminal.world.members().map(|it| it.learners).unwrap_or_default();
-    (terminal.world.voters() | learners).iter().map(|it| (it, learners.contains(it))).collect()
+    let members = terminal.world.membership();
+    let all = members.all_voters() | members.learners;
+    all.iter().map(|node| (node, members.learners.contains(node))).collect()
 }
 
 /// The members that an `endpoint` command asks.

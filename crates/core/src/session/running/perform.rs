@@ -5,6 +5,7 @@ use super::checks::Watched;
 use super::wait::Wait;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::timers::TimerKind;
 use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
@@ -213,15 +214,16 @@ impl Session {
 
     /// The current leader, or an error that says how to get one.
     fn leader_to_ask(&self) -> Result<NodeId, Diagnostic> {
-        let (world, voters) = (self.world(), self.world().voters());
+        let (world, members) = (self.world(), self.world().membership());
         // The world has a better error for a protocol that takes no such requests.
         if world.leader().is_some() || !world.protocol().profile().is_administered {
             return Ok(world.leader().unwrap_or_default());
         }
+        let voters = members.all_voters();
         let up: NodeSet =
             voters.iter().filter(|node| world.host(*node).process.is_some()).collect();
         let survivor = up.iter().chain(voters.iter()).next().unwrap_or_default();
-        let message = match up.len() >= world.cluster().quorums().election(voters.len()) {
+        let message = match members.has_quorum(QuorumKind::Election, up) {
             true => "this action needs a leader, but there is none: use `run until leader != none` first".to_string(),
             false => format!(
                 "this action needs a leader, but too many members are down to elect one: restart a quorum of them first or, if they are permanently lost, use `restart {} force-new-cluster`",

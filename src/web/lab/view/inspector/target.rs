@@ -268,9 +268,8 @@ fn recovery(world: &World, place: usize, node: &NodeScene) -> Vec<Act> {
     let (id, name) = (NodeId(u8::try_from(place).unwrap_or(u8::MAX)), &node.name);
     let last =
         node.disk_view.as_ref().and_then(|disk| disk.log.last()).map_or(0, |cell| cell.index);
-    let up = world.voters().iter().filter(|it| world.host(*it).process.is_some()).count();
-    let (sizes, voters) = (world.cluster().quorums(), world.voters().len());
-    let has_quorum = up >= sizes.election(voters).max(sizes.commit(voters));
+    let up = world.cluster().nodes().filter(|node| world.host(*node).process.is_some());
+    let has_quorum = world.membership().has_both_quorums(up.collect());
     let offers = [
         (
             DiskAction::Corrupt { node: id, from: last },

@@ -2,7 +2,7 @@
 
 use super::words::{Boxed, Type, is_numbered, named};
 use crate::language::tr;
-use crate::protocol::command::written;
+use crate::protocol::command::{CommandKind, written};
 use crate::protocol::inspect::LogCell;
 use crate::protocol::profile::Picture;
 use crate::session::showing::consequences::Mark;
@@ -62,7 +62,7 @@ pub(super) fn is_log(scene: &Scene) -> bool {
     scene.has_log && scene.picture != Picture::Ballots
 }
 
-/// A lesson that does not teach no-ops turns them off, whereas a figure hides them.
+/// A lesson that does not teach no-ops turns them off, whereas a figure hides them, and configuration entries too.
 pub(super) fn shows_noops(scene: &Scene) -> bool {
     scene.extras.revealed.indexes || scene.extras.revealed.figure.is_none()
 }
@@ -112,8 +112,10 @@ impl<'s> Log<'s> {
         let all = view.map_or(&[][..], |view| &view.log);
         let subject = subject(scene);
         let shows_noops = shows_noops(scene);
+        let is_internal =
+            |cell: &LogCell| cell.is_noop() || cell.kind == CommandKind::Configuration;
         let cells = Vec::from_iter(
-            all.iter().filter(|it| shows_noops || !it.is_noop() || Some(it.index) == subject),
+            all.iter().filter(|it| shows_noops || !is_internal(it) || Some(it.index) == subject),
         );
 
         let missing = match all.last() {
@@ -127,7 +129,7 @@ impl<'s> Log<'s> {
         };
         let end =
             cells.iter().position(|it| Some(it.index) == subject).map_or(cells.len(), |it| it + 1);
-        let mut holders = scene.count.iter().flat_map(|count| count.known.iter());
+        let mut holders = scene.count.iter().flat_map(|count| count.in_all_groups().iter());
         let is_counted = holders.any(|holder| scene.nodes[holder.index()].name == node.name);
         let counted = subject.filter(|_| is_counted);
         Log { scene, cells, missing, end, counted, unapplied: unapplied(scene, node) }

@@ -10,6 +10,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Glyph, Signatures};
+use crate::protocol::membership::Standing;
 use crate::render::layouts::stage::StageParams;
 use crate::render::parts::attachment::Attachment;
 use crate::render::parts::count::sign_of;
@@ -167,6 +168,7 @@ fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
 
     let is_replaced =
         scene.nodes.iter().any(|it| it.leads() && node::epoch(it) > node::epoch(node));
+    let standing = node.latest_view().and_then(|view| view.standing);
     if node.up && node.paused {
         (tr!("paused"), true)
     } else if node.leads()
@@ -175,6 +177,12 @@ fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
         && !plan.figure.is_some_and(|it| it.is_at_question)
     {
         (tr!("stale leader"), true)
+    } else if !stands_out && standing == Some(Standing::Outside) {
+        (tr!("not a member"), true)
+    } else if !stands_out && standing == Some(Standing::Learner) {
+        (tr!("learner"), true)
+    } else if standing == Some(Standing::Removed) {
+        (node::role_name(node), true)
     } else if !stands_out
         && plan.figure.is_some_and(|it| it.restarted.contains(NodeId(index as u8)))
     {

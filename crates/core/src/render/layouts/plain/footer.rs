@@ -2,10 +2,12 @@
 
 use super::entries::Log;
 use super::plan::{GAP, Plan};
-use super::words::{hue, named};
+use super::words::{hue, name_of, named};
 use crate::language::{displayed, lookup, tr};
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
+use crate::protocol::headline::Count;
+use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant;
 use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
@@ -62,14 +64,14 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         return None;
     }
     let counted = scene.count.as_ref()?;
-    let share = count::share(counted);
+    let share = counted.share();
 
     let holder =
         counted.known.iter().next().and_then(|it| scene.nodes.get(it.index())?.latest_view());
     let entry = holder.zip(counted.entry).and_then(|(view, index)| cell_at(&view.log, index));
     Some(match entry {
         Some(entry) if plan.figure.is_some() && scene.has_leaders() => {
-            format!("{share}: {}", verdict(plan, scene.is_decided(entry)))
+            of_entry(plan, counted, entry)
         }
         // A count's own label names its term or its ballot.
         _ if plan.figure.is_some()
@@ -79,6 +81,19 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         }
         _ => format!("{share} {}", named(scene, &count::subject(scene, counted))),
     })
+}
+
+/// Names the entry as its box does, or by its index if that is too long. The verdict is the first thing to be left out.
+fn of_entry(plan: &Plan, counted: &Count, entry: &LogCell) -> String {
+    let say = |what: String| {
+        let holders = Count { what, known: counted.in_all_groups(), ..Count::default() };
+        format!("{} {}", counted.share(), holders.subject())
+    };
+    let verdict = verdict(plan, plan.scene.is_decided(entry));
+    let (full, short) = (say(name_of(plan.scene, entry)), say(named(plan.scene, &counted.what)));
+    let room = first_line(plan).width() - 2 * GAP;
+    let mut ways = [format!("{full}: {verdict}"), format!("{short}: {verdict}")].into_iter();
+    ways.find(|words| plan.font.width(words) <= room).unwrap_or(short)
 }
 
 fn verdict(plan: &Plan, is_decided: bool) -> String {

@@ -19,12 +19,22 @@ fn is_hub(scene: &Scene, index: usize) -> bool {
         || (scene.coordinates(node) && !scene.has_leaders())
 }
 
-/// True if a link is faulty, or belongs to a hub.
+/// True if a hub sends to a node, which it does only if its own configuration has that node.
+fn serves(scene: &Scene, hub: usize, node: usize) -> bool {
+    let id = NodeId(node as u8);
+    let own = scene.nodes[hub].view.as_ref().and_then(|view| view.members.as_ref());
+    let is_member = own.is_none_or(|own| {
+        own.voters().contains(id) || own.learners.iter().any(|(learner, _)| *learner == id)
+    });
+    is_hub(scene, hub) && is_member
+}
+
+/// True if a link is faulty, or a hub uses it.
 fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
     let scene = plan.scene;
     let is_faulty =
         links::mark_position(scene, from, to).is_some() || links::is_lossy(scene, from, to);
-    is_faulty || is_hub(scene, from) || is_hub(scene, to)
+    is_faulty || serves(scene, from, to) || serves(scene, to, from)
 }
 
 /// The links that cross no wall. A figure has only those in use, whereas a lesson's goals need them all.
@@ -39,9 +49,13 @@ fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
     let is_leaderless =
         |node: usize| leaderless.iter().any(|side| side.nodes.contains(NodeId(node as u8)));
 
+    let is_removed = |node: usize| scene.extras.membership.removed.contains(NodeId(node as u8));
+    let are_stranded =
+        |from: usize, to: usize| is_leaderless(from) && !is_removed(from) && !is_removed(to);
+
     let is_drawn = |&(from, to): &(usize, usize)| {
         side(from) == side(to)
-            && (plan.figure.is_none() || is_in_use(plan, from, to) || is_leaderless(from))
+            && (plan.figure.is_none() || is_in_use(plan, from, to) || are_stranded(from, to))
     };
     let pairs = plan.links().into_iter().filter(is_drawn);
     pairs.filter_map(|(from, to)| Some((from, to, Route::of_link(plan, from, to)?))).collect()

@@ -1,6 +1,7 @@
 //! The texts of a plain picture: their size, the author's names in them, and the box around a value.
 
-use crate::protocol::command::written;
+use crate::language::tr;
+use crate::protocol::command::{CommandKind, written};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::profile::Picture;
@@ -138,7 +139,7 @@ impl Boxed {
             }
             None => scene.cell_class(cell).replace(&scene.hue(cell.epoch), &color),
         };
-        let command = named(scene, &written(cell.name()));
+        let command = name_of(scene, cell);
 
         if !is_numbered(scene) || cell.number.is_empty() {
             return Boxed { class, text: command };
@@ -166,6 +167,14 @@ pub(super) fn is_numbered(scene: &Scene) -> bool {
 /// The class of a term's color. Everything has one color unless the picture shows terms.
 pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
     if scene.extras.revealed.epochs { scene.hue(epoch) } else { "t1".to_string() }
+}
+
+/// An entry's command. A configuration's own label lists the voters by their short names, and leaves out the learners.
+pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
+    match cell.kind == CommandKind::Configuration && scene.extras.revealed.figure.is_some() {
+        true => tr!("config").to_string(),
+        false => named(scene, &written(cell.name())),
+    }
 }
 
 pub(super) fn named(scene: &Scene, text: &str) -> String {

@@ -2,11 +2,12 @@
 
 use super::answer::leader_role;
 use super::cause::names;
-use super::wait::{Wait, committed_at, reachable};
+use super::wait::{Wait, committed_at};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, in_sentence};
 use crate::protocol::inspect::LogCell;
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::sim::client::Client;
 use crate::sim::event::EventKind;
 use crate::sim::history::{History, NOBODY};
@@ -68,9 +69,12 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
     }
     if let Some(round) = Wait::Client(call).round(world) {
         let node = world.cluster().name(round.counter);
-        return match (reachable(world, round.counter) | round.count.known).len()
-            < round.count.needed()
-        {
+        let reached = world.reachable_voters(round.counter) | round.count.in_all_groups();
+        let is_out_of_reach = match round.count.other_group {
+            Some(_) => !world.membership_at(round.counter).has_quorum(QuorumKind::Commit, reached),
+            None => reached.len() < round.count.needed(),
+        };
+        return match is_out_of_reach {
             true => tr!(
                 "{client}'s request is pending at {node}, which cannot reach a quorum.",
                 client,

@@ -3,7 +3,7 @@
 use super::churn::{self, USUAL_CLOCK};
 use super::retries::{Pattern, Retries};
 use super::trial::{self, Trial};
-use super::wait::{Wait, lacks_leader, reachable};
+use super::wait::{Wait, lacks_leader};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::Operation;
@@ -60,20 +60,16 @@ impl Fix {
     }
 }
 
-/// The running voter that reaches the most others. Among equals, it is the one in the latest epoch.
-pub(super) fn best_connected(world: &World) -> Option<NodeId> {
-    let awake = world.voters().iter().filter(|it| world.host(*it).is_awake());
-    awake.max_by_key(|it| (reachable(world, *it).len(), world.status(*it).map(|it| it.epoch)))
-}
-
 /// The oracle's first choice that succeeds. A server whose history is behind may be rejected.
 fn elect(world: &World) -> Option<Action> {
-    let choice =
-        |leader| Action::Elect { leader, followers: reachable(world, leader).iter().collect() };
+    let choice = |leader| Action::Elect {
+        leader,
+        followers: world.reachable_voters(leader).iter().collect(),
+    };
     let succeeds = |it: &Action| {
         matches!(trial::run(world, std::slice::from_ref(it), &Wait::Leader), Trial::Ends(_))
     };
-    best_connected(world).into_iter().chain(world.voters().iter()).map(choice).find(succeeds)
+    world.best_candidate().into_iter().chain(world.voters().iter()).map(choice).find(succeeds)
 }
 
 fn write(world: &World) -> Option<Action> {
@@ -83,7 +79,7 @@ fn write(world: &World) -> Option<Action> {
     let operation = Operation::Put { key: "x".to_string(), value: (sent + 1).to_string() };
 
     let leader = world.leader().filter(|_| !lacks_leader(world));
-    Some(Action::Request { client, operation, to: leader.or_else(|| best_connected(world))? })
+    Some(Action::Request { client, operation, to: leader.or_else(|| world.best_candidate())? })
 }
 
 fn propose(proposer: NodeId, value: &str) -> Action {

@@ -105,7 +105,7 @@ impl RollCall {
                 fault.unwrap_or_else(|| Evidence::new(otherwise(node), None)),
             )
         };
-        let rows = world.voters().iter().map(row).collect();
+        let rows = world.membership().all_voters().iter().map(row).collect();
         RollCall {
             step: world.steps(),
             counter: center.map(NodeId::index),

@@ -1,7 +1,5 @@
 //! Undoes an author's staging: the messages, timers and elections that a story moves by hand.
 
-use super::fix::best_connected;
-use super::wait::reachable;
 use crate::protocol::options::OptionSpec;
 use crate::session::Session;
 use crate::sim::world::World;
@@ -39,8 +37,8 @@ fn oracle_option(world: &World) -> Option<&'static OptionSpec> {
 /// Nodes that are waiting for the oracle have no timer, so they would never start an election. The oracle therefore names one
 /// more leader for them.
 fn last_choice(world: &World) -> Option<String> {
-    let leader = best_connected(world)?;
-    let group = reachable(world, leader);
+    let leader = world.best_candidate()?;
+    let group = world.reachable_voters(leader);
     let are_waiting = group.iter().all(|it| world.host(it).timers.iter().all(Option::is_none));
 
     let cluster = world.cluster();

@@ -4,9 +4,10 @@ use super::answer::can_elect;
 use super::trial::{self, Trial};
 use super::{Subject, churn};
 use crate::language::{lookup, tr};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{CallId, Reply};
 use crate::protocol::inspect::LogCell;
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::time::Micros;
 use crate::protocol::waiting::{Focus, Purpose, Round, Task};
 use crate::protocol::window::Window;
@@ -329,14 +330,11 @@ pub(super) fn lacks_leader(world: &World) -> bool {
 fn working_leader(world: &World) -> Option<NodeId> {
     let leader = world.leader().filter(|it| world.host(*it).is_awake())?;
     let epoch = |node| world.status(node).map(|it| it.epoch);
-    let followers = reachable(world, leader).iter().filter(|it| epoch(*it) <= epoch(leader));
-    (followers.count() >= world.cluster().quorums().commit(world.voters().len())).then_some(leader)
-}
-
-/// The voters that can exchange messages with a node.
-pub(super) fn reachable(world: &World, node: NodeId) -> NodeSet {
-    let is_reached = |it: &NodeId| world.host(*it).is_awake() && world.links().is_whole(node, *it);
-    world.voters().iter().filter(is_reached).collect()
+    let followers = world.reachable_voters(leader).iter().filter(|it| epoch(*it) <= epoch(leader));
+    world
+        .membership_at(leader)
+        .has_quorum(QuorumKind::Commit, followers.collect())
+        .then_some(leader)
 }
 
 /// The entry at an index of a node's log, which is on its disk while the node is down.
