@@ -30,44 +30,54 @@ pub(super) fn complete(assumptions: &mut [Assumption], given: &GivenState, world
         return;
     }
 
-    // The values that the run has filled in come first, so that only its defaults give way.
-    let (empty, filled): (Vec<_>, Vec<_>) =
-        assumptions.iter_mut().partition(|assumption| assumption.is_empty());
+    // The logs come first, because other values follow from them. Of the rest, the run's defaults are the ones to give way.
+    let (lists, words): (Vec<_>, Vec<_>) =
+        assumptions.iter_mut().partition(|assumption| matches!(assumption.value, Value::List(_)));
+    let (empty, filled): (Vec<_>, Vec<_>) = words.into_iter().partition(|word| word.is_empty());
+
     let mut state = given.clone();
-    for assumption in filled.into_iter().chain(empty) {
-        let extended = with_stated(&state, assumption, &assumption.value);
-        if is_possible(&extended, world) {
+    for assumption in lists.into_iter().chain(filled).chain(empty) {
+        let mut values =
+            [assumption.value.clone()].into_iter().chain(candidates(assumption.variable, world));
+        let found = values.find_map(|value| {
+            let extended = with_stated(&state, assumption, &value, world)?;
+            is_possible(&extended, world).then_some((value, extended))
+        });
+
+        if let Some((value, extended)) = found {
+            assumption.is_left_out = value != assumption.value;
+            assumption.value = value;
             state = extended;
-            continue;
-        }
-
-        for value in candidates(assumption.variable, world) {
-            let mut extended = with_stated(&state, assumption, &value);
-            let disk = &mut extended.disks[assumption.node.index()];
-            let word = value.to_string();
-            let is_valid =
-                disk.set_variable(world.cluster(), assumption.variable, Given::Word(&word)).is_ok();
-
-            if is_valid && is_possible(&extended, world) {
-                state = extended;
-                (assumption.value, assumption.is_left_out) = (value, true);
-                break;
-            }
         }
     }
 }
 
-/// The state in which a variable counts as stated. Its disk is unchanged.
-fn with_stated(state: &GivenState, assumption: &Assumption, value: &Value) -> GivenState {
-    let word = value.to_string();
-    let given = if matches!(value, Value::List(_)) { Given::List(&[]) } else { Given::Word(&word) };
+/// The state after a `given` line with this value, or `None` if the variable cannot have it.
+fn with_stated(
+    state: &GivenState,
+    assumption: &Assumption,
+    value: &Value,
+    world: &World,
+) -> Option<GivenState> {
+    let Assumption { node, variable, .. } = *assumption;
+    let words = match value {
+        Value::List(items) => Vec::from_iter(items.iter().map(Value::to_string)),
+        word => vec![word.to_string()],
+    };
+    let words = Vec::from_iter(words.iter().map(String::as_str));
+    let is_list = matches!(value, Value::List(_));
+    let given = || if is_list { Given::List(&words) } else { Given::Word(words[0]) };
 
     let mut extended = state.clone();
-    extended.stated.add(assumption.node, assumption.variable, given);
-    extended
+    extended.stated.add(node, variable, given());
+    // The run's own log is on the disk already, and may follow a snapshot that its entries do not show.
+    if !is_list || *value != assumption.value {
+        extended.disks[node.index()].set_variable(world.cluster(), variable, given()).ok()?;
+    }
+    Some(extended)
 }
 
-/// An implied value is one that another node has too, as a term or a promise is, or else the next term or a vote for some node.
+/// An implied value is one that another node has too, as a log or a promise is, or else the next term or a vote for some node.
 fn candidates(variable: &str, world: &World) -> Vec<Value> {
     let cluster = world.cluster();
     let known = Vec::from_iter(cluster.nodes().filter_map(|node| world.variable(node, variable)));
