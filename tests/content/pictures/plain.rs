@@ -283,11 +283,11 @@ fn learners_and_removed_servers_are_named_and_configuration_entries_are_hidden()
         "cluster raft 3; picture plain; timeout A; settle; add D learner; run 200ms; note Look.",
     );
     assert!(words(&learner, 686, "caption").contains(&"learner".to_string()));
-    assert_eq!(words(&learner, 686, "log"), [""; 0]);
+    assert_eq!(words(&learner, 686, "log"), ["A", "B", "C", "D"], "only the rows have names");
 
     for protocol in ["raft", "etcd"] {
         let session = open_inline(&format!(
-            "cluster {protocol} 5; group \"East\" A B C; group \"West\" D E; timeout A; run 6s; remove E; run 1s; remove D; run 1s; note Look."
+            "cluster {protocol} 5; group \"East\" A B C; group \"West\" D E; timeout A; run 6s; remove E; run 50ms; remove D; run 50ms; note Look."
         ));
         assert_eq!(
             words(&session, 686, "caption"),
