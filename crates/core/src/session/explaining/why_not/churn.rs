@@ -133,7 +133,7 @@ fn conflict(world: &World, fired: &Timeout, action: &Action) -> Option<String> {
         _ => return None,
     };
 
-    let Some(node) = follower else { return Some(fired.conflict(world, &delay, false)) };
+    let Some(node) = follower else { return Some(fired.conflict(&delay, false)) };
     let own = world.locals().election_timeout(node).unwrap_or(&usual);
     let on_its_clock =
         |time: &Micros| Micros(time.0 * u64::from(USUAL_CLOCK) / u64::from(world.host(node).clock));

@@ -124,7 +124,7 @@ impl Retries {
                 [duel].into_iter().chain(backoff).collect()
             }
             Pattern::Impatient => {
-                vec![timeout.conflict(world, &churn::longest_delay(world, false), true), timeout.source()]
+                vec![timeout.conflict(&churn::longest_delay(world, false), true), timeout.source()]
             }
             Pattern::SplitVote(candidates) => vec![
                 tr!("Split vote: {nodes} time out together, and each votes for itself.", nodes = names(world, candidates)),
@@ -286,9 +286,8 @@ impl Timeout {
     }
 
     /// Sets it against a `delay`, which is a sentence. A node that `is_counting` waits for replies, and not for its leader.
-    pub fn conflict(&self, world: &World, delay: &str, is_counting: bool) -> String {
+    pub fn conflict(&self, delay: &str, is_counting: bool) -> String {
         let timeout = range_in_prose(&self.lengths);
-        let node = world.cluster().name(self.node);
         match (self.is_startup(), is_counting) {
             (true, _) => tr!(
                 "{delay} But a new leader needs several round trips and fsyncs to synchronize, and times out after {timeout}.",
@@ -296,9 +295,8 @@ impl Timeout {
                 timeout
             ),
             (false, true) => tr!(
-                "{delay} But {node} times out after {timeout}, and starts over before its replies arrive.",
+                "{delay} But a node times out after {timeout}, and starts over before its replies arrive.",
                 delay,
-                node,
                 timeout
             ),
             (false, false) => {
