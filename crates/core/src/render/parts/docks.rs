@@ -102,6 +102,23 @@ impl Dock {
         Dock { room, middle: (area.left + area.right) / 2, tip: None, has_label: false }
     }
 
+    /// The dock without the end that a link crosses, unless that leaves no room for a card.
+    pub(in crate::render) fn off_links(self, layout: &Layout) -> Option<Dock> {
+        const STEP: usize = 60;
+        let room = self.room;
+        let trimmed = |cut: i32| {
+            [Bounds { right: room.right - cut, ..room }, Bounds { left: room.left + cut, ..room }]
+        };
+
+        // The end with the tail has to stay at its node.
+        let gap = |place: Bounds| {
+            self.tip.map_or(0, |tip| (place.left - tip.x.0).max(tip.x.0 - place.right).max(0))
+        };
+        let mut places = (0..=(room.width() - CARD.0).max(0)).step_by(STEP).flat_map(trimmed);
+        let room = places.find(|place| gap(*place) == gap(room) && !is_on_link(layout, *place))?;
+        Some(Dock { room, ..self })
+    }
+
     /// The lowest y coordinate that the nodes above a shared dock may reach.
     pub fn ceiling(self) -> i32 {
         self.room.top - MARGIN
@@ -175,14 +192,15 @@ fn anywhere(layout: &Layout, area: Bounds) -> Option<Dock> {
     let mut free = Room::new(area);
     free.take(figures.chain(layout.lettered.iter().copied()));
     free.take(layout.clients.iter().flatten().map(|spot| spot.bounds()));
-    let is_on_link = |room: Bounds| {
-        layout.links.iter().any(|&(from, to)| {
-            let (start, end) = (layout.edge(from, to), layout.edge(to, from));
-            room.is_crossed_by_curve(&|share| layout.on_way(start, end, share))
-        })
-    };
 
     let along = |bottom: i32| (0..=STEPS).map(move |step| place(bottom, step));
     let mut docks = along(area.bottom).chain(along(area.top + CARD.1 + MARGIN));
-    docks.find(|dock| free.is_free(dock.room) && !is_on_link(dock.room))
+    docks.find(|dock| free.is_free(dock.room) && !is_on_link(layout, dock.room))
+}
+
+fn is_on_link(layout: &Layout, place: Bounds) -> bool {
+    layout.links.iter().any(|&(from, to)| {
+        let (start, end) = (layout.edge(from, to), layout.edge(to, from));
+        place.is_crossed_by_curve(&|share| layout.on_way(start, end, share))
+    })
 }

@@ -57,7 +57,7 @@ fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
 
     let sender = lane::center(scene, layout, &shown.message.from)?;
     if !layout.partition.is_across(sender, dock.room) {
-        return Some(dock);
+        return dock.off_links(layout);
     }
     is_singled_out.then(|| docks::in_band(layout, sender))?
 }
