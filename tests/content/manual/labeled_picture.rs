@@ -51,6 +51,10 @@ fn the_picture_of_the_lab_is_up_to_date() {
         StageParams { frame: STAGE, clock: scene.now, selected: None, beside: Beside::All };
     let mut parts = stage::of(&scene).picture(&scene, Seen::default(), params);
 
+    // The sender of the deciding reply keeps its card, although a link passes close by.
+    let (sender, card) = (find(&parts, "node-4").unwrap(), find(&parts, "Success").unwrap());
+    assert!(card.0.abs_diff(sender.0) < 1_000 && card.1 < sender.1, "the card is at {card:?}");
+
     for (label, name, ends) in LABELS {
         let (x, y) = find(&parts, name).unwrap_or_else(|| panic!("the picture has no {name}"));
         let [from, to] = ends.map(|(right, down)| Point::new(x + 10 * right, y + 10 * down));

@@ -18,6 +18,9 @@ const SAMPLES: i32 = 60;
 /// The least length of a wall that divides the whole network, in tenths of a pixel.
 const LONG_WALL: i32 = 1_200;
 
+/// How far a line may reach into a card's corner without seeming to run under it.
+const GRAZE: i32 = 100;
+
 /// The radius of the smallest node.
 const NODE: i32 = 110;
 
@@ -110,8 +113,15 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
             label.contains(&message.card.name) || label.contains(&message.card.short_name)
         };
         let meant = Vec::from_iter(scene.messages.iter().chain(deciding.clone()).filter(is_named));
+        let Bounds { left, top, right, bottom } = bounds;
+        let inner = Bounds {
+            left: left + GRAZE,
+            top: top + GRAZE,
+            right: right - GRAZE,
+            bottom: bottom - GRAZE,
+        };
         let covers =
-            |line| points(line).iter().any(|point| bounds.meets(&Bounds::around(*point, 0, 0)));
+            |line| points(line).iter().any(|point| inner.meets(&Bounds::around(*point, 0, 0)));
 
         for (from, to, line) in links(shapes) {
             let ends = [from, to].map(MessageEnd::Node);

@@ -105,6 +105,7 @@ impl Dock {
     /// The dock without the end that a link crosses, unless that leaves no room for a card.
     pub(in crate::render) fn off_links(self, layout: &Layout) -> Option<Dock> {
         const STEP: usize = 60;
+        const GRAZE: i32 = 90;
         let room = self.room;
         let trimmed = |cut: i32| {
             [Bounds { right: room.right - cut, ..room }, Bounds { left: room.left + cut, ..room }]
@@ -114,8 +115,13 @@ impl Dock {
         let gap = |place: Bounds| {
             self.tip.map_or(0, |tip| (place.left - tip.x.0).max(tip.x.0 - place.right).max(0))
         };
-        let mut places = (0..=(room.width() - CARD.0).max(0)).step_by(STEP).flat_map(trimmed);
-        let room = places.find(|place| gap(*place) == gap(room) && !is_on_link(layout, *place))?;
+        let places = (0..=(room.width() - CARD.0).max(0)).step_by(STEP).flat_map(trimmed);
+        let places = places.filter(|place| gap(*place) == gap(room));
+        let clear_by =
+            |margin: i32| places.clone().find(|place| !is_on_link(layout, place.padded(margin)));
+
+        // A tail shows whose card it is, so a link that only grazes its corner is no reason to leave it out.
+        let room = clear_by(0).or_else(|| self.tip.and_then(|_| clear_by(-GRAZE)))?;
         Some(Dock { room, ..self })
     }
 
