@@ -76,9 +76,12 @@ pub struct Column {
     /// The lines of the recipe that it runs, and the index of the current line.
     pub program: Option<(&'static [&'static str], usize)>,
     pub lock: Lock,
-    /// The recipe that it runs, or ran last.
+    /// The recipe that it runs, or ran last. It is kept as text, because a `Recipe` is not `Send`.
     #[doc(hidden)]
-    pub recipe: Option<Recipe>,
+    pub recipe: Option<String>,
+    /// True if that recipe elects a leader.
+    #[doc(hidden)]
+    pub is_election: bool,
 }
 
 /// A session or a lease, whose timeout the leader and the client track separately.
@@ -98,7 +101,10 @@ impl Column {
     /// Adds a client's belief about a lock. `name` gives the display name of the client's own node.
     pub fn believe(&mut self, belief: &Belief, observer: &Observer, name: &dyn Fn(&str) -> String) {
         self.lock = belief.lock;
-        self.recipe = belief.recipe.clone();
+        self.recipe = belief.recipe.as_ref().map(ToString::to_string);
+        let kind = belief.recipe.as_ref().map(|recipe| recipe.kind);
+        self.is_election = matches!(kind, Some(Kind::Election | Kind::Controller));
+
         let Some((recipe, lock)) = belief.recipe.as_ref().zip(observer.lock.as_ref()) else {
             return;
         };
@@ -113,10 +119,8 @@ impl Column {
 
     /// Its state in a few words, for a picture that does not show the service's own view beside it.
     pub(crate) fn standing(&self) -> String {
-        let is_election =
-            |recipe: &Recipe| matches!(recipe.kind, Kind::Election | Kind::Controller);
         let is_mistaken = self.is_wrong && !self.holds;
-        let words = match (self.lock, self.recipe.as_ref().is_some_and(is_election)) {
+        let words = match (self.lock, self.is_election) {
             (Lock::Held, true) if is_mistaken => tr!("thinks it leads"),
             (Lock::Held, false) if is_mistaken => tr!("thinks it has lock"),
             (Lock::Held, true) => tr!("leads"),
