@@ -246,6 +246,7 @@ fn begin(
     setup.components = config.components.clone();
     setup.options = config.options.clone();
     setup.rules_off.extend(options.rule_off);
+    setup.delays_from_due = true;
     match World::new(&setup) {
         Ok(world) => (setup, world, FaultInjector::new(config, rng)),
         Err(error) => unreachable!("seed {seed} generated an invalid option: {error}"),

@@ -91,6 +91,9 @@ pub struct Setup {
     pub network_manual: bool,
     /// The code that the nodes run, if it is a learner's own.
     pub code: Option<SharedCode>,
+    /// True if a delay counts from a message's time of arrival, even if that has passed. The run of a random seed depends on it.
+    #[doc(hidden)]
+    pub delays_from_due: bool,
 }
 
 impl Setup {
@@ -112,6 +115,7 @@ impl Setup {
             clocks: LiteMap::new(),
             disks: LiteMap::new(),
             given: None,
+            delays_from_due: false,
             timers_manual: false,
             network_manual: false,
             code: None,
@@ -237,6 +241,8 @@ pub struct World {
     in_flight: Vec<Packet>,
     /// The numbers of the messages that were held and not released. Some may no longer be in flight.
     on_hold: Vec<u64>,
+    /// See [`Setup::delays_from_due`].
+    delays_from_due: bool,
     links: Links,
     clients: Clients,
     /// The latest request that a coordinator has received to commit or abort the transaction.
@@ -334,6 +340,7 @@ impl World {
             leader: None,
             in_flight: Vec::new(),
             on_hold: Vec::new(),
+            delays_from_due: setup.delays_from_due,
             links: Links::default(),
             clients: Clients::default(),
             request_to_decide: None,

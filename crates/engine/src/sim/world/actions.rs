@@ -137,7 +137,8 @@ impl World {
         let order = self.scheduled;
         let packet = &mut self.in_flight[place];
         // A message that is overdue, as after a pause or a hold, would arrive now, so its delay counts from now.
-        packet.due = packet.due.max(self.now) + by;
+        let start = if self.delays_from_due { packet.due } else { packet.due.max(self.now) };
+        packet.due = start + by;
         packet.order = order;
         let (label, to, due) = (label(packet), packet.to.node(), packet.due);
         let (ways, number) = ((packet.from, packet.to), packet.number);
