@@ -159,7 +159,7 @@ pub fn sample(name: &str) -> Value {
 /// Opens a link, and lists how its moment differs from the expected one.
 async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResult<Vec<String>> {
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
-    let is_open = "(document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
+    let is_open = "(document.querySelector('input[type=range][aria-valuetext], .figure .run, #paper section, .shell [role=alert]')
             || location.hash.startsWith('#/learn/') && document.querySelector('g.node[data-key]') && document.querySelector('[data-do]'))
         && !document.querySelector('[aria-busy=true], .running')
         && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries')
@@ -200,7 +200,12 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
             expected[field] = value.clone();
         }
     }
-    let fields = expected.as_object().expect("an object").iter();
+    // A trace's story cannot be taken over, so its sample counts stops in place of steps.
+    let counts_stops =
+        link["showed"]["says"].is_string() && link["showed"]["says"] == link["showed"]["stop"];
+    let is_compared = |field: &str| !counts_stops || !["step", "last"].contains(&field);
+    let fields =
+        expected.as_object().expect("an object").iter().filter(|(field, _)| is_compared(field));
     let differing = fields.filter(|(field, value)| seen[field] != **value);
     let name = &link["name"];
     Ok(differing

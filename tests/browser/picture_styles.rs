@@ -46,6 +46,10 @@ const UNSTYLED: &str = "return [...document.querySelectorAll('svg :is(rect, circ
     })
     .map(shape => shape.tagName + '.' + shape.getAttribute('class'))";
 
+const FORGET_PLAIN_STYLES: &str = "for (const sheet of document.styleSheets)
+    for (let index = sheet.cssRules.length; index--;)
+        if (sheet.cssRules[index].selectorText?.includes('.simple')) sheet.deleteRule(index)";
+
 impl Page {
     async fn unstyled_shapes(&self) -> WebDriverResult<Vec<String>> {
         let mut shapes = Vec::new();
@@ -67,8 +71,9 @@ impl Page {
 #[test]
 fn no_page_draws_an_unstyled_picture_on_screen_or_on_paper() {
     let Some(browser) = Browser::open() else { return };
-    let history =
-        Link::packed("cluster register 3\nrequest x=1\nsettle\nnote A write.\npicture history");
+    let history = Link::packed(
+        "cluster register 3\nrequest x=1 to A\nsettle\nnote A write.\npicture history",
+    );
     let mut places = PLACES.map(|(address, part)| (address.to_string(), part)).to_vec();
     places.push((history.query().address("#/lab/register"), ".call-bar"));
     for (lecture, slides) in LECTURES.iter().zip([0, 1].into_iter().cycle()) {
@@ -84,8 +89,8 @@ fn no_page_draws_an_unstyled_picture_on_screen_or_on_paper() {
         }
 
         // The last handout shows that the check can fail.
-        page.evaluate("[...document.styleSheets].forEach(sheet => sheet.disabled = true)").await?;
-        assert!(page.unstyled_shapes().await?.contains(&"rect.shelf".to_string()));
+        page.evaluate(FORGET_PLAIN_STYLES).await?;
+        assert_ne!(page.unstyled_shapes().await?, Vec::<String>::new());
 
         for path in STATIC_PAGES {
             page.goto(format!("{}{path}", page.base())).await?;
