@@ -18,11 +18,11 @@ use crate::page::Page;
 use crate::site::{self, files};
 
 const LAB: f64 = 630.0;
-const EMBED: f64 = 810.0;
-const PLAIN_FIGURE: f64 = 830.0;
+const EMBED: f64 = 820.0;
+const PLAIN_FIGURE: f64 = 845.0;
 const SERVICE_LAB: f64 = 800.0;
-const LESSON: f64 = 980.0;
-const WRITE_A_NODE: f64 = 1180.0;
+const LESSON: f64 = 995.0;
+const WRITE_A_NODE: f64 = 1195.0;
 const FONTS: f64 = 60.0;
 
 /// A service or an experiment adds its own code to that of a protocol. An embed or a lesson that
