@@ -496,7088 +496,981 @@ const _: &[Speed] = &<Speed>::ALL;
 const _: &[Square] = &<Square>::ALL;
 const _: &[object_Kind] = &<object_Kind>::ALL;
 const _: (&'static str, &'static str) = swarm_recovery::PROBE_WRITE;
-const _: () = {
-    async fn f(a0: &ProtocolEntry) -> Result<(), Missing> {
-        <ProtocolEntry>::fetch(a0).await
-    }
-};
-const _: () = {
-    async fn f(a0: &ProtocolEntry) -> Result<(), Missing> {
-        stage::fetch(a0).await
-    }
-};
-const _: () = {
-    const fn f(a0: &'static Program) -> Program {
-        resource::program(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static [&'static str], a1: &'static str) -> Switch {
-        rule::safety(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str) -> Need {
-        <Need>::action(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str) -> TimerSpec {
-        <TimerSpec>::timeout(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: &'static str) -> Pointers {
-        <Pointers>::new(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: &'static str) -> RuleRow {
-        about::other_rule(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: &'static str, a2: &'static [&'static str]) -> MessagePhase {
-        <MessagePhase>::new(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: &'static str, a2: &'static str) -> Need {
-        <Need>::setting(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(
-        a0: &'static str,
-        a1: &'static str,
-        a2: &'static str,
-        a3: &'static str,
-        a4: Option<&'static dyn AnyProtocol>,
-        a5: fn() -> Pin<Box<dyn future_Future<Output = Fetched>>>,
-    ) -> ProtocolEntry {
-        <ProtocolEntry>::service(a0, a1, a2, a3, a4, a5)
-    }
-};
-const _: () = {
-    const fn f(
-        a0: &'static str,
-        a1: &'static str,
-        a2: &'static str,
-        a3: fn() -> Pin<Box<dyn future_Future<Output = Fetched>>>,
-    ) -> ProtocolEntry {
-        <ProtocolEntry>::custom(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: &'static str, a2: usize) -> RuleRow {
-        about::safety_rule(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(a0: &'static str, a1: TimerKind) -> TimerSpec {
-        <TimerSpec>::new(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: &Profile) -> profile_Picture {
-        <Profile>::picture(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: CheckVerb) -> &'static str {
-        <CheckVerb>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: ExperimentVerb) -> &'static str {
-        <ExperimentVerb>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: FleetVerb) -> &'static str {
-        <FleetVerb>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: Joins) -> &'static str {
-        <Joins>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: MessagePhase) -> MessagePhase {
-        <MessagePhase>::for_heartbeats(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: MessagePhase, a1: &'static Rule, a2: &'static str) -> MessagePhase {
-        <MessagePhase>::by_rule(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(a0: MessagePhase, a1: CountKind, a2: &'static str) -> MessagePhase {
-        <MessagePhase>::deciding(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(a0: MessagePhase, a1: CountKind, a2: &'static str) -> MessagePhase {
-        <MessagePhase>::deciding_unseen(a0, a1, a2)
-    }
-};
-const _: () = {
-    const fn f(a0: MessageVerb) -> &'static str {
-        <MessageVerb>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: Need, a1: &'static [&'static str]) -> Need {
-        <Need>::or_changed(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: Need, a1: &'static [&'static str]) -> Need {
-        <Need>::or_cited(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: NodeVerb) -> &'static str {
-        <NodeVerb>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: Operator) -> &'static str {
-        <Operator>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: Quantifier) -> &'static str {
-        <Quantifier>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow) -> RuleRow {
-        <RuleRow>::loses_a_write(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow) -> RuleRow {
-        <RuleRow>::operator(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow, a1: &'static [(&'static str, &'static str)]) -> RuleRow {
-        <RuleRow>::set(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow, a1: &'static [Need]) -> RuleRow {
-        <RuleRow>::needs(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow, a1: &'static str) -> RuleRow {
-        <RuleRow>::begins(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: RuleRow, a1: u8) -> RuleRow {
-        <RuleRow>::nodes(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: SectionKind) -> &'static str {
-        <SectionKind>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: TimerSpec, a1: &'static str) -> TimerSpec {
-        <TimerSpec>::labeled(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: TimerSpec, a1: &'static str) -> TimerSpec {
-        <TimerSpec>::watching_leader(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: experiment_Measure) -> &'static str {
-        <experiment_Measure>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: i32) -> Length {
-        render::px(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: i32, a1: i32) -> render_Point {
-        <render_Point>::new(a0, a1)
-    }
-};
-const _: () = {
-    const fn f(a0: phrase_Answer) -> &'static str {
-        <phrase_Answer>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: u64) -> Micros {
-        <Micros>::from_millis(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: word_Mode) -> &'static str {
-        <word_Mode>::word(a0)
-    }
-};
-const _: () = {
-    const fn f(a0: word_Switch) -> &'static str {
-        <word_Switch>::word(a0)
-    }
-};
-const _: () = {
-    const fn f<T>(a0: &[T]) -> Option<T>
-    where
-        T: Copy,
-    {
-        rule::optional::<T>(a0)
-    }
-};
-const _: () = {
-    fn f() -> Attention {
-        Attention { is_selected: any_value(), is_touched: any_value(), is_tab_stop: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> BallotRow {
-        BallotRow {
-            epoch: any_value(),
-            number: any_value(),
-            proposer: any_value(),
-            value: any_value(),
-            cells: any_value(),
-            chosen: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Bounds {
-        Bounds {
-            timeouts: any_value(),
-            heartbeats: any_value(),
-            requests: any_value(),
-            crashes: any_value(),
-            duplicates: any_value(),
-            ..Bounds::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Card {
-        Card {
-            name: any_value(),
-            short_name: any_value(),
-            verdict: any_value(),
-            cells: any_value(),
-            more_cells: any_value(),
-            note: any_value(),
-            is_heartbeat: any_value(),
-            signers: any_value(),
-            keeps_name: any_value(),
-            ..Card::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Claim {
-        Claim { facts: any_value(), count: any_value(), ..Claim::default() }
-    }
-};
-const _: () = {
-    fn f() -> Claim {
-        Claim {
-            facts: any_value(),
-            count: any_value(),
-            asserts: any_value(),
-            caption: any_value(),
-            ..Claim::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> ClientId {
-        ClientId { 0: any_value(), ..ClientId::KUBECTL }
-    }
-};
-const _: () = {
-    fn f() -> Count {
-        Count {
-            hub: any_value(),
-            kind: any_value(),
-            what: any_value(),
-            owner: any_value(),
-            is_pending: any_value(),
-            known: any_value(),
-            unheard: any_value(),
-            rejected: any_value(),
-            entry: any_value(),
-            of: any_value(),
-            quorum: any_value(),
-            enough: any_value(),
-            ..Count::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Count {
-        Count {
-            hub: any_value(),
-            kind: any_value(),
-            what: any_value(),
-            owner: any_value(),
-            is_pending: any_value(),
-            known: any_value(),
-            unheard: any_value(),
-            rejected: any_value(),
-            entry: any_value(),
-            of: any_value(),
-            quorum: any_value(),
-            enough: any_value(),
-            label: any_value(),
-            client: any_value(),
-            is_observed: any_value(),
-            has_no_threshold: any_value(),
-            late: any_value(),
-            checklist: any_value(),
-            ..Count::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> DesignChoice {
-        DesignChoice { asks: any_value(), says: any_value(), section: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Fault {
-        Fault { message: any_value(), line: any_value(), is_repeatable: any_value(), ..any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Footprint {
-        Footprint { names: any_value(), witnesses: any_value(), ..Footprint::default() }
-    }
-};
-const _: () = {
-    fn f() -> HeadlineFacts {
-        HeadlineFacts {
-            facts: any_value(),
-            count: any_value(),
-            asserts: any_value(),
-            caption: any_value(),
-            about: any_value(),
-            ..HeadlineFacts::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Id {
-        Id { kind: any_value(), name: any_value(), ..Id::default() }
-    }
-};
-const _: () = {
-    fn f() -> Invariant {
-        Invariant { name: any_value(), section: any_value(), description: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> LostEntry {
-        LostEntry {
-            index: any_value(),
-            epoch: any_value(),
-            origin: any_value(),
-            command: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> MemberGroup {
-        MemberGroup {
-            title: any_value(),
-            nodes: any_value(),
-            counted: any_value(),
-            subject: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> MemberRole {
-        MemberRole {
-            name: any_value(),
-            plural: any_value(),
-            letter: any_value(),
-            usual: any_value(),
-            least: any_value(),
-            sized: any_value(),
-            is_combined: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Messages {
-        Messages {
-            electing: any_value(),
-            acknowledging: any_value(),
-            synchronizing: any_value(),
-            progress_field: any_value(),
-            ..Messages::NONE
-        }
-    }
-};
-const _: () = {
-    fn f() -> Method {
-        Method {
-            recover: any_value(),
-            seeds: any_value(),
-            fixed_options: any_value(),
-            removes_pairs: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Micros {
-        Micros { 0: any_value(), ..Micros::default() }
-    }
-};
-const _: () = {
-    fn f() -> NewCluster {
-        NewCluster {
-            disk: any_value(),
-            members: any_value(),
-            kept: any_value(),
-            in_snapshot: any_value(),
-            in_log: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> NodeId {
-        NodeId { 0: any_value(), ..NodeId::default() }
-    }
-};
-const _: () = {
-    fn f() -> NodeStatus {
-        NodeStatus { role: any_value(), epoch: any_value(), leads: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Notification {
-        Notification { vote: any_value(), round: any_value(), state: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Object {
-        Object {
-            id: any_value(),
-            version: any_value(),
-            uid: any_value(),
-            replicas: any_value(),
-            owner: any_value(),
-            owner_uid: any_value(),
-            node: any_value(),
-            is_ready: any_value(),
-            is_running: any_value(),
-            is_deleting: any_value(),
-            is_tainted: any_value(),
-            renewed: any_value(),
-            is_gone: any_value(),
-            ..Object::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Objects {
-        Objects { revision: any_value(), items: any_value(), ..Objects::default() }
-    }
-};
-const _: () = {
-    fn f() -> OptionSpec {
-        OptionSpec {
-            name: any_value(),
-            kind: any_value(),
-            default: any_value(),
-            description: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Origin {
-        Origin { epoch: any_value(), counter: any_value(), ..Origin::default() }
-    }
-};
-const _: () = {
-    fn f() -> Overwrite {
-        Overwrite {
-            node: any_value(),
-            leader: any_value(),
-            rule: any_value(),
-            entries: any_value(),
-            is_truncation: any_value(),
-            was_committed: any_value(),
-            ..Overwrite::new(any_value(), any_value(), any_value(), any_value())
-        }
-    }
-};
-const _: () = {
-    fn f() -> PhaseView {
-        PhaseView { name: any_value(), says: any_value(), state: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Position {
-        Position { term: any_value(), index: any_value(), ..Position::default() }
-    }
-};
-const _: () = {
-    fn f() -> Profile {
-        Profile {
-            name: any_value(),
-            title: any_value(),
-            description: any_value(),
-            vocabulary: any_value(),
-            roles: any_value(),
-            domains: any_value(),
-            member_roles: any_value(),
-            combined_role: any_value(),
-            workload: any_value(),
-            transport: any_value(),
-            fifo: any_value(),
-            guarantee: any_value(),
-            is_administered: any_value(),
-            after_changes: any_value(),
-            awaits_next_epoch: any_value(),
-            logs_results: any_value(),
-            rules: any_value(),
-            options: any_value(),
-            extensions: any_value(),
-            stances: any_value(),
-            programs: any_value(),
-            components: any_value(),
-            runs_with: any_value(),
-            needs: any_value(),
-            later_defaults: any_value(),
-            ..Profile::PLAIN
-        }
-    }
-};
-const _: () = {
-    fn f() -> Profile {
-        Profile {
-            name: any_value(),
-            title: any_value(),
-            description: any_value(),
-            vocabulary: any_value(),
-            roles: any_value(),
-            domains: any_value(),
-            member_roles: any_value(),
-            combined_role: any_value(),
-            workload: any_value(),
-            transport: any_value(),
-            fifo: any_value(),
-            guarantee: any_value(),
-            is_administered: any_value(),
-            after_changes: any_value(),
-            awaits_next_epoch: any_value(),
-            logs_results: any_value(),
-            rules: any_value(),
-            options: any_value(),
-            extensions: any_value(),
-            stances: any_value(),
-            programs: any_value(),
-            components: any_value(),
-            runs_with: any_value(),
-            needs: any_value(),
-            later_defaults: any_value(),
-            leadership: any_value(),
-            has_log: any_value(),
-            timers: any_value(),
-            variables: any_value(),
-            messages: any_value(),
-            phases: any_value(),
-            picture: any_value(),
-            words: any_value(),
-            main_action: any_value(),
-            ..Profile::PLAIN
-        }
-    }
-};
-const _: () = {
-    fn f() -> Program {
-        Program {
-            role: any_value(),
-            name: any_value(),
-            plural: any_value(),
-            usual: any_value(),
-            most: any_value(),
-            server: any_value(),
-            commands: any_value(),
-            workloads: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> ProposalVariables {
-        ProposalVariables {
-            number: any_value(),
-            promised: any_value(),
-            accepted: any_value(),
-            learned: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Question {
-        Question {
-            harms: any_value(),
-            bounds: any_value(),
-            has_syncs: any_value(),
-            is_coarse: any_value(),
-            ignores_symmetry: any_value(),
-            copies_worlds: any_value(),
-            ..Question::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> RangeStatus {
-        RangeStatus {
-            descriptor: any_value(),
-            replicas: any_value(),
-            leader: any_value(),
-            elected: any_value(),
-            candidates: any_value(),
-            term: any_value(),
-            requests: any_value(),
-            is_asleep: any_value(),
-            has_majority: any_value(),
-            ..RangeStatus::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Recipe {
-        Recipe { kind: any_value(), path: any_value(), data: any_value(), ..Recipe::default() }
-    }
-};
-const _: () = {
-    fn f() -> Refusals {
-        Refusals {
-            options: any_value(),
-            retried_writes: any_value(),
-            several: any_value(),
-            sizes: any_value(),
-            ..Refusals::NONE
-        }
-    }
-};
-const _: () = {
-    fn f() -> Resource {
-        Resource { 0: any_value(), ..Resource::default() }
-    }
-};
-const _: () = {
-    fn f() -> Results {
-        Results { done: any_value(), points: any_value(), ..Results::default() }
-    }
-};
-const _: () = {
-    fn f() -> SavedState {
-        SavedState { records: any_value(), applied: any_value(), ..SavedState::default() }
-    }
-};
-const _: () = {
-    fn f() -> Scenario {
-        Scenario { lines: any_value(), section: any_value(), ..Scenario::default() }
-    }
-};
-const _: () = {
-    fn f() -> Shape {
-        Shape {
-            key: any_value(),
-            class: any_value(),
-            at: any_value(),
-            form: any_value(),
-            label: any_value(),
-            ..any_value()
-        }
-    }
-};
-const _: () = {
-    fn f() -> StageParams {
-        StageParams {
-            frame: any_value(),
-            clock: any_value(),
-            selected: any_value(),
-            beside: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> StaleRead {
-        StaleRead { client: any_value(), key: any_value(), read: any_value(), current: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> SwarmOptions {
-        SwarmOptions {
-            events: any_value(),
-            rule_off: any_value(),
-            set: any_value(),
-            awaits: any_value(),
-            by_hand: any_value(),
-            liars: any_value(),
-            size: any_value(),
-            ..SwarmOptions::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Threads {
-        Threads { count: any_value(), run: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> TraceLine {
-        TraceLine {
-            event: any_value(),
-            sentences: any_value(),
-            says: any_value(),
-            why: any_value(),
-            section: any_value(),
-            ..TraceLine::new(any_value(), any_value())
-        }
-    }
-};
-const _: () = {
-    fn f() -> Txn {
-        Txn {
-            compares: any_value(),
-            then: any_value(),
-            otherwise: any_value(),
-            decided: any_value(),
-            ..Txn::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> Variables {
-        Variables {
-            logs: any_value(),
-            compacted: any_value(),
-            always_set: any_value(),
-            numbered: any_value(),
-            given_volatile: any_value(),
-            given_at_crash: any_value(),
-            proposals: any_value(),
-            contents: any_value(),
-            global_contents: any_value(),
-            ..Variables::NONE
-        }
-    }
-};
-const _: () = {
-    fn f() -> Vocabulary {
-        Vocabulary {
-            epoch: any_value(),
-            letter: any_value(),
-            sample: any_value(),
-            place: any_value(),
-            decided: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f() -> Votes {
-        Votes { variable: any_value(), candidate: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Word {
-        Word { text: any_value(), column: any_value(), ..any_value() }
-    }
-};
-const _: () = {
-    fn f() -> Words {
-        Words {
-            aliases: any_value(),
-            built_on: any_value(),
-            leader: any_value(),
-            members: any_value(),
-            messages: any_value(),
-            options: any_value(),
-            nodes_per_fault: any_value(),
-            hints: any_value(),
-            ..Words::NONE
-        }
-    }
-};
-const _: () = {
-    fn f() -> WriteId {
-        WriteId { 0: any_value(), ..WriteId::default() }
-    }
-};
-const _: () = {
-    fn f() -> Zxid {
-        Zxid { epoch: any_value(), counter: any_value(), ..Zxid::default() }
-    }
-};
-const _: () = {
-    fn f() -> about_About {
-        about_About {
-            keywords: any_value(),
-            rules: any_value(),
-            rule_headings: any_value(),
-            invariant_titles: any_value(),
-            violations: any_value(),
-            own_violations: any_value(),
-            options: any_value(),
-            sources: any_value(),
-            words: any_value(),
-            ..about_About::NOTHING
-        }
-    }
-};
-const _: () = {
-    fn f() -> epoch_Epoch {
-        epoch_Epoch { number: any_value(), proposer: any_value(), ..epoch_Epoch::default() }
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = &'static OptionSpec> {
-        <Options>::all()
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = &'static ProtocolEntry> {
-        catalog::entries()
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = &'static course_Entry> {
-        course::lessons()
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = &'static dyn AnyProtocol> {
-        catalog::loaded()
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = &'static dyn AnyProtocol> {
-        protocols::all_protocols()
-    }
-};
-const _: () = {
-    fn f() -> impl Iterator<Item = Region> {
-        <Region>::all()
-    }
-};
-const _: () = {
-    fn f() -> layout_Bounds {
-        layout_Bounds {
-            left: any_value(),
-            top: any_value(),
-            right: any_value(),
-            bottom: any_value(),
-            ..layout_Bounds::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> lies_Choice {
-        lies_Choice { label: any_value(), field: any_value(), value: any_value(), ..any_value() }
-    }
-};
-const _: () = {
-    fn f() -> message_Vote {
-        message_Vote { n: any_value(), value: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> render_Point {
-        render_Point { x: any_value(), y: any_value(), ..render_Point::default() }
-    }
-};
-const _: () = {
-    fn f() -> store_KeyValue {
-        store_KeyValue {
-            key: any_value(),
-            value: any_value(),
-            create: any_value(),
-            modified: any_value(),
-            version: any_value(),
-            lease: any_value(),
-            ..store_KeyValue::default()
-        }
-    }
-};
-const _: () = {
-    fn f() -> undecided_Mark {
-        undecided_Mark { short: any_value(), ballot: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> vote_Vote {
-        vote_Vote { epoch: any_value(), zxid: any_value(), leader: any_value() }
-    }
-};
-const _: () = {
-    fn f() -> world_Setup {
-        world_Setup {
-            protocol: any_value(),
-            cluster: any_value(),
-            components: any_value(),
-            seed: any_value(),
-            options: any_value(),
-            locals: any_value(),
-            rules_off: any_value(),
-            clocks: any_value(),
-            disks: any_value(),
-            given: any_value(),
-            timers_manual: any_value(),
-            network_manual: any_value(),
-            code: any_value(),
-            ..world_Setup::new(any_value(), any_value())
-        }
-    }
-};
-const _: () = {
-    fn f(a0: &Clients) -> impl Iterator<Item = (CallId, u64)> {
-        <Clients>::redirects(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Clock<'_>, a1: usize) -> Option<Micros> {
-        <Clock<'_>>::left(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Clock<'_>, a1: usize) -> bool {
-        <Clock<'_>>::is_set(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Cluster) -> impl DoubleEndedIterator<Item = NodeId> + Clone + use<> {
-        <Cluster>::nodes(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Cluster, a1: &'static MemberRole) -> impl DoubleEndedIterator<Item = NodeId> + use<> {
-        <Cluster>::with_role(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Cluster, a1: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-        <Cluster>::others(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Cluster, a1: impl IntoIterator<Item = NodeId>) -> String {
-        <Cluster>::list(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Configuration) -> impl Iterator<Item = NodeSet> + use<> {
-        <Configuration>::groups(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Flight<'_>, a1: Micros, a2: &[layout_Bounds]) -> Spot {
-        <Flight<'_>>::spot(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: &Flight<'_>, a1: Spot) -> Shape {
-        <Flight<'_>>::trail(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Flight<'_>, a1: Spot) -> layout_Bounds {
-        <Flight<'_>>::bounds(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Flight<'_>, a1: Spot, a2: &str) -> Shape {
-        <Flight<'_>>::shape(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: &KeyMoment, a1: u64) -> impl Iterator<Item = Phrase> + use<> {
-        <KeyMoment>::phrases_at(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Lesson, a1: impl Fn(&str) -> bool) -> Vec<usize> {
-        <Lesson>::order(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Links) -> impl Iterator<Item = (NodeId, NodeId)> {
-        <Links>::cuts(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Links) -> impl Iterator<Item = (NodeId, NodeId)> {
-        <Links>::unaware(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Profile) -> impl Iterator<Item = &'static OptionSpec> + use<> {
-        <Profile>::all_options(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Scenario) -> impl Iterator<Item = (u32, &Statement)> {
-        setup::after_setup(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &Section, a1: Option<u32>, a2: impl Into<String>) -> Diagnostic {
-        <Section>::error(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: &TimelineData<'_>, a1: u32) -> Timeline {
-        <TimelineData<'_>>::draw(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Word, a1: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::text(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &Word, a1: impl Into<String>) -> Diagnostic {
-        <Word>::error(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &World) -> impl Iterator<Item = MessageLabel> {
-        <World>::labels(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &mut Links, a1: impl Fn(NodeId) -> bool) -> Vec<(NodeId, NodeId)> {
-        <Links>::reopen(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &mut Session, a1: impl IntoIterator<Item = Condition>) {
-        <Session>::set_goals(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: &str) -> impl Iterator<Item = &'static Preset> {
-        presets::of(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &str) -> impl Iterator<Item = &'static scenarios_Preset> {
-        scenarios::of(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &str) -> impl Iterator<Item = &'static str> {
-        presets::names(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &str) -> impl Iterator<Item = &str> {
-        fact::names(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &str) -> impl Iterator<Item = (u32, &str)> {
-        player::statements(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &world_Setup) -> impl Iterator<Item = (&'static str, &'static str)> {
-        <world_Setup>::defaults(a0)
-    }
-};
-const _: () = {
-    fn f(a0: &world_Setup, a1: &[Line], a2: impl Fn(&World) -> bool) -> Option<Replay> {
-        schedule::replay(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: NodeSet) -> impl Iterator<Item = NodeId> + Clone {
-        <NodeSet>::iter(a0)
-    }
-};
-const _: () = {
-    fn f(a0: NodeSet) -> impl Iterator<Item = NodeSet> {
-        <NodeSet>::subsets(a0)
-    }
-};
-const _: () = {
-    fn f(a0: Numbering, a1: &str, a2: impl Fn(&str) -> bool) -> bool {
-        <Numbering>::matches(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: impl Any, a1: String, a2: Option<String>) -> Payload {
-        <Payload>::new(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Complaint {
-        <Complaint>::wrong(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::impossible(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::invalid(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::unmet(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::whole(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>) -> Word {
-        <Word>::new(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>, a1: &'static str, a2: impl ToString) -> lies_Choice {
-        <lies_Choice>::new(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>, a1: Option<u32>) -> Fault {
-        <Fault>::new(a0, a1)
-    }
-};
-const _: () = {
-    fn f(
-        a0: impl Into<String>,
-        a1: impl Into<String>,
-        a2: render_Point,
-        a3: Anchor,
-        a4: impl Into<String>,
-    ) -> Shape {
-        <Shape>::text(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f(a0: impl Into<String>, a1: impl Into<String>, a2: render_Point, a3: Form) -> Shape {
-        <Shape>::new(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f(a0: impl IntoIterator<Item = &'static OptionSpec>) -> Settings {
-        <Settings>::new(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl IntoIterator<Item = impl Into<String>>) -> Cluster {
-        <Cluster>::new(a0)
-    }
-};
-const _: () = {
-    fn f(a0: impl Iterator<Item = u64> + Clone, a1: usize) -> u64 {
-        quorum::reached_by(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: u32, a1: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::at(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: u32, a1: impl Into<String>) -> Diagnostic {
-        <Diagnostic>::of_line(a0, a1)
-    }
-};
-const _: () = {
-    fn f(a0: usize, a1: &NodeScene, a2: &Layout) -> impl Iterator<Item = layout_Bounds> {
-        render_node::labels(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f(it: *mut Broken) -> *mut lists_Breach {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Census) -> *mut ExhaustiveSearch {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Claim) -> *mut HeadlineFacts {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Fetched) -> *mut Result<&'static dyn AnyProtocol, Missing> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Grade) -> *mut Result<Vec<bool>, Diagnostic> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Hunt) -> *mut CounterexampleSearch {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Key) -> *mut Rc<str> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Lane) -> *mut (&'static str, Vec<(u64, String, Span)>) {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Left) -> *mut BranchPoint {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Line) -> *mut (usize, RecordedAction) {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Measure) -> *mut (&'static str, fn(&Cost) -> String) {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Outcome) -> *mut (&'static str, fn(&Fleet) -> bool) {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut ParseError) -> *mut Diagnostic {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Recover) -> *mut Rc<dyn Fn(World) -> (recovery_Recovery, u64)> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Refusal) -> *mut Diagnostic {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut RefusalKind) -> *mut ErrorKind {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Response) -> *mut Result<Objects, Status> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Road) -> *mut Counterexample {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Stance) -> *mut DesignChoice {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Standing) -> *mut RangeStatus {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Stop) -> *mut TraceStep {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Store) -> *mut Mvcc<Rc<Vec<Rc<store_KeyValue>>>> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut StoreId) -> *mut NodeId {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut StoreSet) -> *mut NodeSet {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut StoreStanding) -> *mut StoreStatus {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Text) -> *mut Vec<Inline> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Translate) -> *mut fn(&str) -> Option<String> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut Watch) -> *mut Rc<dyn Fn(&World, &[&'static Rule]) -> bool> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut census_Census) -> *mut ClusterStatus {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut chosen_View) -> *mut View {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_Check) -> *mut api_Check {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_Still) -> *mut Still {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_Verdict) -> *mut api_Verdict {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_lists_Branch) -> *mut lists_Branch {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_lists_Invariant) -> *mut lists_Invariant {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_lists_Protocol) -> *mut lists_Protocol {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut embed_lists_Rule) -> *mut lists_Rule {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut json_Table) -> *mut Map<String, serde_json_Value> {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut lists_Choice) -> *mut Choice {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut lists_Event) -> *mut TimelineEvent {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut lists_Named) -> *mut NamedScenario {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut lists_Problem) -> *mut Problem {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut safety_Invariant) -> *mut Invariant {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut scenarios_Preset) -> *mut Preset {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut sheet_Theme) -> *mut Theme {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut story_Outcome) -> *mut runner_Outcome {
-        it
-    }
-};
-const _: () = {
-    fn f(it: *mut word_Fault) -> *mut Diagnostic {
-        it
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>) -> &'a Cluster
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>) -> NodeSet
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::voters(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>) -> Option<(NodeId, &'a P)>
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::leader(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>) -> bool
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::is_led(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>) -> impl Iterator<Item = (NodeId, &'a P)>
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::running(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>, a1: &[Fact<'_>]) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::claim(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>, a1: &[Fact<'_>], a2: Count) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::count(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>, a1: NodeId) -> bool
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::is_alone(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>, a1: NodeId) -> bool
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::reaches_majority(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Moment<'a, P>, a1: impl Fn(&P::Stable) -> bool) -> NodeSet
-    where
-        P: Protocol,
-    {
-        <Moment<'a, P>>::disks(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>) -> &'a Cluster
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>) -> &'a Settings
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::settings(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>, a1: &'static OptionSpec) -> bool
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::is_on(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>, a1: &'static Rule) -> bool
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::enforces(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>, a1: P::Timer) -> Option<Micros>
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::left(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Outbox<'a, P>, a1: P::Timer) -> bool
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::is_set(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>) -> &'a Cluster
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>) -> NodeSet
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::voters(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>) -> Option<(NodeId, &'a P)>
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::leader(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>) -> bool
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::is_led(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>) -> impl Iterator<Item = (NodeId, &'a P)>
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::running(a0)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>, a1: &[Fact<'_>]) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::claim(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>, a1: &[Fact<'_>], a2: Count) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::count(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>, a1: NodeId) -> bool
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::is_alone(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>, a1: NodeId) -> bool
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::reaches_majority(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &Present<'a, P>, a1: impl Fn(&P::Stable) -> bool) -> NodeSet
-    where
-        P: Protocol,
-    {
-        <Present<'a, P>>::disks(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: &'static Rule, a2: &[Fact<'_>])
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::cite(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: ClientId, a2: u64, a3: Operation)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::read(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: ClientId, a2: u64, a3: Reply)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::reply(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: Effect)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::effect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::close(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: &'static Rule, a3: Vec<LostEntry>)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::note_overwrite(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: &'static Rule, a3: Vec<LostEntry>)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::note_truncation(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: P::Message)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::send(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: P::Message, a3: When)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::send_when(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: Origin)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::note_broadcast(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Stable) -> WriteId
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::write(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Timer)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::cancel_timer(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Timer, a2: RangeInclusive<Micros>)
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::set_timer(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a, P>(
-        a0: NodeId,
-        a1: &'a Environment,
-        a2: bool,
-        a3: WriteId,
-        a4: Clock<'a>,
-        a5: &'a mut Vec<Effect>,
-        a6: &'a mut Vec<Citation>,
-    ) -> Outbox<'a, P>
-    where
-        P: Protocol,
-    {
-        <Outbox<'a, P>>::new(a0, a1, a2, a3, a4, a5, a6)
-    }
-};
-const _: () = {
-    fn f<'a, P>(it: *mut Moment<'a, P>) -> *mut Present<'a, P>
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<'a>() -> AvailableLog<'a> {
-        AvailableLog { last: any_value(), window: any_value(), disk: any_value() }
-    }
-};
-const _: () = {
-    fn f<'a>() -> Clock<'a> {
-        Clock { now: any_value(), rate: any_value(), timers: any_value(), ..Clock::STOPPED }
-    }
-};
-const _: () = {
-    fn f<'a>() -> DiagramParams<'a> {
-        DiagramParams {
-            frame: any_value(),
-            step: any_value(),
-            past: any_value(),
-            is_even: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f<'a>() -> Seen<'a> {
-        Seen { selected: any_value(), before: any_value(), ..Seen::default() }
-    }
-};
-const _: () = {
-    fn f<'a>() -> Sender<'a> {
-        Sender { link: any_value(), witness: any_value(), ghost: any_value() }
-    }
-};
-const _: () = {
-    fn f<'a>() -> Step<'a> {
-        Step {
-            me: any_value(),
-            environment: any_value(),
-            telling: any_value(),
-            last_write: any_value(),
-            clock: any_value(),
-            time: any_value(),
-            number: any_value(),
-            in_flight: any_value(),
-            code: any_value(),
-            effects: any_value(),
-            citations: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f<'a>() -> fleet_Moment<'a> {
-        fleet_Moment {
-            session: any_value(),
-            at: any_value(),
-            seen: any_value(),
-            marked: any_value(),
-            ..fleet_Moment::new(any_value(), any_value())
-        }
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &'a Experiment) -> Measurement<'a> {
-        <Measurement<'a>>::new(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &'a Experiment) -> Result<Measurement<'a>, Diagnostic> {
-        <Measurement<'a>>::whole(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &'a FleetSession, a1: Micros) -> fleet_Moment<'a> {
-        <fleet_Moment<'a>>::new(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Cited<'a>, a1: &'static str, a2: &'static [Assertion]) -> KeyMoment {
-        <Cited<'a>>::moment(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Cited<'a>, a1: &str) -> NodeSet {
-        <Cited<'a>>::nodes(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<&'a Value> {
-        <Cited<'a>>::fact(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<NodeId> {
-        <Cited<'a>>::node(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<u64> {
-        <Cited<'a>>::number(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Command, a1: impl Iterator<Item = &'a Command>) -> bool {
-        headline::is_news(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &LastStep<'a>, a1: &'static Rule) -> Option<Cited<'a>> {
-        <LastStep<'a>>::cited(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(
-        a0: &LastStep<'a>,
-        a1: &'static Rule,
-        a2: &'static str,
-        a3: &'static [Assertion],
-    ) -> KeyMoment {
-        <LastStep<'a>>::moment(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Measurement<'a>) -> Results {
-        <Measurement<'a>>::results(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Measurement<'a>) -> String {
-        <Measurement<'a>>::csv(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Measurement<'a>) -> bool {
-        <Measurement<'a>>::is_done(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Measurement<'a>) -> impl Iterator<Item = (usize, Option<f64>, Option<f64>)> {
-        <Measurement<'a>>::rows(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &Measurement<'a>, a1: f64) -> Option<String> {
-        <Measurement<'a>>::warning(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>) -> (String, String) {
-        <fleet_Moment<'a>>::claim(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>) -> impl Iterator<Item = (StoreId, StoreStanding)> + Clone {
-        <fleet_Moment<'a>>::stores(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>) -> impl Iterator<Item = (StoreId, StoreStatus)> + Clone {
-        <fleet_Moment<'a>>::stores(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>, a1: &RangeStatus, a2: StoreId) -> Square {
-        <fleet_Moment<'a>>::square(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>, a1: &Standing, a2: StoreId) -> Square {
-        <fleet_Moment<'a>>::square(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>, a1: Keepalive, a2: Micros) -> (u64, u64) {
-        <fleet_Moment<'a>>::upkeep(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>, a1: Range<usize>) -> Vec<Vec<(RangeId, Square)>> {
-        <fleet_Moment<'a>>::squares(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &fleet_Moment<'a>, a1: u32) -> u32 {
-        <fleet_Moment<'a>>::fair_share(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &impl Hash, a1: &'a dyn Fn() -> Value) -> Derived<'a> {
-        <Derived<'a>>::of(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'a>(a0: &mut Measurement<'a>) -> Result<(), Diagnostic> {
-        <Measurement<'a>>::step(a0)
-    }
-};
-const _: () = {
-    fn f<'a>(it: *mut Fact<'a>) -> *mut (&'static str, &'a dyn Variable) {
-        it
-    }
-};
-const _: () = {
-    fn f<'a>(it: *mut Job<'a>) -> *mut Box<dyn FnOnce() + Send + 'a> {
-        it
-    }
-};
-const _: () = {
-    fn f<'a>(it: *mut OnStep<'a>) -> *mut &'a mut dyn FnMut(json_Step) {
-        it
-    }
-};
-const _: () = {
-    fn f<'c>(
-        a0: &[CallRecord],
-        a1: impl Iterator<Item = &'c Command>,
-    ) -> Option<(&'static str, String)> {
-        zookeeper_guarantees::broken(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'c>(a0: &str, a1: &[CallRecord], a2: impl Iterator<Item = &'c Command>) -> Option<bool> {
-        zookeeper_guarantees::holds(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'c>(a0: impl Iterator<Item = &'c OptionSpec>, a1: &Word) -> Result<(), Diagnostic> {
-        setup::check_option(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'d, Implementor>(a0: &Implementor, a1: &'d AnyStable) -> Option<&'d SavedState>
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::snapshot(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'g, Implementor>(a0: &Implementor, a1: &'g AnyGhost) -> Option<&'g (u64, Rc<Consequence>)>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::consequence(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'g, Implementor>(a0: &Implementor, a1: &'g AnyGhost) -> Option<&'g Configuration>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::members(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'r>(a0: &'r Playback, a1: &'r LabRun) -> (&'r Rc<Scene>, Micros) {
-        <Playback>::on_stage(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'r>(a0: u32, a1: u64, a2: impl Iterator<Item = &'r history_Record>) -> Scale {
-        <Scale>::new(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'r>(it: *mut Report<'r>) -> *mut &'r mut dyn FnMut(&'static str, String) {
-        it
-    }
-};
-const _: () = {
-    fn f<'s, 'a>(a0: &'s fleet_Moment<'a>) -> impl Iterator<Item = &'s Remark> {
-        <fleet_Moment<'a>>::remarks(a0)
-    }
-};
-const _: () = {
-    fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: AnnotationKind) -> &'s str {
-        <fleet_Moment<'a>>::caption(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: RangeId) -> Option<&'s RangeStatus> {
-        <fleet_Moment<'a>>::range(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: RangeId) -> Option<&'s Standing> {
-        <fleet_Moment<'a>>::range(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, G>(a0: &'s AnyGhost) -> &'s G
-    where
-        G: 'static,
-    {
-        <AnyGhost>::read::<G>(a0)
-    }
-};
-const _: () = {
-    fn f<'s, G>(a0: &'s mut AnyGhost) -> &'s mut G
-    where
-        G: 'static,
-    {
-        <AnyGhost>::write::<G>(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Cluster
-    where
-        Implementor: Servers,
-    {
-        <Implementor as Servers>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Cluster
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Implementor::Stable
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::stable(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> &'s dyn Facts
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::facts(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> Cow<'s, [String]>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::borrowed_names(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor) -> Option<&'s dyn AnyService>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::service(a0)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s AnyStable
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::disk(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s raft_node_Persistent
-    where
-        Implementor: Servers,
-    {
-        <Implementor as Servers>::disk(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<&'s dyn AnyNode>
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::node(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<ServerView<'s>>
-    where
-        Implementor: Servers,
-    {
-        <Implementor as Servers>::server(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, Implementor>(a0: &'s Implementor, a1: usize) -> Option<&'s (Origin, Command)>
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::committed(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, K, V, Q>(a0: &'s SharedMap<K, V>, a1: &Q) -> Option<&'s V>
-    where
-        K: Ord + Clone,
-        V: Clone,
-        Q: Ord + ?Sized,
-        K: Borrow<Q>,
-    {
-        <SharedMap<K, V>>::get::<Q>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, K, V, R>(a0: &'s SharedMap<K, V>, a1: R) -> Entries<'s, K, V>
-    where
-        K: Ord + Clone,
-        V: Clone,
-        R: RangeBounds<K>,
-    {
-        <SharedMap<K, V>>::range::<R>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, K, V>(a0: &'s SharedMap<K, V>) -> Entries<'s, K, V>
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s, K, V>(a0: &'s mut SharedMap<K, V>, a1: K, a2: impl FnOnce() -> V) -> &'s mut V
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::get_or_insert_with(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, M>(a0: &'s AnyMessage) -> &'s M
-    where
-        M: Message,
-    {
-        <AnyMessage>::read::<M>(a0)
-    }
-};
-const _: () = {
-    fn f<'s, P, Implementor>(a0: &'s Implementor) -> &'s Cluster
-    where
-        P: Protocol,
-        Implementor: invariant_Witness<P>,
-    {
-        <Implementor as invariant_Witness<P>>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'s, P, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s P::Stable
-    where
-        P: Protocol,
-        Implementor: invariant_Witness<P>,
-    {
-        <Implementor as invariant_Witness<P>>::disk(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, P, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<&'s P>
-    where
-        P: Protocol,
-        Implementor: invariant_Witness<P>,
-    {
-        <Implementor as invariant_Witness<P>>::node(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &'s AnyStable) -> &'s S
-    where
-        S: Stable,
-    {
-        <AnyStable>::read::<S>(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s Cluster
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::cluster(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s [&'static Rule]
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::rules_off(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s str
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::name(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> Micros
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::election_timeout(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> Micros
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::now(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> bool
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::leads(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> u64
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::fresh_number(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> u64
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::unique_number(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static OptionSpec) -> Micros
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::length(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static OptionSpec) -> bool
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::is_on(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static Rule) -> bool
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::enforces(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::announce_commit(a0)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: &'static Rule, a2: &[Fact<'_>])
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::cite(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: &Instruction, a2: &str)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::report(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: Call)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::confirm(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: Call, a2: Payload)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::propose(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: NodeId)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::close(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: NodeId, a2: S::Message)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::send(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::cancel_timer(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Micros)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::keep_timer(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Micros)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::set_timer(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Option<Micros>)
-    where
-        S: Service,
-    {
-        <contract_Outbox<'_, 's, S>>::wake_at(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Payload) -> Option<&'s T>
-    where
-        T: Any,
-    {
-        <Payload>::open::<T>(a0)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s SharedVec<T>) -> Option<&'s T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::last(a0)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s SharedVec<T>) -> impl DoubleEndedIterator<Item = &'s T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s SharedVec<T>, a1: usize) -> Option<&'s T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::get(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s SharedVec<T>, a1: usize) -> impl Iterator<Item = &'s T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::iter_from(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>) -> impl DoubleEndedIterator<Item = (u64, &'s T)>
-    where
-        T: Clone,
-    {
-        <Slots<T>>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>) -> impl DoubleEndedIterator<Item = (u64, &'s T)> {
-        <Slots<T>>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)>
-    where
-        T: Clone + PartialEq,
-    {
-        <Slots<T>>::changed_since(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)>
-    where
-        T: PartialEq,
-    {
-        <Slots<T>>::changed_since(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> Option<&'s T>
-    where
-        T: Clone,
-    {
-        <Slots<T>>::get(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> Option<&'s T> {
-        <Slots<T>>::get(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> impl DoubleEndedIterator<Item = (u64, &'s T)>
-    where
-        T: Clone,
-    {
-        <Slots<T>>::from(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> impl DoubleEndedIterator<Item = (u64, &'s T)> {
-        <Slots<T>>::from(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s, T>(a0: &'s mut Slots<T>, a1: u64) -> Option<&'s mut T>
-    where
-        T: Clone,
-    {
-        <Slots<T>>::get_mut(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Clients) -> impl Iterator<Item = (ClientId, &'s Client)> {
-        <Clients>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(
-        a0: &'s FleetSession,
-        a1: Micros,
-    ) -> impl DoubleEndedIterator<Item = (Micros, &'s Statement)> {
-        <FleetSession>::moves_until(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Locals) -> impl Iterator<Item = &'s Local> {
-        <Locals>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Log) -> impl DoubleEndedIterator<Item = &'s Entry> {
-        <Log>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Observer) -> impl Iterator<Item = &'s Command> {
-        <Observer>::committed(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Player) -> impl Iterator<Item = (usize, &'s player_Goal)> {
-        <Player>::goals(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Resource, a1: &str) -> impl Iterator<Item = &'s Arrival> {
-        <Resource>::taken(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Run) -> impl Iterator<Item = &'s history_Record> {
-        <Run>::records(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Scenario) -> impl Iterator<Item = (u32, &'s Statement)> {
-        <Scenario>::statements(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Scene) -> impl Iterator<Item = &'s NodeScene> {
-        <Scene>::members(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Scene, a1: &'s MessageEnd) -> &'s str {
-        <Scene>::name_of(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Settings) -> impl Iterator<Item = (&'static OptionSpec, &'s OptionValue)> {
-        <Settings>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s Store, a1: u64) -> impl Iterator<Item = &'s store_Change> {
-        <Store>::since(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s World) -> impl Iterator<Item = &'s Packet> {
-        <World>::foremost(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s history_History) -> impl DoubleEndedIterator<Item = &'s Transaction> {
-        <history_History>::iter(a0)
-    }
-};
-const _: () = {
-    fn f<'s>(a0: &'s history_History, a1: u64) -> impl Iterator<Item = &'s Transaction> {
-        <history_History>::from(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'t>(a0: &'t Text, a1: &mut Vec<&'t LinkTarget>) {
-        prose::targets(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'v>(a0: &str, a1: impl Iterator<Item = (&'v str, &'v str)>) -> String {
-        web_action::fill(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'w, S>() -> contract_Moment<'w, S>
-    where
-        S: Service,
-    {
-        contract_Moment {
-            nodes: any_value(),
-            ghost: any_value(),
-            with_quorum: any_value(),
-            is_led: any_value(),
-        }
-    }
-};
-const _: () = {
-    fn f<'w, S>(a0: &Nodes<'w, S>) -> Vec<(NodeId, &'w S)>
-    where
-        S: Service,
-    {
-        <Nodes<'w, S>>::all(a0)
-    }
-};
-const _: () = {
-    fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> &'w str
-    where
-        S: Service,
-    {
-        <Nodes<'w, S>>::name(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> Option<&'w S>
-    where
-        S: Service,
-    {
-        <Nodes<'w, S>>::get(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> bool
-    where
-        S: Service,
-    {
-        <Nodes<'w, S>>::is_skewed(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'w, S>(it: *mut contract_Moment<'w, S>) -> *mut contract_Present<'w, S>
-    where
-        S: Service,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<'w>() -> NewsSource<'w> {
-        NewsSource::State
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &News<'w>) -> Option<&'w KeyMoment> {
-        <News<'w>>::key_moment(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &News<'w>) -> Option<&'w Noticed> {
-        <News<'w>>::consequence(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &News<'w>) -> Option<(String, &'static str)> {
-        <News<'w>>::caption(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &News<'w>) -> Option<u64> {
-        <News<'w>>::deciding_step(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &News<'w>) -> String {
-        <News<'w>>::headline(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &mut Trial<'w>) -> bool {
-        <Trial<'w>>::advance(a0)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: &mut Trial<'w>, a1: &Action) -> bool {
-        <Trial<'w>>::perform(a0, a1)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: NodeId, a1: &'w Belief, a2: &dyn Fn(&str) -> bool) -> Option<Believer<'w>> {
-        <Believer<'w>>::of(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<'w>(a0: World, a1: &'w mut dyn FnMut(&World, Change<'_>)) -> Trial<'w> {
-        <Trial<'w>>::new(a0, a1)
-    }
-};
-const _: () = {
-    fn f<G>(a0: G) -> AnyGhost
-    where
-        G: Clone + 'static,
-    {
-        <AnyGhost>::new::<G>(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static Rule]
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::KEY_RULES
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static Rule]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::KEY_RULES
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static [&'static Invariant]]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::INVARIANTS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static [&'static Rule]]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::RULES
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static str]
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::DETAILS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static str]
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::THEOREMS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static str]
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::KINDS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static str]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::RETOLD
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [&'static str]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::WITHOUT
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [(Invariant, Check<Implementor>)]
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::invariants()
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [Headline<Implementor>]
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::headlines()
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [Implementor]
-    where
-        Implementor: Timer,
-    {
-        <Implementor as Timer>::ALL
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [MemberRole]
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::PARTS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static [contract_Headline<Implementor>]
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::HEADLINES
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> &'static str
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::ON
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Option<&'static dyn Recovery>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::recovery()
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Option<Lies<Implementor>>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::LIES
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Profile
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::PROFILE
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Profile
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::PROFILE
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Refusals
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::REFUSALS
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> Workload
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::WORKLOAD
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> about_About
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::ABOUT
-    }
-};
-const _: () = {
-    fn f<Implementor>() -> about_About
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::ABOUT
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Cluster) -> NodeSet
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::interchangeable(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Cluster) -> Option<usize>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::quorum(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Environment) -> Option<usize>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::matching_replies(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> &'static Profile
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::profile(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> &'static Refusals
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::refusals(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> &'static [&'static str]
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::messages(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> &'static str
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::kind(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> (u64, Micros)
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::now(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> AnyGhost
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::empty_ghost(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Box<dyn AnyNode>
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::copy(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> NodeId
-    where
-        Implementor: Servers,
-    {
-        <Implementor as Servers>::changed(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> NodeId
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::changed(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> NodeSet
-    where
-        Implementor: Variable,
-    {
-        <Implementor as Variable>::nodes(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> NodeStatus
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::status(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> NodeStatus
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::status(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<&'static dyn Recovery>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::recovery(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<NodeId>
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::leader(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<NodeId>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::leader(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<NodeId>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::own_server(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<Payload>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::save(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<Scene>
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::scene(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Option<usize>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::leader(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> String
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::summary(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> String
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::word(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> String
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::doing(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<&'static Rule>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::key_rules(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<&'static str>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::headlines(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<Invariant>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::invariants(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<String>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::global_names(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<String>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::names(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<String>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::variable_names(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> Vec<bool>
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::goals_reached(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> bookmark_BranchPoint
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::point(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> bool
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::is_reply(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> bool
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::is_ready(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> epoch_Epoch
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::epoch(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> u64
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::essence(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> u64
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::fingerprint(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> u64
-    where
-        Implementor: Variable,
-    {
-        <Implementor as Variable>::digest(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor) -> usize
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::timer_count(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost) -> Option<Value>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::chosen(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost) -> Vec<LogCell>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::decided(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &Cluster) -> NodeSet
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::voters(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyGhost,
-        a2: &[(NodeId, &AnyMessage)],
-        a3: &Cluster,
-        a4: usize,
-    ) -> (Vec<BallotRow>, usize)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::ballots(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness) -> Payload
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::view(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyGhost,
-        a2: &dyn Witness,
-    ) -> Vec<(&'static str, Value)>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::globals(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness) -> Vec<Count>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::counts(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyGhost,
-        a2: &dyn Witness,
-        a3: &LastStep<'_>,
-    ) -> Option<KeyMoment>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::key_moment(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyGhost,
-        a2: &dyn Witness,
-        a3: &[(NodeId, NodeId)],
-    ) -> (&'static str, Claim)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::headline(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyGhost,
-        a2: &dyn Witness,
-        a3: &[(NodeId, NodeId)],
-    ) -> (&'static str, HeadlineFacts)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::headline(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: Micros) -> bool
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::is_idle(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyMessage) -> bool
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::owns(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &AnyMessage,
-        a2: (&str, &str),
-        a3: Sender<'_>,
-    ) -> Result<AnyMessage, String>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::lie(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyMessage, a2: Sender<'_>) -> Vec<lies_Choice>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::lies(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: &Cluster) -> NewCluster
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::restore(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: &KnownCommit) -> AnyStable
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::with_commit(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: SavedState) -> AnyStable
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::with_snapshot(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Card
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::card(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> NodeView
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::view(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> NodeView
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::view(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<u64>
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::last_committed(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<u64>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::last_committed(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<usize>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::quorum(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<usize>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::tolerated_liars(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Value
-    where
-        Implementor: Variable,
-    {
-        <Implementor as Variable>::value(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Environment) -> Option<usize>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::matching_replies(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Payload, a2: u64) -> Option<Payload>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::restored(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &Settings) -> bool
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::has_oracle(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &[AnyStable],
-        a2: &Stated,
-        a3: &Cluster,
-    ) -> Option<String>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::why_unreachable(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &bookmark_BranchPoint, a2: String) -> Option<String>
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::solution(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode) -> Option<NodeId>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::server_of(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode) -> bool
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::is_ready(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode, a2: NodeId) -> Vec<u64>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::member_ids(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: &AnyStable)
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::adopt_history(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: &AnyStable, a3: &dyn Witness)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::adopt_history(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &mut AnyGhost,
-        a2: &dyn Witness,
-        a3: &mut dyn FnMut(&'static str, String),
-    ) where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::observe(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: NodeId)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::forget(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: NodeId, a3: NodeId, a4: &AnyMessage)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::overhear(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut Digest)
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::hash_original(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &mut [AnyStable],
-        a2: &Stated,
-        a3: &Cluster,
-    ) -> Result<(), String>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::complete_disks(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn AnyNode, a2: Input, a3: &mut Step<'_>)
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::handle(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::inspect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: AnyNode,
-    {
-        <Implementor as AnyNode>::inspect_stable(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: Message,
-    {
-        <Implementor as Message>::inspect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::inspect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::inspect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect)
-    where
-        Implementor: Stable,
-    {
-        <Implementor as Stable>::inspect(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> Option<Domain<Vec<&'static str>>>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::domain(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> Option<Value>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::global(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<String, Fault>
-    where
-        Implementor: Code,
-    {
-        <Implementor as Code>::step(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<bool, String>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::cited(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<bool, String>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::holds(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str) -> bool
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::allows_unlisted(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: &str,
-        a2: &[(&str, Given<'_>)],
-        a3: &Cluster,
-    ) -> Result<AnyMessage, String>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::message(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: &str, a2: &str) -> Option<Result<Value, String>>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::field(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: AdminRequest,
-        a2: &dyn AnyNode,
-        a3: &[(NodeId, Micros)],
-        a4: &mut contract_Outbox<'_, '_, Implementor>,
-    ) -> Option<AdminRequest>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_admin(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: ClientId, a2: &Operation) -> Option<String>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::told(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: ClientId,
-        a2: &[&str],
-    ) -> Result<Operation, (usize, String)>
-    where
-        Implementor: AnyService,
-    {
-        <Implementor as AnyService>::parse(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: NodeId) -> Micros
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::time_at(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: NodeId) -> Vec<u64>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::member_ids(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: NodeId) -> bool
-    where
-        Implementor: Witness,
-    {
-        <Implementor as Witness>::is_late(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: NodeId,
-        a2: &AnyStable,
-        a3: &mut Step<'_>,
-    ) -> Box<dyn AnyNode>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::restart(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: NodeId,
-        a2: &AnyStable,
-        a3: &mut Step<'_>,
-    ) -> Box<dyn AnyNode>
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::start(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: NodeId,
-        a2: &AnyStable,
-        a3: Option<&KnownCommit>,
-        a4: &Cluster,
-    ) -> NewCluster
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::force_new_cluster(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor,
-        a1: NodeId,
-        a2: &AnyStable,
-        a3: Option<&KnownCommit>,
-        a4: &Cluster,
-    ) -> bool
-    where
-        Implementor: Recovery,
-    {
-        <Implementor as Recovery>::is_voter(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &Cluster) -> AnyStable
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::empty_disk(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &Cluster) -> bool
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::reaches(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: u64, a2: &Cluster) -> Option<Implementor>
-    where
-        Implementor: Stable,
-    {
-        <Implementor as Stable>::truncated(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: u8) -> Cluster
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::cluster(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: usize) -> TimerNames
-    where
-        Implementor: AnyProtocol,
-    {
-        <Implementor as AnyProtocol>::timer(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: usize) -> bool
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::is_up(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: usize, a2: &str) -> Option<Value>
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::variable(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor, a1: usize, a2: &str) -> u64
-    where
-        Implementor: Facts,
-    {
-        <Implementor as Facts>::first_index(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost) -> Option<&(u64, Rc<Consequence>)>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::consequence(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost) -> Option<&Configuration>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::members(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost) -> Option<Value>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::chosen(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost) -> Vec<LogCell>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::decided(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost) -> u64
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::past(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost, a1: &Cluster) -> NodeSet
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::voters(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor::Ghost,
-        a1: &[(NodeId, &Implementor::Message)],
-        a2: &Cluster,
-        a3: usize,
-    ) -> (Vec<BallotRow>, usize)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::ballots(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor::Ghost,
-        a1: &dyn invariant_Witness<Implementor>,
-        a2: Report<'_>,
-    ) where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::check(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost, a1: Micros) -> bool
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::is_idle(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Ghost, a1: Nodes<'_, Implementor>) -> Payload
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::view(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &Implementor::Ghost,
-        a1: Nodes<'_, Implementor>,
-    ) -> Vec<(&'static str, Value)>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::globals(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Implementor::Stable, a1: &Implementor) -> bool
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::heeds(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Moment<'_, Implementor>) -> Vec<Count>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::counts(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Moment<'_, Implementor>, a1: &LastStep<'_>) -> Option<KeyMoment>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::key_moment(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Payload, a1: u64) -> Option<Payload>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::restored(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Present<'_, Implementor>) -> Vec<Count>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::counts(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Present<'_, Implementor>, a1: &LastStep<'_>) -> Option<KeyMoment>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::key_moment(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Scenario) -> Result<Implementor, Diagnostic>
-    where
-        Implementor: Simulation,
-        Implementor: Sized,
-    {
-        <Implementor as Simulation>::open(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &Settings) -> bool
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::has_oracle(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &[Implementor::Stable], a1: &Stated, a2: &Cluster) -> Option<String>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::why_unreachable(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &contract_Moment<'_, Implementor>,
-        a1: &LastStep<'_>,
-        a2: Option<KeyMoment>,
-    ) -> Option<KeyMoment>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::key_moment(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &contract_Present<'_, Implementor>,
-        a1: &LastStep<'_>,
-        a2: Option<KeyMoment>,
-    ) -> Option<KeyMoment>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::key_moment(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &'static str)
-    where
-        Implementor: Inspect,
-    {
-        <Implementor as Inspect>::group(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &'static str, a2: &dyn Variable)
-    where
-        Implementor: Inspect,
-    {
-        <Implementor as Inspect>::variable(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &AdminRequest, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_admin_request(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: &Cluster,
-        a2: &str,
-        a3: Given<'_>,
-    ) -> Result<(), String>
-    where
-        Implementor: Stable,
-    {
-        <Implementor as Stable>::set_variable(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &GivenState, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_given(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: &Payload,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::restore(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &[(u32, Statement)]) -> Result<(), Diagnostic>
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::perform_all(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &bookmark_BranchPoint) -> Result<(), Diagnostic>
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::return_to(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: &dyn AnyNode,
-        a2: Option<&AnyMessage>,
-        a3: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::after_protocol(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_restart(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: &str, a2: &mut contract_Outbox<'_, '_, Implementor>)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_protocol_message(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Call, a2: &mut contract_Outbox<'_, '_, Implementor>)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_refused(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Call, a2: &mut contract_Outbox<'_, '_, Implementor>)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::read(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: Implementor::Timer,
-        a2: &mut Outbox<'_, Implementor>,
-    ) where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_timer(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: Implementor::Timer,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_timer(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: Instruction,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_instruction(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_elect(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: NodeId,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) -> bool
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::admits(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: NodeId,
-        a2: Implementor::Message,
-        a3: &mut Outbox<'_, Implementor>,
-    ) where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_message(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: NodeId,
-        a2: Implementor::Message,
-        a3: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_message(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: NodeId,
-        a2: LinkState,
-        a3: &mut Outbox<'_, Implementor>,
-    ) where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_link(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: NodeId,
-        a2: LinkState,
-        a3: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_link(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: Operation,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) -> Operation
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::prepare(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: Origin,
-        a2: &Command,
-        a3: bool,
-        a4: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::apply(a0, a1, a2, a3, a4)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Proposal, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_propose(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Request, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_request(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: SavedState, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_snapshot(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Vec<Condition>)
-    where
-        Implementor: Simulation,
-    {
-        <Implementor as Simulation>::set_goals(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: Vec<Request>, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_requests(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor, a1: WriteId, a2: &mut Outbox<'_, Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::on_synced(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor,
-        a1: epoch_Epoch,
-        a2: &mut contract_Outbox<'_, '_, Implementor>,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::on_leader(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor::Ghost, a1: &dyn invariant_Witness<Implementor>)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::observe(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::forget(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId, a2: &Implementor::Message)
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::observe_message(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor::Ghost,
-        a1: NodeId,
-        a2: NodeId,
-        a3: &Implementor::Message,
-    ) where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::observe_delivery(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor::Ghost,
-        a1: NodeId,
-        a2: NodeId,
-        a3: &Implementor::Message,
-    ) where
-        Implementor: Service,
-    {
-        <Implementor as Service>::overhear(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut Implementor::Ghost,
-        a1: Nodes<'_, Implementor>,
-    ) -> Vec<(&'static str, String)>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::observe(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor::Ghost, a1: Nodes<'_, Implementor>)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::adopt_history(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut Implementor::Ghost, a1: Option<&Payload>)
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::adopt_snapshot(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: &mut [Implementor::Stable],
-        a1: &Stated,
-        a2: &Cluster,
-    ) -> Result<(), String>
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::complete_disks(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &mut contract_Outbox<'_, '_, Implementor>) -> Implementor
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::start(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: &str) -> Option<&'static [&'static str]>
-    where
-        Implementor: Explorable,
-    {
-        <Implementor as Explorable>::variables_behind(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: ClientId, a1: &Operation) -> Option<String>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::told(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: ClientId, a1: &[&str]) -> Result<Payload, (usize, String)>
-    where
-        Implementor: Service,
-    {
-        <Implementor as Service>::parse(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: Implementor) -> &'static str
-    where
-        Implementor: Timer,
-    {
-        <Implementor as Timer>::name(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: Implementor) -> Option<&'static str>
-    where
-        Implementor: Timer,
-    {
-        <Implementor as Timer>::variable(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: Implementor) -> bool
-    where
-        Implementor: Timer,
-    {
-        <Implementor as Timer>::is_extension(a0)
-    }
-};
-const _: () = {
-    fn f<Implementor>(a0: NodeId, a1: &Cluster) -> Implementor::Stable
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::empty_disk(a0, a1)
-    }
-};
-const _: () = {
-    fn f<Implementor>(
-        a0: NodeId,
-        a1: Implementor::Stable,
-        a2: &mut Outbox<'_, Implementor>,
-    ) -> Implementor
-    where
-        Implementor: Protocol,
-    {
-        <Implementor as Protocol>::start(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<K, V, Q>(a0: &mut SharedMap<K, V>, a1: &Q) -> Option<V>
-    where
-        K: Ord + Clone,
-        V: Clone,
-        Q: Ord + ?Sized,
-        K: Borrow<Q>,
-    {
-        <SharedMap<K, V>>::remove::<Q>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<K, V>(a0: &SharedMap<K, V>) -> bool
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::is_empty(a0)
-    }
-};
-const _: () = {
-    fn f<K, V>(a0: &SharedMap<K, V>) -> usize
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::len(a0)
-    }
-};
-const _: () = {
-    fn f<K, V>(a0: &SharedMap<K, V>, a1: &K) -> bool
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::contains_key(a0, a1)
-    }
-};
-const _: () = {
-    fn f<K, V>(a0: &mut SharedMap<K, V>, a1: K, a2: V) -> Option<V>
-    where
-        K: Ord + Clone,
-        V: Clone,
-    {
-        <SharedMap<K, V>>::insert(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<M>(a0: &AnyMessage) -> bool
-    where
-        M: Message,
-    {
-        <AnyMessage>::is::<M>(a0)
-    }
-};
-const _: () = {
-    fn f<M>(a0: AnyMessage) -> M
-    where
-        M: Message,
-    {
-        <AnyMessage>::open::<M>(a0)
-    }
-};
-const _: () = {
-    fn f<M>(a0: M) -> AnyMessage
-    where
-        M: Message,
-    {
-        <AnyMessage>::new::<M>(a0)
-    }
-};
-const _: () = {
-    fn f<P, Implementor>(a0: &Implementor) -> NodeId
-    where
-        P: Protocol,
-        Implementor: invariant_Witness<P>,
-    {
-        <Implementor as invariant_Witness<P>>::changed(a0)
-    }
-};
-const _: () = {
-    fn f<P>() -> &'static dyn AnyProtocol
-    where
-        P: Protocol,
-    {
-        <Erased<P>>::PROTOCOL
-    }
-};
-const _: () = {
-    fn f<P>() -> Lies<P>
-    where
-        P: Protocol,
-    {
-        Lies { tolerated: any_value(), menu: any_value(), tell: any_value() }
-    }
-};
-const _: () = {
-    fn f<P>() -> Theory
-    where
-        P: Explorable,
-    {
-        <Theory>::of::<P>()
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::is_deposed::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::leads::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::leads_alone::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::leads_no_more::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::leads_too_few::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::otherwise::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::too_few_run::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Moment<'_, P>, a1: NodeSet) -> Option<Claim>
-    where
-        P: Protocol,
-    {
-        headline::compete::<P>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::is_deposed::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::leads::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::leads_alone::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::leads_no_more::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::leads_too_few::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::otherwise::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::too_few_run::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(a0: &Present<'_, P>, a1: NodeSet) -> Option<HeadlineFacts>
-    where
-        P: Protocol,
-    {
-        headline::compete::<P>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<P>(a0: Cluster) -> world_Setup
-    where
-        P: Protocol,
-    {
-        <world_Setup>::of::<P>(a0)
-    }
-};
-const _: () = {
-    fn f<P>(
-        it: *mut Check<P>,
-    ) -> *mut fn(&<P as Protocol>::Ghost, &dyn invariant_Witness<P>) -> Result<(), String>
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<P>(it: *mut Headline<P>) -> *mut (&'static str, fn(&Moment<'_, P>) -> Option<Claim>)
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<P>(
-        it: *mut Headline<P>,
-    ) -> *mut (&'static str, fn(&Present<'_, P>) -> Option<HeadlineFacts>)
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<P>(
-        it: *mut Tell<P>,
-    ) -> *mut fn(&mut <P as Protocol>::Message, (&str, &str), &Liar<'_, P>) -> Result<(), String>
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<P>(it: *mut safety_Check<P>) -> *mut Check<P>
-    where
-        P: Protocol,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<S>(a0: &'static str, a1: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        recipe::refuse::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &Solution, a1: Rc<Lesson>) -> Grade
-    where
-        S: Simulation,
-    {
-        <Solution>::grade::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &contract_Moment<'_, S>, a1: bool, a2: &[Fact<'_>]) -> Option<Claim>
-    where
-        S: Service,
-    {
-        <contract_Moment<'_, S>>::claim(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &contract_Present<'_, S>, a1: bool, a2: &[Fact<'_>]) -> Option<HeadlineFacts>
-    where
-        S: Service,
-    {
-        <contract_Present<'_, S>>::claim(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>) -> Option<resource_Write>
-    where
-        S: Service,
-    {
-        <Belief>::end_work::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Belief>::hold::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Belief>::lose::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Belief>::release::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: S::Timer, a2: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Belief>::begin_work::<S>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Belief, a1: bool, a2: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Belief>::on_contact::<S>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &mut Resource, a1: NodeId, a2: resource_Write, a3: &mut contract_Outbox<'_, '_, S>)
-    where
-        S: Service,
-    {
-        <Resource>::on_write::<S>(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<S>(
-        a0: &mut observer_Observer,
-        a1: NodeSet,
-        a2: &[Believer<'_>],
-        a3: &Nodes<'_, S>,
-    ) -> Option<(&'static str, String)>
-    where
-        S: Service,
-    {
-        <observer_Observer>::see_holders::<S>(a0, a1, a2, a3)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: &contract_Moment<'_, S>) -> Option<Claim>
-    where
-        S: Service,
-    {
-        <observer_Observer>::holder::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: &contract_Moment<'_, S>) -> Option<Claim>
-    where
-        S: Service,
-    {
-        <observer_Observer>::several_believe::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: &contract_Present<'_, S>) -> Option<HeadlineFacts>
-    where
-        S: Service,
-    {
-        <observer_Observer>::holder::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: &contract_Present<'_, S>) -> Option<HeadlineFacts>
-    where
-        S: Service,
-    {
-        <observer_Observer>::several_believe::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: bool, a2: &contract_Moment<'_, S>) -> Option<Claim>
-    where
-        S: Service,
-    {
-        <observer_Observer>::wrote_late::<S>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &observer_Observer, a1: bool, a2: &contract_Present<'_, S>) -> Option<HeadlineFacts>
-    where
-        S: Service,
-    {
-        <observer_Observer>::wrote_late::<S>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &str, a1: &str, a2: &[S]) -> String
-    where
-        S: AsRef<str>,
-    {
-        word::unknown::<S>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<S>(a0: &str, a1: impl IntoIterator<Item = S>) -> String
-    where
-        S: AsRef<str>,
-    {
-        word::did_you_mean::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: Rc<Lesson>, a1: usize) -> Result<(Player, S), PlayError>
-    where
-        S: Simulation,
-    {
-        <Player>::enter_on::<S>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<S>(a0: S) -> AnyStable
-    where
-        S: Stable,
-    {
-        <AnyStable>::new::<S>(a0)
-    }
-};
-const _: () = {
-    fn f<S>(
-        it: *mut contract_Headline<S>,
-    ) -> *mut (&'static str, fn(&contract_Moment<'_, S>) -> Option<Claim>)
-    where
-        S: Service,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<S>(
-        it: *mut contract_Headline<S>,
-    ) -> *mut (&'static str, fn(&contract_Present<'_, S>) -> Option<HeadlineFacts>)
-    where
-        S: Service,
-    {
-        it
-    }
-};
-const _: () = {
-    fn f<T>() -> SharedVec<T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::new()
-    }
-};
-const _: () = {
-    fn f<T>(a0: &SharedVec<T>) -> bool
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::is_empty(a0)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &SharedVec<T>) -> usize
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::len(a0)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &SharedVec<T>, a1: &SharedVec<T>) -> bool
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::is_prefix_of(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &SharedVec<T>, a1: impl Fn(&T) -> bool) -> usize
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::partition_point(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &SharedVec<T>, a1: usize) -> u64
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::prefix_digest(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &Slots<T>) -> u64
-    where
-        T: Clone,
-    {
-        <Slots<T>>::last(a0)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &Slots<T>) -> u64 {
-        <Slots<T>>::last(a0)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &Slots<T>, a1: u64) -> bool
-    where
-        T: Clone,
-    {
-        <Slots<T>>::has(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &Slots<T>, a1: u64) -> bool {
-        <Slots<T>>::has(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &T) -> u64
-    where
-        T: Hash + ?Sized,
-    {
-        <Digest>::of::<T>(a0)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Query, a1: &str, a2: impl FnOnce(&str) -> Option<T>) -> Option<T> {
-        <Query>::take_value::<T>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Session, a1: u64, a2: impl FnOnce(&Session) -> T) -> T {
-        <Session>::at_step::<T>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Session, a1: u64, a2: impl FnOnce(&Session) -> T) -> T {
-        <Session>::seen_at::<T>(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut SharedVec<T>, a1: T)
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::push(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut SharedVec<T>, a1: usize)
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::truncate(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Slots<T>, a1: u64, a2: T)
-    where
-        T: Clone,
-    {
-        <Slots<T>>::insert(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Slots<T>, a1: u64, a2: impl FnOnce(Option<T>) -> T)
-    where
-        T: Clone,
-    {
-        <Slots<T>>::change(a0, a1, a2)
-    }
-};
-const _: () = {
-    fn f<T>(a0: &mut Vec<T>, a1: impl Fn(&T) -> u64) {
-        sort::sort_by_number::<T>(a0, a1)
-    }
-};
-const _: () = {
-    fn f<T>(a0: u64) -> SharedVec<T>
-    where
-        T: Clone + Hash,
-    {
-        <SharedVec<T>>::after(a0)
-    }
-};
-const _: () = {
-    fn f<T>(it: *mut ApiResult<T>) -> *mut Result<T, Diagnostic> {
-        it
-    }
-};
-const _: () = {
-    fn f<T>(it: *mut Named<T>) -> *mut (&'static str, fn(&Fleet, T) -> Value) {
-        it
-    }
-};
-const _: () = {
-    fn f<T>(it: *mut Parsed<T>) -> *mut Result<T, (usize, String)> {
-        it
-    }
-};
-const _: () = {
-    fn f<T>(it: *mut embed_Answer<T>) -> *mut Result<T, Complaint> {
-        it
-    }
-};
-const _: () = {
-    fn f<W>() -> Domain<W> {
-        Domain::ByNode
-    }
-};
-const _: () = {
-    fn f<W>() -> Domain<W> {
-        Domain::Clients
-    }
-};
-const _: () = {
-    fn f<W>() -> Domain<W> {
-        Domain::Node
-    }
-};
-const _: () = {
-    fn f<W>() -> Domain<W> {
-        Domain::Nodes
-    }
-};
-const _: () = {
-    let _ = <Lesson>::overview;
-};
-const _: () = {
-    let _ = <Session>::open_with;
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> AnyNode for Own<Implementor>
-    where
-        Implementor: AnyNode,
-        Self: Any,
-    {
-        fn copy(self: &Self) -> Box<dyn AnyNode> {
-            panic!()
-        }
-        fn inspect_stable(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn inspect(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn status(self: &Self) -> NodeStatus {
-            panic!()
-        }
-        fn leader(self: &Self) -> Option<NodeId> {
-            panic!()
-        }
-        fn view(self: &Self, _: &Cluster) -> NodeView {
-            panic!()
-        }
-    }
-    fn f(_: &dyn AnyNode) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> AnyProtocol for Own<Implementor>
-    where
-        Implementor: AnyProtocol,
-        Self: Sync,
-    {
-        fn profile(self: &Self) -> &'static Profile {
-            panic!()
-        }
-        fn has_oracle(self: &Self, _: &Settings) -> bool {
-            panic!()
-        }
-        fn messages(self: &Self) -> &'static [&'static str] {
-            panic!()
-        }
-        fn timer_count(self: &Self) -> usize {
-            panic!()
-        }
-        fn timer(self: &Self, _: usize) -> TimerNames {
-            panic!()
-        }
-        fn invariants(self: &Self) -> Vec<Invariant> {
-            panic!()
-        }
-        fn empty_disk(self: &Self, _: NodeId, _: &Cluster) -> AnyStable {
-            panic!()
-        }
-        fn empty_ghost(self: &Self) -> AnyGhost {
-            panic!()
-        }
-        fn start(self: &Self, _: NodeId, _: &AnyStable, _: &mut Step<'_>) -> Box<dyn AnyNode> {
-            panic!()
-        }
-        fn handle(self: &Self, _: &mut dyn AnyNode, _: Input, _: &mut Step<'_>) {
-            panic!()
-        }
-        fn observe(
-            self: &Self,
-            _: &mut AnyGhost,
-            _: &dyn Witness,
-            _: &mut dyn FnMut(&'static str, String),
-        ) {
-            panic!()
-        }
-        fn headline(
-            self: &Self,
-            _: &AnyGhost,
-            _: &dyn Witness,
-            _: &[(NodeId, NodeId)],
-        ) -> (&'static str, Claim) {
-            panic!()
-        }
-        fn headlines(self: &Self) -> Vec<&'static str> {
-            panic!()
-        }
-        fn voters(self: &Self, _: &AnyGhost, _: &Cluster) -> NodeSet {
-            panic!()
-        }
-        fn members<'g>(self: &Self, _: &'g AnyGhost) -> Option<&'g Configuration> {
-            panic!()
-        }
-        fn overhear(self: &Self, _: &mut AnyGhost, _: NodeId, _: NodeId, _: &AnyMessage) {
-            panic!()
-        }
-        fn forget(self: &Self, _: &mut AnyGhost, _: NodeId) {
-            panic!()
-        }
-        fn ballots(
-            self: &Self,
-            _: &AnyGhost,
-            _: &[(NodeId, &AnyMessage)],
-            _: &Cluster,
-            _: usize,
-        ) -> (Vec<BallotRow>, usize) {
-            panic!()
-        }
-        fn chosen(self: &Self, _: &AnyGhost) -> Option<Value> {
-            panic!()
-        }
-    }
-    fn f(_: &dyn AnyProtocol) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> AnyProtocol for Own<Implementor>
-    where
-        Implementor: AnyProtocol,
-        Self: Sync,
-    {
-        fn profile(self: &Self) -> &'static Profile {
-            panic!()
-        }
-        fn has_oracle(self: &Self, _: &Settings) -> bool {
-            panic!()
-        }
-        fn messages(self: &Self) -> &'static [&'static str] {
-            panic!()
-        }
-        fn timer_count(self: &Self) -> usize {
-            panic!()
-        }
-        fn timer(self: &Self, _: usize) -> TimerNames {
-            panic!()
-        }
-        fn invariants(self: &Self) -> Vec<Invariant> {
-            panic!()
-        }
-        fn empty_disk(self: &Self, _: NodeId, _: &Cluster) -> AnyStable {
-            panic!()
-        }
-        fn empty_ghost(self: &Self) -> AnyGhost {
-            panic!()
-        }
-        fn start(self: &Self, _: NodeId, _: &AnyStable, _: &mut Step<'_>) -> Box<dyn AnyNode> {
-            panic!()
-        }
-        fn handle(self: &Self, _: &mut dyn AnyNode, _: Input, _: &mut Step<'_>) {
-            panic!()
-        }
-        fn observe(
-            self: &Self,
-            _: &mut AnyGhost,
-            _: &dyn Witness,
-            _: &mut dyn FnMut(&'static str, String),
-        ) {
-            panic!()
-        }
-        fn headline(
-            self: &Self,
-            _: &AnyGhost,
-            _: &dyn Witness,
-            _: &[(NodeId, NodeId)],
-        ) -> (&'static str, HeadlineFacts) {
-            panic!()
-        }
-        fn headlines(self: &Self) -> Vec<&'static str> {
-            panic!()
-        }
-        fn voters(self: &Self, _: &AnyGhost, _: &Cluster) -> NodeSet {
-            panic!()
-        }
-        fn members<'g>(self: &Self, _: &'g AnyGhost) -> Option<&'g Configuration> {
-            panic!()
-        }
-        fn overhear(self: &Self, _: &mut AnyGhost, _: NodeId, _: NodeId, _: &AnyMessage) {
-            panic!()
-        }
-        fn forget(self: &Self, _: &mut AnyGhost, _: NodeId) {
-            panic!()
-        }
-        fn ballots(
-            self: &Self,
-            _: &AnyGhost,
-            _: &[(NodeId, &AnyMessage)],
-            _: &Cluster,
-            _: usize,
-        ) -> (Vec<BallotRow>, usize) {
-            panic!()
-        }
-        fn chosen(self: &Self, _: &AnyGhost) -> Option<Value> {
-            panic!()
-        }
-    }
-    fn f(_: &dyn AnyProtocol) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> AnyService for Own<Implementor>
-    where
-        Implementor: AnyService,
-        Self:,
-    {
-        fn parse(self: &Self, _: ClientId, _: &[&str]) -> Result<Operation, (usize, String)> {
-            panic!()
-        }
-        fn told(self: &Self, _: ClientId, _: &Operation) -> Option<String> {
-            panic!()
-        }
-        fn server_of(self: &Self, _: &dyn AnyNode) -> Option<NodeId> {
-            panic!()
-        }
-        fn owns(self: &Self, _: &AnyMessage) -> bool {
-            panic!()
-        }
-        fn is_idle(self: &Self, _: &AnyGhost, _: Micros) -> bool {
-            panic!()
-        }
-        fn globals(self: &Self, _: &AnyGhost, _: &dyn Witness) -> Vec<(&'static str, Value)> {
-            panic!()
-        }
-        fn view(self: &Self, _: &AnyGhost, _: &dyn Witness) -> Payload {
-            panic!()
-        }
-    }
-    fn f(_: &dyn AnyService) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Code for Own<Implementor>
-    where
-        Implementor: Code,
-        Self:,
-    {
-        fn step(self: &Self, _: &str) -> Result<String, Fault> {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Code) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Explorable for Own<Implementor>
-    where
-        Implementor: Explorable,
-        Self: Protocol + Hash,
-    {
-        const THEOREMS: &[&str] = panic!();
-        fn past(_: &Self::Ghost) -> u64 {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Facts for Own<Implementor>
-    where
-        Implementor: Facts,
-        Self:,
-    {
-        fn names(self: &Self) -> Vec<String> {
-            panic!()
-        }
-        fn is_up(self: &Self, _: usize) -> bool {
-            panic!()
-        }
-        fn leader(self: &Self) -> Option<usize> {
-            panic!()
-        }
-        fn variable(self: &Self, _: usize, _: &str) -> Option<Value> {
-            panic!()
-        }
-        fn variable_names(self: &Self) -> Vec<String> {
-            panic!()
-        }
-        fn global(self: &Self, _: &str) -> Option<Value> {
-            panic!()
-        }
-        fn global_names(self: &Self) -> Vec<String> {
-            panic!()
-        }
-        fn holds(self: &Self, _: &str) -> Result<bool, String> {
-            panic!()
-        }
-        fn cited(self: &Self, _: &str) -> Result<bool, String> {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Facts) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Inspect for Own<Implementor>
-    where
-        Implementor: Inspect,
-        Self:,
-    {
-        fn group(self: &mut Self, _: &'static str) {
-            panic!()
-        }
-        fn variable(self: &mut Self, _: &'static str, _: &dyn Variable) {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Inspect) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Message for Own<Implementor>
-    where
-        Implementor: Message,
-        Self: Clone + Debug + PartialEq + Eq + Hash + 'static,
-    {
-        const KINDS: &'static [&'static str] = panic!();
-        fn kind(self: &Self) -> &'static str {
-            panic!()
-        }
-        fn is_reply(self: &Self) -> bool {
-            panic!()
-        }
-        fn epoch(self: &Self) -> epoch_Epoch {
-            panic!()
-        }
-        fn inspect(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn summary(self: &Self) -> String {
-            panic!()
-        }
-        fn word(self: &Self) -> String {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Protocol for Own<Implementor>
-    where
-        Implementor: Protocol,
-        Self: Clone + Debug + PartialEq + Eq + 'static,
-    {
-        const PROFILE: Profile = panic!();
-        type Message = Implementor::Message;
-        type Timer = Implementor::Timer;
-        type Stable = Implementor::Stable;
-        type Ghost = Implementor::Ghost;
-        fn start(_: NodeId, _: Self::Stable, _: &mut Outbox<'_, Self>) -> Self {
-            panic!()
-        }
-        fn on_message(self: &mut Self, _: NodeId, _: Self::Message, _: &mut Outbox<'_, Self>) {
-            panic!()
-        }
-        fn on_timer(self: &mut Self, _: Self::Timer, _: &mut Outbox<'_, Self>) {
-            panic!()
-        }
-        fn on_request(self: &mut Self, _: Request, _: &mut Outbox<'_, Self>) {
-            panic!()
-        }
-        fn on_synced(self: &mut Self, _: WriteId, _: &mut Outbox<'_, Self>) {
-            panic!()
-        }
-        fn inspect(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn stable(self: &Self) -> &Self::Stable {
-            panic!()
-        }
-        fn status(self: &Self) -> NodeStatus {
-            panic!()
-        }
-        fn view(self: &Self, _: &Cluster) -> NodeView {
-            panic!()
-        }
-        fn invariants() -> &'static [(Invariant, Check<Self>)] {
-            panic!()
-        }
-        fn observe(_: &mut Self::Ghost, _: &dyn invariant_Witness<Self>) {
-            panic!()
-        }
-        fn forget(_: &mut Self::Ghost, _: NodeId) {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Recovery for Own<Implementor>
-    where
-        Implementor: Recovery,
-        Self: Sync,
-    {
-        fn force_new_cluster(
-            self: &Self,
-            _: NodeId,
-            _: &AnyStable,
-            _: Option<&KnownCommit>,
-            _: &Cluster,
-        ) -> NewCluster {
-            panic!()
-        }
-        fn restore(self: &Self, _: &AnyStable, _: &Cluster) -> NewCluster {
-            panic!()
-        }
-        fn adopt_history(self: &Self, _: &mut AnyGhost, _: &AnyStable) {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Recovery) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Servers for Own<Implementor>
-    where
-        Implementor: Servers,
-        Self:,
-    {
-        fn cluster(self: &Self) -> &Cluster {
-            panic!()
-        }
-        fn changed(self: &Self) -> NodeId {
-            panic!()
-        }
-        fn server(self: &Self, _: NodeId) -> Option<ServerView<'_>> {
-            panic!()
-        }
-        fn disk(self: &Self, _: NodeId) -> &raft_node_Persistent {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Servers) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Service for Own<Implementor>
-    where
-        Implementor: Service,
-        Self: Clone + 'static,
-    {
-        const PROFILE: Profile = panic!();
-        const ON: &'static str = panic!();
-        const RULES: &'static [&'static [&'static Rule]] = panic!();
-        const WITHOUT: &'static [&'static str] = panic!();
-        const RETOLD: &'static [&'static str] = panic!();
-        const INVARIANTS: &'static [&'static [&'static Invariant]] = panic!();
-        const HEADLINES: &'static [contract_Headline<Self>] = panic!();
-        type Message = Implementor::Message;
-        type Timer = Implementor::Timer;
-        type Ghost = Implementor::Ghost;
-        fn parse(_: ClientId, _: &[&str]) -> Result<Payload, (usize, String)> {
-            panic!()
-        }
-        fn told(_: ClientId, _: &Operation) -> Option<String> {
-            panic!()
-        }
-        fn start(_: &mut contract_Outbox<'_, '_, Self>) -> Self {
-            panic!()
-        }
-        fn on_message(
-            self: &mut Self,
-            _: NodeId,
-            _: Self::Message,
-            _: &mut contract_Outbox<'_, '_, Self>,
-        ) {
-            panic!()
-        }
-        fn on_timer(self: &mut Self, _: Self::Timer, _: &mut contract_Outbox<'_, '_, Self>) {
-            panic!()
-        }
-        fn on_link(
-            self: &mut Self,
-            _: NodeId,
-            _: LinkState,
-            _: &mut contract_Outbox<'_, '_, Self>,
-        ) {
-            panic!()
-        }
-        fn on_instruction(self: &mut Self, _: Instruction, _: &mut contract_Outbox<'_, '_, Self>) {
-            panic!()
-        }
-        fn on_leader(self: &mut Self, _: epoch_Epoch, _: &mut contract_Outbox<'_, '_, Self>) {
-            panic!()
-        }
-        fn prepare(
-            self: &mut Self,
-            _: Operation,
-            _: &mut contract_Outbox<'_, '_, Self>,
-        ) -> Operation {
-            panic!()
-        }
-        fn apply(
-            self: &mut Self,
-            _: Origin,
-            _: &Command,
-            _: bool,
-            _: &mut contract_Outbox<'_, '_, Self>,
-        ) {
-            panic!()
-        }
-        fn inspect(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn doing(self: &Self) -> String {
-            panic!()
-        }
-        fn overhear(_: &mut Self::Ghost, _: NodeId, _: NodeId, _: &Self::Message) {
-            panic!()
-        }
-        fn observe(_: &mut Self::Ghost, _: Nodes<'_, Self>) -> Vec<(&'static str, String)> {
-            panic!()
-        }
-        fn is_idle(_: &Self::Ghost, _: Micros) -> bool {
-            panic!()
-        }
-        fn globals(_: &Self::Ghost, _: Nodes<'_, Self>) -> Vec<(&'static str, Value)> {
-            panic!()
-        }
-        fn view(_: &Self::Ghost, _: Nodes<'_, Self>) -> Payload {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Simulation for Own<Implementor>
-    where
-        Implementor: Simulation,
-        Self:,
-    {
-        fn open(_: &Scenario) -> Result<Self, Diagnostic>
-        where
-            Self: Sized,
-        {
-            panic!()
-        }
-        fn perform_all(self: &mut Self, _: &[(u32, Statement)]) -> Result<(), Diagnostic> {
-            panic!()
-        }
-        fn facts(self: &Self) -> &dyn Facts {
-            panic!()
-        }
-        fn set_goals(self: &mut Self, _: Vec<Condition>) {
-            panic!()
-        }
-        fn goals_reached(self: &Self) -> Vec<bool> {
-            panic!()
-        }
-        fn point(self: &Self) -> bookmark_BranchPoint {
-            panic!()
-        }
-        fn return_to(self: &mut Self, _: &bookmark_BranchPoint) -> Result<(), Diagnostic> {
-            panic!()
-        }
-        fn solution(self: &Self, _: &bookmark_BranchPoint, _: String) -> Option<String> {
-            panic!()
-        }
-        fn fingerprint(self: &Self) -> u64 {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Simulation) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Stable for Own<Implementor>
-    where
-        Implementor: Stable,
-        Self: Clone + Debug + PartialEq + Eq + Hash + Default + 'static,
-    {
-        fn inspect(self: &Self, _: &mut dyn Inspect) {
-            panic!()
-        }
-        fn set_variable(self: &mut Self, _: &Cluster, _: &str, _: Given<'_>) -> Result<(), String> {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Timer for Own<Implementor>
-    where
-        Implementor: Timer,
-        Self: Copy + Debug + Ord + Hash + 'static,
-    {
-        const ALL: &'static [Self] = panic!();
-        fn name(self: Self) -> &'static str {
-            panic!()
-        }
-    }
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Variable for Own<Implementor>
-    where
-        Implementor: Variable,
-        Self:,
-    {
-        fn value(self: &Self, _: &Cluster) -> Value {
-            panic!()
-        }
-        fn digest(self: &Self) -> u64 {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Variable) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<Implementor> Witness for Own<Implementor>
-    where
-        Implementor: Witness,
-        Self:,
-    {
-        fn cluster(self: &Self) -> &Cluster {
-            panic!()
-        }
-        fn changed(self: &Self) -> NodeId {
-            panic!()
-        }
-        fn node(self: &Self, _: NodeId) -> Option<&dyn AnyNode> {
-            panic!()
-        }
-        fn disk(self: &Self, _: NodeId) -> &AnyStable {
-            panic!()
-        }
-        fn now(self: &Self) -> (u64, Micros) {
-            panic!()
-        }
-        fn time_at(self: &Self, _: NodeId) -> Micros {
-            panic!()
-        }
-        fn is_late(self: &Self, _: NodeId) -> bool {
-            panic!()
-        }
-        fn committed(self: &Self, _: usize) -> Option<&(Origin, Command)> {
-            panic!()
-        }
-    }
-    fn f(_: &dyn Witness) {}
-};
-const _: () = {
-    struct Own<T>(T);
-    impl<P, Implementor> invariant_Witness<P> for Own<Implementor>
-    where
-        P: Protocol,
-        Implementor: invariant_Witness<P>,
-        Self:,
-    {
-        fn cluster(self: &Self) -> &Cluster {
-            panic!()
-        }
-        fn changed(self: &Self) -> NodeId {
-            panic!()
-        }
-        fn node(self: &Self, _: NodeId) -> Option<&P> {
-            panic!()
-        }
-        fn disk(self: &Self, _: NodeId) -> &P::Stable {
-            panic!()
-        }
-    }
-    fn f<P>(_: &dyn invariant_Witness<P>)
-    where
-        P: Protocol,
-    {
-    }
-};
-const _: () = {
-    use ::quorarium::api::Warning;
-};
-const _: () = {
-    use ::quorarium::api::{lists, warnings};
-};
-const _: () = {
-    use ::quorarium::api::lists;
-};
-const _: () = {
-    use ::quorarium::catalog::is_custom;
-};
-const _: () = {
-    use ::quorarium::compare::{picture, report, still, timeline};
-};
-const _: () = {
-    use ::quorarium::compare::{picture, report, timeline};
-};
-const _: () = {
-    use ::quorarium::embed::{lists, named, open};
-};
-const _: () = {
-    use ::quorarium::experiment::{measurement, plot, run, still, strip};
-};
-const _: () = {
-    use ::quorarium::experiment::{measurement, plot, run, strip};
-};
-const _: () = {
-    use ::quorarium::find::hunt::{EVENTS_MAX, LIMITS, Progress, Searched, milestones, sizes};
-};
-const _: () = {
-    use ::quorarium::find::road::{Figure, harm_step};
-};
-const _: () = {
-    use ::quorarium::find::{counterexample, hunt, road, search, still, undecided};
-};
-const _: () = {
-    use ::quorarium::find::{hunt, road, undecided};
-};
-const _: () = {
-    use ::quorarium::fleet::descriptor::{Descriptor, END, Epoch, Key, RangeId};
-};
-const _: () = {
-    use ::quorarium::fleet::history::{
-        GRAIN, Health, History, Overview, RangeStatus, Remark, Standing, StoreStanding,
-        StoreStatus, Tally,
-    };
-};
-const _: () = {
-    use ::quorarium::fleet::history::{
-        GRAIN, Health, History, Overview, Remark, Standing, StoreStanding, Tally,
-    };
-};
-const _: () = {
-    use ::quorarium::fleet::invariants::{OUTCOMES, Outcome};
-};
-const _: () = {
-    use ::quorarium::fleet::operator::Goal;
-};
-const _: () = {
-    use ::quorarium::fleet::options::{
-        DEAD_AFTER, KEEPALIVE, KEYS, Keepalive, MERGE_AFTER, Options, SPLIT_RATE, SPLIT_SIZE,
-        STALE_ROUTE, VALUE_SIZE,
-    };
-};
-const _: () = {
-    use ::quorarium::fleet::record::{Unrecorded, run_lines};
-};
-const _: () = {
-    use ::quorarium::fleet::rules::{
-        ASK_BEFORE_TRANSFER, BALANCE_LEADERS, BALANCE_REPLICAS, BALANCE_TOLERANCE,
-        CHECK_LAST_HEARTBEAT, CHECK_ROUTE, DIVERSITY, FREEZE_BEFORE_MERGE, KEEP_VOTE_AT_SPLIT,
-        LEARNER_FIRST, MERGE_SAME_STORES, MERGE_SMALL, ORDER_EPOCH, REMOVE_STALE, REPAIR,
-        ROLL_BACK, RULES, SLEEP_ONLY_WHEN_EQUAL, SPLIT_HOT, SPLIT_IN_LOG, SPLIT_LARGE, SPREAD_HOT,
-        WAKE_ON_LOSS, WAKE_ON_RETURN,
-    };
-};
-const _: () = {
-    use ::quorarium::fleet::rules::{
-        BALANCE_LEADERS, BALANCE_REPLICAS, BALANCE_TOLERANCE, CHECK_LAST_HEARTBEAT, CHECK_ROUTE,
-        DIVERSITY, FREEZE_BEFORE_MERGE, KEEP_VOTE_AT_SPLIT, LEARNER_FIRST, MERGE_SAME_STORES,
-        MERGE_SMALL, ORDER_EPOCH, REMOVE_STALE, REPAIR, ROLL_BACK, RULES, SLEEP_ONLY_WHEN_EQUAL,
-        SPLIT_HOT, SPLIT_IN_LOG, SPLIT_LARGE, SPREAD_HOT, WAKE_ON_LOSS, WAKE_ON_RETURN,
-    };
-};
-const _: () = {
-    use ::quorarium::fleet::variables::{GLOBALS, Named, OF_CLIENTS, OF_RANGES, OF_STORES};
-};
-const _: () = {
-    use ::quorarium::fleet::{
-        Counts, Fate, Fleet, Label, REPLICAS_MAX, SECOND, STORES_MAX, Setup, StoreId, StoreSet,
-        descriptor, history, invariants, operator, options, record, rules, store_name, variables,
-    };
-};
-const _: () = {
-    use ::quorarium::lesson::Overview;
-};
-const _: () = {
-    use ::quorarium::link::{lesson_source, route};
-};
-const _: () = {
-    use ::quorarium::machine::key_value::{KeyValue, WORD_KEY, written_key};
-};
-const _: () = {
-    use ::quorarium::machine::key_value;
-};
-const _: () = {
-    use ::quorarium::protocol::about::{
-        About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::about::{
-        About, OptionTopic, RuleRow, Words, other_rule, safety_rule,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::assertion::{Assertion, Mood, claims};
-};
-const _: () = {
-    use ::quorarium::protocol::card::Card;
-};
-const _: () = {
-    use ::quorarium::protocol::clock::{Clock, PendingTimer};
-};
-const _: () = {
-    use ::quorarium::protocol::cluster::{ClientId, Cluster, MemberRole, NodeId, NodeSet};
-};
-const _: () = {
-    use ::quorarium::protocol::code::{Code, Fault, SharedCode};
-};
-const _: () = {
-    use ::quorarium::protocol::command::{CallId, Command, Operation, Origin, Reply, written};
-};
-const _: () = {
-    use ::quorarium::protocol::consequence::{Consequence, LostEntry, Overwrite, StaleRead};
-};
-const _: () = {
-    use ::quorarium::protocol::design_choice::DesignChoice;
-};
-const _: () = {
-    use ::quorarium::protocol::digest::{Digest, Extension, UNUSED};
-};
-const _: () = {
-    use ::quorarium::protocol::domain::{Domain, Numbering};
-};
-const _: () = {
-    use ::quorarium::protocol::epoch::Epoch;
-};
-const _: () = {
-    use ::quorarium::protocol::erased::{
-        AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Kind, Step,
-        TimerNames, Witness,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::erased::{
-        AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Step, TimerNames,
-        Witness,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::erased::{
-        AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Kind, Sender, Step,
-        TimerNames, Witness,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::fact::{Citation, Counted, Fact, Places, Whose, facts, fill, names};
-};
-const _: () = {
-    use ::quorarium::protocol::given::{GivenState, Stated};
-};
-const _: () = {
-    use ::quorarium::protocol::headline::{
-        About, Checklist, Claim, Count, CountKind, Headline, HeadlineFacts, Moment, More, Named,
-        Number, Present, asserting, capitalised, compete, in_words, is_deposed, is_held, is_news,
-        leads, leads_alone, leads_no_more, leads_too_few, otherwise, too_few_run,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::headline::{
-        Claim, Count, CountKind, Headline, Moment, More, Named, Number, capitalised, compete,
-        in_words, is_deposed, is_held, is_news, leads, leads_alone, leads_no_more, leads_too_few,
-        otherwise, too_few_run,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::headline::{
-        Claim, Count, Headline, Moment, More, Named, Number, capitalised, compete, in_words,
-        is_deposed, is_held, is_news, leads, leads_alone, leads_no_more, leads_too_few, otherwise,
-        too_few_run,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::headline::{
-        Checklist, Claim, Count, CountKind, Headline, Moment, More, Named, Number, asserting,
-        capitalised, compete, in_words, is_deposed, is_held, is_news, leads, leads_alone,
-        leads_no_more, leads_too_few, otherwise, too_few_run,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::inspect::{
-        BallotCell, BallotRow, ByPeer, DisplayList, Glyph, Inspect, LogCell, MemberGroup,
-        MembersView, NodeView, PhaseState, PhaseView, RequestStatus, Variable, Vocabulary,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::invariant::{Check, Invariant, Report, Witness};
-};
-const _: () = {
-    use ::quorarium::protocol::invariant::{Check, Invariant, Witness};
-};
-const _: () = {
-    use ::quorarium::protocol::invariant::{Check, Invariant, Report, Witness, title};
-};
-const _: () = {
-    use ::quorarium::protocol::key_moment::{Cited, KeyMoment, LastStep, Phrase};
-};
-const _: () = {
-    use ::quorarium::protocol::leadership::{Direction, Leadership, Pointers, Votes};
-};
-const _: () = {
-    use ::quorarium::protocol::lies::{Choice, Liar, Lies, Tell};
-};
-const _: () = {
-    use ::quorarium::protocol::membership::{AdminRequest, Configuration, JoinAs};
-};
-const _: () = {
-    use ::quorarium::protocol::options::{
-        MIN_TIMER, OptionKind, OptionSpec, OptionValue, Settings,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::outbox::{
-        Effect, Environment, Outbox, Proposal, Request, When, WriteId,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::phases::{MessagePhase, PhaseOutcome};
-};
-const _: () = {
-    use ::quorarium::protocol::profile::{
-        Guarantee, MainAction, Messages, Picture, Profile, Transport, Workload,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::profile::{Guarantee, Profile, Transport, Workload};
-};
-const _: () = {
-    use ::quorarium::protocol::quorum_sizes::{
-        COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, QUORUM_OPTIONS, QuorumSizes,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::quorum_sizes::{
-        COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, QUORUM_OPTIONS, QuorumSizes, READ_QUORUM,
-        WRITE_QUORUM,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::recovery::{DURABILITY, KnownCommit, NewCluster, Recovery};
-};
-const _: () = {
-    use ::quorarium::protocol::refusals::Refusals;
-};
-const _: () = {
-    use ::quorarium::protocol::rule::{Counts, Rule, Switch, optional, rules, safety};
-};
-const _: () = {
-    use ::quorarium::protocol::safety::{Check, Invariant, Witness};
-};
-const _: () = {
-    use ::quorarium::protocol::service::{AnyService, Instruction, Payload, Program};
-};
-const _: () = {
-    use ::quorarium::protocol::shared_map::{Entries, SharedMap};
-};
-const _: () = {
-    use ::quorarium::protocol::shared_vec::SharedVec;
-};
-const _: () = {
-    use ::quorarium::protocol::snapshot::{Record, SavedState};
-};
-const _: () = {
-    use ::quorarium::protocol::sort::sort_by_number;
-};
-const _: () = {
-    use ::quorarium::protocol::stance::Stance;
-};
-const _: () = {
-    use ::quorarium::protocol::theory::{Explorable, Theory};
-};
-const _: () = {
-    use ::quorarium::protocol::time::{LONGEST, Micros, display_range, parse_range};
-};
-const _: () = {
-    use ::quorarium::protocol::timers::{TimerKind, TimerSpec};
-};
-const _: () = {
-    use ::quorarium::protocol::value::{COUNTER_MAX, Value, grouped, parse_counter};
-};
-const _: () = {
-    use ::quorarium::protocol::variables::{Contents, ProposalVariables, Variables};
-};
-const _: () = {
-    use ::quorarium::protocol::words::Words;
-};
-const _: () = {
-    use ::quorarium::protocol::{
-        Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer, about, assertion, card,
-        clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased,
-        fact, given, headline, inspect, invariant, key_moment, leadership, lies, membership,
-        options, outbox, phases, profile, quorum_sizes, recovery, refusals, rule, safety, service,
-        shared_map, shared_vec, snapshot, sort, stance, theory, time, timers, value, variables,
-        words,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::{
-        Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer, card, clock, cluster, code,
-        command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline,
-        inspect, invariant, lies, membership, options, outbox, profile, quorum_sizes, recovery,
-        refusals, rule, safety, service, shared_map, shared_vec, snapshot, sort, stance, theory,
-        time, value,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::{
-        Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer, clock, cluster, code,
-        command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline,
-        inspect, invariant, membership, options, outbox, profile, quorum_sizes, recovery, rule,
-        safety, service, shared_map, shared_vec, snapshot, sort, stance, theory, time, value,
-    };
-};
-const _: () = {
-    use ::quorarium::protocol::{
-        Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer, clock, cluster, command,
-        digest, epoch, erased, fact, headline, inspect, invariant, membership, options, outbox,
-        profile, rule, service, shared_vec, snapshot, sort, stance, theory, time, value,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::ballot::Ballot;
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::design_choices::DESIGN_CHOICES;
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::inspect::{node_view, portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::inspect::{portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::invariants::{Ghost, INVARIANTS, forget, observe};
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::message::PaxosMessage;
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::node::{MultiPaxos, PaxosTimer, Persistent};
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::options::{
-        BATCH, ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, NACK, OPTIONS, PARALLEL_DISK, STABLE_LEADER,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::rules::{
-        ACCEPT, ADOPT_REPORTED, BALLOT_A_COMMAND, BECOME_LEADER, CHOOSE, COMMIT_SAME_BALLOT,
-        CONTIGUOUS, COUNT_ACCEPTED, COUNT_PROMISE, EXECUTE, FILL_GAPS, FRESH_BALLOT, HEAR_FOLLOWER,
-        HEARTBEAT, HEED_LEADER, HIGHEST_BALLOT_VALUE, LATE_PROMISE, LEARN, OLD_ANSWER,
-        PERSIST_ACCEPT, PERSIST_PROMISE, PHASE_1_QUORUM, PHASE_2_QUORUM, PREEMPTED, PROMISE,
-        PROPOSE, REDIRECT, REFUSE_ACCEPT, REFUSE_HEARTBEAT, REFUSE_PREPARE, RESTART, RULES,
-        SEND_AGAIN, SESSIONS, START_BALLOT, SYNC_BEFORE_REPLY, VOTES_OF_THIS_BALLOT,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::slots::{Decree, Filled, Slots, Vote};
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::{
-        MultiPaxos, acceptor, design_choices, election, inspect, invariants, learning, message,
-        node, options, replication, rules, slots, stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::multi_paxos::{
-        MultiPaxos, acceptor, election, inspect, invariants, learning, message, node, options,
-        replication, rules, slots, stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::acceptor::Acceptor;
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::design_choices::DESIGN_CHOICES;
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::invariants::ghost::{Ghost, forget, observe, overhear};
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::invariants::{
-        Ghost, INVARIANTS, ballots, forget, ghost, observe, overhear,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::message::{PaxosMessage, Vote};
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::node::{
-        ACCEPTORS, LEARNERS, PROPOSERS, Paxos, PaxosTimer, Persistent,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::options::{BACKOFF, NACKS, OPTIONS, RETRY_AFTER};
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::rules::{
-        A_VALUE_TO_PROPOSE, ABANDON, ACCEPT, ACCEPT_PROMISED, ADOPT_REPORTED, COUNT_ACCEPTED,
-        COUNT_ONE_NUMBER, COUNT_PROMISE, DISTINCT_PROMISES, FRESH_NUMBER, HIGHEST_NUMBERED,
-        KNOW_CHOSEN, LATE_ANSWER, LATE_PREPARE, LEARN, MAJORITY_ACCEPTS, MAJORITY_PROMISES, NACK,
-        OWN_NUMBERS, OWN_VALUE, PERSIST_ACCEPTED, PERSIST_NUMBER, PERSIST_PROMISE, PREPARE,
-        PROMISE, PROMISES_OF_THIS_NUMBER, RAISE_ON_ACCEPT, REFUSE_ACCEPT, REFUSE_PREPARE,
-        REPORT_ACCEPTED, RESTART, RETRY, RULES, SEND_ACCEPT, SYNC_BEFORE_REPLY,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::{
-        Paxos, acceptor, design_choices, inspect, invariants, learner, message, node, options,
-        proposer, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::paxos::{
-        Paxos, acceptor, inspect, invariants, learner, message, node, options, proposer, rules,
-        stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::pbft::Pbft;
-};
-const _: () = {
-    use ::quorarium::protocols::quorum::{majority, reached_by};
-};
-const _: () = {
-    use ::quorarium::protocols::quorum_register::QuorumRegister;
-};
-const _: () = {
-    use ::quorarium::protocols::raft::design_choices::DESIGN_CHOICES;
-};
-const _: () = {
-    use ::quorarium::protocols::raft::inspect::{node_view, portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::inspect::{portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::invariants::{Ghost, INVARIANTS, forget, observe};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::invariants::{
-        Ghost, INVARIANTS, ServerView, Servers, forget, observe, observe_other,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::log::{Entry, Log, Position};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::message::{Outcome, RaftMessage};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::node::{Persistent, Raft, RaftTimer};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::options::{
-        BATCH, CHECK_QUORUM, CLOCK_DRIFT, CONFIG_ON, ELECTION_TIMEOUT, EXTENSIONS,
-        HEARTBEAT_ENTRIES, HEARTBEAT_INTERVAL, LEASE, NO_OP, ON_APPLY, OPTIONS, PARALLEL_DISK,
-        PIPELINE, PRE_VOTE, READS, READS_BY_LOG, SNAPSHOT_AFTER, SNAPSHOT_RECORDS, WINDOW,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::rules::{
-        ANSWER_READ, APPEND_BATCH, APPEND_COMMAND, APPEND_CONFIG, APPEND_ENTRIES, APPLY, ASK_FIRST,
-        BACK_UP, BECOME_LEADER, BOTH_MAJORITIES, CANDIDATE_YIELDS, CATCH_UP_FAILS, CATCH_UP_FIRST,
-        CATCH_UP_IS_SLOW, CATCH_UP_ROUND, CAUGHT_UP, CHECK_QUORUM_FAILS, COMMIT_CURRENT_TERM,
-        COMMIT_EARLIER, COMMIT_MAJORITY, COMMIT_NEVER_FALLS, COMMIT_WITHIN_LOG,
-        CONFIG_NEEDS_TERM_COMMIT, CONFIG_ON_APPEND, CONFIG_ON_APPLY, CONSISTENCY_CHECK,
-        COUNT_PIECE, COUNT_PRE_VOTE, COUNT_REFUSAL, COUNT_VOTE, DISCARD_OLD_REPLY, DOUBT_REFUSAL,
-        FOLLOWER_COMMIT, GRANT_VOTE, HAS_LEADER, HEAR_LEADER, HEARTBEAT, HOLD_TO_LEADER,
-        IGNORE_OLD_SNAPSHOT, IGNORE_STALE_REFUSAL, INSTALL_SNAPSHOT, JOINT_CONSENSUS,
-        JOINT_FOR_SEVERAL, LATE_ANSWER, LATE_TIMEOUT_NOW, LATER_TERM, LEADER_SILENT, LEARNER_WAITS,
-        LEASE_ENDS, LEASE_OUTLIVES_RESTART, LOST_ELECTION, MAJORITY, MATCH_WHAT_WAS_SENT,
-        NEW_LEADER_NOOP, NOTHING_TO_COMPACT, ONE_CHANGE_AT_A_TIME, ONE_MAJORITY_SHORT,
-        PERSIST_TERM, PERSIST_VOTE, PRE_VOTE_WON, QUORUM_ANSWERS, READ_AFTER_OWN_ENTRY,
-        READ_BY_LEASE, READ_CONFIRMS_LEADER, RECEIVE_PIECE, REDIRECT, REFUSE_LOG,
-        REFUSE_OLD_SNAPSHOT, REFUSE_OLD_TERM, REFUSE_OLD_TERM_VOTE, REFUSE_VOTE, REFUSE_VOTED,
-        REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, RENEW_LEASE, RESET_TIMER_ON_GRANT, RESTART,
-        RULES, SEND_MISSING, SEND_SNAPSHOT, SESSIONS, SNAPSHOT_HAS_SESSIONS, SNAPSHOT_KEEPS_SUFFIX,
-        START_ELECTION, STEP_DOWN, STILL_LEADS, SYNC_BEFORE_REPLY, TAKE_OVER, TAKE_SNAPSHOT,
-        TERM_BEFORE_LENGTH, TIMEOUT_NOW, TRANSFER, TRANSFER_ENDS_LEASE, TRANSFER_FAILS,
-        TRANSFER_STOPS_COMMANDS, TRUNCATE_CONFLICT, UPDATE_MATCH, VALID_CHANGE, VALID_TRANSFER,
-        VOTES_OF_THIS_TERM, WOULD_NOT_VOTE, WOULD_VOTE,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::rules::{
-        ANSWER_READ, APPEND_BATCH, APPEND_COMMAND, APPEND_CONFIG, APPEND_ENTRIES, APPLY, ASK_FIRST,
-        BACK_UP, BECOME_LEADER, BOTH_MAJORITIES, CANDIDATE_YIELDS, CATCH_UP_FAILS, CATCH_UP_FIRST,
-        CATCH_UP_IS_SLOW, CATCH_UP_ROUND, CAUGHT_UP, CHECK_QUORUM_FAILS, COMMIT_CURRENT_TERM,
-        COMMIT_EARLIER, COMMIT_MAJORITY, COMMIT_NEVER_FALLS, COMMIT_WITHIN_LOG,
-        CONFIG_NEEDS_TERM_COMMIT, CONFIG_ON_APPEND, CONFIG_ON_APPLY, CONSISTENCY_CHECK,
-        COUNT_PIECE, COUNT_PRE_VOTE, COUNT_REFUSAL, COUNT_VOTE, DISCARD_OLD_REPLY, DOUBT_REFUSAL,
-        FOLLOWER_COMMIT, GRANT_VOTE, HAS_LEADER, HEAR_LEADER, HEARTBEAT, HOLD_TO_LEADER,
-        IGNORE_OLD_SNAPSHOT, IGNORE_STALE_REFUSAL, INSTALL_SNAPSHOT, JOINT_CONSENSUS,
-        JOINT_FOR_SEVERAL, LATE_ANSWER, LATE_TIMEOUT_NOW, LATER_TERM, LEADER_SILENT, LEARNER_WAITS,
-        LEASE_ENDS, LEASE_OUTLIVES_RESTART, LOST_ELECTION, MAJORITY, MATCH_WHAT_WAS_SENT,
-        NEW_LEADER_NOOP, NOTHING_TO_COMPACT, ONE_CHANGE_AT_A_TIME, ONE_MAJORITY_SHORT,
-        PERSIST_TERM, PERSIST_VOTE, PRE_VOTE_WON, QUORUM_ANSWERS, READ_AFTER_OWN_ENTRY,
-        READ_BY_LEASE, READ_CONFIRMS_LEADER, RECEIVE_PIECE, REDIRECT, REFUSE_LOG,
-        REFUSE_OLD_SNAPSHOT, REFUSE_OLD_TERM, REFUSE_OLD_TERM_VOTE, REFUSE_VOTE, REFUSE_VOTED,
-        REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, REMOVED_TAKES_NOTHING, RENEW_LEASE,
-        RESET_TIMER_ON_GRANT, RESTART, RULES, SEND_MISSING, SEND_SNAPSHOT, SESSIONS,
-        SNAPSHOT_HAS_SESSIONS, SNAPSHOT_KEEPS_SUFFIX, START_ELECTION, STEP_DOWN, STILL_LEADS,
-        SYNC_BEFORE_REPLY, TAKE_OVER, TAKE_SNAPSHOT, TERM_BEFORE_LENGTH, TIMEOUT_NOW, TRANSFER,
-        TRANSFER_ENDS_LEASE, TRANSFER_FAILS, TRANSFER_STOPS_COMMANDS, TRUNCATE_CONFLICT,
-        UPDATE_MATCH, VALID_CHANGE, VALID_TRANSFER, VOTES_OF_THIS_TERM, WOULD_NOT_VOTE, WOULD_VOTE,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::rules::{
-        ANSWER_READ, APPEND_BATCH, APPEND_COMMAND, APPEND_CONFIG, APPEND_ENTRIES, APPLY, ASK_FIRST,
-        BACK_UP, BECOME_LEADER, BOTH_MAJORITIES, CANDIDATE_YIELDS, CATCH_UP_FAILS, CATCH_UP_FIRST,
-        CATCH_UP_IS_SLOW, CATCH_UP_ROUND, CAUGHT_UP, CHECK_QUORUM_FAILS, COMMIT_CURRENT_TERM,
-        COMMIT_EARLIER, COMMIT_MAJORITY, COMMIT_NEVER_FALLS, COMMIT_WITHIN_LOG,
-        CONFIG_NEEDS_TERM_COMMIT, CONFIG_ON_APPEND, CONFIG_ON_APPLY, CONSISTENCY_CHECK,
-        COUNT_PIECE, COUNT_PRE_VOTE, COUNT_REFUSAL, COUNT_VOTE, DISCARD_OLD_REPLY, DOUBT_REFUSAL,
-        FLEXIBLE_QUORUMS, FOLLOWER_COMMIT, GRANT_VOTE, HAS_LEADER, HEAR_LEADER, HEARTBEAT,
-        HOLD_TO_LEADER, IGNORE_OLD_SNAPSHOT, IGNORE_STALE_REFUSAL, INSTALL_SNAPSHOT,
-        JOINT_CONSENSUS, JOINT_FOR_SEVERAL, LATE_ANSWER, LATE_TIMEOUT_NOW, LATER_TERM,
-        LEADER_SILENT, LEARNER_WAITS, LEASE_ENDS, LEASE_OUTLIVES_RESTART, LOST_ELECTION, MAJORITY,
-        MATCH_WHAT_WAS_SENT, NEW_LEADER_NOOP, NOTHING_TO_COMPACT, ONE_CHANGE_AT_A_TIME,
-        ONE_MAJORITY_SHORT, PERSIST_TERM, PERSIST_VOTE, PRE_VOTE_WON, QUORUM_ANSWERS,
-        READ_AFTER_OWN_ENTRY, READ_BY_LEASE, READ_CONFIRMS_LEADER, RECEIVE_PIECE, REDIRECT,
-        REFUSE_LOG, REFUSE_OLD_SNAPSHOT, REFUSE_OLD_TERM, REFUSE_OLD_TERM_VOTE, REFUSE_VOTE,
-        REFUSE_VOTED, REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, REMOVED_TAKES_NOTHING,
-        RENEW_LEASE, RESET_TIMER_ON_GRANT, RESTART, RULES, SEND_MISSING, SEND_SNAPSHOT, SESSIONS,
-        SNAPSHOT_HAS_SESSIONS, SNAPSHOT_KEEPS_SUFFIX, START_ELECTION, STEP_DOWN, STILL_LEADS,
-        SYNC_BEFORE_REPLY, TAKE_OVER, TAKE_SNAPSHOT, TERM_BEFORE_LENGTH, TIMEOUT_NOW, TRANSFER,
-        TRANSFER_ENDS_LEASE, TRANSFER_FAILS, TRANSFER_STOPS_COMMANDS, TRUNCATE_CONFLICT,
-        UPDATE_MATCH, VALID_CHANGE, VALID_TRANSFER, VOTES_OF_THIS_TERM, WOULD_NOT_VOTE, WOULD_VOTE,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::snapshot::{Piece, Snapshot};
-};
-const _: () = {
-    use ::quorarium::protocols::raft::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium::protocols::raft::{
-        Raft, append_entries, design_choices, election, inspect, invariants, log, membership,
-        message, node, options, pre_vote, reads, replication, rules, snapshot, stances, transfer,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::raft::{
-        Raft, append_entries, election, inspect, invariants, log, membership, message, node,
-        options, pre_vote, reads, replication, rules, snapshot, stances, transfer,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::register::design_choices::DESIGN_CHOICES;
-};
-const _: () = {
-    use ::quorarium::protocols::register::inspect::{node_view, portrait};
-};
-const _: () = {
-    use ::quorarium::protocols::register::inspect::portrait;
-};
-const _: () = {
-    use ::quorarium::protocols::register::invariants::{Ghost, INVARIANTS, forget, observe};
-};
-const _: () = {
-    use ::quorarium::protocols::register::message::{Stamp, Write};
-};
-const _: () = {
-    use ::quorarium::protocols::register::node::{NoTimer, Persistent, Register};
-};
-const _: () = {
-    use ::quorarium::protocols::register::rules::{
-        IGNORE_OLDER, NEWEST_WINS, READ_LOCALLY, RULES, TELL_THE_OTHERS, WRITE_AT_ONCE,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::register::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium::protocols::register::{
-        Register, design_choices, inspect, invariants, message, node, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::register::{
-        Register, inspect, invariants, message, node, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::two_phase_commit::TwoPhaseCommit;
-};
-const _: () = {
-    use ::quorarium::protocols::two_phase_commit_raft::TwoPhaseCommitRaft;
-};
-const _: () = {
-    use ::quorarium::protocols::zab::design_choices::DESIGN_CHOICES;
-};
-const _: () = {
-    use ::quorarium::protocols::zab::history::{History, Transaction, Zxid, Zxids};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::inspect::{node_view, portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::inspect::{portrait, volatile};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::invariants::{Ghost, INVARIANTS, forget, observe};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::message::{Mode, ZabMessage};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::node::{Persistent, Zab, ZabTimer};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::options::{
-        COMMITTED_LOG, COUNTER_LIMIT, DISK_LOG, ELECTION, ELECTION_TIMEOUT, FINALIZE_WAIT,
-        HEARTBEAT_INTERVAL, INIT_LIMIT, MODE, OPTIONS, PARALLEL_DISK, READS, SYNC_LIMIT, has_votes,
-        is_zookeeper,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::zab::rules::{
-        ABANDON_NEW_LEADER, ACCEPT_NEW_LEADER, ACCEPT_PROPOSAL, ACK_UP_TO_DATE, ACTIVATE,
-        ADOPT_HISTORY, ANSWER_LOOKING, ANSWER_SYNC, BETTER_VOTE, BROKEN_CONNECTION, COMMIT,
-        COMMIT_PRESENT, COUNT_ACK, COUNT_ACK_EPOCH, COUNT_ACK_LEADER, COUNT_CEPOCH, COUNT_VOTE,
-        COUNTER_FULL, DELIVER, DELIVER_HISTORY, DELIVER_IN_ORDER, DROP_UNKNOWN, EARLIER_ROUND,
-        EARLY_CEPOCH, ELECTED, EPOCH_BEFORE_ZXID, FIFO, FINALIZE, FOLLOW, HEAR_OF_FOLLOWER,
-        HEAR_OF_LEADER, HEAR_PING, HISTORY_BEFORE_EPOCH, JOIN_ESTABLISHED, KEEP_HISTORY,
-        KEEP_QUORUM, KEEP_UNTIL_UPTODATE, LATE_ACK, LATE_JOINER, LATER_ROUND, LEAD_IF_FOLLOWED,
-        LOG_AFTER_UPTODATE, LOG_BEFORE_ACK, LOSE_FOLLOWER, LOSE_LEADER, LOSE_QUORUM, MAJORITY,
-        NEW_EPOCH, NOT_ESTABLISHED, NOT_LEADING, NOTIFY_AGAIN, ORACLE, PERSIST_ACCEPTED_EPOCH,
-        PERSIST_BEFORE_ACK_LEADER, PING, PREPARE_HISTORY, PROMISE_EPOCH, PROMISE_ONCE, PROPOSE,
-        PROPOSE_AFTER_ACTIVATION, PROPOSE_TO_ALL_SENT, PROSPECTIVE_LEADER, REACH_LEADER,
-        READ_LOCALLY, REDIRECT, REFUSE_BEHIND, REFUSE_EPOCH, REFUSE_MORE_RECENT, RELOAD, RESTART,
-        RULES, SEND_CEPOCH, SEND_DIFF, SEND_NEW_LEADER, SEND_SNAP, SEND_TRUNC,
-        SERVE_AFTER_ACTIVATION, SESSIONS, SILENCE, START_ELECTION, SYNC, SYNCED,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::zab::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium::protocols::zab::sync_plan::{AvailableLog, Plan, plan};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::vote::{Notification, ServerState, Vote, agreeing};
-};
-const _: () = {
-    use ::quorarium::protocols::zab::{
-        Zab, broadcast, design_choices, discovery, election, follower_sync, heartbeats_and_reads,
-        history, inspect, invariants, message, node, options, rules, stances, state, sync_plan,
-        synchronization, vote,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::zab::{
-        Zab, broadcast, discovery, election, follower_sync, heartbeats_and_reads, history, inspect,
-        invariants, message, node, options, rules, stances, state, sync_plan, synchronization,
-        vote,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::{
-        Fetched, HOUSES, House, Missing, PROTOCOLS, ProtocolEntry, all_protocols, ballot, house,
-        multi_paxos, paxos, pbft, quorum, quorum_register, raft, register, theory,
-        two_phase_commit, two_phase_commit_raft, zab,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::{
-        Fetched, HOUSES, House, Missing, PROTOCOLS, ProtocolEntry, all_protocols, ballot, house,
-        multi_paxos, paxos, quorum, raft, register, theory, zab,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::{
-        Fetched, Missing, PROTOCOLS, ProtocolEntry, all_protocols, ballot, multi_paxos, paxos,
-        quorum, raft, register, theory, zab,
-    };
-};
-const _: () = {
-    use ::quorarium::protocols::{
-        Fetched, HOUSES, House, Missing, PROTOCOLS, ProtocolEntry, all_protocols, ballot, house,
-        multi_paxos, paxos, pbft, quorum, quorum_register, raft, register, theory,
-        two_phase_commit, two_phase_commit_raft, zab,
-    };
-};
-const _: () = {
-    use ::quorarium::render::fleet::{range, still, timeline};
-};
-const _: () = {
-    use ::quorarium::render::timeline::scale;
-};
-const _: () = {
-    use ::quorarium::render::{
-        ballots, consequences, count, emphasis, etcd, fleet, layout, members, mermaid, message,
-        node, quorum, recipes, ring, rows, sheet, space_time, stage, still, stylesheet, svg,
-        target, timeline, undecided,
-    };
-};
-const _: () = {
-    use ::quorarium::render::{
-        ballots, count, etcd, fleet, layout, members, mermaid, message, node, quorum, recipes,
-        ring, rows, space_time, stage, still, stylesheet, svg, target, timeline, undecided,
-    };
-};
-const _: () = {
-    use ::quorarium::render::{
-        ballots, consequences, count, emphasis, etcd, fleet, layout, members, mermaid, message,
-        node, quorum, recipes, ring, rows, sheet, space_time, stage, still, stylesheet, svg,
-        target, timeline, undecided,
-    };
-};
-const _: () = {
-    use ::quorarium::scenario::statement::AnnotationKind;
-};
-const _: () = {
-    use ::quorarium::scenario::{
-        command, condition, diagnostic, evaluate, number, parse, phrase, recovery, section,
-        statement, word,
-    };
-};
-const _: () = {
-    use ::quorarium::scenario::{
-        command, condition, diagnostic, evaluate, number, parse, phrase, statement, word,
-    };
-};
-const _: () = {
-    use ::quorarium::services::etcd::kubernetes::{api, census, object};
-};
-const _: () = {
-    use ::quorarium::services::etcd::kubernetes::{api, census, object, status};
-};
-const _: () = {
-    use ::quorarium::services::etcd::{command, kubernetes, parse, store, view};
-};
-const _: () = {
-    use ::quorarium::services::recipe::{observer, resource, rules, view};
-};
-const _: () = {
-    use ::quorarium::services::{contract, etcd, layer, recipe, words, zookeeper};
-};
-const _: () = {
-    use ::quorarium::session::fleet::{presets, swarm};
-};
-const _: () = {
-    use ::quorarium::session::reading::{Reading, open, open_within};
-};
-const _: () = {
-    use ::quorarium::session::{
-        Simulation, advance, bookmark, causal_past, code, command_outcome, consequences, cost,
-        explanation, explore, extras, facts, fleet, json, moment, open, reading, recording, runner,
-        scene, setup, space_time, story, swarm_export, watching, why,
-    };
-};
-const _: () = {
-    use ::quorarium::session::{
-        Simulation, advance, bookmark, causal_past, code, command_outcome, consequences, cost,
-        explanation, explore, extras, facts, fleet, json, open, reading, recording, runner, scene,
-        setup, space_time, story, swarm_export, watching, why,
-    };
-};
-const _: () = {
-    use ::quorarium::session::{
-        advance, bookmark, causal_past, command_outcome, cost, facts, fleet, json, open, runner,
-        scene, setup, space_time, swarm_export, watching, why,
-    };
-};
-const _: () = {
-    use ::quorarium::session::{
-        Simulation, advance, bookmark, causal_past, code, command_outcome, consequences, cost,
-        explanation, explore, extras, facts, fleet, json, moment, open, reading, recording, runner,
-        scene, setup, space_time, story, swarm_export, watching, why,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::action::{
-        Action, BackupAction, DiskAction, FieldValue, Lie, Told, oracle_recipients,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::action::{Action, DiskAction, FieldValue, Told, oracle_recipients};
-};
-const _: () = {
-    use ::quorarium::sim::action::{Action, oracle_recipients};
-};
-const _: () = {
-    use ::quorarium::sim::adversary::{
-        CHANCE_MAX, Future, by_chance, chosen, future, longest_wait, plan, proposers,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::client::{CallEvent, Client, Clients};
-};
-const _: () = {
-    use ::quorarium::sim::consequences::{Consequences, Noticed};
-};
-const _: () = {
-    use ::quorarium::sim::disk::{Disk, PendingSync};
-};
-const _: () = {
-    use ::quorarium::sim::event::{Cause, Event, EventKind, MessageLabel};
-};
-const _: () = {
-    use ::quorarium::sim::explore::{
-        Bounds, End, Footprint, Limits, Question, Search, VALUES, Watch, can_take, has_slow_disks,
-        is_bound_to, usual,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::explore::{
-        Bounds, End, Footprint, Job, Limits, Question, Search, Threads, VALUES, Watch, can_take,
-        has_slow_disks, is_bound_to, usual,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::explore::{
-        Bounds, End, Limits, Question, Search, VALUES, can_take, has_slow_disks, is_bound_to, usual,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::history::{
-        Annotation, AnnotationKind, Branch, CHECKPOINT_EVERY, Comparison, Difference, History,
-        HistoryPoint, MAIN, NAME_MAX, NOBODY, Record,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::linearize::{CallRecord, Verdict, check};
-};
-const _: () = {
-    use ::quorarium::sim::load::{
-        CLIENTS, ENTRY_COST, KEY, Load, Meter, OPTIONS, RATE, Ticket, suits,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::local::{Local, Locals, Region};
-};
-const _: () = {
-    use ::quorarium::sim::network::{
-        Body, CLIENT_KINDS, CLIENT_NETWORK, CLIENT_RETRY, DISK, DUPLICATE, Endpoint, LATENCY, LOSS,
-        Links, NetworkOptions, OPTIONS, ORDER, Packet, pair, settings,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::observer::{Observer, PROPERTIES};
-};
-const _: () = {
-    use ::quorarium::sim::random::{Source, Streams};
-};
-const _: () = {
-    use ::quorarium::sim::swarm::recovery::{
-        CLIENT, Missing, PROBE_WRITE, Recovery, RecoveryStep, has_probe, heal, recover,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::swarm::recovery::{
-        CLIENT, Missing, PROBE_WRITE, Recovery, RecoveryStep, recover,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::swarm::schedule::{
-        Line, MessageName, RecordedAction, Recorder, Replay, Schedule, replay, without_copy,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::swarm::shrink::{Method, Recover, Shrinker, ShrunkRun, shortest};
-};
-const _: () = {
-    use ::quorarium::sim::swarm::shrink::{Shrinker, ShrunkRun, shortest};
-};
-const _: () = {
-    use ::quorarium::sim::swarm::trial::{Change, Trial};
-};
-const _: () = {
-    use ::quorarium::sim::swarm::{
-        BUDGET, ByHand, Failure, Finding, LEADER_COMPLETENESS, LINEARIZABILITY, Report,
-        SwarmOptions, answered_writes, lacks, record, recovery, run, schedule, shrink, trial,
-        violation,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::swarm::{
-        BUDGET, ByHand, Failure, Finding, LEADER_COMPLETENESS, LINEARIZABILITY, Report,
-        SwarmOptions, answered_writes, lacks, record, recovery, run, schedule, shrink, trial,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::trace::{SIMULATION, Sentence, TraceLine};
-};
-const _: () = {
-    use ::quorarium::sim::world::queries::{GLOBALS, NodeVariable, fields};
-};
-const _: () = {
-    use ::quorarium::sim::world::situation::content;
-};
-const _: () = {
-    use ::quorarium::sim::world::state::content;
-};
-const _: () = {
-    use ::quorarium::sim::world::{Breach, Host, Setup, World, check_setting, queries, situation};
-};
-const _: () = {
-    use ::quorarium::sim::world::{
-        Breach, Host, News, NewsSource, Offer, Setup, World, check_setting, queries, situation,
-        state,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::world::{
-        Breach, Host, Offer, Setup, World, check_setting, queries, situation, state,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::world::{
-        Breach, Host, Setup, World, check_setting, queries, situation, state,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::zookeeper_guarantees::{
-        LINEARIZABLE_WRITES, SINGLE_SYSTEM_IMAGE, broken, holds,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::{
-        action, adversary, client, consequences, disk, event, explore, history, linearize, load,
-        local, network, observer, random, swarm, trace, world, zookeeper_guarantees,
-    };
-};
-const _: () = {
-    use ::quorarium::sim::{
-        action, adversary, client, disk, event, explore, history, linearize, load, local, network,
-        observer, random, swarm, trace, world, zookeeper_guarantees,
-    };
-};
-const _: () = {
-    use ::quorarium::web::lab::sharing::{address, branch_edits, search};
-};
-const _: () = {
-    use ::quorarium::web::lab::view_options::{EventFilter, Panel, Sheet, Spacing, View};
-};
-const _: () = {
-    use ::quorarium::web::lesson_source::LessonSource;
-};
-const _: () = {
-    use ::quorarium::web::link::{
-        LINK_MAX, Link, Source, TEXT_MAX, few, from_base64url, quotable, to_base64url,
-    };
-};
-const _: () = {
-    use ::quorarium::web::route::{Route, no_protocol};
-};
-const _: () = {
-    use ::quorarium::{
-        api, catalog, compare, experiment, find, fleet, language, lesson, machine, presets,
-        protocol, protocols, render, scenario, services, session, sim, web,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::fleet::{
-        descriptor, history, invariants, operator, options, record, rules, variables,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::machine::key_value;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::assertion::claims;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::erased::Kind;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::fact::facts;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::rule::rules;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::safety::Witness;
-};
-const _: () = {
-    use ::quorarium_engine::protocol::{
-        about, assertion, card, clock, cluster, code, command, consequence, design_choice, digest,
-        domain, epoch, erased, fact, given, headline, inspect, invariant, key_moment, leadership,
-        lies, membership, options, outbox, phases, profile, quorum_sizes, recovery, refusals, rule,
-        safety, service, shared_map, shared_vec, snapshot, sort, stance, theory, time, timers,
-        value, variables, words,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocol::{
-        card, clock, cluster, code, command, consequence, design_choice, digest, domain, epoch,
-        erased, fact, given, headline, inspect, invariant, lies, membership, options, outbox,
-        profile, quorum_sizes, recovery, refusals, rule, safety, service, shared_map, shared_vec,
-        snapshot, sort, stance, theory, time, value,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocol::{
-        clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased,
-        fact, given, headline, inspect, invariant, membership, options, outbox, profile,
-        quorum_sizes, recovery, rule, safety, service, shared_map, shared_vec, snapshot, sort,
-        stance, theory, time, value,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocol::{
-        clock, cluster, command, digest, epoch, erased, fact, headline, inspect, invariant,
-        membership, options, outbox, profile, rule, service, shared_vec, snapshot, sort, stance,
-        theory, time, value,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::multi_paxos::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium_engine::protocols::multi_paxos::{
-        MultiPaxos, acceptor, design_choices, election, inspect, invariants, learning, message,
-        node, options, replication, rules, slots, stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::multi_paxos::{
-        MultiPaxos, acceptor, election, inspect, invariants, learning, message, node, options,
-        replication, rules, slots, stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::paxos::invariants::{
-        Ghost, forget, ghost, observe, overhear,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::paxos::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium_engine::protocols::paxos::{
-        Paxos, acceptor, design_choices, inspect, invariants, learner, message, node, options,
-        proposer, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::paxos::{
-        Paxos, acceptor, inspect, invariants, learner, message, node, options, proposer, rules,
-        stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::raft::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium_engine::protocols::raft::{
-        Raft, append_entries, design_choices, election, inspect, invariants, log, membership,
-        message, node, options, pre_vote, reads, replication, rules, snapshot, stances, transfer,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::raft::{
-        Raft, append_entries, election, inspect, invariants, log, membership, message, node,
-        options, pre_vote, reads, replication, rules, snapshot, stances, transfer,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::register::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium_engine::protocols::register::{
-        Register, design_choices, inspect, invariants, message, node, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::register::{
-        Register, inspect, invariants, message, node, rules, stances,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::zab::stances::STANCES;
-};
-const _: () = {
-    use ::quorarium_engine::protocols::zab::{
-        Zab, broadcast, design_choices, discovery, election, follower_sync, heartbeats_and_reads,
-        history, inspect, invariants, message, node, options, rules, stances, state, sync_plan,
-        synchronization, vote,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::zab::{
-        Zab, broadcast, discovery, election, follower_sync, heartbeats_and_reads, history, inspect,
-        invariants, message, node, options, rules, stances, state, sync_plan, synchronization,
-        vote,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::{
-        HOUSES, House, ballot, house, multi_paxos, paxos, pbft, quorum, quorum_register, raft,
-        register, two_phase_commit, two_phase_commit_raft, zab,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::{
-        HOUSES, House, ballot, house, multi_paxos, paxos, quorum, raft, register, zab,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::protocols::{ballot, multi_paxos, paxos, quorum, raft, register, zab};
-};
-const _: () = {
-    use ::quorarium_engine::protocols::{
-        HOUSES, House, ballot, house, multi_paxos, paxos, pbft, quorum, quorum_register, raft,
-        register, two_phase_commit, two_phase_commit_raft, zab,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::sim::swarm::{recovery, schedule, shrink, trial};
-};
-const _: () = {
-    use ::quorarium_engine::sim::world::situation::content;
-};
-const _: () = {
-    use ::quorarium_engine::sim::world::{queries, situation};
-};
-const _: () = {
-    use ::quorarium_engine::sim::world::{queries, situation, state};
-};
-const _: () = {
-    use ::quorarium_engine::sim::{
-        action, adversary, client, consequences, disk, event, explore, history, linearize, load,
-        local, network, observer, random, swarm, trace, world, zookeeper_guarantees,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::sim::{
-        action, adversary, client, disk, event, explore, history, linearize, load, local, network,
-        observer, random, swarm, trace, world, zookeeper_guarantees,
-    };
-};
-const _: () = {
-    use ::quorarium_engine::{claims, facts, fleet, machine, protocol, protocols, rules, sim};
-};
-const _: () = {
-    use ::quorarium_engine::{facts, fleet, machine, protocol, protocols, rules, sim};
-};
+const _: () = { async fn f(a0: &ProtocolEntry) -> Result<(), Missing> { <ProtocolEntry>::fetch(a0).await } };
+const _: () = { async fn f(a0: &ProtocolEntry) -> Result<(), Missing> { stage::fetch(a0).await } };
+const _: () = { const fn f(a0: &'static Program) -> Program { resource::program(a0) } };
+const _: () = { const fn f(a0: &'static [&'static str], a1: &'static str) -> Switch { rule::safety(a0, a1) } };
+const _: () = { const fn f(a0: &'static str) -> Need { <Need>::action(a0) } };
+const _: () = { const fn f(a0: &'static str) -> TimerSpec { <TimerSpec>::timeout(a0) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str) -> Pointers { <Pointers>::new(a0, a1) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str) -> RuleRow { about::other_rule(a0, a1) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str, a2: &'static [&'static str]) -> MessagePhase { <MessagePhase>::new(a0, a1, a2) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str, a2: &'static str) -> Need { <Need>::setting(a0, a1, a2) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str, a2: &'static str, a3: &'static str, a4: Option<&'static dyn AnyProtocol>, a5: fn() -> Pin<Box<dyn future_Future<Output = Fetched>>>) -> ProtocolEntry { <ProtocolEntry>::service(a0, a1, a2, a3, a4, a5) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str, a2: &'static str, a3: fn() -> Pin<Box<dyn future_Future<Output = Fetched>>>) -> ProtocolEntry { <ProtocolEntry>::custom(a0, a1, a2, a3) } };
+const _: () = { const fn f(a0: &'static str, a1: &'static str, a2: usize) -> RuleRow { about::safety_rule(a0, a1, a2) } };
+const _: () = { const fn f(a0: &'static str, a1: TimerKind) -> TimerSpec { <TimerSpec>::new(a0, a1) } };
+const _: () = { const fn f(a0: &Profile) -> profile_Picture { <Profile>::picture(a0) } };
+const _: () = { const fn f(a0: CheckVerb) -> &'static str { <CheckVerb>::word(a0) } };
+const _: () = { const fn f(a0: ExperimentVerb) -> &'static str { <ExperimentVerb>::word(a0) } };
+const _: () = { const fn f(a0: FleetVerb) -> &'static str { <FleetVerb>::word(a0) } };
+const _: () = { const fn f(a0: Joins) -> &'static str { <Joins>::word(a0) } };
+const _: () = { const fn f(a0: MessagePhase) -> MessagePhase { <MessagePhase>::for_heartbeats(a0) } };
+const _: () = { const fn f(a0: MessagePhase, a1: &'static Rule, a2: &'static str) -> MessagePhase { <MessagePhase>::by_rule(a0, a1, a2) } };
+const _: () = { const fn f(a0: MessagePhase, a1: CountKind, a2: &'static str) -> MessagePhase { <MessagePhase>::deciding(a0, a1, a2) } };
+const _: () = { const fn f(a0: MessagePhase, a1: CountKind, a2: &'static str) -> MessagePhase { <MessagePhase>::deciding_unseen(a0, a1, a2) } };
+const _: () = { const fn f(a0: MessageVerb) -> &'static str { <MessageVerb>::word(a0) } };
+const _: () = { const fn f(a0: Need, a1: &'static [&'static str]) -> Need { <Need>::or_changed(a0, a1) } };
+const _: () = { const fn f(a0: Need, a1: &'static [&'static str]) -> Need { <Need>::or_cited(a0, a1) } };
+const _: () = { const fn f(a0: NodeVerb) -> &'static str { <NodeVerb>::word(a0) } };
+const _: () = { const fn f(a0: Operator) -> &'static str { <Operator>::word(a0) } };
+const _: () = { const fn f(a0: Quantifier) -> &'static str { <Quantifier>::word(a0) } };
+const _: () = { const fn f(a0: RuleRow) -> RuleRow { <RuleRow>::loses_a_write(a0) } };
+const _: () = { const fn f(a0: RuleRow) -> RuleRow { <RuleRow>::operator(a0) } };
+const _: () = { const fn f(a0: RuleRow, a1: &'static [(&'static str, &'static str)]) -> RuleRow { <RuleRow>::set(a0, a1) } };
+const _: () = { const fn f(a0: RuleRow, a1: &'static [Need]) -> RuleRow { <RuleRow>::needs(a0, a1) } };
+const _: () = { const fn f(a0: RuleRow, a1: &'static str) -> RuleRow { <RuleRow>::begins(a0, a1) } };
+const _: () = { const fn f(a0: RuleRow, a1: u8) -> RuleRow { <RuleRow>::nodes(a0, a1) } };
+const _: () = { const fn f(a0: SectionKind) -> &'static str { <SectionKind>::word(a0) } };
+const _: () = { const fn f(a0: TimerSpec, a1: &'static str) -> TimerSpec { <TimerSpec>::labeled(a0, a1) } };
+const _: () = { const fn f(a0: TimerSpec, a1: &'static str) -> TimerSpec { <TimerSpec>::watching_leader(a0, a1) } };
+const _: () = { const fn f(a0: experiment_Measure) -> &'static str { <experiment_Measure>::word(a0) } };
+const _: () = { const fn f(a0: i32) -> Length { render::px(a0) } };
+const _: () = { const fn f(a0: i32, a1: i32) -> render_Point { <render_Point>::new(a0, a1) } };
+const _: () = { const fn f(a0: phrase_Answer) -> &'static str { <phrase_Answer>::word(a0) } };
+const _: () = { const fn f(a0: u64) -> Micros { <Micros>::from_millis(a0) } };
+const _: () = { const fn f(a0: word_Mode) -> &'static str { <word_Mode>::word(a0) } };
+const _: () = { const fn f(a0: word_Switch) -> &'static str { <word_Switch>::word(a0) } };
+const _: () = { const fn f<T>(a0: &[T]) -> Option<T> where T: Copy { rule::optional::<T>(a0) } };
+const _: () = { fn f() -> Attention { Attention { is_selected: any_value(), is_touched: any_value(), is_tab_stop: any_value() } } };
+const _: () = { fn f() -> BallotRow { BallotRow { epoch: any_value(), number: any_value(), proposer: any_value(), value: any_value(), cells: any_value(), chosen: any_value() } } };
+const _: () = { fn f() -> Bounds { Bounds { timeouts: any_value(), heartbeats: any_value(), requests: any_value(), crashes: any_value(), duplicates: any_value(), ..Bounds::default() } } };
+const _: () = { fn f() -> Card { Card { name: any_value(), short_name: any_value(), verdict: any_value(), cells: any_value(), more_cells: any_value(), note: any_value(), is_heartbeat: any_value(), signers: any_value(), keeps_name: any_value(), ..Card::default() } } };
+const _: () = { fn f() -> Claim { Claim { facts: any_value(), count: any_value(), ..Claim::default() } } };
+const _: () = { fn f() -> Claim { Claim { facts: any_value(), count: any_value(), asserts: any_value(), caption: any_value(), ..Claim::default() } } };
+const _: () = { fn f() -> ClientId { ClientId { 0: any_value(), ..ClientId::KUBECTL } } };
+const _: () = { fn f() -> Count { Count { hub: any_value(), kind: any_value(), what: any_value(), owner: any_value(), is_pending: any_value(), known: any_value(), unheard: any_value(), rejected: any_value(), entry: any_value(), of: any_value(), quorum: any_value(), enough: any_value(), ..Count::default() } } };
+const _: () = { fn f() -> Count { Count { hub: any_value(), kind: any_value(), what: any_value(), owner: any_value(), is_pending: any_value(), known: any_value(), unheard: any_value(), rejected: any_value(), entry: any_value(), of: any_value(), quorum: any_value(), enough: any_value(), label: any_value(), client: any_value(), is_observed: any_value(), has_no_threshold: any_value(), late: any_value(), checklist: any_value(), ..Count::default() } } };
+const _: () = { fn f() -> DesignChoice { DesignChoice { asks: any_value(), says: any_value(), section: any_value() } } };
+const _: () = { fn f() -> Fault { Fault { message: any_value(), line: any_value(), is_repeatable: any_value(), ..any_value() } } };
+const _: () = { fn f() -> Footprint { Footprint { names: any_value(), witnesses: any_value(), ..Footprint::default() } } };
+const _: () = { fn f() -> HeadlineFacts { HeadlineFacts { facts: any_value(), count: any_value(), asserts: any_value(), caption: any_value(), about: any_value(), ..HeadlineFacts::default() } } };
+const _: () = { fn f() -> Id { Id { kind: any_value(), name: any_value(), ..Id::default() } } };
+const _: () = { fn f() -> Invariant { Invariant { name: any_value(), section: any_value(), description: any_value() } } };
+const _: () = { fn f() -> LostEntry { LostEntry { index: any_value(), epoch: any_value(), origin: any_value(), command: any_value() } } };
+const _: () = { fn f() -> MemberGroup { MemberGroup { title: any_value(), nodes: any_value(), counted: any_value(), subject: any_value() } } };
+const _: () = { fn f() -> MemberRole { MemberRole { name: any_value(), plural: any_value(), letter: any_value(), usual: any_value(), least: any_value(), sized: any_value(), is_combined: any_value() } } };
+const _: () = { fn f() -> Messages { Messages { electing: any_value(), acknowledging: any_value(), synchronizing: any_value(), progress_field: any_value(), ..Messages::NONE } } };
+const _: () = { fn f() -> Method { Method { recover: any_value(), seeds: any_value(), fixed_options: any_value(), removes_pairs: any_value() } } };
+const _: () = { fn f() -> Micros { Micros { 0: any_value(), ..Micros::default() } } };
+const _: () = { fn f() -> NewCluster { NewCluster { disk: any_value(), members: any_value(), kept: any_value(), in_snapshot: any_value(), in_log: any_value() } } };
+const _: () = { fn f() -> NodeId { NodeId { 0: any_value(), ..NodeId::default() } } };
+const _: () = { fn f() -> NodeStatus { NodeStatus { role: any_value(), epoch: any_value(), leads: any_value() } } };
+const _: () = { fn f() -> Notification { Notification { vote: any_value(), round: any_value(), state: any_value() } } };
+const _: () = { fn f() -> Object { Object { id: any_value(), version: any_value(), uid: any_value(), replicas: any_value(), owner: any_value(), owner_uid: any_value(), node: any_value(), is_ready: any_value(), is_running: any_value(), is_deleting: any_value(), is_tainted: any_value(), renewed: any_value(), is_gone: any_value(), ..Object::default() } } };
+const _: () = { fn f() -> Objects { Objects { revision: any_value(), items: any_value(), ..Objects::default() } } };
+const _: () = { fn f() -> OptionSpec { OptionSpec { name: any_value(), kind: any_value(), default: any_value(), description: any_value() } } };
+const _: () = { fn f() -> Origin { Origin { epoch: any_value(), counter: any_value(), ..Origin::default() } } };
+const _: () = { fn f() -> Overwrite { Overwrite { node: any_value(), leader: any_value(), rule: any_value(), entries: any_value(), is_truncation: any_value(), was_committed: any_value(), ..Overwrite::new(any_value(), any_value(), any_value(), any_value()) } } };
+const _: () = { fn f() -> PhaseView { PhaseView { name: any_value(), says: any_value(), state: any_value() } } };
+const _: () = { fn f() -> Position { Position { term: any_value(), index: any_value(), ..Position::default() } } };
+const _: () = { fn f() -> Profile { Profile { name: any_value(), title: any_value(), description: any_value(), vocabulary: any_value(), roles: any_value(), domains: any_value(), member_roles: any_value(), combined_role: any_value(), workload: any_value(), transport: any_value(), fifo: any_value(), guarantee: any_value(), is_administered: any_value(), after_changes: any_value(), awaits_next_epoch: any_value(), logs_results: any_value(), rules: any_value(), options: any_value(), extensions: any_value(), stances: any_value(), programs: any_value(), components: any_value(), runs_with: any_value(), needs: any_value(), later_defaults: any_value(), ..Profile::PLAIN } } };
+const _: () = { fn f() -> Profile { Profile { name: any_value(), title: any_value(), description: any_value(), vocabulary: any_value(), roles: any_value(), domains: any_value(), member_roles: any_value(), combined_role: any_value(), workload: any_value(), transport: any_value(), fifo: any_value(), guarantee: any_value(), is_administered: any_value(), after_changes: any_value(), awaits_next_epoch: any_value(), logs_results: any_value(), rules: any_value(), options: any_value(), extensions: any_value(), stances: any_value(), programs: any_value(), components: any_value(), runs_with: any_value(), needs: any_value(), later_defaults: any_value(), leadership: any_value(), has_log: any_value(), timers: any_value(), variables: any_value(), messages: any_value(), phases: any_value(), picture: any_value(), words: any_value(), main_action: any_value(), ..Profile::PLAIN } } };
+const _: () = { fn f() -> Program { Program { role: any_value(), name: any_value(), plural: any_value(), usual: any_value(), most: any_value(), server: any_value(), commands: any_value(), workloads: any_value() } } };
+const _: () = { fn f() -> ProposalVariables { ProposalVariables { number: any_value(), promised: any_value(), accepted: any_value(), learned: any_value() } } };
+const _: () = { fn f() -> Question { Question { harms: any_value(), bounds: any_value(), has_syncs: any_value(), is_coarse: any_value(), ignores_symmetry: any_value(), copies_worlds: any_value(), ..Question::default() } } };
+const _: () = { fn f() -> RangeStatus { RangeStatus { descriptor: any_value(), replicas: any_value(), leader: any_value(), elected: any_value(), candidates: any_value(), term: any_value(), requests: any_value(), is_asleep: any_value(), has_majority: any_value(), ..RangeStatus::default() } } };
+const _: () = { fn f() -> Recipe { Recipe { kind: any_value(), path: any_value(), data: any_value(), ..Recipe::default() } } };
+const _: () = { fn f() -> Refusals { Refusals { options: any_value(), retried_writes: any_value(), several: any_value(), sizes: any_value(), ..Refusals::NONE } } };
+const _: () = { fn f() -> Resource { Resource { 0: any_value(), ..Resource::default() } } };
+const _: () = { fn f() -> Results { Results { done: any_value(), points: any_value(), ..Results::default() } } };
+const _: () = { fn f() -> SavedState { SavedState { records: any_value(), applied: any_value(), ..SavedState::default() } } };
+const _: () = { fn f() -> Scenario { Scenario { lines: any_value(), section: any_value(), ..Scenario::default() } } };
+const _: () = { fn f() -> Shape { Shape { key: any_value(), class: any_value(), at: any_value(), form: any_value(), label: any_value(), ..any_value() } } };
+const _: () = { fn f() -> StageParams { StageParams { frame: any_value(), clock: any_value(), selected: any_value(), beside: any_value() } } };
+const _: () = { fn f() -> StaleRead { StaleRead { client: any_value(), key: any_value(), read: any_value(), current: any_value() } } };
+const _: () = { fn f() -> SwarmOptions { SwarmOptions { events: any_value(), rule_off: any_value(), set: any_value(), awaits: any_value(), by_hand: any_value(), liars: any_value(), size: any_value(), ..SwarmOptions::default() } } };
+const _: () = { fn f() -> Threads { Threads { count: any_value(), run: any_value() } } };
+const _: () = { fn f() -> TraceLine { TraceLine { event: any_value(), sentences: any_value(), says: any_value(), why: any_value(), section: any_value(), ..TraceLine::new(any_value(), any_value()) } } };
+const _: () = { fn f() -> Txn { Txn { compares: any_value(), then: any_value(), otherwise: any_value(), decided: any_value(), ..Txn::default() } } };
+const _: () = { fn f() -> Variables { Variables { logs: any_value(), compacted: any_value(), always_set: any_value(), numbered: any_value(), given_volatile: any_value(), given_at_crash: any_value(), proposals: any_value(), contents: any_value(), global_contents: any_value(), ..Variables::NONE } } };
+const _: () = { fn f() -> Vocabulary { Vocabulary { epoch: any_value(), letter: any_value(), sample: any_value(), place: any_value(), decided: any_value() } } };
+const _: () = { fn f() -> Votes { Votes { variable: any_value(), candidate: any_value() } } };
+const _: () = { fn f() -> Word { Word { text: any_value(), column: any_value(), ..any_value() } } };
+const _: () = { fn f() -> Words { Words { aliases: any_value(), built_on: any_value(), leader: any_value(), members: any_value(), messages: any_value(), options: any_value(), nodes_per_fault: any_value(), hints: any_value(), ..Words::NONE } } };
+const _: () = { fn f() -> WriteId { WriteId { 0: any_value(), ..WriteId::default() } } };
+const _: () = { fn f() -> Zxid { Zxid { epoch: any_value(), counter: any_value(), ..Zxid::default() } } };
+const _: () = { fn f() -> about_About { about_About { keywords: any_value(), rules: any_value(), rule_headings: any_value(), invariant_titles: any_value(), violations: any_value(), own_violations: any_value(), options: any_value(), sources: any_value(), words: any_value(), ..about_About::NOTHING } } };
+const _: () = { fn f() -> epoch_Epoch { epoch_Epoch { number: any_value(), proposer: any_value(), ..epoch_Epoch::default() } } };
+const _: () = { fn f() -> impl Iterator<Item = &'static OptionSpec> { <Options>::all() } };
+const _: () = { fn f() -> impl Iterator<Item = &'static ProtocolEntry> { catalog::entries() } };
+const _: () = { fn f() -> impl Iterator<Item = &'static course_Entry> { course::lessons() } };
+const _: () = { fn f() -> impl Iterator<Item = &'static dyn AnyProtocol> { catalog::loaded() } };
+const _: () = { fn f() -> impl Iterator<Item = &'static dyn AnyProtocol> { protocols::all_protocols() } };
+const _: () = { fn f() -> impl Iterator<Item = Region> { <Region>::all() } };
+const _: () = { fn f() -> layout_Bounds { layout_Bounds { left: any_value(), top: any_value(), right: any_value(), bottom: any_value(), ..layout_Bounds::default() } } };
+const _: () = { fn f() -> lies_Choice { lies_Choice { label: any_value(), field: any_value(), value: any_value(), ..any_value() } } };
+const _: () = { fn f() -> message_Vote { message_Vote { n: any_value(), value: any_value() } } };
+const _: () = { fn f() -> render_Point { render_Point { x: any_value(), y: any_value(), ..render_Point::default() } } };
+const _: () = { fn f() -> store_KeyValue { store_KeyValue { key: any_value(), value: any_value(), create: any_value(), modified: any_value(), version: any_value(), lease: any_value(), ..store_KeyValue::default() } } };
+const _: () = { fn f() -> undecided_Mark { undecided_Mark { short: any_value(), ballot: any_value() } } };
+const _: () = { fn f() -> vote_Vote { vote_Vote { epoch: any_value(), zxid: any_value(), leader: any_value() } } };
+const _: () = { fn f() -> world_Setup { world_Setup { protocol: any_value(), cluster: any_value(), components: any_value(), seed: any_value(), options: any_value(), locals: any_value(), rules_off: any_value(), clocks: any_value(), disks: any_value(), given: any_value(), timers_manual: any_value(), network_manual: any_value(), code: any_value(), ..world_Setup::new(any_value(), any_value()) } } };
+const _: () = { fn f(a0: &Clients) -> impl Iterator<Item = (CallId, u64)> { <Clients>::redirects(a0) } };
+const _: () = { fn f(a0: &Clock<'_>, a1: usize) -> Option<Micros> { <Clock<'_>>::left(a0, a1) } };
+const _: () = { fn f(a0: &Clock<'_>, a1: usize) -> bool { <Clock<'_>>::is_set(a0, a1) } };
+const _: () = { fn f(a0: &Cluster) -> impl DoubleEndedIterator<Item = NodeId> + Clone + use<> { <Cluster>::nodes(a0) } };
+const _: () = { fn f(a0: &Cluster, a1: &'static MemberRole) -> impl DoubleEndedIterator<Item = NodeId> + use<> { <Cluster>::with_role(a0, a1) } };
+const _: () = { fn f(a0: &Cluster, a1: NodeId) -> impl Iterator<Item = NodeId> + use<> { <Cluster>::others(a0, a1) } };
+const _: () = { fn f(a0: &Cluster, a1: impl IntoIterator<Item = NodeId>) -> String { <Cluster>::list(a0, a1) } };
+const _: () = { fn f(a0: &Configuration) -> impl Iterator<Item = NodeSet> + use<> { <Configuration>::groups(a0) } };
+const _: () = { fn f(a0: &Flight<'_>, a1: Micros, a2: &[layout_Bounds]) -> Spot { <Flight<'_>>::spot(a0, a1, a2) } };
+const _: () = { fn f(a0: &Flight<'_>, a1: Spot) -> Shape { <Flight<'_>>::trail(a0, a1) } };
+const _: () = { fn f(a0: &Flight<'_>, a1: Spot) -> layout_Bounds { <Flight<'_>>::bounds(a0, a1) } };
+const _: () = { fn f(a0: &Flight<'_>, a1: Spot, a2: &str) -> Shape { <Flight<'_>>::shape(a0, a1, a2) } };
+const _: () = { fn f(a0: &KeyMoment, a1: u64) -> impl Iterator<Item = Phrase> + use<> { <KeyMoment>::phrases_at(a0, a1) } };
+const _: () = { fn f(a0: &Lesson, a1: impl Fn(&str) -> bool) -> Vec<usize> { <Lesson>::order(a0, a1) } };
+const _: () = { fn f(a0: &Links) -> impl Iterator<Item = (NodeId, NodeId)> { <Links>::cuts(a0) } };
+const _: () = { fn f(a0: &Links) -> impl Iterator<Item = (NodeId, NodeId)> { <Links>::unaware(a0) } };
+const _: () = { fn f(a0: &Profile) -> impl Iterator<Item = &'static OptionSpec> + use<> { <Profile>::all_options(a0) } };
+const _: () = { fn f(a0: &Scenario) -> impl Iterator<Item = (u32, &Statement)> { setup::after_setup(a0) } };
+const _: () = { fn f(a0: &Section, a1: Option<u32>, a2: impl Into<String>) -> Diagnostic { <Section>::error(a0, a1, a2) } };
+const _: () = { fn f(a0: &TimelineData<'_>, a1: u32) -> Timeline { <TimelineData<'_>>::draw(a0, a1) } };
+const _: () = { fn f(a0: &Word, a1: impl Into<String>) -> Diagnostic { <Diagnostic>::text(a0, a1) } };
+const _: () = { fn f(a0: &Word, a1: impl Into<String>) -> Diagnostic { <Word>::error(a0, a1) } };
+const _: () = { fn f(a0: &World) -> impl Iterator<Item = MessageLabel> { <World>::labels(a0) } };
+const _: () = { fn f(a0: &mut Links, a1: impl Fn(NodeId) -> bool) -> Vec<(NodeId, NodeId)> { <Links>::reopen(a0, a1) } };
+const _: () = { fn f(a0: &mut Session, a1: impl IntoIterator<Item = Condition>) { <Session>::set_goals(a0, a1) } };
+const _: () = { fn f(a0: &str) -> impl Iterator<Item = &'static Preset> { presets::of(a0) } };
+const _: () = { fn f(a0: &str) -> impl Iterator<Item = &'static scenarios_Preset> { scenarios::of(a0) } };
+const _: () = { fn f(a0: &str) -> impl Iterator<Item = &'static str> { presets::names(a0) } };
+const _: () = { fn f(a0: &str) -> impl Iterator<Item = &str> { fact::names(a0) } };
+const _: () = { fn f(a0: &str) -> impl Iterator<Item = (u32, &str)> { player::statements(a0) } };
+const _: () = { fn f(a0: &world_Setup) -> impl Iterator<Item = (&'static str, &'static str)> { <world_Setup>::defaults(a0) } };
+const _: () = { fn f(a0: &world_Setup, a1: &[Line], a2: impl Fn(&World) -> bool) -> Option<Replay> { schedule::replay(a0, a1, a2) } };
+const _: () = { fn f(a0: NodeSet) -> impl Iterator<Item = NodeId> + Clone { <NodeSet>::iter(a0) } };
+const _: () = { fn f(a0: NodeSet) -> impl Iterator<Item = NodeSet> { <NodeSet>::subsets(a0) } };
+const _: () = { fn f(a0: Numbering, a1: &str, a2: impl Fn(&str) -> bool) -> bool { <Numbering>::matches(a0, a1, a2) } };
+const _: () = { fn f(a0: impl Any, a1: String, a2: Option<String>) -> Payload { <Payload>::new(a0, a1, a2) } };
+const _: () = { fn f(a0: impl Into<String>) -> Complaint { <Complaint>::wrong(a0) } };
+const _: () = { fn f(a0: impl Into<String>) -> Diagnostic { <Diagnostic>::impossible(a0) } };
+const _: () = { fn f(a0: impl Into<String>) -> Diagnostic { <Diagnostic>::invalid(a0) } };
+const _: () = { fn f(a0: impl Into<String>) -> Diagnostic { <Diagnostic>::unmet(a0) } };
+const _: () = { fn f(a0: impl Into<String>) -> Diagnostic { <Diagnostic>::whole(a0) } };
+const _: () = { fn f(a0: impl Into<String>) -> Word { <Word>::new(a0) } };
+const _: () = { fn f(a0: impl Into<String>, a1: &'static str, a2: impl ToString) -> lies_Choice { <lies_Choice>::new(a0, a1, a2) } };
+const _: () = { fn f(a0: impl Into<String>, a1: Option<u32>) -> Fault { <Fault>::new(a0, a1) } };
+const _: () = { fn f(a0: impl Into<String>, a1: impl Into<String>, a2: render_Point, a3: Anchor, a4: impl Into<String>) -> Shape { <Shape>::text(a0, a1, a2, a3, a4) } };
+const _: () = { fn f(a0: impl Into<String>, a1: impl Into<String>, a2: render_Point, a3: Form) -> Shape { <Shape>::new(a0, a1, a2, a3) } };
+const _: () = { fn f(a0: impl IntoIterator<Item = &'static OptionSpec>) -> Settings { <Settings>::new(a0) } };
+const _: () = { fn f(a0: impl IntoIterator<Item = impl Into<String>>) -> Cluster { <Cluster>::new(a0) } };
+const _: () = { fn f(a0: impl Iterator<Item = u64> + Clone, a1: usize) -> u64 { quorum::reached_by(a0, a1) } };
+const _: () = { fn f(a0: u32, a1: impl Into<String>) -> Diagnostic { <Diagnostic>::at(a0, a1) } };
+const _: () = { fn f(a0: u32, a1: impl Into<String>) -> Diagnostic { <Diagnostic>::of_line(a0, a1) } };
+const _: () = { fn f(a0: usize, a1: &NodeScene, a2: &Layout) -> impl Iterator<Item = layout_Bounds> { render_node::labels(a0, a1, a2) } };
+const _: () = { fn f(it: *mut Broken) -> *mut lists_Breach { it } };
+const _: () = { fn f(it: *mut Census) -> *mut ExhaustiveSearch { it } };
+const _: () = { fn f(it: *mut Claim) -> *mut HeadlineFacts { it } };
+const _: () = { fn f(it: *mut Fetched) -> *mut Result<&'static dyn AnyProtocol, Missing> { it } };
+const _: () = { fn f(it: *mut Grade) -> *mut Result<Vec<bool>, Diagnostic> { it } };
+const _: () = { fn f(it: *mut Hunt) -> *mut CounterexampleSearch { it } };
+const _: () = { fn f(it: *mut Key) -> *mut Rc<str> { it } };
+const _: () = { fn f(it: *mut Lane) -> *mut (&'static str, Vec<(u64, String, Span)>) { it } };
+const _: () = { fn f(it: *mut Left) -> *mut BranchPoint { it } };
+const _: () = { fn f(it: *mut Line) -> *mut (usize, RecordedAction) { it } };
+const _: () = { fn f(it: *mut Measure) -> *mut (&'static str, fn(&Cost) -> String) { it } };
+const _: () = { fn f(it: *mut Outcome) -> *mut (&'static str, fn(&Fleet) -> bool) { it } };
+const _: () = { fn f(it: *mut ParseError) -> *mut Diagnostic { it } };
+const _: () = { fn f(it: *mut Recover) -> *mut Rc<dyn Fn(World) -> (recovery_Recovery, u64)> { it } };
+const _: () = { fn f(it: *mut Refusal) -> *mut Diagnostic { it } };
+const _: () = { fn f(it: *mut RefusalKind) -> *mut ErrorKind { it } };
+const _: () = { fn f(it: *mut Response) -> *mut Result<Objects, Status> { it } };
+const _: () = { fn f(it: *mut Road) -> *mut Counterexample { it } };
+const _: () = { fn f(it: *mut Stance) -> *mut DesignChoice { it } };
+const _: () = { fn f(it: *mut Standing) -> *mut RangeStatus { it } };
+const _: () = { fn f(it: *mut Stop) -> *mut TraceStep { it } };
+const _: () = { fn f(it: *mut Store) -> *mut Mvcc<Rc<Vec<Rc<store_KeyValue>>>> { it } };
+const _: () = { fn f(it: *mut StoreId) -> *mut NodeId { it } };
+const _: () = { fn f(it: *mut StoreSet) -> *mut NodeSet { it } };
+const _: () = { fn f(it: *mut StoreStanding) -> *mut StoreStatus { it } };
+const _: () = { fn f(it: *mut Text) -> *mut Vec<Inline> { it } };
+const _: () = { fn f(it: *mut Translate) -> *mut fn(&str) -> Option<String> { it } };
+const _: () = { fn f(it: *mut Watch) -> *mut Rc<dyn Fn(&World, &[&'static Rule]) -> bool> { it } };
+const _: () = { fn f(it: *mut census_Census) -> *mut ClusterStatus { it } };
+const _: () = { fn f(it: *mut chosen_View) -> *mut View { it } };
+const _: () = { fn f(it: *mut embed_Check) -> *mut api_Check { it } };
+const _: () = { fn f(it: *mut embed_Still) -> *mut Still { it } };
+const _: () = { fn f(it: *mut embed_Verdict) -> *mut api_Verdict { it } };
+const _: () = { fn f(it: *mut embed_lists_Branch) -> *mut lists_Branch { it } };
+const _: () = { fn f(it: *mut embed_lists_Invariant) -> *mut lists_Invariant { it } };
+const _: () = { fn f(it: *mut embed_lists_Protocol) -> *mut lists_Protocol { it } };
+const _: () = { fn f(it: *mut embed_lists_Rule) -> *mut lists_Rule { it } };
+const _: () = { fn f(it: *mut json_Table) -> *mut Map<String, serde_json_Value> { it } };
+const _: () = { fn f(it: *mut lists_Choice) -> *mut Choice { it } };
+const _: () = { fn f(it: *mut lists_Event) -> *mut TimelineEvent { it } };
+const _: () = { fn f(it: *mut lists_Named) -> *mut NamedScenario { it } };
+const _: () = { fn f(it: *mut lists_Problem) -> *mut Problem { it } };
+const _: () = { fn f(it: *mut safety_Invariant) -> *mut Invariant { it } };
+const _: () = { fn f(it: *mut scenarios_Preset) -> *mut Preset { it } };
+const _: () = { fn f(it: *mut sheet_Theme) -> *mut Theme { it } };
+const _: () = { fn f(it: *mut story_Outcome) -> *mut runner_Outcome { it } };
+const _: () = { fn f(it: *mut word_Fault) -> *mut Diagnostic { it } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>) -> &'a Cluster where P: Protocol { <Moment<'a, P>>::cluster(a0) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>) -> NodeSet where P: Protocol { <Moment<'a, P>>::voters(a0) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>) -> Option<(NodeId, &'a P)> where P: Protocol { <Moment<'a, P>>::leader(a0) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>) -> bool where P: Protocol { <Moment<'a, P>>::is_led(a0) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>) -> impl Iterator<Item = (NodeId, &'a P)> where P: Protocol { <Moment<'a, P>>::running(a0) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>, a1: &[Fact<'_>]) -> Option<Claim> where P: Protocol { <Moment<'a, P>>::claim(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>, a1: &[Fact<'_>], a2: Count) -> Option<Claim> where P: Protocol { <Moment<'a, P>>::count(a0, a1, a2) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>, a1: NodeId) -> bool where P: Protocol { <Moment<'a, P>>::is_alone(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>, a1: NodeId) -> bool where P: Protocol { <Moment<'a, P>>::reaches_majority(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Moment<'a, P>, a1: impl Fn(&P::Stable) -> bool) -> NodeSet where P: Protocol { <Moment<'a, P>>::disks(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>) -> &'a Cluster where P: Protocol { <Outbox<'a, P>>::cluster(a0) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>) -> &'a Settings where P: Protocol { <Outbox<'a, P>>::settings(a0) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>, a1: &'static OptionSpec) -> bool where P: Protocol { <Outbox<'a, P>>::is_on(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>, a1: &'static Rule) -> bool where P: Protocol { <Outbox<'a, P>>::enforces(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>, a1: P::Timer) -> Option<Micros> where P: Protocol { <Outbox<'a, P>>::left(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Outbox<'a, P>, a1: P::Timer) -> bool where P: Protocol { <Outbox<'a, P>>::is_set(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>) -> &'a Cluster where P: Protocol { <Present<'a, P>>::cluster(a0) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>) -> NodeSet where P: Protocol { <Present<'a, P>>::voters(a0) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>) -> Option<(NodeId, &'a P)> where P: Protocol { <Present<'a, P>>::leader(a0) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>) -> bool where P: Protocol { <Present<'a, P>>::is_led(a0) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>) -> impl Iterator<Item = (NodeId, &'a P)> where P: Protocol { <Present<'a, P>>::running(a0) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>, a1: &[Fact<'_>]) -> Option<HeadlineFacts> where P: Protocol { <Present<'a, P>>::claim(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>, a1: &[Fact<'_>], a2: Count) -> Option<HeadlineFacts> where P: Protocol { <Present<'a, P>>::count(a0, a1, a2) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>, a1: NodeId) -> bool where P: Protocol { <Present<'a, P>>::is_alone(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>, a1: NodeId) -> bool where P: Protocol { <Present<'a, P>>::reaches_majority(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &Present<'a, P>, a1: impl Fn(&P::Stable) -> bool) -> NodeSet where P: Protocol { <Present<'a, P>>::disks(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: &'static Rule, a2: &[Fact<'_>]) where P: Protocol { <Outbox<'a, P>>::cite(a0, a1, a2) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: ClientId, a2: u64, a3: Operation) where P: Protocol { <Outbox<'a, P>>::read(a0, a1, a2, a3) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: ClientId, a2: u64, a3: Reply) where P: Protocol { <Outbox<'a, P>>::reply(a0, a1, a2, a3) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: Effect) where P: Protocol { <Outbox<'a, P>>::effect(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId) where P: Protocol { <Outbox<'a, P>>::close(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: &'static Rule, a3: Vec<LostEntry>) where P: Protocol { <Outbox<'a, P>>::note_overwrite(a0, a1, a2, a3) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: &'static Rule, a3: Vec<LostEntry>) where P: Protocol { <Outbox<'a, P>>::note_truncation(a0, a1, a2, a3) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: P::Message) where P: Protocol { <Outbox<'a, P>>::send(a0, a1, a2) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: NodeId, a2: P::Message, a3: When) where P: Protocol { <Outbox<'a, P>>::send_when(a0, a1, a2, a3) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: Origin) where P: Protocol { <Outbox<'a, P>>::note_broadcast(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Stable) -> WriteId where P: Protocol { <Outbox<'a, P>>::write(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Timer) where P: Protocol { <Outbox<'a, P>>::cancel_timer(a0, a1) } };
+const _: () = { fn f<'a, P>(a0: &mut Outbox<'a, P>, a1: P::Timer, a2: RangeInclusive<Micros>) where P: Protocol { <Outbox<'a, P>>::set_timer(a0, a1, a2) } };
+const _: () = { fn f<'a, P>(a0: NodeId, a1: &'a Environment, a2: bool, a3: WriteId, a4: Clock<'a>, a5: &'a mut Vec<Effect>, a6: &'a mut Vec<Citation>) -> Outbox<'a, P> where P: Protocol { <Outbox<'a, P>>::new(a0, a1, a2, a3, a4, a5, a6) } };
+const _: () = { fn f<'a, P>(it: *mut Moment<'a, P>) -> *mut Present<'a, P> where P: Protocol { it } };
+const _: () = { fn f<'a>() -> AvailableLog<'a> { AvailableLog { last: any_value(), window: any_value(), disk: any_value() } } };
+const _: () = { fn f<'a>() -> Clock<'a> { Clock { now: any_value(), rate: any_value(), timers: any_value(), ..Clock::STOPPED } } };
+const _: () = { fn f<'a>() -> DiagramParams<'a> { DiagramParams { frame: any_value(), step: any_value(), past: any_value(), is_even: any_value() } } };
+const _: () = { fn f<'a>() -> Seen<'a> { Seen { selected: any_value(), before: any_value(), ..Seen::default() } } };
+const _: () = { fn f<'a>() -> Sender<'a> { Sender { link: any_value(), witness: any_value(), ghost: any_value() } } };
+const _: () = { fn f<'a>() -> Step<'a> { Step { me: any_value(), environment: any_value(), telling: any_value(), last_write: any_value(), clock: any_value(), time: any_value(), number: any_value(), in_flight: any_value(), code: any_value(), effects: any_value(), citations: any_value() } } };
+const _: () = { fn f<'a>() -> fleet_Moment<'a> { fleet_Moment { session: any_value(), at: any_value(), seen: any_value(), marked: any_value(), ..fleet_Moment::new(any_value(), any_value()) } } };
+const _: () = { fn f<'a>(a0: &'a Experiment) -> Measurement<'a> { <Measurement<'a>>::new(a0) } };
+const _: () = { fn f<'a>(a0: &'a Experiment) -> Result<Measurement<'a>, Diagnostic> { <Measurement<'a>>::whole(a0) } };
+const _: () = { fn f<'a>(a0: &'a FleetSession, a1: Micros) -> fleet_Moment<'a> { <fleet_Moment<'a>>::new(a0, a1) } };
+const _: () = { fn f<'a>(a0: &Cited<'a>, a1: &'static str, a2: &'static [Assertion]) -> KeyMoment { <Cited<'a>>::moment(a0, a1, a2) } };
+const _: () = { fn f<'a>(a0: &Cited<'a>, a1: &str) -> NodeSet { <Cited<'a>>::nodes(a0, a1) } };
+const _: () = { fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<&'a Value> { <Cited<'a>>::fact(a0, a1) } };
+const _: () = { fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<NodeId> { <Cited<'a>>::node(a0, a1) } };
+const _: () = { fn f<'a>(a0: &Cited<'a>, a1: &str) -> Option<u64> { <Cited<'a>>::number(a0, a1) } };
+const _: () = { fn f<'a>(a0: &Command, a1: impl Iterator<Item = &'a Command>) -> bool { headline::is_news(a0, a1) } };
+const _: () = { fn f<'a>(a0: &LastStep<'a>, a1: &'static Rule) -> Option<Cited<'a>> { <LastStep<'a>>::cited(a0, a1) } };
+const _: () = { fn f<'a>(a0: &LastStep<'a>, a1: &'static Rule, a2: &'static str, a3: &'static [Assertion]) -> KeyMoment { <LastStep<'a>>::moment(a0, a1, a2, a3) } };
+const _: () = { fn f<'a>(a0: &Measurement<'a>) -> Results { <Measurement<'a>>::results(a0) } };
+const _: () = { fn f<'a>(a0: &Measurement<'a>) -> String { <Measurement<'a>>::csv(a0) } };
+const _: () = { fn f<'a>(a0: &Measurement<'a>) -> bool { <Measurement<'a>>::is_done(a0) } };
+const _: () = { fn f<'a>(a0: &Measurement<'a>) -> impl Iterator<Item = (usize, Option<f64>, Option<f64>)> { <Measurement<'a>>::rows(a0) } };
+const _: () = { fn f<'a>(a0: &Measurement<'a>, a1: f64) -> Option<String> { <Measurement<'a>>::warning(a0, a1) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>) -> (String, String) { <fleet_Moment<'a>>::claim(a0) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>) -> impl Iterator<Item = (StoreId, StoreStanding)> + Clone { <fleet_Moment<'a>>::stores(a0) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>) -> impl Iterator<Item = (StoreId, StoreStatus)> + Clone { <fleet_Moment<'a>>::stores(a0) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>, a1: &RangeStatus, a2: StoreId) -> Square { <fleet_Moment<'a>>::square(a0, a1, a2) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>, a1: &Standing, a2: StoreId) -> Square { <fleet_Moment<'a>>::square(a0, a1, a2) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>, a1: Keepalive, a2: Micros) -> (u64, u64) { <fleet_Moment<'a>>::upkeep(a0, a1, a2) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>, a1: Range<usize>) -> Vec<Vec<(RangeId, Square)>> { <fleet_Moment<'a>>::squares(a0, a1) } };
+const _: () = { fn f<'a>(a0: &fleet_Moment<'a>, a1: u32) -> u32 { <fleet_Moment<'a>>::fair_share(a0, a1) } };
+const _: () = { fn f<'a>(a0: &impl Hash, a1: &'a dyn Fn() -> Value) -> Derived<'a> { <Derived<'a>>::of(a0, a1) } };
+const _: () = { fn f<'a>(a0: &mut Measurement<'a>) -> Result<(), Diagnostic> { <Measurement<'a>>::step(a0) } };
+const _: () = { fn f<'a>(it: *mut Fact<'a>) -> *mut (&'static str, &'a dyn Variable) { it } };
+const _: () = { fn f<'a>(it: *mut Job<'a>) -> *mut Box<dyn FnOnce() + Send + 'a> { it } };
+const _: () = { fn f<'a>(it: *mut OnStep<'a>) -> *mut &'a mut dyn FnMut(json_Step) { it } };
+const _: () = { fn f<'c>(a0: &[CallRecord], a1: impl Iterator<Item = &'c Command>) -> Option<(&'static str, String)> { zookeeper_guarantees::broken(a0, a1) } };
+const _: () = { fn f<'c>(a0: &str, a1: &[CallRecord], a2: impl Iterator<Item = &'c Command>) -> Option<bool> { zookeeper_guarantees::holds(a0, a1, a2) } };
+const _: () = { fn f<'c>(a0: impl Iterator<Item = &'c OptionSpec>, a1: &Word) -> Result<(), Diagnostic> { setup::check_option(a0, a1) } };
+const _: () = { fn f<'d, Implementor>(a0: &Implementor, a1: &'d AnyStable) -> Option<&'d SavedState> where Implementor: Recovery { <Implementor as Recovery>::snapshot(a0, a1) } };
+const _: () = { fn f<'g, Implementor>(a0: &Implementor, a1: &'g AnyGhost) -> Option<&'g (u64, Rc<Consequence>)> where Implementor: AnyService { <Implementor as AnyService>::consequence(a0, a1) } };
+const _: () = { fn f<'g, Implementor>(a0: &Implementor, a1: &'g AnyGhost) -> Option<&'g Configuration> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::members(a0, a1) } };
+const _: () = { fn f<'r>(a0: &'r Playback, a1: &'r LabRun) -> (&'r Rc<Scene>, Micros) { <Playback>::on_stage(a0, a1) } };
+const _: () = { fn f<'r>(a0: u32, a1: u64, a2: impl Iterator<Item = &'r history_Record>) -> Scale { <Scale>::new(a0, a1, a2) } };
+const _: () = { fn f<'r>(it: *mut Report<'r>) -> *mut &'r mut dyn FnMut(&'static str, String) { it } };
+const _: () = { fn f<'s, 'a>(a0: &'s fleet_Moment<'a>) -> impl Iterator<Item = &'s Remark> { <fleet_Moment<'a>>::remarks(a0) } };
+const _: () = { fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: AnnotationKind) -> &'s str { <fleet_Moment<'a>>::caption(a0, a1) } };
+const _: () = { fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: RangeId) -> Option<&'s RangeStatus> { <fleet_Moment<'a>>::range(a0, a1) } };
+const _: () = { fn f<'s, 'a>(a0: &'s fleet_Moment<'a>, a1: RangeId) -> Option<&'s Standing> { <fleet_Moment<'a>>::range(a0, a1) } };
+const _: () = { fn f<'s, G>(a0: &'s AnyGhost) -> &'s G where G: 'static { <AnyGhost>::read::<G>(a0) } };
+const _: () = { fn f<'s, G>(a0: &'s mut AnyGhost) -> &'s mut G where G: 'static { <AnyGhost>::write::<G>(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Cluster where Implementor: Servers { <Implementor as Servers>::cluster(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Cluster where Implementor: Witness { <Implementor as Witness>::cluster(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> &'s Implementor::Stable where Implementor: Protocol { <Implementor as Protocol>::stable(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> &'s dyn Facts where Implementor: Simulation { <Implementor as Simulation>::facts(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> Cow<'s, [String]> where Implementor: Facts { <Implementor as Facts>::borrowed_names(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor) -> Option<&'s dyn AnyService> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::service(a0) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s AnyStable where Implementor: Witness { <Implementor as Witness>::disk(a0, a1) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s raft_node_Persistent where Implementor: Servers { <Implementor as Servers>::disk(a0, a1) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<&'s dyn AnyNode> where Implementor: Witness { <Implementor as Witness>::node(a0, a1) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<ServerView<'s>> where Implementor: Servers { <Implementor as Servers>::server(a0, a1) } };
+const _: () = { fn f<'s, Implementor>(a0: &'s Implementor, a1: usize) -> Option<&'s (Origin, Command)> where Implementor: Witness { <Implementor as Witness>::committed(a0, a1) } };
+const _: () = { fn f<'s, K, V, Q>(a0: &'s SharedMap<K, V>, a1: &Q) -> Option<&'s V> where K: Ord + Clone, V: Clone, Q: Ord + ?Sized, K: Borrow<Q> { <SharedMap<K, V>>::get::<Q>(a0, a1) } };
+const _: () = { fn f<'s, K, V, R>(a0: &'s SharedMap<K, V>, a1: R) -> Entries<'s, K, V> where K: Ord + Clone, V: Clone, R: RangeBounds<K> { <SharedMap<K, V>>::range::<R>(a0, a1) } };
+const _: () = { fn f<'s, K, V>(a0: &'s SharedMap<K, V>) -> Entries<'s, K, V> where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::iter(a0) } };
+const _: () = { fn f<'s, K, V>(a0: &'s mut SharedMap<K, V>, a1: K, a2: impl FnOnce() -> V) -> &'s mut V where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::get_or_insert_with(a0, a1, a2) } };
+const _: () = { fn f<'s, M>(a0: &'s AnyMessage) -> &'s M where M: Message { <AnyMessage>::read::<M>(a0) } };
+const _: () = { fn f<'s, P, Implementor>(a0: &'s Implementor) -> &'s Cluster where P: Protocol, Implementor: invariant_Witness<P> { <Implementor as invariant_Witness<P>>::cluster(a0) } };
+const _: () = { fn f<'s, P, Implementor>(a0: &'s Implementor, a1: NodeId) -> &'s P::Stable where P: Protocol, Implementor: invariant_Witness<P> { <Implementor as invariant_Witness<P>>::disk(a0, a1) } };
+const _: () = { fn f<'s, P, Implementor>(a0: &'s Implementor, a1: NodeId) -> Option<&'s P> where P: Protocol, Implementor: invariant_Witness<P> { <Implementor as invariant_Witness<P>>::node(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &'s AnyStable) -> &'s S where S: Stable { <AnyStable>::read::<S>(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s Cluster where S: Service { <contract_Outbox<'_, 's, S>>::cluster(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s [&'static Rule] where S: Service { <contract_Outbox<'_, 's, S>>::rules_off(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> &'s str where S: Service { <contract_Outbox<'_, 's, S>>::name(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> Micros where S: Service { <contract_Outbox<'_, 's, S>>::election_timeout(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> Micros where S: Service { <contract_Outbox<'_, 's, S>>::now(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> bool where S: Service { <contract_Outbox<'_, 's, S>>::leads(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> u64 where S: Service { <contract_Outbox<'_, 's, S>>::fresh_number(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>) -> u64 where S: Service { <contract_Outbox<'_, 's, S>>::unique_number(a0) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static OptionSpec) -> Micros where S: Service { <contract_Outbox<'_, 's, S>>::length(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static OptionSpec) -> bool where S: Service { <contract_Outbox<'_, 's, S>>::is_on(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &contract_Outbox<'_, 's, S>, a1: &'static Rule) -> bool where S: Service { <contract_Outbox<'_, 's, S>>::enforces(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>) where S: Service { <contract_Outbox<'_, 's, S>>::announce_commit(a0) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: &'static Rule, a2: &[Fact<'_>]) where S: Service { <contract_Outbox<'_, 's, S>>::cite(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: &Instruction, a2: &str) where S: Service { <contract_Outbox<'_, 's, S>>::report(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: Call) where S: Service { <contract_Outbox<'_, 's, S>>::confirm(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: Call, a2: Payload) where S: Service { <contract_Outbox<'_, 's, S>>::propose(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: NodeId) where S: Service { <contract_Outbox<'_, 's, S>>::close(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: NodeId, a2: S::Message) where S: Service { <contract_Outbox<'_, 's, S>>::send(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer) where S: Service { <contract_Outbox<'_, 's, S>>::cancel_timer(a0, a1) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Micros) where S: Service { <contract_Outbox<'_, 's, S>>::keep_timer(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Micros) where S: Service { <contract_Outbox<'_, 's, S>>::set_timer(a0, a1, a2) } };
+const _: () = { fn f<'s, S>(a0: &mut contract_Outbox<'_, 's, S>, a1: S::Timer, a2: Option<Micros>) where S: Service { <contract_Outbox<'_, 's, S>>::wake_at(a0, a1, a2) } };
+const _: () = { fn f<'s, T>(a0: &'s Payload) -> Option<&'s T> where T: Any { <Payload>::open::<T>(a0) } };
+const _: () = { fn f<'s, T>(a0: &'s SharedVec<T>) -> Option<&'s T> where T: Clone + Hash { <SharedVec<T>>::last(a0) } };
+const _: () = { fn f<'s, T>(a0: &'s SharedVec<T>) -> impl DoubleEndedIterator<Item = &'s T> where T: Clone + Hash { <SharedVec<T>>::iter(a0) } };
+const _: () = { fn f<'s, T>(a0: &'s SharedVec<T>, a1: usize) -> Option<&'s T> where T: Clone + Hash { <SharedVec<T>>::get(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s SharedVec<T>, a1: usize) -> impl Iterator<Item = &'s T> where T: Clone + Hash { <SharedVec<T>>::iter_from(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>) -> impl DoubleEndedIterator<Item = (u64, &'s T)> where T: Clone { <Slots<T>>::iter(a0) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>) -> impl DoubleEndedIterator<Item = (u64, &'s T)> { <Slots<T>>::iter(a0) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)> where T: Clone + PartialEq { <Slots<T>>::changed_since(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)> where T: PartialEq { <Slots<T>>::changed_since(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> Option<&'s T> where T: Clone { <Slots<T>>::get(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> Option<&'s T> { <Slots<T>>::get(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> impl DoubleEndedIterator<Item = (u64, &'s T)> where T: Clone { <Slots<T>>::from(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s Slots<T>, a1: u64) -> impl DoubleEndedIterator<Item = (u64, &'s T)> { <Slots<T>>::from(a0, a1) } };
+const _: () = { fn f<'s, T>(a0: &'s mut Slots<T>, a1: u64) -> Option<&'s mut T> where T: Clone { <Slots<T>>::get_mut(a0, a1) } };
+const _: () = { fn f<'s>(a0: &'s Clients) -> impl Iterator<Item = (ClientId, &'s Client)> { <Clients>::iter(a0) } };
+const _: () = { fn f<'s>(a0: &'s FleetSession, a1: Micros) -> impl DoubleEndedIterator<Item = (Micros, &'s Statement)> { <FleetSession>::moves_until(a0, a1) } };
+const _: () = { fn f<'s>(a0: &'s Locals) -> impl Iterator<Item = &'s Local> { <Locals>::iter(a0) } };
+const _: () = { fn f<'s>(a0: &'s Log) -> impl DoubleEndedIterator<Item = &'s Entry> { <Log>::iter(a0) } };
+const _: () = { fn f<'s>(a0: &'s Observer) -> impl Iterator<Item = &'s Command> { <Observer>::committed(a0) } };
+const _: () = { fn f<'s>(a0: &'s Player) -> impl Iterator<Item = (usize, &'s player_Goal)> { <Player>::goals(a0) } };
+const _: () = { fn f<'s>(a0: &'s Resource, a1: &str) -> impl Iterator<Item = &'s Arrival> { <Resource>::taken(a0, a1) } };
+const _: () = { fn f<'s>(a0: &'s Run) -> impl Iterator<Item = &'s history_Record> { <Run>::records(a0) } };
+const _: () = { fn f<'s>(a0: &'s Scenario) -> impl Iterator<Item = (u32, &'s Statement)> { <Scenario>::statements(a0) } };
+const _: () = { fn f<'s>(a0: &'s Scene) -> impl Iterator<Item = &'s NodeScene> { <Scene>::members(a0) } };
+const _: () = { fn f<'s>(a0: &'s Scene, a1: &'s MessageEnd) -> &'s str { <Scene>::name_of(a0, a1) } };
+const _: () = { fn f<'s>(a0: &'s Settings) -> impl Iterator<Item = (&'static OptionSpec, &'s OptionValue)> { <Settings>::iter(a0) } };
+const _: () = { fn f<'s>(a0: &'s Store, a1: u64) -> impl Iterator<Item = &'s store_Change> { <Store>::since(a0, a1) } };
+const _: () = { fn f<'s>(a0: &'s World) -> impl Iterator<Item = &'s Packet> { <World>::foremost(a0) } };
+const _: () = { fn f<'s>(a0: &'s history_History) -> impl DoubleEndedIterator<Item = &'s Transaction> { <history_History>::iter(a0) } };
+const _: () = { fn f<'s>(a0: &'s history_History, a1: u64) -> impl Iterator<Item = &'s Transaction> { <history_History>::from(a0, a1) } };
+const _: () = { fn f<'t>(a0: &'t Text, a1: &mut Vec<&'t LinkTarget>) { prose::targets(a0, a1) } };
+const _: () = { fn f<'v>(a0: &str, a1: impl Iterator<Item = (&'v str, &'v str)>) -> String { web_action::fill(a0, a1) } };
+const _: () = { fn f<'w, S>() -> contract_Moment<'w, S> where S: Service { contract_Moment { nodes: any_value(), ghost: any_value(), with_quorum: any_value(), is_led: any_value() } } };
+const _: () = { fn f<'w, S>(a0: &Nodes<'w, S>) -> Vec<(NodeId, &'w S)> where S: Service { <Nodes<'w, S>>::all(a0) } };
+const _: () = { fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> &'w str where S: Service { <Nodes<'w, S>>::name(a0, a1) } };
+const _: () = { fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> Option<&'w S> where S: Service { <Nodes<'w, S>>::get(a0, a1) } };
+const _: () = { fn f<'w, S>(a0: &Nodes<'w, S>, a1: NodeId) -> bool where S: Service { <Nodes<'w, S>>::is_skewed(a0, a1) } };
+const _: () = { fn f<'w, S>(it: *mut contract_Moment<'w, S>) -> *mut contract_Present<'w, S> where S: Service { it } };
+const _: () = { fn f<'w>() -> NewsSource<'w> { NewsSource::State } };
+const _: () = { fn f<'w>(a0: &News<'w>) -> Option<&'w KeyMoment> { <News<'w>>::key_moment(a0) } };
+const _: () = { fn f<'w>(a0: &News<'w>) -> Option<&'w Noticed> { <News<'w>>::consequence(a0) } };
+const _: () = { fn f<'w>(a0: &News<'w>) -> Option<(String, &'static str)> { <News<'w>>::caption(a0) } };
+const _: () = { fn f<'w>(a0: &News<'w>) -> Option<u64> { <News<'w>>::deciding_step(a0) } };
+const _: () = { fn f<'w>(a0: &News<'w>) -> String { <News<'w>>::headline(a0) } };
+const _: () = { fn f<'w>(a0: &mut Trial<'w>) -> bool { <Trial<'w>>::advance(a0) } };
+const _: () = { fn f<'w>(a0: &mut Trial<'w>, a1: &Action) -> bool { <Trial<'w>>::perform(a0, a1) } };
+const _: () = { fn f<'w>(a0: NodeId, a1: &'w Belief, a2: &dyn Fn(&str) -> bool) -> Option<Believer<'w>> { <Believer<'w>>::of(a0, a1, a2) } };
+const _: () = { fn f<'w>(a0: World, a1: &'w mut dyn FnMut(&World, Change<'_>)) -> Trial<'w> { <Trial<'w>>::new(a0, a1) } };
+const _: () = { fn f<G>(a0: G) -> AnyGhost where G: Clone + 'static { <AnyGhost>::new::<G>(a0) } };
+const _: () = { fn f<Implementor>() -> &'static [&'static Rule] where Implementor: Protocol { <Implementor as Protocol>::KEY_RULES } };
+const _: () = { fn f<Implementor>() -> &'static [&'static Rule] where Implementor: Service { <Implementor as Service>::KEY_RULES } };
+const _: () = { fn f<Implementor>() -> &'static [&'static [&'static Invariant]] where Implementor: Service { <Implementor as Service>::INVARIANTS } };
+const _: () = { fn f<Implementor>() -> &'static [&'static [&'static Rule]] where Implementor: Service { <Implementor as Service>::RULES } };
+const _: () = { fn f<Implementor>() -> &'static [&'static str] where Implementor: Explorable { <Implementor as Explorable>::DETAILS } };
+const _: () = { fn f<Implementor>() -> &'static [&'static str] where Implementor: Explorable { <Implementor as Explorable>::THEOREMS } };
+const _: () = { fn f<Implementor>() -> &'static [&'static str] where Implementor: Message { <Implementor as Message>::KINDS } };
+const _: () = { fn f<Implementor>() -> &'static [&'static str] where Implementor: Service { <Implementor as Service>::RETOLD } };
+const _: () = { fn f<Implementor>() -> &'static [&'static str] where Implementor: Service { <Implementor as Service>::WITHOUT } };
+const _: () = { fn f<Implementor>() -> &'static [(Invariant, Check<Implementor>)] where Implementor: Protocol { <Implementor as Protocol>::invariants() } };
+const _: () = { fn f<Implementor>() -> &'static [Headline<Implementor>] where Implementor: Protocol { <Implementor as Protocol>::headlines() } };
+const _: () = { fn f<Implementor>() -> &'static [Implementor] where Implementor: Timer { <Implementor as Timer>::ALL } };
+const _: () = { fn f<Implementor>() -> &'static [MemberRole] where Implementor: Protocol { <Implementor as Protocol>::PARTS } };
+const _: () = { fn f<Implementor>() -> &'static [contract_Headline<Implementor>] where Implementor: Service { <Implementor as Service>::HEADLINES } };
+const _: () = { fn f<Implementor>() -> &'static str where Implementor: Service { <Implementor as Service>::ON } };
+const _: () = { fn f<Implementor>() -> Option<&'static dyn Recovery> where Implementor: Protocol { <Implementor as Protocol>::recovery() } };
+const _: () = { fn f<Implementor>() -> Option<Lies<Implementor>> where Implementor: Protocol { <Implementor as Protocol>::LIES } };
+const _: () = { fn f<Implementor>() -> Profile where Implementor: Protocol { <Implementor as Protocol>::PROFILE } };
+const _: () = { fn f<Implementor>() -> Profile where Implementor: Service { <Implementor as Service>::PROFILE } };
+const _: () = { fn f<Implementor>() -> Refusals where Implementor: Protocol { <Implementor as Protocol>::REFUSALS } };
+const _: () = { fn f<Implementor>() -> Workload where Implementor: Protocol { <Implementor as Protocol>::WORKLOAD } };
+const _: () = { fn f<Implementor>() -> about_About where Implementor: Protocol { <Implementor as Protocol>::ABOUT } };
+const _: () = { fn f<Implementor>() -> about_About where Implementor: Service { <Implementor as Service>::ABOUT } };
+const _: () = { fn f<Implementor>(a0: &Cluster) -> NodeSet where Implementor: Explorable { <Implementor as Explorable>::interchangeable(a0) } };
+const _: () = { fn f<Implementor>(a0: &Cluster) -> Option<usize> where Implementor: Protocol { <Implementor as Protocol>::quorum(a0) } };
+const _: () = { fn f<Implementor>(a0: &Environment) -> Option<usize> where Implementor: Protocol { <Implementor as Protocol>::matching_replies(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> &'static Profile where Implementor: AnyProtocol { <Implementor as AnyProtocol>::profile(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> &'static Refusals where Implementor: AnyProtocol { <Implementor as AnyProtocol>::refusals(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> &'static [&'static str] where Implementor: AnyProtocol { <Implementor as AnyProtocol>::messages(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> &'static str where Implementor: Message { <Implementor as Message>::kind(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> (u64, Micros) where Implementor: Witness { <Implementor as Witness>::now(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> AnyGhost where Implementor: AnyProtocol { <Implementor as AnyProtocol>::empty_ghost(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Box<dyn AnyNode> where Implementor: AnyNode { <Implementor as AnyNode>::copy(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> NodeId where Implementor: Servers { <Implementor as Servers>::changed(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> NodeId where Implementor: Witness { <Implementor as Witness>::changed(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> NodeSet where Implementor: Variable { <Implementor as Variable>::nodes(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> NodeStatus where Implementor: AnyNode { <Implementor as AnyNode>::status(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> NodeStatus where Implementor: Protocol { <Implementor as Protocol>::status(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<&'static dyn Recovery> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::recovery(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<NodeId> where Implementor: AnyNode { <Implementor as AnyNode>::leader(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<NodeId> where Implementor: Protocol { <Implementor as Protocol>::leader(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<NodeId> where Implementor: Service { <Implementor as Service>::own_server(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<Payload> where Implementor: Service { <Implementor as Service>::save(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<Scene> where Implementor: Simulation { <Implementor as Simulation>::scene(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Option<usize> where Implementor: Facts { <Implementor as Facts>::leader(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> String where Implementor: Message { <Implementor as Message>::summary(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> String where Implementor: Message { <Implementor as Message>::word(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> String where Implementor: Service { <Implementor as Service>::doing(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<&'static Rule> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::key_rules(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<&'static str> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::headlines(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<Invariant> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::invariants(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<String> where Implementor: Facts { <Implementor as Facts>::global_names(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<String> where Implementor: Facts { <Implementor as Facts>::names(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<String> where Implementor: Facts { <Implementor as Facts>::variable_names(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> Vec<bool> where Implementor: Simulation { <Implementor as Simulation>::goals_reached(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> bookmark_BranchPoint where Implementor: Simulation { <Implementor as Simulation>::point(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> bool where Implementor: Message { <Implementor as Message>::is_reply(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> bool where Implementor: Service { <Implementor as Service>::is_ready(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> epoch_Epoch where Implementor: Message { <Implementor as Message>::epoch(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> u64 where Implementor: Explorable { <Implementor as Explorable>::essence(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> u64 where Implementor: Simulation { <Implementor as Simulation>::fingerprint(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> u64 where Implementor: Variable { <Implementor as Variable>::digest(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor) -> usize where Implementor: AnyProtocol { <Implementor as AnyProtocol>::timer_count(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost) -> Option<Value> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::chosen(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost) -> Vec<LogCell> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::decided(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &Cluster) -> NodeSet where Implementor: AnyProtocol { <Implementor as AnyProtocol>::voters(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &[(NodeId, &AnyMessage)], a3: &Cluster, a4: usize) -> (Vec<BallotRow>, usize) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::ballots(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness) -> Payload where Implementor: AnyService { <Implementor as AnyService>::view(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness) -> Vec<(&'static str, Value)> where Implementor: AnyService { <Implementor as AnyService>::globals(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness) -> Vec<Count> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::counts(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness, a3: &LastStep<'_>) -> Option<KeyMoment> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::key_moment(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness, a3: &[(NodeId, NodeId)]) -> (&'static str, Claim) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::headline(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: &dyn Witness, a3: &[(NodeId, NodeId)]) -> (&'static str, HeadlineFacts) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::headline(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyGhost, a2: Micros) -> bool where Implementor: AnyService { <Implementor as AnyService>::is_idle(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyMessage) -> bool where Implementor: AnyService { <Implementor as AnyService>::owns(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyMessage, a2: (&str, &str), a3: Sender<'_>) -> Result<AnyMessage, String> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::lie(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyMessage, a2: Sender<'_>) -> Vec<lies_Choice> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::lies(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: &Cluster) -> NewCluster where Implementor: Recovery { <Implementor as Recovery>::restore(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: &KnownCommit) -> AnyStable where Implementor: Recovery { <Implementor as Recovery>::with_commit(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &AnyStable, a2: SavedState) -> AnyStable where Implementor: Recovery { <Implementor as Recovery>::with_snapshot(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Card where Implementor: Message { <Implementor as Message>::card(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> NodeView where Implementor: AnyNode { <Implementor as AnyNode>::view(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> NodeView where Implementor: Protocol { <Implementor as Protocol>::view(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<u64> where Implementor: AnyNode { <Implementor as AnyNode>::last_committed(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<u64> where Implementor: Protocol { <Implementor as Protocol>::last_committed(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<usize> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::quorum(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Option<usize> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::tolerated_liars(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Cluster) -> Value where Implementor: Variable { <Implementor as Variable>::value(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Environment) -> Option<usize> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::matching_replies(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Payload, a2: u64) -> Option<Payload> where Implementor: AnyService { <Implementor as AnyService>::restored(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &Settings) -> bool where Implementor: AnyProtocol { <Implementor as AnyProtocol>::has_oracle(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &[AnyStable], a2: &Stated, a3: &Cluster) -> Option<String> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::why_unreachable(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &bookmark_BranchPoint, a2: String) -> Option<String> where Implementor: Simulation { <Implementor as Simulation>::solution(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode) -> Option<NodeId> where Implementor: AnyService { <Implementor as AnyService>::server_of(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode) -> bool where Implementor: AnyService { <Implementor as AnyService>::is_ready(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &dyn AnyNode, a2: NodeId) -> Vec<u64> where Implementor: AnyService { <Implementor as AnyService>::member_ids(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: &AnyStable) where Implementor: Recovery { <Implementor as Recovery>::adopt_history(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: &AnyStable, a3: &dyn Witness) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::adopt_history(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: &dyn Witness, a3: &mut dyn FnMut(&'static str, String)) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::observe(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: NodeId) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::forget(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut AnyGhost, a2: NodeId, a3: NodeId, a4: &AnyMessage) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::overhear(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut Digest) where Implementor: Message { <Implementor as Message>::hash_original(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut [AnyStable], a2: &Stated, a3: &Cluster) -> Result<(), String> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::complete_disks(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn AnyNode, a2: Input, a3: &mut Step<'_>) where Implementor: AnyProtocol { <Implementor as AnyProtocol>::handle(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: AnyNode { <Implementor as AnyNode>::inspect(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: AnyNode { <Implementor as AnyNode>::inspect_stable(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: Message { <Implementor as Message>::inspect(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: Protocol { <Implementor as Protocol>::inspect(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: Service { <Implementor as Service>::inspect(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &mut dyn Inspect) where Implementor: Stable { <Implementor as Stable>::inspect(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> Option<Domain<Vec<&'static str>>> where Implementor: Facts { <Implementor as Facts>::domain(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> Option<Value> where Implementor: Facts { <Implementor as Facts>::global(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<String, Fault> where Implementor: Code { <Implementor as Code>::step(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<bool, String> where Implementor: Facts { <Implementor as Facts>::cited(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> Result<bool, String> where Implementor: Facts { <Implementor as Facts>::holds(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str) -> bool where Implementor: Facts { <Implementor as Facts>::allows_unlisted(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str, a2: &[(&str, Given<'_>)], a3: &Cluster) -> Result<AnyMessage, String> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::message(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: &str, a2: &str) -> Option<Result<Value, String>> where Implementor: Facts { <Implementor as Facts>::field(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: AdminRequest, a2: &dyn AnyNode, a3: &[(NodeId, Micros)], a4: &mut contract_Outbox<'_, '_, Implementor>) -> Option<AdminRequest> where Implementor: Service { <Implementor as Service>::on_admin(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: ClientId, a2: &Operation) -> Option<String> where Implementor: AnyService { <Implementor as AnyService>::told(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: ClientId, a2: &[&str]) -> Result<Operation, (usize, String)> where Implementor: AnyService { <Implementor as AnyService>::parse(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId) -> Micros where Implementor: Witness { <Implementor as Witness>::time_at(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId) -> Vec<u64> where Implementor: Service { <Implementor as Service>::member_ids(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId) -> bool where Implementor: Witness { <Implementor as Witness>::is_late(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &AnyStable, a3: &mut Step<'_>) -> Box<dyn AnyNode> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::restart(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &AnyStable, a3: &mut Step<'_>) -> Box<dyn AnyNode> where Implementor: AnyProtocol { <Implementor as AnyProtocol>::start(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &AnyStable, a3: Option<&KnownCommit>, a4: &Cluster) -> NewCluster where Implementor: Recovery { <Implementor as Recovery>::force_new_cluster(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &AnyStable, a3: Option<&KnownCommit>, a4: &Cluster) -> bool where Implementor: Recovery { <Implementor as Recovery>::is_voter(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &Cluster) -> AnyStable where Implementor: AnyProtocol { <Implementor as AnyProtocol>::empty_disk(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: NodeId, a2: &Cluster) -> bool where Implementor: Service { <Implementor as Service>::reaches(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: u64, a2: &Cluster) -> Option<Implementor> where Implementor: Stable { <Implementor as Stable>::truncated(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: u8) -> Cluster where Implementor: AnyProtocol { <Implementor as AnyProtocol>::cluster(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: usize) -> TimerNames where Implementor: AnyProtocol { <Implementor as AnyProtocol>::timer(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: usize) -> bool where Implementor: Facts { <Implementor as Facts>::is_up(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: usize, a2: &str) -> Option<Value> where Implementor: Facts { <Implementor as Facts>::variable(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor, a1: usize, a2: &str) -> u64 where Implementor: Facts { <Implementor as Facts>::first_index(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost) -> Option<&(u64, Rc<Consequence>)> where Implementor: Service { <Implementor as Service>::consequence(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost) -> Option<&Configuration> where Implementor: Protocol { <Implementor as Protocol>::members(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost) -> Option<Value> where Implementor: Protocol { <Implementor as Protocol>::chosen(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost) -> Vec<LogCell> where Implementor: Protocol { <Implementor as Protocol>::decided(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost) -> u64 where Implementor: Explorable { <Implementor as Explorable>::past(a0) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: &Cluster) -> NodeSet where Implementor: Protocol { <Implementor as Protocol>::voters(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: &[(NodeId, &Implementor::Message)], a2: &Cluster, a3: usize) -> (Vec<BallotRow>, usize) where Implementor: Protocol { <Implementor as Protocol>::ballots(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: &dyn invariant_Witness<Implementor>, a2: Report<'_>) where Implementor: Protocol { <Implementor as Protocol>::check(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: Micros) -> bool where Implementor: Service { <Implementor as Service>::is_idle(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: Nodes<'_, Implementor>) -> Payload where Implementor: Service { <Implementor as Service>::view(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Ghost, a1: Nodes<'_, Implementor>) -> Vec<(&'static str, Value)> where Implementor: Service { <Implementor as Service>::globals(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Implementor::Stable, a1: &Implementor) -> bool where Implementor: Protocol { <Implementor as Protocol>::heeds(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Moment<'_, Implementor>) -> Vec<Count> where Implementor: Protocol { <Implementor as Protocol>::counts(a0) } };
+const _: () = { fn f<Implementor>(a0: &Moment<'_, Implementor>, a1: &LastStep<'_>) -> Option<KeyMoment> where Implementor: Protocol { <Implementor as Protocol>::key_moment(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Payload, a1: u64) -> Option<Payload> where Implementor: Service { <Implementor as Service>::restored(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Present<'_, Implementor>) -> Vec<Count> where Implementor: Protocol { <Implementor as Protocol>::counts(a0) } };
+const _: () = { fn f<Implementor>(a0: &Present<'_, Implementor>, a1: &LastStep<'_>) -> Option<KeyMoment> where Implementor: Protocol { <Implementor as Protocol>::key_moment(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &Scenario) -> Result<Implementor, Diagnostic> where Implementor: Simulation, Implementor: Sized { <Implementor as Simulation>::open(a0) } };
+const _: () = { fn f<Implementor>(a0: &Settings) -> bool where Implementor: Protocol { <Implementor as Protocol>::has_oracle(a0) } };
+const _: () = { fn f<Implementor>(a0: &[Implementor::Stable], a1: &Stated, a2: &Cluster) -> Option<String> where Implementor: Protocol { <Implementor as Protocol>::why_unreachable(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &contract_Moment<'_, Implementor>, a1: &LastStep<'_>, a2: Option<KeyMoment>) -> Option<KeyMoment> where Implementor: Service { <Implementor as Service>::key_moment(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &contract_Present<'_, Implementor>, a1: &LastStep<'_>, a2: Option<KeyMoment>) -> Option<KeyMoment> where Implementor: Service { <Implementor as Service>::key_moment(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &'static str) where Implementor: Inspect { <Implementor as Inspect>::group(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &'static str, a2: &dyn Variable) where Implementor: Inspect { <Implementor as Inspect>::variable(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &AdminRequest, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_admin_request(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &Cluster, a2: &str, a3: Given<'_>) -> Result<(), String> where Implementor: Stable { <Implementor as Stable>::set_variable(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &GivenState, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_given(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &Payload, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::restore(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &[(u32, Statement)]) -> Result<(), Diagnostic> where Implementor: Simulation { <Implementor as Simulation>::perform_all(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &bookmark_BranchPoint) -> Result<(), Diagnostic> where Implementor: Simulation { <Implementor as Simulation>::return_to(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &dyn AnyNode, a2: Option<&AnyMessage>, a3: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::after_protocol(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_restart(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: &str, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_protocol_message(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Call, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_refused(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Call, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::read(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Implementor::Timer, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_timer(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Implementor::Timer, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_timer(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Instruction, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_instruction(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_elect(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: &mut contract_Outbox<'_, '_, Implementor>) -> bool where Implementor: Service { <Implementor as Service>::admits(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: Implementor::Message, a3: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_message(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: Implementor::Message, a3: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_message(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: LinkState, a3: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_link(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: NodeId, a2: LinkState, a3: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_link(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Operation, a2: &mut contract_Outbox<'_, '_, Implementor>) -> Operation where Implementor: Service { <Implementor as Service>::prepare(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Origin, a2: &Command, a3: bool, a4: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::apply(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Proposal, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_propose(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Request, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_request(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: SavedState, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_snapshot(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Vec<Condition>) where Implementor: Simulation { <Implementor as Simulation>::set_goals(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: Vec<Request>, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_requests(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: WriteId, a2: &mut Outbox<'_, Implementor>) where Implementor: Protocol { <Implementor as Protocol>::on_synced(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor, a1: epoch_Epoch, a2: &mut contract_Outbox<'_, '_, Implementor>) where Implementor: Service { <Implementor as Service>::on_leader(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: &dyn invariant_Witness<Implementor>) where Implementor: Protocol { <Implementor as Protocol>::observe(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId) where Implementor: Protocol { <Implementor as Protocol>::forget(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId, a2: &Implementor::Message) where Implementor: Protocol { <Implementor as Protocol>::observe_message(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId, a2: NodeId, a3: &Implementor::Message) where Implementor: Protocol { <Implementor as Protocol>::observe_delivery(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: NodeId, a2: NodeId, a3: &Implementor::Message) where Implementor: Service { <Implementor as Service>::overhear(a0, a1, a2, a3) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: Nodes<'_, Implementor>) -> Vec<(&'static str, String)> where Implementor: Service { <Implementor as Service>::observe(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: Nodes<'_, Implementor>) where Implementor: Service { <Implementor as Service>::adopt_history(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut Implementor::Ghost, a1: Option<&Payload>) where Implementor: Service { <Implementor as Service>::adopt_snapshot(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: &mut [Implementor::Stable], a1: &Stated, a2: &Cluster) -> Result<(), String> where Implementor: Protocol { <Implementor as Protocol>::complete_disks(a0, a1, a2) } };
+const _: () = { fn f<Implementor>(a0: &mut contract_Outbox<'_, '_, Implementor>) -> Implementor where Implementor: Service { <Implementor as Service>::start(a0) } };
+const _: () = { fn f<Implementor>(a0: &str) -> Option<&'static [&'static str]> where Implementor: Explorable { <Implementor as Explorable>::variables_behind(a0) } };
+const _: () = { fn f<Implementor>(a0: ClientId, a1: &Operation) -> Option<String> where Implementor: Service { <Implementor as Service>::told(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: ClientId, a1: &[&str]) -> Result<Payload, (usize, String)> where Implementor: Service { <Implementor as Service>::parse(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: Implementor) -> &'static str where Implementor: Timer { <Implementor as Timer>::name(a0) } };
+const _: () = { fn f<Implementor>(a0: Implementor) -> Option<&'static str> where Implementor: Timer { <Implementor as Timer>::variable(a0) } };
+const _: () = { fn f<Implementor>(a0: Implementor) -> bool where Implementor: Timer { <Implementor as Timer>::is_extension(a0) } };
+const _: () = { fn f<Implementor>(a0: NodeId, a1: &Cluster) -> Implementor::Stable where Implementor: Protocol { <Implementor as Protocol>::empty_disk(a0, a1) } };
+const _: () = { fn f<Implementor>(a0: NodeId, a1: Implementor::Stable, a2: &mut Outbox<'_, Implementor>) -> Implementor where Implementor: Protocol { <Implementor as Protocol>::start(a0, a1, a2) } };
+const _: () = { fn f<K, V, Q>(a0: &mut SharedMap<K, V>, a1: &Q) -> Option<V> where K: Ord + Clone, V: Clone, Q: Ord + ?Sized, K: Borrow<Q> { <SharedMap<K, V>>::remove::<Q>(a0, a1) } };
+const _: () = { fn f<K, V>(a0: &SharedMap<K, V>) -> bool where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::is_empty(a0) } };
+const _: () = { fn f<K, V>(a0: &SharedMap<K, V>) -> usize where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::len(a0) } };
+const _: () = { fn f<K, V>(a0: &SharedMap<K, V>, a1: &K) -> bool where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::contains_key(a0, a1) } };
+const _: () = { fn f<K, V>(a0: &mut SharedMap<K, V>, a1: K, a2: V) -> Option<V> where K: Ord + Clone, V: Clone { <SharedMap<K, V>>::insert(a0, a1, a2) } };
+const _: () = { fn f<M>(a0: &AnyMessage) -> bool where M: Message { <AnyMessage>::is::<M>(a0) } };
+const _: () = { fn f<M>(a0: AnyMessage) -> M where M: Message { <AnyMessage>::open::<M>(a0) } };
+const _: () = { fn f<M>(a0: M) -> AnyMessage where M: Message { <AnyMessage>::new::<M>(a0) } };
+const _: () = { fn f<P, Implementor>(a0: &Implementor) -> NodeId where P: Protocol, Implementor: invariant_Witness<P> { <Implementor as invariant_Witness<P>>::changed(a0) } };
+const _: () = { fn f<P>() -> &'static dyn AnyProtocol where P: Protocol { <Erased<P>>::PROTOCOL } };
+const _: () = { fn f<P>() -> Lies<P> where P: Protocol { Lies { tolerated: any_value(), menu: any_value(), tell: any_value() } } };
+const _: () = { fn f<P>() -> Theory where P: Explorable { <Theory>::of::<P>() } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::is_deposed::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::leads::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::leads_alone::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::leads_no_more::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::leads_too_few::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::otherwise::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>) -> Option<Claim> where P: Protocol { headline::too_few_run::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Moment<'_, P>, a1: NodeSet) -> Option<Claim> where P: Protocol { headline::compete::<P>(a0, a1) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::is_deposed::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::leads::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::leads_alone::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::leads_no_more::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::leads_too_few::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::otherwise::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>) -> Option<HeadlineFacts> where P: Protocol { headline::too_few_run::<P>(a0) } };
+const _: () = { fn f<P>(a0: &Present<'_, P>, a1: NodeSet) -> Option<HeadlineFacts> where P: Protocol { headline::compete::<P>(a0, a1) } };
+const _: () = { fn f<P>(a0: Cluster) -> world_Setup where P: Protocol { <world_Setup>::of::<P>(a0) } };
+const _: () = { fn f<P>(it: *mut Check<P>) -> *mut fn(&<P as Protocol>::Ghost, &dyn invariant_Witness<P>) -> Result<(), String> where P: Protocol { it } };
+const _: () = { fn f<P>(it: *mut Headline<P>) -> *mut (&'static str, fn(&Moment<'_, P>) -> Option<Claim>) where P: Protocol { it } };
+const _: () = { fn f<P>(it: *mut Headline<P>) -> *mut (&'static str, fn(&Present<'_, P>) -> Option<HeadlineFacts>) where P: Protocol { it } };
+const _: () = { fn f<P>(it: *mut Tell<P>) -> *mut fn(&mut <P as Protocol>::Message, (&str, &str), &Liar<'_, P>) -> Result<(), String> where P: Protocol { it } };
+const _: () = { fn f<P>(it: *mut safety_Check<P>) -> *mut Check<P> where P: Protocol { it } };
+const _: () = { fn f<S>(a0: &'static str, a1: &mut contract_Outbox<'_, '_, S>) where S: Service { recipe::refuse::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &Solution, a1: Rc<Lesson>) -> Grade where S: Simulation { <Solution>::grade::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &contract_Moment<'_, S>, a1: bool, a2: &[Fact<'_>]) -> Option<Claim> where S: Service { <contract_Moment<'_, S>>::claim(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &contract_Present<'_, S>, a1: bool, a2: &[Fact<'_>]) -> Option<HeadlineFacts> where S: Service { <contract_Present<'_, S>>::claim(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>) -> Option<resource_Write> where S: Service { <Belief>::end_work::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>) where S: Service { <Belief>::hold::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>) where S: Service { <Belief>::lose::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: &mut contract_Outbox<'_, '_, S>) where S: Service { <Belief>::release::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: S::Timer, a2: &mut contract_Outbox<'_, '_, S>) where S: Service { <Belief>::begin_work::<S>(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &mut Belief, a1: bool, a2: &mut contract_Outbox<'_, '_, S>) where S: Service { <Belief>::on_contact::<S>(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &mut Resource, a1: NodeId, a2: resource_Write, a3: &mut contract_Outbox<'_, '_, S>) where S: Service { <Resource>::on_write::<S>(a0, a1, a2, a3) } };
+const _: () = { fn f<S>(a0: &mut observer_Observer, a1: NodeSet, a2: &[Believer<'_>], a3: &Nodes<'_, S>) -> Option<(&'static str, String)> where S: Service { <observer_Observer>::see_holders::<S>(a0, a1, a2, a3) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: &contract_Moment<'_, S>) -> Option<Claim> where S: Service { <observer_Observer>::holder::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: &contract_Moment<'_, S>) -> Option<Claim> where S: Service { <observer_Observer>::several_believe::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: &contract_Present<'_, S>) -> Option<HeadlineFacts> where S: Service { <observer_Observer>::holder::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: &contract_Present<'_, S>) -> Option<HeadlineFacts> where S: Service { <observer_Observer>::several_believe::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: bool, a2: &contract_Moment<'_, S>) -> Option<Claim> where S: Service { <observer_Observer>::wrote_late::<S>(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &observer_Observer, a1: bool, a2: &contract_Present<'_, S>) -> Option<HeadlineFacts> where S: Service { <observer_Observer>::wrote_late::<S>(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &str, a1: &str, a2: &[S]) -> String where S: AsRef<str> { word::unknown::<S>(a0, a1, a2) } };
+const _: () = { fn f<S>(a0: &str, a1: impl IntoIterator<Item = S>) -> String where S: AsRef<str> { word::did_you_mean::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: Rc<Lesson>, a1: usize) -> Result<(Player, S), PlayError> where S: Simulation { <Player>::enter_on::<S>(a0, a1) } };
+const _: () = { fn f<S>(a0: S) -> AnyStable where S: Stable { <AnyStable>::new::<S>(a0) } };
+const _: () = { fn f<S>(it: *mut contract_Headline<S>) -> *mut (&'static str, fn(&contract_Moment<'_, S>) -> Option<Claim>) where S: Service { it } };
+const _: () = { fn f<S>(it: *mut contract_Headline<S>) -> *mut (&'static str, fn(&contract_Present<'_, S>) -> Option<HeadlineFacts>) where S: Service { it } };
+const _: () = { fn f<T>() -> SharedVec<T> where T: Clone + Hash { <SharedVec<T>>::new() } };
+const _: () = { fn f<T>(a0: &SharedVec<T>) -> bool where T: Clone + Hash { <SharedVec<T>>::is_empty(a0) } };
+const _: () = { fn f<T>(a0: &SharedVec<T>) -> usize where T: Clone + Hash { <SharedVec<T>>::len(a0) } };
+const _: () = { fn f<T>(a0: &SharedVec<T>, a1: &SharedVec<T>) -> bool where T: Clone + Hash { <SharedVec<T>>::is_prefix_of(a0, a1) } };
+const _: () = { fn f<T>(a0: &SharedVec<T>, a1: impl Fn(&T) -> bool) -> usize where T: Clone + Hash { <SharedVec<T>>::partition_point(a0, a1) } };
+const _: () = { fn f<T>(a0: &SharedVec<T>, a1: usize) -> u64 where T: Clone + Hash { <SharedVec<T>>::prefix_digest(a0, a1) } };
+const _: () = { fn f<T>(a0: &Slots<T>) -> u64 where T: Clone { <Slots<T>>::last(a0) } };
+const _: () = { fn f<T>(a0: &Slots<T>) -> u64 { <Slots<T>>::last(a0) } };
+const _: () = { fn f<T>(a0: &Slots<T>, a1: u64) -> bool where T: Clone { <Slots<T>>::has(a0, a1) } };
+const _: () = { fn f<T>(a0: &Slots<T>, a1: u64) -> bool { <Slots<T>>::has(a0, a1) } };
+const _: () = { fn f<T>(a0: &T) -> u64 where T: Hash + ?Sized { <Digest>::of::<T>(a0) } };
+const _: () = { fn f<T>(a0: &mut Query, a1: &str, a2: impl FnOnce(&str) -> Option<T>) -> Option<T> { <Query>::take_value::<T>(a0, a1, a2) } };
+const _: () = { fn f<T>(a0: &mut Session, a1: u64, a2: impl FnOnce(&Session) -> T) -> T { <Session>::at_step::<T>(a0, a1, a2) } };
+const _: () = { fn f<T>(a0: &mut Session, a1: u64, a2: impl FnOnce(&Session) -> T) -> T { <Session>::seen_at::<T>(a0, a1, a2) } };
+const _: () = { fn f<T>(a0: &mut SharedVec<T>, a1: T) where T: Clone + Hash { <SharedVec<T>>::push(a0, a1) } };
+const _: () = { fn f<T>(a0: &mut SharedVec<T>, a1: usize) where T: Clone + Hash { <SharedVec<T>>::truncate(a0, a1) } };
+const _: () = { fn f<T>(a0: &mut Slots<T>, a1: u64, a2: T) where T: Clone { <Slots<T>>::insert(a0, a1, a2) } };
+const _: () = { fn f<T>(a0: &mut Slots<T>, a1: u64, a2: impl FnOnce(Option<T>) -> T) where T: Clone { <Slots<T>>::change(a0, a1, a2) } };
+const _: () = { fn f<T>(a0: &mut Vec<T>, a1: impl Fn(&T) -> u64) { sort::sort_by_number::<T>(a0, a1) } };
+const _: () = { fn f<T>(a0: u64) -> SharedVec<T> where T: Clone + Hash { <SharedVec<T>>::after(a0) } };
+const _: () = { fn f<T>(it: *mut ApiResult<T>) -> *mut Result<T, Diagnostic> { it } };
+const _: () = { fn f<T>(it: *mut Named<T>) -> *mut (&'static str, fn(&Fleet, T) -> Value) { it } };
+const _: () = { fn f<T>(it: *mut Parsed<T>) -> *mut Result<T, (usize, String)> { it } };
+const _: () = { fn f<T>(it: *mut embed_Answer<T>) -> *mut Result<T, Complaint> { it } };
+const _: () = { fn f<W>() -> Domain<W> { Domain::ByNode } };
+const _: () = { fn f<W>() -> Domain<W> { Domain::Clients } };
+const _: () = { fn f<W>() -> Domain<W> { Domain::Node } };
+const _: () = { fn f<W>() -> Domain<W> { Domain::Nodes } };
+const _: () = { let _ = <Lesson>::overview; };
+const _: () = { let _ = <Session>::open_with; };
+const _: () = { struct Own<T>(T); impl<Implementor> AnyNode for Own<Implementor> where Implementor: AnyNode, Self: Any { fn copy(self: &Self) -> Box<dyn AnyNode> { panic!() } fn inspect_stable(self: &Self, _: &mut dyn Inspect) { panic!() } fn inspect(self: &Self, _: &mut dyn Inspect) { panic!() } fn status(self: &Self) -> NodeStatus { panic!() } fn leader(self: &Self) -> Option<NodeId> { panic!() } fn view(self: &Self, _: &Cluster) -> NodeView { panic!() } } fn f(_: &dyn AnyNode) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> AnyProtocol for Own<Implementor> where Implementor: AnyProtocol, Self: Sync { fn profile(self: &Self) -> &'static Profile { panic!() } fn has_oracle(self: &Self, _: &Settings) -> bool { panic!() } fn messages(self: &Self) -> &'static [&'static str] { panic!() } fn timer_count(self: &Self) -> usize { panic!() } fn timer(self: &Self, _: usize) -> TimerNames { panic!() } fn invariants(self: &Self) -> Vec<Invariant> { panic!() } fn empty_disk(self: &Self, _: NodeId, _: &Cluster) -> AnyStable { panic!() } fn empty_ghost(self: &Self) -> AnyGhost { panic!() } fn start(self: &Self, _: NodeId, _: &AnyStable, _: &mut Step<'_>) -> Box<dyn AnyNode> { panic!() } fn handle(self: &Self, _: &mut dyn AnyNode, _: Input, _: &mut Step<'_>) { panic!() } fn observe(self: &Self, _: &mut AnyGhost, _: &dyn Witness, _: &mut dyn FnMut(&'static str, String)) { panic!() } fn headline(self: &Self, _: &AnyGhost, _: &dyn Witness, _: &[(NodeId, NodeId)]) -> (&'static str, Claim) { panic!() } fn headlines(self: &Self) -> Vec<&'static str> { panic!() } fn voters(self: &Self, _: &AnyGhost, _: &Cluster) -> NodeSet { panic!() } fn members<'g>(self: &Self, _: &'g AnyGhost) -> Option<&'g Configuration> { panic!() } fn overhear(self: &Self, _: &mut AnyGhost, _: NodeId, _: NodeId, _: &AnyMessage) { panic!() } fn forget(self: &Self, _: &mut AnyGhost, _: NodeId) { panic!() } fn ballots(self: &Self, _: &AnyGhost, _: &[(NodeId, &AnyMessage)], _: &Cluster, _: usize) -> (Vec<BallotRow>, usize) { panic!() } fn chosen(self: &Self, _: &AnyGhost) -> Option<Value> { panic!() } } fn f(_: &dyn AnyProtocol) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> AnyProtocol for Own<Implementor> where Implementor: AnyProtocol, Self: Sync { fn profile(self: &Self) -> &'static Profile { panic!() } fn has_oracle(self: &Self, _: &Settings) -> bool { panic!() } fn messages(self: &Self) -> &'static [&'static str] { panic!() } fn timer_count(self: &Self) -> usize { panic!() } fn timer(self: &Self, _: usize) -> TimerNames { panic!() } fn invariants(self: &Self) -> Vec<Invariant> { panic!() } fn empty_disk(self: &Self, _: NodeId, _: &Cluster) -> AnyStable { panic!() } fn empty_ghost(self: &Self) -> AnyGhost { panic!() } fn start(self: &Self, _: NodeId, _: &AnyStable, _: &mut Step<'_>) -> Box<dyn AnyNode> { panic!() } fn handle(self: &Self, _: &mut dyn AnyNode, _: Input, _: &mut Step<'_>) { panic!() } fn observe(self: &Self, _: &mut AnyGhost, _: &dyn Witness, _: &mut dyn FnMut(&'static str, String)) { panic!() } fn headline(self: &Self, _: &AnyGhost, _: &dyn Witness, _: &[(NodeId, NodeId)]) -> (&'static str, HeadlineFacts) { panic!() } fn headlines(self: &Self) -> Vec<&'static str> { panic!() } fn voters(self: &Self, _: &AnyGhost, _: &Cluster) -> NodeSet { panic!() } fn members<'g>(self: &Self, _: &'g AnyGhost) -> Option<&'g Configuration> { panic!() } fn overhear(self: &Self, _: &mut AnyGhost, _: NodeId, _: NodeId, _: &AnyMessage) { panic!() } fn forget(self: &Self, _: &mut AnyGhost, _: NodeId) { panic!() } fn ballots(self: &Self, _: &AnyGhost, _: &[(NodeId, &AnyMessage)], _: &Cluster, _: usize) -> (Vec<BallotRow>, usize) { panic!() } fn chosen(self: &Self, _: &AnyGhost) -> Option<Value> { panic!() } } fn f(_: &dyn AnyProtocol) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> AnyService for Own<Implementor> where Implementor: AnyService, Self:  { fn parse(self: &Self, _: ClientId, _: &[&str]) -> Result<Operation, (usize, String)> { panic!() } fn told(self: &Self, _: ClientId, _: &Operation) -> Option<String> { panic!() } fn server_of(self: &Self, _: &dyn AnyNode) -> Option<NodeId> { panic!() } fn owns(self: &Self, _: &AnyMessage) -> bool { panic!() } fn is_idle(self: &Self, _: &AnyGhost, _: Micros) -> bool { panic!() } fn globals(self: &Self, _: &AnyGhost, _: &dyn Witness) -> Vec<(&'static str, Value)> { panic!() } fn view(self: &Self, _: &AnyGhost, _: &dyn Witness) -> Payload { panic!() } } fn f(_: &dyn AnyService) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Code for Own<Implementor> where Implementor: Code, Self:  { fn step(self: &Self, _: &str) -> Result<String, Fault> { panic!() } } fn f(_: &dyn Code) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Explorable for Own<Implementor> where Implementor: Explorable, Self: Protocol + Hash { const THEOREMS: &[&str] = panic!(); fn past(_: &Self::Ghost) -> u64 { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Facts for Own<Implementor> where Implementor: Facts, Self:  { fn names(self: &Self) -> Vec<String> { panic!() } fn is_up(self: &Self, _: usize) -> bool { panic!() } fn leader(self: &Self) -> Option<usize> { panic!() } fn variable(self: &Self, _: usize, _: &str) -> Option<Value> { panic!() } fn variable_names(self: &Self) -> Vec<String> { panic!() } fn global(self: &Self, _: &str) -> Option<Value> { panic!() } fn global_names(self: &Self) -> Vec<String> { panic!() } fn holds(self: &Self, _: &str) -> Result<bool, String> { panic!() } fn cited(self: &Self, _: &str) -> Result<bool, String> { panic!() } } fn f(_: &dyn Facts) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Inspect for Own<Implementor> where Implementor: Inspect, Self:  { fn group(self: &mut Self, _: &'static str) { panic!() } fn variable(self: &mut Self, _: &'static str, _: &dyn Variable) { panic!() } } fn f(_: &dyn Inspect) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Message for Own<Implementor> where Implementor: Message, Self: Clone + Debug + PartialEq + Eq + Hash + 'static { const KINDS: &'static [&'static str] = panic!(); fn kind(self: &Self) -> &'static str { panic!() } fn is_reply(self: &Self) -> bool { panic!() } fn epoch(self: &Self) -> epoch_Epoch { panic!() } fn inspect(self: &Self, _: &mut dyn Inspect) { panic!() } fn summary(self: &Self) -> String { panic!() } fn word(self: &Self) -> String { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Protocol for Own<Implementor> where Implementor: Protocol, Self: Clone + Debug + PartialEq + Eq + 'static { const PROFILE: Profile = panic!(); type Message = Implementor::Message; type Timer = Implementor::Timer; type Stable = Implementor::Stable; type Ghost = Implementor::Ghost; fn start(_: NodeId, _: Self::Stable, _: &mut Outbox<'_, Self>) -> Self { panic!() } fn on_message(self: &mut Self, _: NodeId, _: Self::Message, _: &mut Outbox<'_, Self>) { panic!() } fn on_timer(self: &mut Self, _: Self::Timer, _: &mut Outbox<'_, Self>) { panic!() } fn on_request(self: &mut Self, _: Request, _: &mut Outbox<'_, Self>) { panic!() } fn on_synced(self: &mut Self, _: WriteId, _: &mut Outbox<'_, Self>) { panic!() } fn inspect(self: &Self, _: &mut dyn Inspect) { panic!() } fn stable(self: &Self) -> &Self::Stable { panic!() } fn status(self: &Self) -> NodeStatus { panic!() } fn view(self: &Self, _: &Cluster) -> NodeView { panic!() } fn invariants() -> &'static [(Invariant, Check<Self>)] { panic!() } fn observe(_: &mut Self::Ghost, _: &dyn invariant_Witness<Self>) { panic!() } fn forget(_: &mut Self::Ghost, _: NodeId) { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Recovery for Own<Implementor> where Implementor: Recovery, Self: Sync { fn force_new_cluster(self: &Self, _: NodeId, _: &AnyStable, _: Option<&KnownCommit>, _: &Cluster) -> NewCluster { panic!() } fn restore(self: &Self, _: &AnyStable, _: &Cluster) -> NewCluster { panic!() } fn adopt_history(self: &Self, _: &mut AnyGhost, _: &AnyStable) { panic!() } } fn f(_: &dyn Recovery) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Servers for Own<Implementor> where Implementor: Servers, Self:  { fn cluster(self: &Self) -> &Cluster { panic!() } fn changed(self: &Self) -> NodeId { panic!() } fn server(self: &Self, _: NodeId) -> Option<ServerView<'_>> { panic!() } fn disk(self: &Self, _: NodeId) -> &raft_node_Persistent { panic!() } } fn f(_: &dyn Servers) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Service for Own<Implementor> where Implementor: Service, Self: Clone + 'static { const PROFILE: Profile = panic!(); const ON: &'static str = panic!(); const RULES: &'static [&'static [&'static Rule]] = panic!(); const WITHOUT: &'static [&'static str] = panic!(); const RETOLD: &'static [&'static str] = panic!(); const INVARIANTS: &'static [&'static [&'static Invariant]] = panic!(); const HEADLINES: &'static [contract_Headline<Self>] = panic!(); type Message = Implementor::Message; type Timer = Implementor::Timer; type Ghost = Implementor::Ghost; fn parse(_: ClientId, _: &[&str]) -> Result<Payload, (usize, String)> { panic!() } fn told(_: ClientId, _: &Operation) -> Option<String> { panic!() } fn start(_: &mut contract_Outbox<'_, '_, Self>) -> Self { panic!() } fn on_message(self: &mut Self, _: NodeId, _: Self::Message, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn on_timer(self: &mut Self, _: Self::Timer, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn on_link(self: &mut Self, _: NodeId, _: LinkState, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn on_instruction(self: &mut Self, _: Instruction, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn on_leader(self: &mut Self, _: epoch_Epoch, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn prepare(self: &mut Self, _: Operation, _: &mut contract_Outbox<'_, '_, Self>) -> Operation { panic!() } fn apply(self: &mut Self, _: Origin, _: &Command, _: bool, _: &mut contract_Outbox<'_, '_, Self>) { panic!() } fn inspect(self: &Self, _: &mut dyn Inspect) { panic!() } fn doing(self: &Self) -> String { panic!() } fn overhear(_: &mut Self::Ghost, _: NodeId, _: NodeId, _: &Self::Message) { panic!() } fn observe(_: &mut Self::Ghost, _: Nodes<'_, Self>) -> Vec<(&'static str, String)> { panic!() } fn is_idle(_: &Self::Ghost, _: Micros) -> bool { panic!() } fn globals(_: &Self::Ghost, _: Nodes<'_, Self>) -> Vec<(&'static str, Value)> { panic!() } fn view(_: &Self::Ghost, _: Nodes<'_, Self>) -> Payload { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Simulation for Own<Implementor> where Implementor: Simulation, Self:  { fn open(_: &Scenario) -> Result<Self, Diagnostic> where Self: Sized { panic!() } fn perform_all(self: &mut Self, _: &[(u32, Statement)]) -> Result<(), Diagnostic> { panic!() } fn facts(self: &Self) -> &dyn Facts { panic!() } fn set_goals(self: &mut Self, _: Vec<Condition>) { panic!() } fn goals_reached(self: &Self) -> Vec<bool> { panic!() } fn point(self: &Self) -> bookmark_BranchPoint { panic!() } fn return_to(self: &mut Self, _: &bookmark_BranchPoint) -> Result<(), Diagnostic> { panic!() } fn solution(self: &Self, _: &bookmark_BranchPoint, _: String) -> Option<String> { panic!() } fn fingerprint(self: &Self) -> u64 { panic!() } } fn f(_: &dyn Simulation) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Stable for Own<Implementor> where Implementor: Stable, Self: Clone + Debug + PartialEq + Eq + Hash + Default + 'static { fn inspect(self: &Self, _: &mut dyn Inspect) { panic!() } fn set_variable(self: &mut Self, _: &Cluster, _: &str, _: Given<'_>) -> Result<(), String> { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Timer for Own<Implementor> where Implementor: Timer, Self: Copy + Debug + Ord + Hash + 'static { const ALL: &'static [Self] = panic!(); fn name(self: Self) -> &'static str { panic!() } } };
+const _: () = { struct Own<T>(T); impl<Implementor> Variable for Own<Implementor> where Implementor: Variable, Self:  { fn value(self: &Self, _: &Cluster) -> Value { panic!() } fn digest(self: &Self) -> u64 { panic!() } } fn f(_: &dyn Variable) {  } };
+const _: () = { struct Own<T>(T); impl<Implementor> Witness for Own<Implementor> where Implementor: Witness, Self:  { fn cluster(self: &Self) -> &Cluster { panic!() } fn changed(self: &Self) -> NodeId { panic!() } fn node(self: &Self, _: NodeId) -> Option<&dyn AnyNode> { panic!() } fn disk(self: &Self, _: NodeId) -> &AnyStable { panic!() } fn now(self: &Self) -> (u64, Micros) { panic!() } fn time_at(self: &Self, _: NodeId) -> Micros { panic!() } fn is_late(self: &Self, _: NodeId) -> bool { panic!() } fn committed(self: &Self, _: usize) -> Option<&(Origin, Command)> { panic!() } } fn f(_: &dyn Witness) {  } };
+const _: () = { struct Own<T>(T); impl<P, Implementor> invariant_Witness<P> for Own<Implementor> where P: Protocol, Implementor: invariant_Witness<P>, Self:  { fn cluster(self: &Self) -> &Cluster { panic!() } fn changed(self: &Self) -> NodeId { panic!() } fn node(self: &Self, _: NodeId) -> Option<&P> { panic!() } fn disk(self: &Self, _: NodeId) -> &P::Stable { panic!() } } fn f<P>(_: &dyn invariant_Witness<P>) where P: Protocol {  } };
+const _: () = { use ::quorarium::api::Warning; };
+const _: () = { use ::quorarium::api::{lists, warnings}; };
+const _: () = { use ::quorarium::api::{lists}; };
+const _: () = { use ::quorarium::catalog::is_custom; };
+const _: () = { use ::quorarium::compare::{picture, report, still, timeline}; };
+const _: () = { use ::quorarium::compare::{picture, report, timeline}; };
+const _: () = { use ::quorarium::embed::{lists, open, named}; };
+const _: () = { use ::quorarium::experiment::{measurement, plot, run, still, strip}; };
+const _: () = { use ::quorarium::experiment::{measurement, plot, run, strip}; };
+const _: () = { use ::quorarium::find::hunt::{EVENTS_MAX, LIMITS, Progress, Searched, milestones, sizes}; };
+const _: () = { use ::quorarium::find::road::{Figure, harm_step}; };
+const _: () = { use ::quorarium::find::{counterexample, search, still, undecided, hunt, road}; };
+const _: () = { use ::quorarium::find::{hunt, road, undecided}; };
+const _: () = { use ::quorarium::fleet::descriptor::{RangeId, Key, END, Epoch, Descriptor}; };
+const _: () = { use ::quorarium::fleet::history::{GRAIN, RangeStatus, Health, StoreStatus, Tally, Overview, Remark, History, Standing, StoreStanding}; };
+const _: () = { use ::quorarium::fleet::history::{GRAIN, Standing, Health, StoreStanding, Tally, Overview, Remark, History}; };
+const _: () = { use ::quorarium::fleet::invariants::{Outcome, OUTCOMES}; };
+const _: () = { use ::quorarium::fleet::operator::{Goal}; };
+const _: () = { use ::quorarium::fleet::options::{KEEPALIVE, STALE_ROUTE, KEYS, DEAD_AFTER, SPLIT_RATE, SPLIT_SIZE, VALUE_SIZE, MERGE_AFTER, Keepalive, Options}; };
+const _: () = { use ::quorarium::fleet::record::{Unrecorded, run_lines}; };
+const _: () = { use ::quorarium::fleet::rules::{SLEEP_ONLY_WHEN_EQUAL, CHECK_LAST_HEARTBEAT, WAKE_ON_RETURN, WAKE_ON_LOSS, CHECK_ROUTE, SPLIT_IN_LOG, KEEP_VOTE_AT_SPLIT, FREEZE_BEFORE_MERGE, MERGE_SAME_STORES, LEARNER_FIRST, ASK_BEFORE_TRANSFER, ORDER_EPOCH, REMOVE_STALE, ROLL_BACK, REPAIR, DIVERSITY, BALANCE_LEADERS, BALANCE_REPLICAS, BALANCE_TOLERANCE, SPLIT_HOT, SPREAD_HOT, SPLIT_LARGE, MERGE_SMALL, RULES}; };
+const _: () = { use ::quorarium::fleet::rules::{SLEEP_ONLY_WHEN_EQUAL, CHECK_LAST_HEARTBEAT, WAKE_ON_RETURN, WAKE_ON_LOSS, CHECK_ROUTE, SPLIT_IN_LOG, KEEP_VOTE_AT_SPLIT, FREEZE_BEFORE_MERGE, MERGE_SAME_STORES, LEARNER_FIRST, ORDER_EPOCH, REMOVE_STALE, ROLL_BACK, REPAIR, DIVERSITY, BALANCE_LEADERS, BALANCE_REPLICAS, BALANCE_TOLERANCE, SPLIT_HOT, SPREAD_HOT, SPLIT_LARGE, MERGE_SMALL, RULES}; };
+const _: () = { use ::quorarium::fleet::variables::{Named, GLOBALS, OF_STORES, OF_RANGES, OF_CLIENTS}; };
+const _: () = { use ::quorarium::fleet::{descriptor, history, invariants, operator, options, record, rules, variables, Fate, Label, StoreId, StoreSet, STORES_MAX, REPLICAS_MAX, SECOND, store_name, Setup, Counts, Fleet}; };
+const _: () = { use ::quorarium::lesson::Overview; };
+const _: () = { use ::quorarium::link::{lesson_source, route}; };
+const _: () = { use ::quorarium::machine::key_value::{WORD_KEY, written_key, KeyValue}; };
+const _: () = { use ::quorarium::machine::{key_value}; };
+const _: () = { use ::quorarium::protocol::about::{About, Words, OptionTopic, RuleRow, Need, safety_rule, other_rule}; };
+const _: () = { use ::quorarium::protocol::about::{About, Words, OptionTopic, RuleRow, safety_rule, other_rule}; };
+const _: () = { use ::quorarium::protocol::assertion::{Assertion, Mood, claims}; };
+const _: () = { use ::quorarium::protocol::card::{Card}; };
+const _: () = { use ::quorarium::protocol::clock::{PendingTimer, Clock}; };
+const _: () = { use ::quorarium::protocol::cluster::{NodeId, ClientId, MemberRole, Cluster, NodeSet}; };
+const _: () = { use ::quorarium::protocol::code::{Code, Fault, SharedCode}; };
+const _: () = { use ::quorarium::protocol::command::{Operation, CallId, Command, written, Reply, Origin}; };
+const _: () = { use ::quorarium::protocol::consequence::{Consequence, Overwrite, LostEntry, StaleRead}; };
+const _: () = { use ::quorarium::protocol::design_choice::{DesignChoice}; };
+const _: () = { use ::quorarium::protocol::digest::{Digest, Extension, UNUSED}; };
+const _: () = { use ::quorarium::protocol::domain::{Domain, Numbering}; };
+const _: () = { use ::quorarium::protocol::epoch::{Epoch}; };
+const _: () = { use ::quorarium::protocol::erased::{AnyNode, Input, Step, AnyGhost, AnyMessage, AnyStable, TimerNames, AnyProtocol, Witness, Erased, Kind}; };
+const _: () = { use ::quorarium::protocol::erased::{AnyNode, Input, Step, AnyGhost, AnyMessage, AnyStable, TimerNames, AnyProtocol, Witness, Erased}; };
+const _: () = { use ::quorarium::protocol::erased::{AnyNode, Input, Step, AnyGhost, AnyMessage, AnyStable, TimerNames, AnyProtocol, Witness, Sender, Erased, Kind}; };
+const _: () = { use ::quorarium::protocol::fact::{Citation, Counted, Fact, facts, fill, names, Places, Whose}; };
+const _: () = { use ::quorarium::protocol::given::{GivenState, Stated}; };
+const _: () = { use ::quorarium::protocol::headline::{Headline, About, HeadlineFacts, asserting, Count, Checklist, CountKind, Present, too_few_run, compete, leads_no_more, is_deposed, leads_alone, leads_too_few, leads, otherwise, is_held, is_news, Number, More, Named, capitalised, in_words, Moment, Claim}; };
+const _: () = { use ::quorarium::protocol::headline::{Headline, Claim, Count, CountKind, Moment, too_few_run, compete, leads_no_more, is_deposed, leads_alone, leads_too_few, leads, otherwise, is_held, is_news, Number, More, Named, capitalised, in_words}; };
+const _: () = { use ::quorarium::protocol::headline::{Headline, Claim, Count, Moment, too_few_run, compete, leads_no_more, is_deposed, leads_alone, leads_too_few, leads, otherwise, is_held, is_news, Number, More, Named, capitalised, in_words}; };
+const _: () = { use ::quorarium::protocol::headline::{Headline, Claim, asserting, Count, Checklist, CountKind, Moment, too_few_run, compete, leads_no_more, is_deposed, leads_alone, leads_too_few, leads, otherwise, is_held, is_news, Number, More, Named, capitalised, in_words}; };
+const _: () = { use ::quorarium::protocol::inspect::{Inspect, Variable, ByPeer, DisplayList, Vocabulary, NodeView, MembersView, MemberGroup, PhaseView, PhaseState, BallotRow, BallotCell, RequestStatus, Glyph, LogCell}; };
+const _: () = { use ::quorarium::protocol::invariant::{Invariant, Check, Report, Witness}; };
+const _: () = { use ::quorarium::protocol::invariant::{Invariant, Check, Witness}; };
+const _: () = { use ::quorarium::protocol::invariant::{title, Invariant, Check, Report, Witness}; };
+const _: () = { use ::quorarium::protocol::key_moment::{KeyMoment, Phrase, LastStep, Cited}; };
+const _: () = { use ::quorarium::protocol::leadership::{Leadership, Direction, Votes, Pointers}; };
+const _: () = { use ::quorarium::protocol::lies::{Lies, Tell, Liar, Choice}; };
+const _: () = { use ::quorarium::protocol::membership::{Configuration, AdminRequest, JoinAs}; };
+const _: () = { use ::quorarium::protocol::options::{OptionSpec, OptionKind, MIN_TIMER, OptionValue, Settings}; };
+const _: () = { use ::quorarium::protocol::outbox::{WriteId, When, Effect, Environment, Outbox, Proposal, Request}; };
+const _: () = { use ::quorarium::protocol::phases::{MessagePhase, PhaseOutcome}; };
+const _: () = { use ::quorarium::protocol::profile::{Profile, Messages, Picture, MainAction, Transport, Guarantee, Workload}; };
+const _: () = { use ::quorarium::protocol::profile::{Profile, Transport, Guarantee, Workload}; };
+const _: () = { use ::quorarium::protocol::quorum_sizes::{ELECTION_QUORUM, COMMIT_QUORUM, QUORUM_OPTIONS, MAJORITY, QuorumSizes}; };
+const _: () = { use ::quorarium::protocol::quorum_sizes::{ELECTION_QUORUM, COMMIT_QUORUM, READ_QUORUM, WRITE_QUORUM, QUORUM_OPTIONS, MAJORITY, QuorumSizes}; };
+const _: () = { use ::quorarium::protocol::recovery::{DURABILITY, NewCluster, KnownCommit, Recovery}; };
+const _: () = { use ::quorarium::protocol::refusals::{Refusals}; };
+const _: () = { use ::quorarium::protocol::rule::{Rule, Counts, Switch, safety, rules, optional}; };
+const _: () = { use ::quorarium::protocol::safety::{Witness, Invariant, Check}; };
+const _: () = { use ::quorarium::protocol::service::{Program, AnyService, Instruction, Payload}; };
+const _: () = { use ::quorarium::protocol::shared_map::{SharedMap, Entries}; };
+const _: () = { use ::quorarium::protocol::shared_vec::{SharedVec}; };
+const _: () = { use ::quorarium::protocol::snapshot::{SavedState, Record}; };
+const _: () = { use ::quorarium::protocol::sort::{sort_by_number}; };
+const _: () = { use ::quorarium::protocol::stance::{Stance}; };
+const _: () = { use ::quorarium::protocol::theory::{Explorable, Theory}; };
+const _: () = { use ::quorarium::protocol::time::{Micros, LONGEST, display_range, parse_range}; };
+const _: () = { use ::quorarium::protocol::timers::{TimerSpec, TimerKind}; };
+const _: () = { use ::quorarium::protocol::value::{COUNTER_MAX, parse_counter, grouped, Value}; };
+const _: () = { use ::quorarium::protocol::variables::{Variables, ProposalVariables, Contents}; };
+const _: () = { use ::quorarium::protocol::words::{Words}; };
+const _: () = { use ::quorarium::protocol::{about, assertion, card, clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, key_moment, leadership, lies, membership, options, outbox, phases, profile, quorum_sizes, recovery, refusals, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, timers, value, variables, words, LinkState, Protocol, NodeStatus, Message, Timer, Stable, Given, stance, safety}; };
+const _: () = { use ::quorarium::protocol::{card, clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, lies, membership, options, outbox, profile, quorum_sizes, recovery, refusals, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, value, LinkState, Protocol, NodeStatus, Message, Timer, Stable, Given, stance, safety}; };
+const _: () = { use ::quorarium::protocol::{clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, membership, options, outbox, profile, quorum_sizes, recovery, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, value, LinkState, Protocol, NodeStatus, Message, Timer, Stable, Given, stance, safety}; };
+const _: () = { use ::quorarium::protocol::{clock, cluster, command, digest, epoch, erased, fact, headline, inspect, invariant, membership, options, outbox, profile, rule, service, shared_vec, snapshot, sort, stance, theory, time, value, LinkState, Protocol, NodeStatus, Message, Timer, Stable, Given}; };
+const _: () = { use ::quorarium::protocols::ballot::{Ballot}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::design_choices::{DESIGN_CHOICES}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::inspect::{volatile, node_view, portrait}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::inspect::{volatile, portrait}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::invariants::{Ghost, INVARIANTS, forget, observe}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::message::{PaxosMessage}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::node::{MultiPaxos, Persistent, PaxosTimer}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::options::{ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, STABLE_LEADER, NACK, BATCH, PARALLEL_DISK, OPTIONS}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::rules::{RESTART, PERSIST_PROMISE, PERSIST_ACCEPT, SYNC_BEFORE_REPLY, FRESH_BALLOT, START_BALLOT, BALLOT_A_COMMAND, PROMISE, REFUSE_PREPARE, COUNT_PROMISE, LATE_PROMISE, OLD_ANSWER, HIGHEST_BALLOT_VALUE, PHASE_1_QUORUM, BECOME_LEADER, ADOPT_REPORTED, FILL_GAPS, PREEMPTED, PROPOSE, ACCEPT, REFUSE_ACCEPT, COUNT_ACCEPTED, VOTES_OF_THIS_BALLOT, PHASE_2_QUORUM, CHOOSE, LEARN, COMMIT_SAME_BALLOT, EXECUTE, CONTIGUOUS, HEARTBEAT, HEED_LEADER, HEAR_FOLLOWER, REFUSE_HEARTBEAT, SEND_AGAIN, REDIRECT, SESSIONS, RULES}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::slots::{Decree, Vote, Slots, Filled}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::stances::{STANCES}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::{acceptor, design_choices, election, inspect, invariants, learning, message, node, options, replication, rules, slots, MultiPaxos, stances}; };
+const _: () = { use ::quorarium::protocols::multi_paxos::{acceptor, election, inspect, invariants, learning, message, node, options, replication, rules, slots, stances, MultiPaxos}; };
+const _: () = { use ::quorarium::protocols::paxos::acceptor::{Acceptor}; };
+const _: () = { use ::quorarium::protocols::paxos::design_choices::{DESIGN_CHOICES}; };
+const _: () = { use ::quorarium::protocols::paxos::invariants::ghost::{Ghost, forget, observe, overhear}; };
+const _: () = { use ::quorarium::protocols::paxos::invariants::{ghost, Ghost, forget, observe, overhear, ballots, INVARIANTS}; };
+const _: () = { use ::quorarium::protocols::paxos::message::{Vote, PaxosMessage}; };
+const _: () = { use ::quorarium::protocols::paxos::node::{PROPOSERS, ACCEPTORS, LEARNERS, Paxos, Persistent, PaxosTimer}; };
+const _: () = { use ::quorarium::protocols::paxos::options::{NACKS, RETRY_AFTER, BACKOFF, OPTIONS}; };
+const _: () = { use ::quorarium::protocols::paxos::rules::{OWN_NUMBERS, FRESH_NUMBER, A_VALUE_TO_PROPOSE, PREPARE, PROMISE, LATE_PREPARE, REFUSE_PREPARE, REPORT_ACCEPTED, COUNT_PROMISE, DISTINCT_PROMISES, PROMISES_OF_THIS_NUMBER, MAJORITY_PROMISES, ADOPT_REPORTED, HIGHEST_NUMBERED, OWN_VALUE, SEND_ACCEPT, ACCEPT, REFUSE_ACCEPT, ACCEPT_PROMISED, RAISE_ON_ACCEPT, NACK, ABANDON, LATE_ANSWER, COUNT_ACCEPTED, COUNT_ONE_NUMBER, MAJORITY_ACCEPTS, LEARN, KNOW_CHOSEN, RETRY, RESTART, PERSIST_NUMBER, PERSIST_PROMISE, PERSIST_ACCEPTED, SYNC_BEFORE_REPLY, RULES}; };
+const _: () = { use ::quorarium::protocols::paxos::stances::{STANCES}; };
+const _: () = { use ::quorarium::protocols::paxos::{acceptor, design_choices, inspect, invariants, learner, message, node, options, proposer, rules, Paxos, stances}; };
+const _: () = { use ::quorarium::protocols::paxos::{acceptor, inspect, invariants, learner, message, node, options, proposer, rules, stances, Paxos}; };
+const _: () = { use ::quorarium::protocols::pbft::{Pbft}; };
+const _: () = { use ::quorarium::protocols::quorum::{majority, reached_by}; };
+const _: () = { use ::quorarium::protocols::quorum_register::{QuorumRegister}; };
+const _: () = { use ::quorarium::protocols::raft::design_choices::{DESIGN_CHOICES}; };
+const _: () = { use ::quorarium::protocols::raft::inspect::{volatile, node_view, portrait}; };
+const _: () = { use ::quorarium::protocols::raft::inspect::{volatile, portrait}; };
+const _: () = { use ::quorarium::protocols::raft::invariants::{Ghost, INVARIANTS, forget, observe}; };
+const _: () = { use ::quorarium::protocols::raft::invariants::{Ghost, forget, observe, ServerView, Servers, INVARIANTS, observe_other}; };
+const _: () = { use ::quorarium::protocols::raft::log::{Entry, Position, Log}; };
+const _: () = { use ::quorarium::protocols::raft::message::{RaftMessage, Outcome}; };
+const _: () = { use ::quorarium::protocols::raft::node::{Raft, Persistent, RaftTimer}; };
+const _: () = { use ::quorarium::protocols::raft::options::{ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, HEARTBEAT_ENTRIES, NO_OP, BATCH, PIPELINE, WINDOW, PARALLEL_DISK, PRE_VOTE, CHECK_QUORUM, READS, READS_BY_LOG, LEASE, CLOCK_DRIFT, CONFIG_ON, ON_APPLY, SNAPSHOT_AFTER, SNAPSHOT_RECORDS, EXTENSIONS, OPTIONS}; };
+const _: () = { use ::quorarium::protocols::raft::rules::{LATER_TERM, STEP_DOWN, DISCARD_OLD_REPLY, RESTART, PERSIST_TERM, PERSIST_VOTE, SYNC_BEFORE_REPLY, START_ELECTION, GRANT_VOTE, REFUSE_VOTE, REFUSE_OLD_TERM_VOTE, REFUSE_VOTED, REFUSE_LOG, TERM_BEFORE_LENGTH, RESET_TIMER_ON_GRANT, COUNT_VOTE, COUNT_REFUSAL, LATE_ANSWER, VOTES_OF_THIS_TERM, MAJORITY, BECOME_LEADER, LOST_ELECTION, NEW_LEADER_NOOP, CANDIDATE_YIELDS, APPEND_COMMAND, APPEND_BATCH, HEARTBEAT, SEND_MISSING, REFUSE_OLD_TERM, CONSISTENCY_CHECK, APPEND_ENTRIES, HEAR_LEADER, TRUNCATE_CONFLICT, MATCH_WHAT_WAS_SENT, UPDATE_MATCH, BACK_UP, IGNORE_STALE_REFUSAL, DOUBT_REFUSAL, COMMIT_MAJORITY, COMMIT_CURRENT_TERM, COMMIT_EARLIER, FOLLOWER_COMMIT, COMMIT_WITHIN_LOG, COMMIT_NEVER_FALLS, APPLY, REDIRECT, SESSIONS, ASK_FIRST, WOULD_VOTE, HAS_LEADER, WOULD_NOT_VOTE, COUNT_PRE_VOTE, PRE_VOTE_WON, HOLD_TO_LEADER, LEADER_SILENT, QUORUM_ANSWERS, CHECK_QUORUM_FAILS, TRANSFER, VALID_TRANSFER, TIMEOUT_NOW, TAKE_OVER, LATE_TIMEOUT_NOW, TRANSFER_STOPS_COMMANDS, TRANSFER_FAILS, VALID_CHANGE, ONE_CHANGE_AT_A_TIME, CONFIG_NEEDS_TERM_COMMIT, CATCH_UP_FIRST, CATCH_UP_ROUND, CATCH_UP_IS_SLOW, CATCH_UP_FAILS, CAUGHT_UP, APPEND_CONFIG, CONFIG_ON_APPEND, CONFIG_ON_APPLY, JOINT_FOR_SEVERAL, JOINT_CONSENSUS, ONE_MAJORITY_SHORT, BOTH_MAJORITIES, REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, LEARNER_WAITS, TAKE_SNAPSHOT, NOTHING_TO_COMPACT, SNAPSHOT_HAS_SESSIONS, SEND_SNAPSHOT, REFUSE_OLD_SNAPSHOT, IGNORE_OLD_SNAPSHOT, RECEIVE_PIECE, COUNT_PIECE, INSTALL_SNAPSHOT, SNAPSHOT_KEEPS_SUFFIX, READ_AFTER_OWN_ENTRY, READ_CONFIRMS_LEADER, STILL_LEADS, ANSWER_READ, READ_BY_LEASE, RENEW_LEASE, LEASE_ENDS, TRANSFER_ENDS_LEASE, LEASE_OUTLIVES_RESTART, RULES}; };
+const _: () = { use ::quorarium::protocols::raft::rules::{LATER_TERM, STEP_DOWN, DISCARD_OLD_REPLY, RESTART, PERSIST_TERM, PERSIST_VOTE, SYNC_BEFORE_REPLY, START_ELECTION, GRANT_VOTE, REFUSE_VOTE, REFUSE_OLD_TERM_VOTE, REFUSE_VOTED, REFUSE_LOG, TERM_BEFORE_LENGTH, RESET_TIMER_ON_GRANT, COUNT_VOTE, COUNT_REFUSAL, LATE_ANSWER, VOTES_OF_THIS_TERM, MAJORITY, BECOME_LEADER, LOST_ELECTION, NEW_LEADER_NOOP, CANDIDATE_YIELDS, APPEND_COMMAND, APPEND_BATCH, HEARTBEAT, SEND_MISSING, REFUSE_OLD_TERM, CONSISTENCY_CHECK, APPEND_ENTRIES, HEAR_LEADER, TRUNCATE_CONFLICT, MATCH_WHAT_WAS_SENT, UPDATE_MATCH, BACK_UP, IGNORE_STALE_REFUSAL, DOUBT_REFUSAL, COMMIT_MAJORITY, COMMIT_CURRENT_TERM, COMMIT_EARLIER, FOLLOWER_COMMIT, COMMIT_WITHIN_LOG, COMMIT_NEVER_FALLS, APPLY, REDIRECT, SESSIONS, ASK_FIRST, WOULD_VOTE, HAS_LEADER, WOULD_NOT_VOTE, COUNT_PRE_VOTE, PRE_VOTE_WON, HOLD_TO_LEADER, LEADER_SILENT, QUORUM_ANSWERS, CHECK_QUORUM_FAILS, TRANSFER, VALID_TRANSFER, TIMEOUT_NOW, TAKE_OVER, LATE_TIMEOUT_NOW, TRANSFER_STOPS_COMMANDS, TRANSFER_FAILS, VALID_CHANGE, ONE_CHANGE_AT_A_TIME, CONFIG_NEEDS_TERM_COMMIT, CATCH_UP_FIRST, CATCH_UP_ROUND, CATCH_UP_IS_SLOW, CATCH_UP_FAILS, CAUGHT_UP, APPEND_CONFIG, CONFIG_ON_APPEND, CONFIG_ON_APPLY, JOINT_FOR_SEVERAL, JOINT_CONSENSUS, ONE_MAJORITY_SHORT, BOTH_MAJORITIES, REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, REMOVED_TAKES_NOTHING, LEARNER_WAITS, TAKE_SNAPSHOT, NOTHING_TO_COMPACT, SNAPSHOT_HAS_SESSIONS, SEND_SNAPSHOT, REFUSE_OLD_SNAPSHOT, IGNORE_OLD_SNAPSHOT, RECEIVE_PIECE, COUNT_PIECE, INSTALL_SNAPSHOT, SNAPSHOT_KEEPS_SUFFIX, READ_AFTER_OWN_ENTRY, READ_CONFIRMS_LEADER, STILL_LEADS, ANSWER_READ, READ_BY_LEASE, RENEW_LEASE, LEASE_ENDS, TRANSFER_ENDS_LEASE, LEASE_OUTLIVES_RESTART, RULES}; };
+const _: () = { use ::quorarium::protocols::raft::rules::{LATER_TERM, STEP_DOWN, DISCARD_OLD_REPLY, RESTART, PERSIST_TERM, PERSIST_VOTE, SYNC_BEFORE_REPLY, START_ELECTION, GRANT_VOTE, REFUSE_VOTE, REFUSE_OLD_TERM_VOTE, REFUSE_VOTED, REFUSE_LOG, TERM_BEFORE_LENGTH, RESET_TIMER_ON_GRANT, COUNT_VOTE, COUNT_REFUSAL, LATE_ANSWER, VOTES_OF_THIS_TERM, MAJORITY, FLEXIBLE_QUORUMS, BECOME_LEADER, LOST_ELECTION, NEW_LEADER_NOOP, CANDIDATE_YIELDS, APPEND_COMMAND, APPEND_BATCH, HEARTBEAT, SEND_MISSING, REFUSE_OLD_TERM, CONSISTENCY_CHECK, APPEND_ENTRIES, HEAR_LEADER, TRUNCATE_CONFLICT, MATCH_WHAT_WAS_SENT, UPDATE_MATCH, BACK_UP, IGNORE_STALE_REFUSAL, DOUBT_REFUSAL, COMMIT_MAJORITY, COMMIT_CURRENT_TERM, COMMIT_EARLIER, FOLLOWER_COMMIT, COMMIT_WITHIN_LOG, COMMIT_NEVER_FALLS, APPLY, REDIRECT, SESSIONS, ASK_FIRST, WOULD_VOTE, HAS_LEADER, WOULD_NOT_VOTE, COUNT_PRE_VOTE, PRE_VOTE_WON, HOLD_TO_LEADER, LEADER_SILENT, QUORUM_ANSWERS, CHECK_QUORUM_FAILS, TRANSFER, VALID_TRANSFER, TIMEOUT_NOW, TAKE_OVER, LATE_TIMEOUT_NOW, TRANSFER_STOPS_COMMANDS, TRANSFER_FAILS, VALID_CHANGE, ONE_CHANGE_AT_A_TIME, CONFIG_NEEDS_TERM_COMMIT, CATCH_UP_FIRST, CATCH_UP_ROUND, CATCH_UP_IS_SLOW, CATCH_UP_FAILS, CAUGHT_UP, APPEND_CONFIG, CONFIG_ON_APPEND, CONFIG_ON_APPLY, JOINT_FOR_SEVERAL, JOINT_CONSENSUS, ONE_MAJORITY_SHORT, BOTH_MAJORITIES, REMOVED_COUNTS_NOWHERE, REMOVED_STEPS_DOWN, REMOVED_TAKES_NOTHING, LEARNER_WAITS, TAKE_SNAPSHOT, NOTHING_TO_COMPACT, SNAPSHOT_HAS_SESSIONS, SEND_SNAPSHOT, REFUSE_OLD_SNAPSHOT, IGNORE_OLD_SNAPSHOT, RECEIVE_PIECE, COUNT_PIECE, INSTALL_SNAPSHOT, SNAPSHOT_KEEPS_SUFFIX, READ_AFTER_OWN_ENTRY, READ_CONFIRMS_LEADER, STILL_LEADS, ANSWER_READ, READ_BY_LEASE, RENEW_LEASE, LEASE_ENDS, TRANSFER_ENDS_LEASE, LEASE_OUTLIVES_RESTART, RULES}; };
+const _: () = { use ::quorarium::protocols::raft::snapshot::{Snapshot, Piece}; };
+const _: () = { use ::quorarium::protocols::raft::stances::{STANCES}; };
+const _: () = { use ::quorarium::protocols::raft::{append_entries, design_choices, election, inspect, invariants, log, membership, message, node, options, pre_vote, reads, replication, rules, snapshot, transfer, Raft, stances}; };
+const _: () = { use ::quorarium::protocols::raft::{append_entries, election, inspect, invariants, log, membership, message, node, options, pre_vote, reads, replication, rules, snapshot, stances, transfer, Raft}; };
+const _: () = { use ::quorarium::protocols::register::design_choices::{DESIGN_CHOICES}; };
+const _: () = { use ::quorarium::protocols::register::inspect::{node_view, portrait}; };
+const _: () = { use ::quorarium::protocols::register::inspect::{portrait}; };
+const _: () = { use ::quorarium::protocols::register::invariants::{Ghost, INVARIANTS, forget, observe}; };
+const _: () = { use ::quorarium::protocols::register::message::{Stamp, Write}; };
+const _: () = { use ::quorarium::protocols::register::node::{Register, Persistent, NoTimer}; };
+const _: () = { use ::quorarium::protocols::register::rules::{WRITE_AT_ONCE, TELL_THE_OTHERS, NEWEST_WINS, IGNORE_OLDER, READ_LOCALLY, RULES}; };
+const _: () = { use ::quorarium::protocols::register::stances::{STANCES}; };
+const _: () = { use ::quorarium::protocols::register::{design_choices, inspect, invariants, message, node, rules, Register, stances}; };
+const _: () = { use ::quorarium::protocols::register::{inspect, invariants, message, node, rules, stances, Register}; };
+const _: () = { use ::quorarium::protocols::two_phase_commit::{TwoPhaseCommit}; };
+const _: () = { use ::quorarium::protocols::two_phase_commit_raft::{TwoPhaseCommitRaft}; };
+const _: () = { use ::quorarium::protocols::zab::design_choices::{DESIGN_CHOICES}; };
+const _: () = { use ::quorarium::protocols::zab::history::{Zxid, Zxids, Transaction, History}; };
+const _: () = { use ::quorarium::protocols::zab::inspect::{volatile, node_view, portrait}; };
+const _: () = { use ::quorarium::protocols::zab::inspect::{volatile, portrait}; };
+const _: () = { use ::quorarium::protocols::zab::invariants::{Ghost, forget, observe, INVARIANTS}; };
+const _: () = { use ::quorarium::protocols::zab::message::{ZabMessage, Mode}; };
+const _: () = { use ::quorarium::protocols::zab::node::{Zab, Persistent, ZabTimer}; };
+const _: () = { use ::quorarium::protocols::zab::options::{MODE, ELECTION, ELECTION_TIMEOUT, FINALIZE_WAIT, HEARTBEAT_INTERVAL, INIT_LIMIT, SYNC_LIMIT, PARALLEL_DISK, COMMITTED_LOG, DISK_LOG, COUNTER_LIMIT, READS, OPTIONS, is_zookeeper, has_votes}; };
+const _: () = { use ::quorarium::protocols::zab::rules::{RESTART, PERSIST_ACCEPTED_EPOCH, LOG_BEFORE_ACK, START_ELECTION, NOTIFY_AGAIN, LATER_ROUND, EARLIER_ROUND, BETTER_VOTE, COUNT_VOTE, FINALIZE, ELECTED, ANSWER_LOOKING, HEAR_OF_LEADER, JOIN_ESTABLISHED, HEAR_OF_FOLLOWER, LEAD_IF_FOLLOWED, ORACLE, PROSPECTIVE_LEADER, FOLLOW, SEND_CEPOCH, REACH_LEADER, NOT_LEADING, EARLY_CEPOCH, COUNT_CEPOCH, MAJORITY, NEW_EPOCH, PROMISE_EPOCH, PROMISE_ONCE, REFUSE_EPOCH, COUNT_ACK_EPOCH, ADOPT_HISTORY, KEEP_HISTORY, EPOCH_BEFORE_ZXID, REFUSE_MORE_RECENT, SEND_NEW_LEADER, SEND_DIFF, SEND_TRUNC, SEND_SNAP, PREPARE_HISTORY, ACCEPT_NEW_LEADER, ABANDON_NEW_LEADER, DROP_UNKNOWN, PERSIST_BEFORE_ACK_LEADER, HISTORY_BEFORE_EPOCH, ACTIVATE, COUNT_ACK_LEADER, DELIVER_HISTORY, COMMIT_PRESENT, PROPOSE, PROPOSE_AFTER_ACTIVATION, PROPOSE_TO_ALL_SENT, ACCEPT_PROPOSAL, FIFO, COUNT_ACK, LATE_ACK, COMMIT, DELIVER, DELIVER_IN_ORDER, LATE_JOINER, ACK_UP_TO_DATE, KEEP_UNTIL_UPTODATE, LOG_AFTER_UPTODATE, PING, HEAR_PING, SILENCE, BROKEN_CONNECTION, LOSE_LEADER, LOSE_FOLLOWER, KEEP_QUORUM, NOT_ESTABLISHED, LOSE_QUORUM, RELOAD, COUNTER_FULL, REDIRECT, SERVE_AFTER_ACTIVATION, READ_LOCALLY, REFUSE_BEHIND, SYNC, ANSWER_SYNC, SYNCED, SESSIONS, RULES}; };
+const _: () = { use ::quorarium::protocols::zab::stances::{STANCES}; };
+const _: () = { use ::quorarium::protocols::zab::sync_plan::{AvailableLog, Plan, plan}; };
+const _: () = { use ::quorarium::protocols::zab::vote::{Vote, ServerState, Notification, agreeing}; };
+const _: () = { use ::quorarium::protocols::zab::{broadcast, design_choices, discovery, election, follower_sync, heartbeats_and_reads, history, inspect, invariants, message, node, options, rules, state, sync_plan, synchronization, vote, Zab, stances}; };
+const _: () = { use ::quorarium::protocols::zab::{broadcast, discovery, election, follower_sync, heartbeats_and_reads, history, inspect, invariants, message, node, options, rules, stances, state, sync_plan, synchronization, vote, Zab}; };
+const _: () = { use ::quorarium::protocols::{ballot, multi_paxos, paxos, pbft, quorum, quorum_register, raft, register, two_phase_commit, two_phase_commit_raft, zab, ProtocolEntry, Fetched, Missing, PROTOCOLS, theory, all_protocols, House, HOUSES, house}; };
+const _: () = { use ::quorarium::protocols::{ballot, multi_paxos, paxos, quorum, raft, register, zab, ProtocolEntry, Fetched, Missing, PROTOCOLS, theory, all_protocols, House, HOUSES, house}; };
+const _: () = { use ::quorarium::protocols::{ballot, multi_paxos, paxos, quorum, raft, register, zab, ProtocolEntry, Fetched, Missing, PROTOCOLS, theory, all_protocols}; };
+const _: () = { use ::quorarium::protocols::{ballot, quorum, raft, paxos, multi_paxos, zab, register, quorum_register, two_phase_commit, two_phase_commit_raft, pbft, ProtocolEntry, Fetched, Missing, PROTOCOLS, theory, all_protocols, House, HOUSES, house}; };
+const _: () = { use ::quorarium::render::fleet::{range, still, timeline}; };
+const _: () = { use ::quorarium::render::timeline::{scale}; };
+const _: () = { use ::quorarium::render::{ballots, consequences, count, emphasis, etcd, fleet, layout, members, mermaid, message, node, quorum, recipes, ring, rows, space_time, stage, still, stylesheet, svg, target, timeline, undecided, sheet}; };
+const _: () = { use ::quorarium::render::{ballots, count, etcd, fleet, layout, members, mermaid, message, node, quorum, recipes, ring, rows, space_time, stage, still, stylesheet, svg, target, timeline, undecided}; };
+const _: () = { use ::quorarium::render::{fleet, undecided, ballots, etcd, members, recipes, ring, space_time, stage, timeline, consequences, emphasis, quorum, stylesheet, svg, count, layout, message, node, rows, target, mermaid, still, sheet}; };
+const _: () = { use ::quorarium::scenario::statement::{AnnotationKind}; };
+const _: () = { use ::quorarium::scenario::{command, condition, diagnostic, evaluate, number, parse, phrase, recovery, section, statement, word}; };
+const _: () = { use ::quorarium::scenario::{command, condition, diagnostic, evaluate, number, parse, phrase, statement, word}; };
+const _: () = { use ::quorarium::services::etcd::kubernetes::{api, census, object}; };
+const _: () = { use ::quorarium::services::etcd::kubernetes::{api, object, status, census}; };
+const _: () = { use ::quorarium::services::etcd::{command, kubernetes, parse, store, view}; };
+const _: () = { use ::quorarium::services::recipe::{observer, resource, rules, view}; };
+const _: () = { use ::quorarium::services::{contract, etcd, layer, recipe, words, zookeeper}; };
+const _: () = { use ::quorarium::session::fleet::{presets, swarm}; };
+const _: () = { use ::quorarium::session::reading::{Reading, open, open_within}; };
+const _: () = { use ::quorarium::session::{advance, bookmark, causal_past, code, command_outcome, consequences, cost, explanation, explore, extras, facts, fleet, json, moment, open, recording, runner, scene, setup, space_time, swarm_export, watching, why, Simulation, story, reading}; };
+const _: () = { use ::quorarium::session::{advance, bookmark, causal_past, code, command_outcome, consequences, cost, explanation, explore, extras, facts, fleet, json, open, recording, runner, scene, setup, space_time, swarm_export, watching, why, Simulation, story, reading}; };
+const _: () = { use ::quorarium::session::{advance, bookmark, causal_past, command_outcome, cost, facts, fleet, json, open, runner, scene, setup, space_time, swarm_export, watching, why}; };
+const _: () = { use ::quorarium::session::{explanation, why, swarm_export, code, open, recording, setup, watching, bookmark, causal_past, command_outcome, cost, json, runner, facts, advance, explore, fleet, consequences, extras, moment, scene, space_time, Simulation, story, reading}; };
+const _: () = { use ::quorarium::sim::action::{Action, Lie, Told, FieldValue, DiskAction, BackupAction, oracle_recipients}; };
+const _: () = { use ::quorarium::sim::action::{Action, Told, FieldValue, DiskAction, oracle_recipients}; };
+const _: () = { use ::quorarium::sim::action::{Action, oracle_recipients}; };
+const _: () = { use ::quorarium::sim::adversary::{CHANCE_MAX, Future, chosen, proposers, future, longest_wait, plan, by_chance}; };
+const _: () = { use ::quorarium::sim::client::{Clients, Client, CallEvent}; };
+const _: () = { use ::quorarium::sim::consequences::{Noticed, Consequences}; };
+const _: () = { use ::quorarium::sim::disk::{Disk, PendingSync}; };
+const _: () = { use ::quorarium::sim::event::{EventKind, Cause, Event, MessageLabel}; };
+const _: () = { use ::quorarium::sim::explore::{Footprint, is_bound_to, Bounds, Question, usual, has_slow_disks, can_take, Watch, Limits, End, VALUES, Search}; };
+const _: () = { use ::quorarium::sim::explore::{Job, Threads, Bounds, Footprint, VALUES, is_bound_to, Question, usual, has_slow_disks, can_take, Watch, Limits, End, Search}; };
+const _: () = { use ::quorarium::sim::explore::{is_bound_to, Bounds, Question, usual, has_slow_disks, can_take, Limits, End, VALUES, Search}; };
+const _: () = { use ::quorarium::sim::history::{Annotation, AnnotationKind, Branch, HistoryPoint, Comparison, Difference, CHECKPOINT_EVERY, MAIN, NAME_MAX, Record, NOBODY, History}; };
+const _: () = { use ::quorarium::sim::linearize::{CallRecord, Verdict, check}; };
+const _: () = { use ::quorarium::sim::load::{CLIENTS, RATE, ENTRY_COST, OPTIONS, KEY, suits, Ticket, Meter, Load}; };
+const _: () = { use ::quorarium::sim::local::{Region, Local, Locals}; };
+const _: () = { use ::quorarium::sim::network::{LATENCY, LOSS, DUPLICATE, ORDER, DISK, CLIENT_NETWORK, CLIENT_RETRY, OPTIONS, settings, NetworkOptions, Endpoint, Body, CLIENT_KINDS, Packet, Links, pair}; };
+const _: () = { use ::quorarium::sim::observer::{PROPERTIES, Observer}; };
+const _: () = { use ::quorarium::sim::random::{Source, Streams}; };
+const _: () = { use ::quorarium::sim::swarm::recovery::{CLIENT, PROBE_WRITE, Missing, RecoveryStep, Recovery, recover, heal, has_probe}; };
+const _: () = { use ::quorarium::sim::swarm::recovery::{CLIENT, PROBE_WRITE, Missing, RecoveryStep, Recovery, recover}; };
+const _: () = { use ::quorarium::sim::swarm::schedule::{MessageName, RecordedAction, Line, Schedule, Recorder, without_copy, Replay, replay}; };
+const _: () = { use ::quorarium::sim::swarm::shrink::{Recover, Method, ShrunkRun, shortest, Shrinker}; };
+const _: () = { use ::quorarium::sim::swarm::shrink::{ShrunkRun, shortest, Shrinker}; };
+const _: () = { use ::quorarium::sim::swarm::trial::{Change, Trial}; };
+const _: () = { use ::quorarium::sim::swarm::{recovery, schedule, shrink, trial, BUDGET, LINEARIZABILITY, SwarmOptions, ByHand, Report, Failure, LEADER_COMPLETENESS, answered_writes, lacks, Finding, run, record, violation}; };
+const _: () = { use ::quorarium::sim::swarm::{recovery, schedule, shrink, trial, BUDGET, LINEARIZABILITY, SwarmOptions, ByHand, Report, Failure, LEADER_COMPLETENESS, answered_writes, lacks, Finding, run, record}; };
+const _: () = { use ::quorarium::sim::trace::{TraceLine, Sentence, SIMULATION}; };
+const _: () = { use ::quorarium::sim::world::queries::{NodeVariable, fields, GLOBALS}; };
+const _: () = { use ::quorarium::sim::world::situation::{content}; };
+const _: () = { use ::quorarium::sim::world::state::{content}; };
+const _: () = { use ::quorarium::sim::world::{queries, situation, check_setting, Setup, Breach, Host, World}; };
+const _: () = { use ::quorarium::sim::world::{queries, state, check_setting, Offer, News, NewsSource, Setup, Breach, Host, World, situation}; };
+const _: () = { use ::quorarium::sim::world::{queries, state, check_setting, Offer, Setup, Breach, Host, World, situation}; };
+const _: () = { use ::quorarium::sim::world::{queries, state, check_setting, Setup, Breach, Host, World, situation}; };
+const _: () = { use ::quorarium::sim::zookeeper_guarantees::{LINEARIZABLE_WRITES, SINGLE_SYSTEM_IMAGE, holds, broken}; };
+const _: () = { use ::quorarium::sim::{action, adversary, client, consequences, disk, event, explore, history, linearize, load, local, network, observer, random, swarm, trace, world, zookeeper_guarantees}; };
+const _: () = { use ::quorarium::sim::{action, adversary, client, disk, event, explore, history, linearize, load, local, network, observer, random, swarm, trace, world, zookeeper_guarantees}; };
+const _: () = { use ::quorarium::web::lab::sharing::{address, branch_edits, search}; };
+const _: () = { use ::quorarium::web::lab::view_options::{View, EventFilter, Panel, Sheet, Spacing}; };
+const _: () = { use ::quorarium::web::lesson_source::{LessonSource}; };
+const _: () = { use ::quorarium::web::link::{LINK_MAX, Link, Source, TEXT_MAX, few, from_base64url, quotable, to_base64url}; };
+const _: () = { use ::quorarium::web::route::{Route, no_protocol}; };
+const _: () = { use ::quorarium::{api, catalog, compare, experiment, find, language, lesson, presets, render, scenario, services, session, web, fleet, machine, protocol, protocols, sim}; };
+const _: () = { use ::quorarium_engine::fleet::{descriptor, history, invariants, operator, options, record, rules, variables}; };
+const _: () = { use ::quorarium_engine::machine::{key_value}; };
+const _: () = { use ::quorarium_engine::protocol::assertion::{claims}; };
+const _: () = { use ::quorarium_engine::protocol::erased::{Kind}; };
+const _: () = { use ::quorarium_engine::protocol::fact::{facts}; };
+const _: () = { use ::quorarium_engine::protocol::rule::{rules}; };
+const _: () = { use ::quorarium_engine::protocol::safety::{Witness}; };
+const _: () = { use ::quorarium_engine::protocol::{about, assertion, card, clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, key_moment, leadership, lies, membership, options, outbox, phases, profile, quorum_sizes, recovery, refusals, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, timers, value, variables, words, stance, safety}; };
+const _: () = { use ::quorarium_engine::protocol::{card, clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, lies, membership, options, outbox, profile, quorum_sizes, recovery, refusals, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, value, stance, safety}; };
+const _: () = { use ::quorarium_engine::protocol::{clock, cluster, code, command, consequence, design_choice, digest, domain, epoch, erased, fact, given, headline, inspect, invariant, membership, options, outbox, profile, quorum_sizes, recovery, rule, service, shared_map, shared_vec, snapshot, sort, theory, time, value, stance, safety}; };
+const _: () = { use ::quorarium_engine::protocol::{clock, cluster, command, digest, epoch, erased, fact, headline, inspect, invariant, membership, options, outbox, profile, rule, service, shared_vec, snapshot, sort, stance, theory, time, value}; };
+const _: () = { use ::quorarium_engine::protocols::multi_paxos::stances::{STANCES}; };
+const _: () = { use ::quorarium_engine::protocols::multi_paxos::{acceptor, design_choices, election, inspect, invariants, learning, message, node, options, replication, rules, slots, MultiPaxos, stances}; };
+const _: () = { use ::quorarium_engine::protocols::multi_paxos::{acceptor, election, inspect, invariants, learning, message, node, options, replication, rules, slots, stances, MultiPaxos}; };
+const _: () = { use ::quorarium_engine::protocols::paxos::invariants::{ghost, Ghost, forget, observe, overhear}; };
+const _: () = { use ::quorarium_engine::protocols::paxos::stances::{STANCES}; };
+const _: () = { use ::quorarium_engine::protocols::paxos::{acceptor, design_choices, inspect, invariants, learner, message, node, options, proposer, rules, Paxos, stances}; };
+const _: () = { use ::quorarium_engine::protocols::paxos::{acceptor, inspect, invariants, learner, message, node, options, proposer, rules, stances, Paxos}; };
+const _: () = { use ::quorarium_engine::protocols::raft::stances::{STANCES}; };
+const _: () = { use ::quorarium_engine::protocols::raft::{append_entries, design_choices, election, inspect, invariants, log, membership, message, node, options, pre_vote, reads, replication, rules, snapshot, transfer, Raft, stances}; };
+const _: () = { use ::quorarium_engine::protocols::raft::{append_entries, election, inspect, invariants, log, membership, message, node, options, pre_vote, reads, replication, rules, snapshot, stances, transfer, Raft}; };
+const _: () = { use ::quorarium_engine::protocols::register::stances::{STANCES}; };
+const _: () = { use ::quorarium_engine::protocols::register::{design_choices, inspect, invariants, message, node, rules, Register, stances}; };
+const _: () = { use ::quorarium_engine::protocols::register::{inspect, invariants, message, node, rules, stances, Register}; };
+const _: () = { use ::quorarium_engine::protocols::zab::stances::{STANCES}; };
+const _: () = { use ::quorarium_engine::protocols::zab::{broadcast, design_choices, discovery, election, follower_sync, heartbeats_and_reads, history, inspect, invariants, message, node, options, rules, state, sync_plan, synchronization, vote, Zab, stances}; };
+const _: () = { use ::quorarium_engine::protocols::zab::{broadcast, discovery, election, follower_sync, heartbeats_and_reads, history, inspect, invariants, message, node, options, rules, stances, state, sync_plan, synchronization, vote, Zab}; };
+const _: () = { use ::quorarium_engine::protocols::{ballot, multi_paxos, paxos, pbft, quorum, quorum_register, raft, register, two_phase_commit, two_phase_commit_raft, zab, House, HOUSES, house}; };
+const _: () = { use ::quorarium_engine::protocols::{ballot, multi_paxos, paxos, quorum, raft, register, zab, House, HOUSES, house}; };
+const _: () = { use ::quorarium_engine::protocols::{ballot, multi_paxos, paxos, quorum, raft, register, zab}; };
+const _: () = { use ::quorarium_engine::protocols::{ballot, quorum, raft, paxos, multi_paxos, zab, register, quorum_register, two_phase_commit, two_phase_commit_raft, pbft, House, HOUSES, house}; };
+const _: () = { use ::quorarium_engine::sim::swarm::{recovery, schedule, shrink, trial}; };
+const _: () = { use ::quorarium_engine::sim::world::situation::{content}; };
+const _: () = { use ::quorarium_engine::sim::world::{queries, situation}; };
+const _: () = { use ::quorarium_engine::sim::world::{queries, state, situation}; };
+const _: () = { use ::quorarium_engine::sim::{action, adversary, client, consequences, disk, event, explore, history, linearize, load, local, network, observer, random, swarm, trace, world, zookeeper_guarantees}; };
+const _: () = { use ::quorarium_engine::sim::{action, adversary, client, disk, event, explore, history, linearize, load, local, network, observer, random, swarm, trace, world, zookeeper_guarantees}; };
+const _: () = { use ::quorarium_engine::{fleet, machine, protocol, protocols, sim, claims, facts, rules}; };
+const _: () = { use ::quorarium_engine::{fleet, machine, protocol, protocols, sim, facts, rules}; };
 const _: (i32, i32) = picture::NARROW_SIDES;
 const _: (i32, i32) = picture::SCRIPT_SIDES;
 const _: (u32, u32) = spec::HEIGHTS;
@@ -8060,11 +1953,9 @@ const _: fn(&'static dyn AnyProtocol, Bounds) -> Option<Census> = <Census>::new;
 const _: fn(&'static dyn AnyProtocol, Bounds) -> Option<ExhaustiveSearch> = <ExhaustiveSearch>::new;
 const _: fn(&'static dyn AnyProtocol, Cluster) -> world_Setup = <world_Setup>::new;
 const _: fn(&'static dyn AnyProtocol, u32, &SwarmOptions) -> swarm_Report = swarm::run;
-const _: fn(&'static dyn AnyProtocol, u32, &SwarmOptions, Failure) -> Option<ShrunkRun> =
-    shrink::shortest;
+const _: fn(&'static dyn AnyProtocol, u32, &SwarmOptions, Failure) -> Option<ShrunkRun> = shrink::shortest;
 const _: fn(&'static dyn AnyProtocol, u32, &SwarmOptions, Failure) -> Schedule = swarm::record;
-const _: fn(&'static dyn AnyProtocol, u32, &[(&str, &str)]) -> Result<LabState, String> =
-    <LabState>::fresh;
+const _: fn(&'static dyn AnyProtocol, u32, &[(&str, &str)]) -> Result<LabState, String> = <LabState>::fresh;
 const _: fn(&'static str, bool, &[MessagePhase]) -> MessagePhase = <MessagePhase>::of;
 const _: fn(&Action) -> NodeSet = <Action>::nodes;
 const _: fn(&Action) -> bool = <Action>::is_event;
@@ -8691,8 +2582,7 @@ const _: fn(&Zab, &Cluster) -> NodeView = zab_inspect::node_view;
 const _: fn(&Zab, &Cluster) -> NodeView = zab_inspect::portrait;
 const _: fn(&Zab, &mut dyn Inspect) = zab_inspect::volatile;
 const _: fn(&[&'static Rule], &str) -> String = facts::unknown_among;
-const _: fn(&[&'static Rule], word_Switch, &Word) -> Result<Vec<&'static Rule>, Diagnostic> =
-    setup::switchable;
+const _: fn(&[&'static Rule], word_Switch, &Word) -> Result<Vec<&'static Rule>, Diagnostic> = setup::switchable;
 const _: fn(&[&[history_Record]], u64) -> CausalPast = causal_past::causal_past;
 const _: fn(&[&str]) -> Parsed<Payload> = <recipe_Command>::parse;
 const _: fn(&[&str]) -> String = scenario_command::joined;
@@ -8750,8 +2640,7 @@ const _: fn(&dyn AnyProtocol) -> Vec<&'static Rule> = catalog::own_rules;
 const _: fn(&dyn AnyProtocol) -> [Bounds; 4] = hunt::sizes;
 const _: fn(&dyn AnyProtocol) -> [Bounds; 4] = search::sizes;
 const _: fn(&dyn AnyProtocol, &'static str) -> Failure = <Failure>::named;
-const _: fn(&dyn AnyProtocol, &[&'static Rule], &str, &str) -> Result<(), String> =
-    world::check_setting;
+const _: fn(&dyn AnyProtocol, &[&'static Rule], &str, &str) -> Result<(), String> = world::check_setting;
 const _: fn(&fleet_Moment<'_>) -> String = fleet_still::text;
 const _: fn(&fleet_Moment<'_>, &RangeStatus) -> Vec<Shape> = range::shapes;
 const _: fn(&fleet_Moment<'_>, &RangeStatus, StoreId) -> (Glyph, &'static str) = range::role;
@@ -8759,12 +2648,7 @@ const _: fn(&fleet_Moment<'_>, &Standing) -> Vec<Shape> = range::shapes;
 const _: fn(&fleet_Moment<'_>, &Standing, StoreId) -> (Glyph, &'static str) = range::role;
 const _: fn(&fleet_Moment<'_>, Window, i32) -> Vec<Shape> = fleet_timeline::shapes;
 const _: fn(&fleet_Moment<'_>, u32, &str) -> String = fleet_still::picture;
-const _: fn(
-    &ghost_Ghost,
-    &[(NodeId, &message_PaxosMessage)],
-    &Cluster,
-    usize,
-) -> (Vec<BallotRow>, usize) = paxos_invariants::ballots;
+const _: fn(&ghost_Ghost, &[(NodeId, &message_PaxosMessage)], &Cluster, usize) -> (Vec<BallotRow>, usize) = paxos_invariants::ballots;
 const _: fn(&history_History) -> Zxid = <history_History>::last;
 const _: fn(&history_History) -> bool = <history_History>::is_empty;
 const _: fn(&history_History) -> u64 = <history_History>::len;
@@ -8780,20 +2664,16 @@ const _: fn(&hunt_Progress) -> bool = <hunt_Progress>::is_shortest;
 const _: fn(&layout_Bounds, &layout_Bounds) -> bool = <layout_Bounds>::meets;
 const _: fn(&layout_Bounds, Frame) -> bool = <layout_Bounds>::is_in;
 const _: fn(&lesson_source_LessonSource) -> String = <lesson_source_LessonSource>::file;
-const _: fn(&lesson_source_LessonSource, &str) -> Option<lesson_source_LessonSource> =
-    <lesson_source_LessonSource>::sibling;
-const _: fn(&lesson_source_LessonSource, Option<&str>) -> String =
-    <lesson_source_LessonSource>::in_course;
-const _: fn(&lesson_source_LessonSource, usize) -> (String, String) =
-    <lesson_source_LessonSource>::path_and_query;
+const _: fn(&lesson_source_LessonSource, &str) -> Option<lesson_source_LessonSource> = <lesson_source_LessonSource>::sibling;
+const _: fn(&lesson_source_LessonSource, Option<&str>) -> String = <lesson_source_LessonSource>::in_course;
+const _: fn(&lesson_source_LessonSource, usize) -> (String, String) = <lesson_source_LessonSource>::path_and_query;
 const _: fn(&lesson_source_LessonSource, usize) -> String = <lesson_source_LessonSource>::address;
 const _: fn(&link_Link) -> String = <link_Link>::print;
 const _: fn(&link_Parameter) -> Option<String> = <link_Parameter>::value;
 const _: fn(&message_PaxosMessage) -> Ballot = <message_PaxosMessage>::n;
 const _: fn(&message_Vote, &Cluster) -> String = <message_Vote>::shown;
 const _: fn(&mut AnyStable, &Cluster, &Word, &GivenValue) -> Result<(), Diagnostic> = setup::give;
-const _: fn(&mut AnyStable, &Cluster, &str, Given<'_>) -> Result<(), String> =
-    <AnyStable>::set_variable;
+const _: fn(&mut AnyStable, &Cluster, &str, Given<'_>) -> Result<(), String> = <AnyStable>::set_variable;
 const _: fn(&mut BranchEdits, &LabRun, &str) = <BranchEdits>::compare;
 const _: fn(&mut Clients, ClientId, Operation, NodeId, u64) -> u64 = <Clients>::ask;
 const _: fn(&mut Clients, ClientId, Option<(Micros, u64)>) = <Clients>::set_retry;
@@ -8812,8 +2692,7 @@ const _: fn(&mut Fleet) = <Fleet>::forget_cited;
 const _: fn(&mut Fleet, &[(StoreId, StoreId)]) -> Result<(), String> = <Fleet>::cut;
 const _: fn(&mut Fleet, &[(StoreId, StoreId)]) -> Result<(), String> = <Fleet>::heal;
 const _: fn(&mut Fleet, &str) -> Result<(), String> = <Fleet>::add_store;
-const _: fn(&mut Fleet, ClientId, Operation, Option<StoreId>) -> Result<(), String> =
-    <Fleet>::request;
+const _: fn(&mut Fleet, ClientId, Operation, Option<StoreId>) -> Result<(), String> = <Fleet>::request;
 const _: fn(&mut Fleet, Micros) = <Fleet>::wait_until;
 const _: fn(&mut Fleet, Option<RangeId>, StoreId, &str) -> Result<(), String> = <Fleet>::timeout;
 const _: fn(&mut Fleet, Options) -> Result<(), String> = <Fleet>::configure;
@@ -8826,8 +2705,7 @@ const _: fn(&mut Fleet, StoreId) -> Result<(), String> = <Fleet>::resume;
 const _: fn(&mut Fleet, bool) = <Fleet>::switch_placer;
 const _: fn(&mut FleetSession) = <FleetSession>::stop;
 const _: fn(&mut FleetSession, &Statement) -> Result<(), Diagnostic> = <FleetSession>::perform;
-const _: fn(&mut FleetSession, &Statement, u64) -> Result<(), Diagnostic> =
-    <FleetSession>::perform_within;
+const _: fn(&mut FleetSession, &Statement, u64) -> Result<(), Diagnostic> = <FleetSession>::perform_within;
 const _: fn(&mut FleetSession, Statement) = <FleetSession>::enqueue;
 const _: fn(&mut FleetSession, Vec<Condition>) = <FleetSession>::set_goals;
 const _: fn(&mut FleetSession, u64) -> Result<(), Diagnostic> = <FleetSession>::proceed;
@@ -8850,10 +2728,8 @@ const _: fn(&mut LabState) = hero::send_request;
 const _: fn(&mut LabState, &ScenarioText, &Link, Vec<String>) = <LabState>::open_text;
 const _: fn(&mut LabState, &ScenarioText, &link_Link, Vec<String>) = <LabState>::open_text;
 const _: fn(&mut LabState, &str) -> BrowserEffect = <LabState>::run_task;
-const _: fn(&mut LabState, &str, Result<Link, &'static str>) -> Option<(bool, String)> =
-    <LabState>::addressed;
-const _: fn(&mut LabState, &str, Result<link_Link, &'static str>) -> Option<(bool, String)> =
-    <LabState>::addressed;
+const _: fn(&mut LabState, &str, Result<Link, &'static str>) -> Option<(bool, String)> = <LabState>::addressed;
+const _: fn(&mut LabState, &str, Result<link_Link, &'static str>) -> Option<(bool, String)> = <LabState>::addressed;
 const _: fn(&mut LabState, Session) -> Session = <LabState>::replace;
 const _: fn(&mut LabState, String) = <LabState>::not_opened;
 const _: fn(&mut LabState, UiAction) = <LabState>::apply;
@@ -8906,8 +2782,7 @@ const _: fn(&mut Player, &mut dyn Simulation) = <Player>::update_goals;
 const _: fn(&mut Player, Option<usize>, &mut Session) -> Result<(), PlayError> = <Player>::slide;
 const _: fn(&mut Player, usize) = <Player>::choose;
 const _: fn(&mut Player, usize) = <Player>::hint;
-const _: fn(&mut Player, usize, &mut dyn Simulation) -> Result<(), PlayError> =
-    <Player>::show_solution;
+const _: fn(&mut Player, usize, &mut dyn Simulation) -> Result<(), PlayError> = <Player>::show_solution;
 const _: fn(&mut Query, &dyn Fn(&link_Parameter) -> bool) -> Query = <Query>::take;
 const _: fn(&mut Query, &str, &str) = <Query>::push;
 const _: fn(&mut Recorder, &World, Change<'_>) = <Recorder>::see;
@@ -8924,8 +2799,7 @@ const _: fn(&mut Session) -> bool = embed::back;
 const _: fn(&mut Session) -> bool = present_story::go_to_outcome;
 const _: fn(&mut Session, &Statement) -> Result<(), Diagnostic> = <Session>::perform;
 const _: fn(&mut Session, &Statement) -> Vec<Diagnostic> = <Session>::perform_regardless;
-const _: fn(&mut Session, &bookmark_BranchPoint, &str) -> Result<String, Diagnostic> =
-    <Session>::branch_from;
+const _: fn(&mut Session, &bookmark_BranchPoint, &str) -> Result<String, Diagnostic> = <Session>::branch_from;
 const _: fn(&mut Session, &str) -> ApiResult<()> = api::perform;
 const _: fn(&mut Session, &str) -> Result<(), Diagnostic> = <Session>::delete_branch;
 const _: fn(&mut Session, &str) -> embed_Answer<()> = embed::perform;
@@ -8988,15 +2862,13 @@ const _: fn(&mut history_History, u64) = <history_History>::truncate;
 const _: fn(&mut invariants_Ghost, &dyn Servers, Report<'_>) = raft_invariants::observe_other;
 const _: fn(&mut invariants_Ghost, &dyn invariant_Witness<Raft>) = raft_invariants::observe;
 const _: fn(&mut invariants_Ghost, NodeId) = raft_invariants::forget;
-const _: fn(&mut observer_Observer, &Resource) -> Option<(&'static str, String)> =
-    <observer_Observer>::see_write;
+const _: fn(&mut observer_Observer, &Resource) -> Option<(&'static str, String)> = <observer_Observer>::see_write;
 const _: fn(&mut observer_Observer, NodeId) = <observer_Observer>::see_event;
 const _: fn(&mut observer_Observer, NodeId, &Belief) = <observer_Observer>::see_client;
 const _: fn(&mut options_Options, options_Panel, bool) = <options_Options>::put;
 const _: fn(&mut progress_Progress, &progress_Progress) = <progress_Progress>::merge;
 const _: fn(&mut progress_Progress, &str, usize) -> bool = <progress_Progress>::add;
-const _: fn(&mut register_invariants_Ghost, &dyn invariant_Witness<Register>) =
-    register_invariants::observe;
+const _: fn(&mut register_invariants_Ghost, &dyn invariant_Witness<Register>) = register_invariants::observe;
 const _: fn(&mut register_invariants_Ghost, NodeId) = register_invariants::forget;
 const _: fn(&mut search_Search) = <search_Search>::forget;
 const _: fn(&mut search_Search, &LabRun) -> BrowserEffect = <search_Search>::go_on;
@@ -9005,18 +2877,12 @@ const _: fn(&mut sim_history_History) -> Option<Event> = <sim_history_History>::
 const _: fn(&mut sim_history_History) -> Option<Event> = <sim_history_History>::step_traced;
 const _: fn(&mut sim_history_History) -> Result<(), String> = <sim_history_History>::undo_delete;
 const _: fn(&mut sim_history_History, &str) -> Result<(), String> = <sim_history_History>::delete;
-const _: fn(&mut sim_history_History, &str, &str) -> Result<(), String> =
-    <sim_history_History>::rename;
-const _: fn(&mut sim_history_History, &str, HistoryPoint, &str) -> Result<String, String> =
-    <sim_history_History>::branch_from;
-const _: fn(&mut sim_history_History, &str, Option<u64>) -> Result<(), String> =
-    <sim_history_History>::switch;
-const _: fn(&mut sim_history_History, &str, u64) -> Result<(), String> =
-    <sim_history_History>::branch;
-const _: fn(&mut sim_history_History, Action) -> Result<Option<Event>, String> =
-    <sim_history_History>::perform;
-const _: fn(&mut sim_history_History, Action, &str) -> Result<Option<Event>, String> =
-    <sim_history_History>::perform_as;
+const _: fn(&mut sim_history_History, &str, &str) -> Result<(), String> = <sim_history_History>::rename;
+const _: fn(&mut sim_history_History, &str, HistoryPoint, &str) -> Result<String, String> = <sim_history_History>::branch_from;
+const _: fn(&mut sim_history_History, &str, Option<u64>) -> Result<(), String> = <sim_history_History>::switch;
+const _: fn(&mut sim_history_History, &str, u64) -> Result<(), String> = <sim_history_History>::branch;
+const _: fn(&mut sim_history_History, Action) -> Result<Option<Event>, String> = <sim_history_History>::perform;
+const _: fn(&mut sim_history_History, Action, &str) -> Result<Option<Event>, String> = <sim_history_History>::perform_as;
 const _: fn(&mut sim_history_History, AnnotationKind, &str) = <sim_history_History>::annotate;
 const _: fn(&mut sim_history_History, u64) = <sim_history_History>::seek;
 const _: fn(&mut story_Story, &Session) = <story_Story>::follow;
@@ -9027,8 +2893,7 @@ const _: fn(&mut swarm_Run, u64) -> Result<(), (String, String)> = <swarm_Run>::
 const _: fn(&mut zab_invariants_Ghost, &dyn invariant_Witness<Zab>) = zab_invariants::observe;
 const _: fn(&mut zab_invariants_Ghost, NodeId) = zab_invariants::forget;
 const _: fn(&observer_Observer) -> Holding = <observer_Observer>::now;
-const _: fn(&observer_Observer, &Cluster) -> Vec<(&'static str, Value)> =
-    <observer_Observer>::globals;
+const _: fn(&observer_Observer, &Cluster) -> Vec<(&'static str, Value)> = <observer_Observer>::globals;
 const _: fn(&options_Options) -> Option<String> = <options_Options>::moment;
 const _: fn(&options_Options) -> bool = <options_Options>::is_packed;
 const _: fn(&options_Options, &str) -> String = <options_Options>::own;
@@ -9049,16 +2914,13 @@ const _: fn(&sim_history_History) -> bool = <sim_history_History>::is_in_the_pas
 const _: fn(&sim_history_History) -> u64 = <sim_history_History>::last_step;
 const _: fn(&sim_history_History) -> usize = <sim_history_History>::current;
 const _: fn(&sim_history_History, &str) -> CommandOutcome = command_outcome::command_outcome;
-const _: fn(&sim_history_History, &str, &str) -> Result<Comparison, String> =
-    <sim_history_History>::compare;
+const _: fn(&sim_history_History, &str, &str) -> Result<Comparison, String> = <sim_history_History>::compare;
 const _: fn(&sim_history_History, About) -> Option<Why> = why::why;
 const _: fn(&sim_history_History, u64) -> World = <sim_history_History>::world_at;
-const _: fn(&sim_history_History, u64, &dyn Fn(&World) -> bool) -> Option<u64> =
-    <sim_history_History>::last_became_true;
+const _: fn(&sim_history_History, u64, &dyn Fn(&World) -> bool) -> Option<u64> = <sim_history_History>::last_became_true;
 const _: fn(&sim_history_History, u64, u64) -> SpaceTime = session_space_time::space_time;
 const _: fn(&sim_history_History, u64, u64) -> Vec<TraceLine> = <sim_history_History>::trace;
-const _: fn(&sim_history_History, u64, u64, &mut dyn FnMut(&World, Option<Event>)) =
-    <sim_history_History>::visit;
+const _: fn(&sim_history_History, u64, u64, &mut dyn FnMut(&World, Option<Event>)) = <sim_history_History>::visit;
 const _: fn(&store_KeyValue) -> Option<Object> = <Object>::decode;
 const _: fn(&store_KeyValue) -> String = <store_KeyValue>::event;
 const _: fn(&story_Story) -> bool = <story_Story>::is_empty;
@@ -9163,8 +3025,7 @@ const _: fn(&str, &str) -> Option<&'static str> = find::harm;
 const _: fn(&str, &str) -> Ordering = text::natural_order;
 const _: fn(&str, &str) -> Result<&'static ProtocolEntry, String> = setup::with_machine;
 const _: fn(&str, &str) -> Result<(LessonSource, Option<usize>), String> = <LessonSource>::parse;
-const _: fn(&str, &str) -> Result<(lesson_source_LessonSource, Option<usize>), String> =
-    <lesson_source_LessonSource>::parse;
+const _: fn(&str, &str) -> Result<(lesson_source_LessonSource, Option<usize>), String> = <lesson_source_LessonSource>::parse;
 const _: fn(&str, &str) -> Result<Session, runner_Outcome> = runner::end_of_scenario;
 const _: fn(&str, &str) -> Result<Session, story_Outcome> = story::end_of_scenario;
 const _: fn(&str, &str) -> Result<String, String> = <LabState>::preset_file;
@@ -9179,8 +3040,7 @@ const _: fn(&str, NodeSet, NodeSet, usize, &str) -> Count = <Count>::heard;
 const _: fn(&str, Option<&str>) -> String = <Lesson>::file_name;
 const _: fn(&str, Option<RangeId>) -> Result<FleetSession, Diagnostic> = <FleetSession>::load;
 const _: fn(&str, Option<RangeId>) -> Result<FleetSession, Diagnostic> = <FleetSession>::run;
-const _: fn(&str, Option<RangeId>, Option<u64>) -> Result<FleetSession, Diagnostic> =
-    <FleetSession>::run_within;
+const _: fn(&str, Option<RangeId>, Option<u64>) -> Result<FleetSession, Diagnostic> = <FleetSession>::run_within;
 const _: fn(&str, Option<u64>) -> Result<OpenedScenario, Diagnostic> = open::open_shared;
 const _: fn(&str, Option<u64>) -> Result<OpenedScenario, Diagnostic> = open::open_within;
 const _: fn(&str, Option<u64>, Option<OnStep<'_>>) -> Played = runner::play;
@@ -9260,15 +3120,13 @@ const _: fn(Glyph, i32) -> Form = render_node::outline;
 const _: fn(Grid) -> u32 = <Grid>::side;
 const _: fn(Grid, u32, u32) -> usize = <Grid>::place_at;
 const _: fn(Grid, usize) -> (u32, u32) = <Grid>::corner;
-const _: fn(HeadlineFacts, &'static str, &'static [Assertion]) -> HeadlineFacts =
-    <HeadlineFacts>::with_caption;
+const _: fn(HeadlineFacts, &'static str, &'static [Assertion]) -> HeadlineFacts = <HeadlineFacts>::with_caption;
 const _: fn(Health) -> &'static str = render_fleet::state;
 const _: fn(Id) -> Object = <Object>::new;
 const _: fn(Keepalive) -> bool = <Keepalive>::sleeps;
 const _: fn(KeyMoment, &'static str, &'static [Assertion]) -> KeyMoment = <KeyMoment>::with_caption;
 const _: fn(KeyMoment, &'static str, &'static [Assertion]) -> KeyMoment = <KeyMoment>::with_detail;
-const _: fn(KeyMoment, &'static str, &'static [Assertion]) -> KeyMoment =
-    <KeyMoment>::with_headline;
+const _: fn(KeyMoment, &'static str, &'static [Assertion]) -> KeyMoment = <KeyMoment>::with_headline;
 const _: fn(KeyMoment, &Cluster, &[Fact<'_>]) -> KeyMoment = <KeyMoment>::with_facts;
 const _: fn(KeyMoment, Count) -> KeyMoment = <KeyMoment>::with_count;
 const _: fn(KeyMoment, bool) -> KeyMoment = <KeyMoment>::holding;
@@ -9300,14 +3158,9 @@ const _: fn(Notes) = crash::note;
 const _: fn(Numbering) -> &'static str = <Numbering>::form;
 const _: fn(Object) -> Objects = <Objects>::one;
 const _: fn(Operation, Option<CallId>) -> Command = <Command>::new;
-const _: fn(
-    Option<&command_Field>,
-    Option<&command_Field>,
-    &dyn Fn(&str) -> Option<command_Field>,
-) -> Result<EmbedCommand, String> = embed_command::read;
+const _: fn(Option<&command_Field>, Option<&command_Field>, &dyn Fn(&str) -> Option<command_Field>) -> Result<EmbedCommand, String> = embed_command::read;
 const _: fn(Option<Claim>, &'static [Assertion]) -> Option<Claim> = headline::asserting;
-const _: fn(Option<HeadlineFacts>, &'static [Assertion]) -> Option<HeadlineFacts> =
-    headline::asserting;
+const _: fn(Option<HeadlineFacts>, &'static [Assertion]) -> Option<HeadlineFacts> = headline::asserting;
 const _: fn(Panel) -> &'static str = <Panel>::name;
 const _: fn(Panel) -> Panel = <Panel>::next;
 const _: fn(Position, u64) -> Log = <Log>::after;
@@ -9318,8 +3171,7 @@ const _: fn(QuorumSizes, usize) -> usize = <QuorumSizes>::commit;
 const _: fn(QuorumSizes, usize) -> usize = <QuorumSizes>::election;
 const _: fn(RangeId) -> usize = <RangeId>::index;
 const _: fn(Rate) -> u32 = <Rate>::get;
-const _: fn(Rc<Lesson>, usize) -> Result<(Player, Box<dyn Simulation>), PlayError> =
-    <Player>::enter_any;
+const _: fn(Rc<Lesson>, usize) -> Result<(Player, Box<dyn Simulation>), PlayError> = <Player>::enter_any;
 const _: fn(Rc<Lesson>, usize) -> Result<(Player, Session), PlayError> = <Player>::enter;
 const _: fn(Recorder) -> Schedule = <Recorder>::finish;
 const _: fn(Region) -> &'static str = <Region>::name;
@@ -9383,8 +3235,7 @@ const _: fn(options_Theme) -> Option<bool> = <options_Theme>::is_dark;
 const _: fn(recipe_Kind) -> &'static str = <recipe_Kind>::name;
 const _: fn(recipe_Kind) -> bool = <recipe_Kind>::has_line;
 const _: fn(recipe_Kind) -> bool = <recipe_Kind>::is_lock;
-const _: fn(recipe_view_View, &observer_Observer, Option<&Resource>, &Cluster) -> Payload =
-    <recipe_view_View>::finish;
+const _: fn(recipe_view_View, &observer_Observer, Option<&Resource>, &Cluster) -> Payload = <recipe_view_View>::finish;
 const _: fn(render_Point, i32, i32) -> layout_Bounds = <layout_Bounds>::around;
 const _: fn(render_Point, render_Point, i32) -> render_Point = layout::along;
 const _: fn(render_Point, render_Point, render_Point, Micros) -> Dragged = drag::capsule;
@@ -9442,10 +3293,8 @@ const _: for<'s> fn(&'s Configuration, NodeSet) -> Vec<&'s str> = <Configuration
 const _: for<'s> fn(&'s Consequences) -> &'s [Noticed] = <Consequences>::recent;
 const _: for<'s> fn(&'s Consequences) -> Option<&'s Noticed> = <Consequences>::first_stale_read;
 const _: for<'s> fn(&'s Context) -> &'s World = <Context>::world;
-const _: for<'s> fn(&'s Counterexample, bool) -> Option<&'s Sentence> =
-    <Counterexample>::at_divergence;
-const _: for<'s> fn(&'s Counterexample, bool) -> Option<&'s Sentence> =
-    <Counterexample>::at_parting;
+const _: for<'s> fn(&'s Counterexample, bool) -> Option<&'s Sentence> = <Counterexample>::at_divergence;
+const _: for<'s> fn(&'s Counterexample, bool) -> Option<&'s Sentence> = <Counterexample>::at_parting;
 const _: for<'s> fn(&'s Experiment) -> &'s Parameter = <Experiment>::parameter;
 const _: for<'s> fn(&'s Explanation) -> &'s str = <Explanation>::source;
 const _: for<'s> fn(&'s Fleet) -> &'s History = <Fleet>::history;
@@ -9472,14 +3321,12 @@ const _: for<'s> fn(&'s LabState) -> (&'s Rc<Scene>, Micros) = <LabState>::on_st
 const _: for<'s> fn(&'s Lesson) -> Option<&'s lesson_Layout> = <Lesson>::layout;
 const _: for<'s> fn(&'s Lesson, &str) -> Option<&'s str> = <Lesson>::term;
 const _: for<'s> fn(&'s Lesson, usize) -> Option<&'s str> = <Lesson>::recalled_in;
-const _: for<'s> fn(&'s Locals, NodeId) -> Option<&'s RangeInclusive<Micros>> =
-    <Locals>::election_timeout;
+const _: for<'s> fn(&'s Locals, NodeId) -> Option<&'s RangeInclusive<Micros>> = <Locals>::election_timeout;
 const _: for<'s> fn(&'s Log, u64) -> Option<&'s Entry> = <Log>::get;
 const _: for<'s> fn(&'s Log, u64) -> Option<(u64, &'s Configuration)> = <Log>::config_before;
 const _: for<'s> fn(&'s LogCell) -> &'s str = <LogCell>::name;
 const _: for<'s> fn(&'s Objects, &Id) -> Option<&'s Rc<Object>> = <Objects>::get;
-const _: for<'s> fn(&'s Observer, usize) -> Option<&'s (Origin, Command)> =
-    <Observer>::committed_at;
+const _: for<'s> fn(&'s Observer, usize) -> Option<&'s (Origin, Command)> = <Observer>::committed_at;
 const _: for<'s> fn(&'s Path) -> Option<&'s str> = <Path>::bare_name;
 const _: for<'s> fn(&'s Payload) -> &'s str = <Payload>::brief;
 const _: for<'s> fn(&'s Plan) -> &'s [Zxid] = <Plan>::transactions;
@@ -9512,8 +3359,7 @@ const _: for<'s> fn(&'s Session) -> Option<&'s str> = <Session>::code;
 const _: for<'s> fn(&'s Session) -> Option<&'s str> = <Session>::heading;
 const _: for<'s> fn(&'s Session) -> Vec<&'s (u64, Configuration)> = <Session>::members;
 const _: for<'s> fn(&'s Session) -> Vec<&'s [history_Record]> = <Session>::records;
-const _: for<'s> fn(&'s Session) -> Vec<(HistoryPoint, AnnotationKind, &'s str)> =
-    <Session>::annotations;
+const _: for<'s> fn(&'s Session) -> Vec<(HistoryPoint, AnnotationKind, &'s str)> = <Session>::annotations;
 const _: for<'s> fn(&'s Slides) -> &'s Bookmark = <Slides>::mark;
 const _: for<'s> fn(&'s Spec, &str) -> Option<&'s str> = <Spec>::parameter;
 const _: for<'s> fn(&'s Statement) -> Option<&'s Word> = <Statement>::machine;
@@ -9546,15 +3392,13 @@ const _: for<'s> fn(&'s World) -> Option<&'s KeyMoment> = <World>::key_moment;
 const _: for<'s> fn(&'s World) -> Option<&'s Noticed> = <World>::headline_consequence;
 const _: for<'s> fn(&'s World, NodeId) -> &'s Host = <World>::host;
 const _: for<'s> fn(&'s compare_Comparison) -> &'s str = <compare_Comparison>::title;
-const _: for<'s> fn(&'s compare_Comparison, Micros) -> Option<&'s str> =
-    <compare_Comparison>::caption;
+const _: for<'s> fn(&'s compare_Comparison, Micros) -> Option<&'s str> = <compare_Comparison>::caption;
 const _: for<'s> fn(&'s history_History, u64) -> Option<&'s Transaction> = <history_History>::get;
 const _: for<'s> fn(&'s link_Parameter) -> &'s str = <link_Parameter>::name;
 const _: for<'s> fn(&'s link_Parameter) -> &'s str = <link_Parameter>::raw;
 const _: for<'s> fn(&'s link_Parameter) -> &'s str = <link_Parameter>::text;
 const _: for<'s> fn(&'s mut Census) -> &'s hunt_Progress = <Census>::step;
-const _: for<'s> fn(&'s mut Clients, ClientId, NodeId, u64) -> Option<&'s Client> =
-    <Clients>::ask_again;
+const _: for<'s> fn(&'s mut Clients, ClientId, NodeId, u64) -> Option<&'s Client> = <Clients>::ask_again;
 const _: for<'s> fn(&'s mut CounterexampleSearch) -> &'s Progress = <CounterexampleSearch>::step;
 const _: for<'s> fn(&'s mut ExhaustiveSearch) -> &'s Progress = <ExhaustiveSearch>::step;
 const _: for<'s> fn(&'s mut Hunt) -> &'s hunt_Progress = <Hunt>::step;
@@ -9564,14 +3408,10 @@ const _: for<'s> fn(&'s recipe_view_View, usize) -> Option<&'s Column> = <recipe
 const _: for<'s> fn(&'s sim_history_History) -> &'s World = <sim_history_History>::world;
 const _: for<'s> fn(&'s sim_history_History) -> &'s [Branch] = <sim_history_History>::branches;
 const _: for<'s> fn(&'s sim_history_History) -> &'s world_Setup = <sim_history_History>::setup;
-const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s (u64, Configuration)> =
-    <sim_history_History>::members;
-const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s Annotation> =
-    <sim_history_History>::annotations;
-const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s [history_Record]> =
-    <sim_history_History>::records;
-const _: for<'s> fn(&'s sim_history_History, u64) -> Option<&'s history_Record> =
-    <sim_history_History>::record;
+const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s (u64, Configuration)> = <sim_history_History>::members;
+const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s Annotation> = <sim_history_History>::annotations;
+const _: for<'s> fn(&'s sim_history_History) -> Vec<&'s [history_Record]> = <sim_history_History>::records;
+const _: for<'s> fn(&'s sim_history_History, u64) -> Option<&'s history_Record> = <sim_history_History>::record;
 const _: for<'s> fn(&'s story_Story, u64) -> Option<&'s story_Stop> = <story_Story>::ahead;
 const _: for<'s> fn(&'s story_Story, u64) -> Option<&'s story_Stop> = <story_Story>::present;
 const _: for<'s> fn(&'s undecided_Moment, &str) -> Option<&'s Future> = <undecided_Moment>::future;
@@ -9867,14 +3707,7 @@ fields!(Count { hub: Option<NodeId>, what: String, known: NodeSet, unheard: Node
 fields!(Counted { decided: String, nodes: NodeSet, through: &'static Rule });
 fields!(Counterexample { off: Vec<TraceStep>, on: Vec<TraceStep>, parts: u64, because: String, with_rule: String, is_safe_with_rule: bool });
 fields!(CounterexampleSearch { progress: Progress });
-fields!(Counts {
-    events: u64,
-    steps: u64,
-    packets: u64,
-    answered: u64,
-    elections: u64,
-    syncs: u64
-});
+fields!(Counts { events: u64, steps: u64, packets: u64, answered: u64, elections: u64, syncs: u64 });
 fields!(CoursePart { title: &'static str, says: &'static str, lessons: &'static [course_Entry] });
 fields!(DecodeError::OtherVersion { 0: u8 });
 fields!(Decree { command: Command, origin: Origin });
@@ -10023,17 +3856,7 @@ fields!(LabRun { earlier: u64, bookmark: Option<Bookmark>, shown: ViewModel, exp
 fields!(LabState { run: LabRun, playback: Playback, view_options: ViewOptions, sharing: Sharing, refusal: String, asked_for: Option<String> });
 fields!(LabState { run: LabRun, playback: Playback, view_options: ViewOptions, sharing: Sharing, story: Story, refusal: String, asked_for: Option<String>, console: _ });
 fields!(Label { number: Option<u32>, from: Option<StoreId>, to: StoreId, kind: &'static str });
-fields!(LaneEvent {
-    step: u64,
-    time: Micros,
-    kind: EventKind,
-    node: usize,
-    appearance: Appearance,
-    by_hand: bool,
-    committed: bool,
-    label: String,
-    says: String
-});
+fields!(LaneEvent { step: u64, time: Micros, kind: EventKind, node: usize, appearance: Appearance, by_hand: bool, committed: bool, label: String, says: String });
 fields!(Layout { frame: Frame, beside: layout_Beside, places: Vec<render_Point>, radius: i32, links: Vec<(usize, usize)>, rows: Rows, captions: Vec<Option<(render_Point, Anchor)>>, ends: Vec<Option<i32>>, is_row: bool, ports: Vec<Port>, without_figure: NodeSet, lettered: Vec<layout_Bounds> });
 fields!(Layout { frame: Frame, beside: layout_Beside, places: Vec<render_Point>, radius: i32, links: Vec<(usize, usize)>, rows: Rows, captions: Vec<Option<(render_Point, Anchor)>>, ends: Vec<Option<i32>>, is_row: bool, ports: Vec<Port>, without_figure: NodeSet, lettered: Vec<layout_Bounds>, partition: _ });
 fields!(LeaderSpan { from: Micros, to: Micros, leader: Option<usize>, epoch: epoch_Epoch });
@@ -10163,31 +3986,8 @@ fields!(Overview { ranges: Vec<RangeStatus>, stores: Vec<StoreStatus>, tally: Ta
 fields!(Overview { ranges: Vec<Standing>, stores: Vec<StoreStanding>, tally: Tally });
 fields!(Overwrite { node: NodeId, leader: NodeId, rule: &'static Rule, entries: Vec<LostEntry>, is_truncation: bool, was_committed: bool });
 fields!(Pace { speed: Speed });
-fields!(Packet {
-    number: u64,
-    from: Endpoint,
-    to: Endpoint,
-    body: Body,
-    sent: Micros,
-    due: Micros,
-    order: u64,
-    made_in: u64,
-    sent_in: u64,
-    doomed: bool
-});
-fields!(Packet {
-    number: u64,
-    from: Endpoint,
-    to: Endpoint,
-    body: Body,
-    sent: Micros,
-    due: Micros,
-    order: u64,
-    made_in: u64,
-    sent_in: u64,
-    doomed: bool,
-    is_changed: bool
-});
+fields!(Packet { number: u64, from: Endpoint, to: Endpoint, body: Body, sent: Micros, due: Micros, order: u64, made_in: u64, sent_in: u64, doomed: bool });
+fields!(Packet { number: u64, from: Endpoint, to: Endpoint, body: Body, sent: Micros, due: Micros, order: u64, made_in: u64, sent_in: u64, doomed: bool, is_changed: bool });
 fields!(Parameter::Local { 0: LocalOption });
 fields!(Parameter::Option { 0: Word });
 fields!(Part { title: String, blocks: Vec<Block>, hides: Vec<Detail> });
@@ -10221,13 +4021,7 @@ fields!(Plan::Diff { 0: Vec<Zxid> });
 fields!(Plan::Trunc { 0: Zxid, 1: Vec<Zxid> });
 fields!(PlayError { part: usize, block: Option<usize>, error: Diagnostic });
 fields!(Playback { is_playing: bool, clock: Micros, reduced_motion: bool, narration: String });
-fields!(Playback {
-    is_playing: bool,
-    pauses_at_consequences: bool,
-    clock: Micros,
-    reduced_motion: bool,
-    narration: String
-});
+fields!(Playback { is_playing: bool, pauses_at_consequences: bool, clock: Micros, reduced_motion: bool, narration: String });
 fields!(Played { errors: Vec<Diagnostic>, session: Option<Session> });
 fields!(Played { errors: Vec<Diagnostic>, session: Option<Session>, warnings: Vec<Diagnostic> });
 fields!(Player {});
@@ -10259,12 +4053,7 @@ fields!(Raft {});
 fields!(RaftMessage::AppendEntries { term: u64, prev: Position, entries: Vec<Entry>, leader_commit: u64, round: Extension<u64> });
 fields!(RaftMessage::AppendEntriesReply { term: u64, request_term: u64, outcome: message_Outcome, round: Extension<u64> });
 fields!(RaftMessage::InstallSnapshot { 0: Piece });
-fields!(RaftMessage::InstallSnapshotReply {
-    term: u64,
-    request_term: u64,
-    last: u64,
-    received: u64
-});
+fields!(RaftMessage::InstallSnapshotReply { term: u64, request_term: u64, last: u64, received: u64 });
 fields!(RaftMessage::PreVote { term: u64, last: Position });
 fields!(RaftMessage::PreVoteReply { term: u64, request_term: u64, granted: bool });
 fields!(RaftMessage::RequestVote { term: u64, last: Position, transfer: Extension<bool> });
@@ -10338,14 +4127,7 @@ fields!(Scene { vocabulary: Vocabulary, service: Option<Payload>, roles: &'stati
 fields!(Scene { vocabulary: Vocabulary, service: Option<Payload>, roles: &'static [(Glyph, &'static str)], workload: Workload, step: u64, now: Micros, nodes: Vec<NodeScene>, messages: Vec<MessageScene>, cuts: Vec<(usize, usize)>, clients: Vec<ClientScene>, requests: u64, network_manual: bool, timers_manual: bool, is_fenced: bool, headline: String, speed: Option<String>, count: Option<Count>, members: Option<MembersView>, ballots: Vec<BallotRow>, lower_ballots: usize, broken: Vec<&'static str> });
 fields!(Schedule { setup: world_Setup, lines: Vec<Line> });
 fields!(Search {});
-fields!(Searched {
-    situations: u64,
-    depth: u64,
-    checksum: u64,
-    is_exhausted: bool,
-    is_out_of_memory: bool,
-    scope: String
-});
+fields!(Searched { situations: u64, depth: u64, checksum: u64, is_exhausted: bool, is_out_of_memory: bool, scope: String });
 fields!(Section { kind: SectionKind, line: u32, text: String });
 fields!(Selector::Link { link: phrase_Link, kind: Option<Word>, all: bool });
 fields!(Selector::Number { 0: u64 });
@@ -10451,15 +4233,7 @@ fields!(Switch::Efficiency { costs: &'static str });
 fields!(Switch::Liveness { flags: &'static [&'static str] });
 fields!(Switch::Safety { flags: &'static [&'static str], breaks: &'static str });
 fields!(Table {});
-fields!(Tally {
-    ranges: u32,
-    leaderless: u32,
-    unavailable: u32,
-    asleep: u32,
-    leaders: [u32; 9],
-    replicas: [u32; 9],
-    requests: [u32; 9]
-});
+fields!(Tally { ranges: u32, leaderless: u32, unavailable: u32, asleep: u32, leaders: [u32; 9], replicas: [u32; 9], requests: [u32; 9] });
 fields!(Target::Branch { 0: usize });
 fields!(Target::Cell { 0: usize, 1: u64 });
 fields!(Target::Client { 0: usize });
@@ -10675,49 +4449,16 @@ fields!(compare_Comparison { question: String, about: String, seed: u32, watched
 fields!(compare_Comparison { question: String, about: String, seed: u32, watched: Option<String>, moves: Vec<Move>, captions: Vec<(Micros, String)>, runs: Vec<Run>, end: Micros });
 fields!(consequences_Consequences { marks: Vec<consequences_Mark>, holds_headline: bool, lost: Vec<LostWrite>, rules_off: Vec<&'static str>, unsafe_quorums: Option<String> });
 fields!(consequences_Consequences { marks: Vec<consequences_Mark>, holds_headline: bool, lost: Vec<LostWrite>, rules_off: Vec<&'static str>, unsafe_quorums: Option<String>, too_many_liars: Option<String> });
-fields!(consequences_Mark::Entry {
-    node: usize,
-    index: u64,
-    epoch: epoch_Epoch,
-    command: String,
-    label: String
-});
+fields!(consequences_Mark::Entry { node: usize, index: u64, epoch: epoch_Epoch, command: String, label: String });
 fields!(consequences_Mark::Tag { name: String, label: String, is_violation: bool });
 fields!(course_Entry { id: &'static str, title: &'static str, minutes: u8, parts: u8 });
-fields!(course_Listed {
-    id: String,
-    title: String,
-    lang: String,
-    about: String,
-    minutes: u8,
-    parts: usize
-});
+fields!(course_Listed { id: String, title: String, lang: String, about: String, minutes: u8, parts: usize });
 fields!(epoch_Epoch { number: u64, proposer: Option<u8> });
 fields!(ghost_Ghost {});
 fields!(history_History {});
-fields!(history_Record {
-    time: Micros,
-    cause: u32,
-    epoch: u16,
-    leader_epoch: u16,
-    kind: EventKind,
-    node: u8,
-    leader: u8,
-    by_hand: bool,
-    changed: bool,
-    elected: bool,
-    committed: bool,
-    broke: bool
-});
+fields!(history_Record { time: Micros, cause: u32, epoch: u16, leader_epoch: u16, kind: EventKind, node: u8, leader: u8, by_hand: bool, changed: bool, elected: bool, committed: bool, broke: bool });
 fields!(hunt_Progress { runs: u32, lengths: Vec<u64>, scenario: Option<String>, is_stored: bool, searched: Option<hunt_Searched>, no_return: Option<u64>, is_done: bool });
-fields!(hunt_Searched {
-    situations: u64,
-    depth: u64,
-    checksum: u64,
-    is_exhausted: bool,
-    is_out_of_memory: bool,
-    scope: String
-});
+fields!(hunt_Searched { situations: u64, depth: u64, checksum: u64, is_exhausted: bool, is_out_of_memory: bool, scope: String });
 fields!(invariants_Ghost {});
 fields!(json_Client { name: String, command: String, sequence: u64, heard: Option<String> });
 fields!(json_Entry { index: u64, epoch: u64, number: String, command: String, committed: bool });
@@ -11499,13 +5240,10 @@ implements!(zab_invariants_Ghost: Clone + Debug + Default);
 implements!(zab_node_Persistent: Clone + Debug + Default + Eq + Hash + PartialEq + Stable);
 implements!(zookeeper_Timer: Clone + Copy + Debug + Eq + Hash + Ord + PartialEq + PartialOrd + Send + Sync + Timer);
 use ::litemap::LiteMap;
-use ::quorarium;
-use ::quorarium::api;
 use ::quorarium::api::ApiResult;
 use ::quorarium::api::Check as api_Check;
 use ::quorarium::api::Still;
 use ::quorarium::api::Verdict as api_Verdict;
-use ::quorarium::api::lists;
 use ::quorarium::api::lists::Branch as lists_Branch;
 use ::quorarium::api::lists::BranchPoint;
 use ::quorarium::api::lists::Breach as lists_Breach;
@@ -11516,20 +5254,21 @@ use ::quorarium::api::lists::Problem;
 use ::quorarium::api::lists::Protocol as lists_Protocol;
 use ::quorarium::api::lists::Rule as lists_Rule;
 use ::quorarium::api::lists::TimelineEvent;
+use ::quorarium::api::lists;
+use ::quorarium::api;
 use ::quorarium::catalog;
-use ::quorarium::compare;
 use ::quorarium::compare::Comparison as compare_Comparison;
 use ::quorarium::compare::ComparisonPreset;
 use ::quorarium::compare::Move;
 use ::quorarium::compare::Run;
-use ::quorarium::compare::picture;
 use ::quorarium::compare::picture::LeaderSpan;
 use ::quorarium::compare::picture::MoveGroup;
-use ::quorarium::compare::report;
+use ::quorarium::compare::picture;
 use ::quorarium::compare::report::Measure;
+use ::quorarium::compare::report;
 use ::quorarium::compare::still;
 use ::quorarium::compare::timeline;
-use ::quorarium::embed;
+use ::quorarium::compare;
 use ::quorarium::embed::Answer as embed_Answer;
 use ::quorarium::embed::Check as embed_Check;
 use ::quorarium::embed::Complaint;
@@ -11546,7 +5285,7 @@ use ::quorarium::embed::lists::Named as lists_Named;
 use ::quorarium::embed::lists::Problem as lists_Problem;
 use ::quorarium::embed::lists::Protocol as embed_lists_Protocol;
 use ::quorarium::embed::lists::Rule as embed_lists_Rule;
-use ::quorarium::experiment;
+use ::quorarium::embed;
 use ::quorarium::experiment::Experiment;
 use ::quorarium::experiment::Listed;
 use ::quorarium::experiment::Measure as experiment_Measure;
@@ -11562,37 +5301,37 @@ use ::quorarium::experiment::run::Run as run_Run;
 use ::quorarium::experiment::still as experiment_still;
 use ::quorarium::experiment::strip::Piece as strip_Piece;
 use ::quorarium::experiment::strip::Strip;
-use ::quorarium::find;
+use ::quorarium::experiment;
 use ::quorarium::find::Case;
 use ::quorarium::find::Credit;
-use ::quorarium::find::counterexample;
 use ::quorarium::find::counterexample::Counterexample;
 use ::quorarium::find::counterexample::Figure;
 use ::quorarium::find::counterexample::TraceStep;
-use ::quorarium::find::hunt;
+use ::quorarium::find::counterexample;
 use ::quorarium::find::hunt::Census;
 use ::quorarium::find::hunt::Hunt;
 use ::quorarium::find::hunt::Progress as hunt_Progress;
 use ::quorarium::find::hunt::Searched as hunt_Searched;
-use ::quorarium::find::road;
+use ::quorarium::find::hunt;
 use ::quorarium::find::road::Figure as road_Figure;
 use ::quorarium::find::road::Road;
 use ::quorarium::find::road::Stop;
-use ::quorarium::find::search;
+use ::quorarium::find::road;
 use ::quorarium::find::search::CounterexampleSearch;
 use ::quorarium::find::search::ExhaustiveSearch;
 use ::quorarium::find::search::Progress;
 use ::quorarium::find::search::Searched;
+use ::quorarium::find::search;
 use ::quorarium::find::still as find_still;
-use ::quorarium::find::undecided;
 use ::quorarium::find::undecided::Hand;
 use ::quorarium::find::undecided::Moment as undecided_Moment;
 use ::quorarium::find::undecided::Undecided;
-use ::quorarium::language;
+use ::quorarium::find::undecided;
+use ::quorarium::find;
 use ::quorarium::language::Piece as language_Piece;
 use ::quorarium::language::Table;
 use ::quorarium::language::Translate;
-use ::quorarium::lesson;
+use ::quorarium::language;
 use ::quorarium::lesson::Block;
 use ::quorarium::lesson::Choice as lesson_Choice;
 use ::quorarium::lesson::Control;
@@ -11608,13 +5347,12 @@ use ::quorarium::lesson::Place;
 use ::quorarium::lesson::Predict;
 use ::quorarium::lesson::Slider;
 use ::quorarium::lesson::SliderValue;
-use ::quorarium::lesson::course;
 use ::quorarium::lesson::course::CoursePart;
 use ::quorarium::lesson::course::Entry as course_Entry;
 use ::quorarium::lesson::course::Listed as course_Listed;
 use ::quorarium::lesson::course::Outline;
+use ::quorarium::lesson::course;
 use ::quorarium::lesson::path::LearningPath;
-use ::quorarium::lesson::player;
 use ::quorarium::lesson::player::Goal as player_Goal;
 use ::quorarium::lesson::player::Outcome as player_Outcome;
 use ::quorarium::lesson::player::Pending;
@@ -11623,15 +5361,16 @@ use ::quorarium::lesson::player::Player;
 use ::quorarium::lesson::player::Question as player_Question;
 use ::quorarium::lesson::player::ShownBlock;
 use ::quorarium::lesson::player::Simulation;
+use ::quorarium::lesson::player;
 use ::quorarium::lesson::progress::Progress as progress_Progress;
-use ::quorarium::lesson::prose;
 use ::quorarium::lesson::prose::Inline;
 use ::quorarium::lesson::prose::LinkTarget;
 use ::quorarium::lesson::prose::Prose;
 use ::quorarium::lesson::prose::Text;
+use ::quorarium::lesson::prose;
 use ::quorarium::lesson::solution::Grade;
 use ::quorarium::lesson::solution::Solution;
-use ::quorarium::link;
+use ::quorarium::lesson;
 use ::quorarium::link::Kind;
 use ::quorarium::link::Link;
 use ::quorarium::link::Parameter as link_Parameter;
@@ -11639,11 +5378,11 @@ use ::quorarium::link::Query;
 use ::quorarium::link::Source as link_Source;
 use ::quorarium::link::View;
 use ::quorarium::link::lesson_source::LessonSource;
-use ::quorarium::link::route;
 use ::quorarium::link::route::Route;
-use ::quorarium::presets;
+use ::quorarium::link::route;
+use ::quorarium::link;
 use ::quorarium::presets::Preset;
-use ::quorarium::render;
+use ::quorarium::presets;
 use ::quorarium::render::Anchor;
 use ::quorarium::render::Form;
 use ::quorarium::render::Frame;
@@ -11664,12 +5403,12 @@ use ::quorarium::render::fleet::range;
 use ::quorarium::render::fleet::still as fleet_still;
 use ::quorarium::render::fleet::timeline as fleet_timeline;
 use ::quorarium::render::fleet::timeline::Window;
-use ::quorarium::render::layout;
 use ::quorarium::render::layout::Beside as layout_Beside;
 use ::quorarium::render::layout::Bounds as layout_Bounds;
 use ::quorarium::render::layout::Layout;
 use ::quorarium::render::layout::Port;
 use ::quorarium::render::layout::Rows;
+use ::quorarium::render::layout;
 use ::quorarium::render::members;
 use ::quorarium::render::mermaid;
 use ::quorarium::render::message::Flight;
@@ -11680,17 +5419,17 @@ use ::quorarium::render::quorum as render_quorum;
 use ::quorarium::render::recipes;
 use ::quorarium::render::ring;
 use ::quorarium::render::rows;
-use ::quorarium::render::sheet;
 use ::quorarium::render::sheet::Theme as sheet_Theme;
-use ::quorarium::render::space_time;
+use ::quorarium::render::sheet;
 use ::quorarium::render::space_time::DiagramParams;
-use ::quorarium::render::stage;
+use ::quorarium::render::space_time;
 use ::quorarium::render::stage::Seen;
 use ::quorarium::render::stage::Stage;
 use ::quorarium::render::stage::StageParams;
+use ::quorarium::render::stage;
 use ::quorarium::render::still as render_still;
-use ::quorarium::render::stylesheet;
 use ::quorarium::render::stylesheet::Theme;
+use ::quorarium::render::stylesheet;
 use ::quorarium::render::svg;
 use ::quorarium::render::target::Target;
 use ::quorarium::render::timeline as render_timeline;
@@ -11698,28 +5437,28 @@ use ::quorarium::render::timeline::Lane;
 use ::quorarium::render::timeline::Span;
 use ::quorarium::render::timeline::Timeline;
 use ::quorarium::render::timeline::TimelineData;
-use ::quorarium::render::timeline::scale;
 use ::quorarium::render::timeline::scale::Scale;
+use ::quorarium::render::timeline::scale;
 use ::quorarium::render::undecided as render_undecided;
 use ::quorarium::render::undecided::Mark as undecided_Mark;
+use ::quorarium::render;
 use ::quorarium::scenario::command as scenario_command;
 use ::quorarium::scenario::command::CommandText;
-use ::quorarium::scenario::condition;
 use ::quorarium::scenario::condition::Condition;
 use ::quorarium::scenario::condition::Expr;
 use ::quorarium::scenario::condition::Literal;
 use ::quorarium::scenario::condition::Operator;
 use ::quorarium::scenario::condition::Path;
 use ::quorarium::scenario::condition::PathSegment;
+use ::quorarium::scenario::condition;
 use ::quorarium::scenario::diagnostic::Diagnostic;
 use ::quorarium::scenario::diagnostic::ErrorKind;
 use ::quorarium::scenario::evaluate::Facts;
 use ::quorarium::scenario::evaluate::Quantifier;
-use ::quorarium::scenario::number;
 use ::quorarium::scenario::number::Rate;
-use ::quorarium::scenario::parse;
+use ::quorarium::scenario::number;
 use ::quorarium::scenario::parse::ParseError;
-use ::quorarium::scenario::phrase;
+use ::quorarium::scenario::parse;
 use ::quorarium::scenario::phrase::Answer as phrase_Answer;
 use ::quorarium::scenario::phrase::CheckVerb;
 use ::quorarium::scenario::phrase::ClusterSpec;
@@ -11735,23 +5474,23 @@ use ::quorarium::scenario::phrase::Members;
 use ::quorarium::scenario::phrase::MessageVerb;
 use ::quorarium::scenario::phrase::NodeVerb;
 use ::quorarium::scenario::phrase::Selector;
+use ::quorarium::scenario::phrase;
 use ::quorarium::scenario::recovery::DiskStatement;
-use ::quorarium::scenario::section;
 use ::quorarium::scenario::section::Section;
 use ::quorarium::scenario::section::SectionKind;
-use ::quorarium::scenario::statement;
+use ::quorarium::scenario::section;
 use ::quorarium::scenario::statement::Line as statement_Line;
 use ::quorarium::scenario::statement::Place as statement_Place;
 use ::quorarium::scenario::statement::Scenario;
 use ::quorarium::scenario::statement::Statement;
-use ::quorarium::scenario::word;
+use ::quorarium::scenario::statement;
 use ::quorarium::scenario::word::Fault as word_Fault;
 use ::quorarium::scenario::word::Mode as word_Mode;
 use ::quorarium::scenario::word::Switch as word_Switch;
 use ::quorarium::scenario::word::Word;
-use ::quorarium::scenarios;
+use ::quorarium::scenario::word;
 use ::quorarium::scenarios::Preset as scenarios_Preset;
-use ::quorarium::services::contract;
+use ::quorarium::scenarios;
 use ::quorarium::services::contract::Call;
 use ::quorarium::services::contract::Derived;
 use ::quorarium::services::contract::Headline as contract_Headline;
@@ -11761,6 +5500,7 @@ use ::quorarium::services::contract::Outbox as contract_Outbox;
 use ::quorarium::services::contract::Present as contract_Present;
 use ::quorarium::services::contract::Service;
 use ::quorarium::services::contract::Text as contract_Text;
+use ::quorarium::services::contract;
 use ::quorarium::services::etcd::Etcd;
 use ::quorarium::services::etcd::Timer as etcd_Timer;
 use ::quorarium::services::etcd::command::Answer as command_Answer;
@@ -11773,7 +5513,6 @@ use ::quorarium::services::etcd::command::Outcome as command_Outcome;
 use ::quorarium::services::etcd::command::Request as command_Request;
 use ::quorarium::services::etcd::command::Txn;
 use ::quorarium::services::etcd::command::Watch as command_Watch;
-use ::quorarium::services::etcd::kubernetes;
 use ::quorarium::services::etcd::kubernetes::ApiServer;
 use ::quorarium::services::etcd::kubernetes::Component;
 use ::quorarium::services::etcd::kubernetes::Kubectl;
@@ -11783,12 +5522,13 @@ use ::quorarium::services::etcd::kubernetes::api::Selector as api_Selector;
 use ::quorarium::services::etcd::kubernetes::api::Status;
 use ::quorarium::services::etcd::kubernetes::api::Verb;
 use ::quorarium::services::etcd::kubernetes::census::Census as census_Census;
-use ::quorarium::services::etcd::kubernetes::object;
 use ::quorarium::services::etcd::kubernetes::object::Id;
 use ::quorarium::services::etcd::kubernetes::object::Kind as object_Kind;
 use ::quorarium::services::etcd::kubernetes::object::Object;
 use ::quorarium::services::etcd::kubernetes::object::Objects;
+use ::quorarium::services::etcd::kubernetes::object;
 use ::quorarium::services::etcd::kubernetes::status::ClusterStatus;
+use ::quorarium::services::etcd::kubernetes;
 use ::quorarium::services::etcd::parse as etcd_parse;
 use ::quorarium::services::etcd::store::Change as store_Change;
 use ::quorarium::services::etcd::store::KeyValue as store_KeyValue;
@@ -11797,7 +5537,6 @@ use ::quorarium::services::etcd::store::Mvcc;
 use ::quorarium::services::etcd::store::Store;
 use ::quorarium::services::etcd::view::View as view_View;
 use ::quorarium::services::layer::Layer;
-use ::quorarium::services::recipe;
 use ::quorarium::services::recipe::Belief;
 use ::quorarium::services::recipe::Command as recipe_Command;
 use ::quorarium::services::recipe::Kind as recipe_Kind;
@@ -11808,16 +5547,17 @@ use ::quorarium::services::recipe::observer as recipe_observer;
 use ::quorarium::services::recipe::observer::Believer;
 use ::quorarium::services::recipe::observer::Holding;
 use ::quorarium::services::recipe::observer::Observer as observer_Observer;
-use ::quorarium::services::recipe::resource;
 use ::quorarium::services::recipe::resource::Arrival;
 use ::quorarium::services::recipe::resource::Resource;
 use ::quorarium::services::recipe::resource::Write as resource_Write;
+use ::quorarium::services::recipe::resource;
 use ::quorarium::services::recipe::rules as recipe_rules;
 use ::quorarium::services::recipe::view::Column;
 use ::quorarium::services::recipe::view::Node;
 use ::quorarium::services::recipe::view::Replica;
 use ::quorarium::services::recipe::view::Session as view_Session;
 use ::quorarium::services::recipe::view::View as recipe_view_View;
+use ::quorarium::services::recipe;
 use ::quorarium::services::words::Parsed;
 use ::quorarium::services::zookeeper::Timer as zookeeper_Timer;
 use ::quorarium::services::zookeeper::ZooKeeper;
@@ -11829,27 +5569,26 @@ use ::quorarium::session::Written;
 use ::quorarium::session::advance;
 use ::quorarium::session::bookmark::Bookmark;
 use ::quorarium::session::bookmark::BranchPoint as bookmark_BranchPoint;
-use ::quorarium::session::causal_past;
 use ::quorarium::session::causal_past::CausalPast;
+use ::quorarium::session::causal_past;
 use ::quorarium::session::code;
-use ::quorarium::session::command_outcome;
 use ::quorarium::session::command_outcome::CommandOutcome;
 use ::quorarium::session::command_outcome::Copies;
+use ::quorarium::session::command_outcome;
 use ::quorarium::session::consequences::Consequences as consequences_Consequences;
 use ::quorarium::session::consequences::LostWrite;
 use ::quorarium::session::consequences::Mark as consequences_Mark;
-use ::quorarium::session::cost;
 use ::quorarium::session::cost::Cost;
+use ::quorarium::session::cost;
 use ::quorarium::session::explanation::Explanation;
 use ::quorarium::session::explore::Violation;
 use ::quorarium::session::extras::Extras;
-use ::quorarium::session::facts;
 use ::quorarium::session::facts::Context;
+use ::quorarium::session::facts;
 use ::quorarium::session::fleet as session_fleet;
 use ::quorarium::session::fleet::FleetSession;
 use ::quorarium::session::fleet::presets as fleet_presets;
 use ::quorarium::session::fleet::swarm::Run as swarm_Run;
-use ::quorarium::session::json;
 use ::quorarium::session::json::Client as json_Client;
 use ::quorarium::session::json::Direction;
 use ::quorarium::session::json::Entry as json_Entry;
@@ -11859,17 +5598,17 @@ use ::quorarium::session::json::State;
 use ::quorarium::session::json::Step as json_Step;
 use ::quorarium::session::json::Table as json_Table;
 use ::quorarium::session::json::Timer as json_Timer;
+use ::quorarium::session::json;
 use ::quorarium::session::moment::MomentScene;
-use ::quorarium::session::open;
 use ::quorarium::session::open::OpenedScenario;
-use ::quorarium::session::reading;
+use ::quorarium::session::open;
 use ::quorarium::session::reading::Reading;
+use ::quorarium::session::reading;
 use ::quorarium::session::recording;
-use ::quorarium::session::runner;
 use ::quorarium::session::runner::OnStep;
 use ::quorarium::session::runner::Outcome as runner_Outcome;
 use ::quorarium::session::runner::Played;
-use ::quorarium::session::scene;
+use ::quorarium::session::runner;
 use ::quorarium::session::scene::BranchSummary;
 use ::quorarium::session::scene::ClientScene;
 use ::quorarium::session::scene::CodeKind;
@@ -11878,6 +5617,7 @@ use ::quorarium::session::scene::MessageScene;
 use ::quorarium::session::scene::NodeScene;
 use ::quorarium::session::scene::Scene;
 use ::quorarium::session::scene::TimerScene;
+use ::quorarium::session::scene;
 use ::quorarium::session::setup;
 use ::quorarium::session::space_time as session_space_time;
 use ::quorarium::session::space_time::Appearance;
@@ -11885,17 +5625,17 @@ use ::quorarium::session::space_time::Delivery;
 use ::quorarium::session::space_time::LaneEvent;
 use ::quorarium::session::space_time::MessagePath;
 use ::quorarium::session::space_time::SpaceTime;
-use ::quorarium::session::story;
 use ::quorarium::session::story::Outcome as story_Outcome;
+use ::quorarium::session::story;
 use ::quorarium::session::swarm_export;
 use ::quorarium::session::watching;
-use ::quorarium::session::why;
 use ::quorarium::session::why::About;
 use ::quorarium::session::why::Quorum;
 use ::quorarium::session::why::Reason;
 use ::quorarium::session::why::Why;
-use ::quorarium::text;
+use ::quorarium::session::why;
 use ::quorarium::text::NotText;
+use ::quorarium::text;
 use ::quorarium::web::action as web_action;
 use ::quorarium::web::action::EventFilter;
 use ::quorarium::web::action::Panel;
@@ -11903,10 +5643,10 @@ use ::quorarium::web::action::Sheet;
 use ::quorarium::web::action::Spacing;
 use ::quorarium::web::action::UiAction;
 use ::quorarium::web::chosen::View as chosen_View;
-use ::quorarium::web::crash;
 use ::quorarium::web::crash::Notes;
-use ::quorarium::web::drag;
+use ::quorarium::web::crash;
 use ::quorarium::web::drag::Dragged;
+use ::quorarium::web::drag;
 use ::quorarium::web::embed::command as embed_command;
 use ::quorarium::web::embed::command::EmbedCommand;
 use ::quorarium::web::embed::command::Field as command_Field;
@@ -11917,8 +5657,8 @@ use ::quorarium::web::embed::options::Panel as options_Panel;
 use ::quorarium::web::embed::options::Subject;
 use ::quorarium::web::embed::options::Theme as options_Theme;
 use ::quorarium::web::hero;
-use ::quorarium::web::keys;
 use ::quorarium::web::keys::Key as keys_Key;
+use ::quorarium::web::keys;
 use ::quorarium::web::lab::explained::Explained;
 use ::quorarium::web::lab::input;
 use ::quorarium::web::lab::playback::Playback;
@@ -11928,11 +5668,11 @@ use ::quorarium::web::lab::sharing::FromLesson;
 use ::quorarium::web::lab::sharing::Origin as sharing_Origin;
 use ::quorarium::web::lab::sharing::ScenarioText;
 use ::quorarium::web::lab::sharing::Sharing;
-use ::quorarium::web::lab::sharing::address;
 use ::quorarium::web::lab::sharing::address::Address;
-use ::quorarium::web::lab::sharing::branch_edits;
+use ::quorarium::web::lab::sharing::address;
 use ::quorarium::web::lab::sharing::branch_edits::BranchEdits;
 use ::quorarium::web::lab::sharing::branch_edits::Compared;
+use ::quorarium::web::lab::sharing::branch_edits;
 use ::quorarium::web::lab::sharing::search as sharing_search;
 use ::quorarium::web::lab::sharing::search::Search as search_Search;
 use ::quorarium::web::lab::state as lab_state;
@@ -11951,12 +5691,11 @@ use ::quorarium::web::lesson_source::LessonSource as lesson_source_LessonSource;
 use ::quorarium::web::link as web_link;
 use ::quorarium::web::link::Link as link_Link;
 use ::quorarium::web::link::Source as web_link_Source;
-use ::quorarium::web::pace;
 use ::quorarium::web::pace::Advance;
 use ::quorarium::web::pace::Pace;
 use ::quorarium::web::pace::Speed;
 use ::quorarium::web::pace::Tween;
-use ::quorarium::web::present;
+use ::quorarium::web::pace;
 use ::quorarium::web::present::font_size;
 use ::quorarium::web::present::slides::Click;
 use ::quorarium::web::present::slides::Round;
@@ -11965,15 +5704,16 @@ use ::quorarium::web::present::slides::Slides;
 use ::quorarium::web::present::story as present_story;
 use ::quorarium::web::present::story::Stop as story_Stop;
 use ::quorarium::web::present::story::Story as story_Story;
+use ::quorarium::web::present;
 use ::quorarium::web::route as web_route;
 use ::quorarium::web::route::Route as route_Route;
-use ::quorarium::web::studio::snippets;
 use ::quorarium::web::studio::snippets::Snippet;
 use ::quorarium::web::studio::snippets::Tool;
-use ::quorarium::web::studio::spec;
+use ::quorarium::web::studio::snippets;
 use ::quorarium::web::studio::spec::Size;
 use ::quorarium::web::studio::spec::Spec;
-use ::quorarium_engine::fleet;
+use ::quorarium::web::studio::spec;
+use ::quorarium;
 use ::quorarium_engine::fleet::Counts;
 use ::quorarium_engine::fleet::Fate;
 use ::quorarium_engine::fleet::Fleet;
@@ -11981,12 +5721,11 @@ use ::quorarium_engine::fleet::Label;
 use ::quorarium_engine::fleet::Setup;
 use ::quorarium_engine::fleet::StoreId;
 use ::quorarium_engine::fleet::StoreSet;
-use ::quorarium_engine::fleet::descriptor;
 use ::quorarium_engine::fleet::descriptor::Descriptor;
 use ::quorarium_engine::fleet::descriptor::Epoch;
 use ::quorarium_engine::fleet::descriptor::Key;
 use ::quorarium_engine::fleet::descriptor::RangeId;
-use ::quorarium_engine::fleet::history;
+use ::quorarium_engine::fleet::descriptor;
 use ::quorarium_engine::fleet::history::Health;
 use ::quorarium_engine::fleet::history::History;
 use ::quorarium_engine::fleet::history::Overview;
@@ -11996,19 +5735,21 @@ use ::quorarium_engine::fleet::history::Standing;
 use ::quorarium_engine::fleet::history::StoreStanding;
 use ::quorarium_engine::fleet::history::StoreStatus;
 use ::quorarium_engine::fleet::history::Tally;
-use ::quorarium_engine::fleet::invariants;
+use ::quorarium_engine::fleet::history;
 use ::quorarium_engine::fleet::invariants::Outcome;
+use ::quorarium_engine::fleet::invariants;
 use ::quorarium_engine::fleet::operator::Goal;
-use ::quorarium_engine::fleet::options;
 use ::quorarium_engine::fleet::options::Keepalive;
 use ::quorarium_engine::fleet::options::Options;
-use ::quorarium_engine::fleet::record;
+use ::quorarium_engine::fleet::options;
 use ::quorarium_engine::fleet::record::Unrecorded;
+use ::quorarium_engine::fleet::record;
 use ::quorarium_engine::fleet::rules;
-use ::quorarium_engine::fleet::variables;
 use ::quorarium_engine::fleet::variables::Named;
-use ::quorarium_engine::machine::key_value;
+use ::quorarium_engine::fleet::variables;
+use ::quorarium_engine::fleet;
 use ::quorarium_engine::machine::key_value::KeyValue;
+use ::quorarium_engine::machine::key_value;
 use ::quorarium_engine::protocol::Given;
 use ::quorarium_engine::protocol::LinkState;
 use ::quorarium_engine::protocol::Message;
@@ -12016,12 +5757,12 @@ use ::quorarium_engine::protocol::NodeStatus;
 use ::quorarium_engine::protocol::Protocol;
 use ::quorarium_engine::protocol::Stable;
 use ::quorarium_engine::protocol::Timer;
-use ::quorarium_engine::protocol::about;
 use ::quorarium_engine::protocol::about::About as about_About;
 use ::quorarium_engine::protocol::about::Need;
 use ::quorarium_engine::protocol::about::OptionTopic;
 use ::quorarium_engine::protocol::about::RuleRow;
 use ::quorarium_engine::protocol::about::Words;
+use ::quorarium_engine::protocol::about;
 use ::quorarium_engine::protocol::assertion::Assertion;
 use ::quorarium_engine::protocol::assertion::Mood;
 use ::quorarium_engine::protocol::card::Card;
@@ -12035,20 +5776,20 @@ use ::quorarium_engine::protocol::cluster::NodeSet;
 use ::quorarium_engine::protocol::code::Code;
 use ::quorarium_engine::protocol::code::Fault;
 use ::quorarium_engine::protocol::code::SharedCode;
-use ::quorarium_engine::protocol::command;
 use ::quorarium_engine::protocol::command::CallId;
 use ::quorarium_engine::protocol::command::Command;
 use ::quorarium_engine::protocol::command::Operation;
 use ::quorarium_engine::protocol::command::Origin;
 use ::quorarium_engine::protocol::command::Reply;
+use ::quorarium_engine::protocol::command;
 use ::quorarium_engine::protocol::consequence::Consequence;
 use ::quorarium_engine::protocol::consequence::LostEntry;
 use ::quorarium_engine::protocol::consequence::Overwrite;
 use ::quorarium_engine::protocol::consequence::StaleRead;
 use ::quorarium_engine::protocol::design_choice::DesignChoice;
-use ::quorarium_engine::protocol::digest;
 use ::quorarium_engine::protocol::digest::Digest;
 use ::quorarium_engine::protocol::digest::Extension;
+use ::quorarium_engine::protocol::digest;
 use ::quorarium_engine::protocol::domain::Domain;
 use ::quorarium_engine::protocol::domain::Numbering;
 use ::quorarium_engine::protocol::epoch::Epoch as epoch_Epoch;
@@ -12063,15 +5804,14 @@ use ::quorarium_engine::protocol::erased::Sender;
 use ::quorarium_engine::protocol::erased::Step;
 use ::quorarium_engine::protocol::erased::TimerNames;
 use ::quorarium_engine::protocol::erased::Witness;
-use ::quorarium_engine::protocol::fact;
 use ::quorarium_engine::protocol::fact::Citation;
 use ::quorarium_engine::protocol::fact::Counted;
 use ::quorarium_engine::protocol::fact::Fact;
 use ::quorarium_engine::protocol::fact::Places;
 use ::quorarium_engine::protocol::fact::Whose;
+use ::quorarium_engine::protocol::fact;
 use ::quorarium_engine::protocol::given::GivenState;
 use ::quorarium_engine::protocol::given::Stated;
-use ::quorarium_engine::protocol::headline;
 use ::quorarium_engine::protocol::headline::About as headline_About;
 use ::quorarium_engine::protocol::headline::Checklist;
 use ::quorarium_engine::protocol::headline::Claim;
@@ -12084,6 +5824,7 @@ use ::quorarium_engine::protocol::headline::More;
 use ::quorarium_engine::protocol::headline::Named as headline_Named;
 use ::quorarium_engine::protocol::headline::Number;
 use ::quorarium_engine::protocol::headline::Present;
+use ::quorarium_engine::protocol::headline;
 use ::quorarium_engine::protocol::inspect::BallotCell;
 use ::quorarium_engine::protocol::inspect::BallotRow;
 use ::quorarium_engine::protocol::inspect::ByPeer;
@@ -12099,11 +5840,11 @@ use ::quorarium_engine::protocol::inspect::PhaseView;
 use ::quorarium_engine::protocol::inspect::RequestStatus;
 use ::quorarium_engine::protocol::inspect::Variable;
 use ::quorarium_engine::protocol::inspect::Vocabulary;
-use ::quorarium_engine::protocol::invariant;
 use ::quorarium_engine::protocol::invariant::Check;
 use ::quorarium_engine::protocol::invariant::Invariant;
 use ::quorarium_engine::protocol::invariant::Report;
 use ::quorarium_engine::protocol::invariant::Witness as invariant_Witness;
+use ::quorarium_engine::protocol::invariant;
 use ::quorarium_engine::protocol::key_moment::Cited;
 use ::quorarium_engine::protocol::key_moment::KeyMoment;
 use ::quorarium_engine::protocol::key_moment::LastStep;
@@ -12140,17 +5881,17 @@ use ::quorarium_engine::protocol::profile::Picture as profile_Picture;
 use ::quorarium_engine::protocol::profile::Profile;
 use ::quorarium_engine::protocol::profile::Transport;
 use ::quorarium_engine::protocol::profile::Workload;
-use ::quorarium_engine::protocol::quorum_sizes;
 use ::quorarium_engine::protocol::quorum_sizes::QuorumSizes;
-use ::quorarium_engine::protocol::recovery;
+use ::quorarium_engine::protocol::quorum_sizes;
 use ::quorarium_engine::protocol::recovery::KnownCommit;
 use ::quorarium_engine::protocol::recovery::NewCluster;
 use ::quorarium_engine::protocol::recovery::Recovery;
+use ::quorarium_engine::protocol::recovery;
 use ::quorarium_engine::protocol::refusals::Refusals;
-use ::quorarium_engine::protocol::rule;
 use ::quorarium_engine::protocol::rule::Counts as rule_Counts;
 use ::quorarium_engine::protocol::rule::Rule;
 use ::quorarium_engine::protocol::rule::Switch;
+use ::quorarium_engine::protocol::rule;
 use ::quorarium_engine::protocol::safety::Check as safety_Check;
 use ::quorarium_engine::protocol::safety::Invariant as safety_Invariant;
 use ::quorarium_engine::protocol::service::AnyService;
@@ -12166,17 +5907,16 @@ use ::quorarium_engine::protocol::sort;
 use ::quorarium_engine::protocol::stance::Stance;
 use ::quorarium_engine::protocol::theory::Explorable;
 use ::quorarium_engine::protocol::theory::Theory;
-use ::quorarium_engine::protocol::time;
 use ::quorarium_engine::protocol::time::Micros;
+use ::quorarium_engine::protocol::time;
 use ::quorarium_engine::protocol::timers::TimerKind;
 use ::quorarium_engine::protocol::timers::TimerSpec;
-use ::quorarium_engine::protocol::value;
 use ::quorarium_engine::protocol::value::Value;
+use ::quorarium_engine::protocol::value;
 use ::quorarium_engine::protocol::variables::Contents;
 use ::quorarium_engine::protocol::variables::ProposalVariables;
 use ::quorarium_engine::protocol::variables::Variables;
 use ::quorarium_engine::protocol::words::Words as words_Words;
-use ::quorarium_engine::protocols;
 use ::quorarium_engine::protocols::Fetched;
 use ::quorarium_engine::protocols::House;
 use ::quorarium_engine::protocols::Missing;
@@ -12200,14 +5940,14 @@ use ::quorarium_engine::protocols::multi_paxos::stances as multi_paxos_stances;
 use ::quorarium_engine::protocols::paxos::acceptor::Acceptor;
 use ::quorarium_engine::protocols::paxos::design_choices as paxos_design_choices;
 use ::quorarium_engine::protocols::paxos::invariants as paxos_invariants;
-use ::quorarium_engine::protocols::paxos::invariants::ghost;
 use ::quorarium_engine::protocols::paxos::invariants::ghost::Ghost as ghost_Ghost;
+use ::quorarium_engine::protocols::paxos::invariants::ghost;
 use ::quorarium_engine::protocols::paxos::message::PaxosMessage as message_PaxosMessage;
 use ::quorarium_engine::protocols::paxos::message::Vote as message_Vote;
-use ::quorarium_engine::protocols::paxos::node;
 use ::quorarium_engine::protocols::paxos::node::Paxos;
 use ::quorarium_engine::protocols::paxos::node::PaxosTimer as node_PaxosTimer;
 use ::quorarium_engine::protocols::paxos::node::Persistent as node_Persistent;
+use ::quorarium_engine::protocols::paxos::node;
 use ::quorarium_engine::protocols::paxos::options as paxos_options;
 use ::quorarium_engine::protocols::paxos::rules as paxos_rules;
 use ::quorarium_engine::protocols::paxos::stances as paxos_stances;
@@ -12262,22 +6002,23 @@ use ::quorarium_engine::protocols::zab::node::ZabTimer;
 use ::quorarium_engine::protocols::zab::options as zab_options;
 use ::quorarium_engine::protocols::zab::rules as zab_rules;
 use ::quorarium_engine::protocols::zab::stances as zab_stances;
-use ::quorarium_engine::protocols::zab::sync_plan;
 use ::quorarium_engine::protocols::zab::sync_plan::AvailableLog;
 use ::quorarium_engine::protocols::zab::sync_plan::Plan;
-use ::quorarium_engine::protocols::zab::vote;
+use ::quorarium_engine::protocols::zab::sync_plan;
 use ::quorarium_engine::protocols::zab::vote::Notification;
 use ::quorarium_engine::protocols::zab::vote::ServerState;
 use ::quorarium_engine::protocols::zab::vote::Vote as vote_Vote;
-use ::quorarium_engine::sim::action;
+use ::quorarium_engine::protocols::zab::vote;
+use ::quorarium_engine::protocols;
 use ::quorarium_engine::sim::action::Action;
 use ::quorarium_engine::sim::action::BackupAction;
 use ::quorarium_engine::sim::action::DiskAction;
 use ::quorarium_engine::sim::action::FieldValue;
 use ::quorarium_engine::sim::action::Lie;
 use ::quorarium_engine::sim::action::Told;
-use ::quorarium_engine::sim::adversary;
+use ::quorarium_engine::sim::action;
 use ::quorarium_engine::sim::adversary::Future;
+use ::quorarium_engine::sim::adversary;
 use ::quorarium_engine::sim::client::CallEvent;
 use ::quorarium_engine::sim::client::Client;
 use ::quorarium_engine::sim::client::Clients;
@@ -12289,7 +6030,6 @@ use ::quorarium_engine::sim::event::Cause;
 use ::quorarium_engine::sim::event::Event;
 use ::quorarium_engine::sim::event::EventKind;
 use ::quorarium_engine::sim::event::MessageLabel;
-use ::quorarium_engine::sim::explore;
 use ::quorarium_engine::sim::explore::Bounds;
 use ::quorarium_engine::sim::explore::End;
 use ::quorarium_engine::sim::explore::Footprint;
@@ -12299,6 +6039,7 @@ use ::quorarium_engine::sim::explore::Question;
 use ::quorarium_engine::sim::explore::Search;
 use ::quorarium_engine::sim::explore::Threads;
 use ::quorarium_engine::sim::explore::Watch;
+use ::quorarium_engine::sim::explore;
 use ::quorarium_engine::sim::history as sim_history;
 use ::quorarium_engine::sim::history::Annotation;
 use ::quorarium_engine::sim::history::AnnotationKind;
@@ -12308,27 +6049,26 @@ use ::quorarium_engine::sim::history::Difference;
 use ::quorarium_engine::sim::history::History as sim_history_History;
 use ::quorarium_engine::sim::history::HistoryPoint;
 use ::quorarium_engine::sim::history::Record as history_Record;
-use ::quorarium_engine::sim::linearize;
 use ::quorarium_engine::sim::linearize::CallRecord;
 use ::quorarium_engine::sim::linearize::Verdict;
-use ::quorarium_engine::sim::load;
+use ::quorarium_engine::sim::linearize;
 use ::quorarium_engine::sim::load::Load;
 use ::quorarium_engine::sim::load::Meter;
 use ::quorarium_engine::sim::load::Ticket;
+use ::quorarium_engine::sim::load;
 use ::quorarium_engine::sim::local::Local;
 use ::quorarium_engine::sim::local::Locals;
 use ::quorarium_engine::sim::local::Region;
-use ::quorarium_engine::sim::network;
 use ::quorarium_engine::sim::network::Body;
 use ::quorarium_engine::sim::network::Endpoint;
 use ::quorarium_engine::sim::network::Links;
 use ::quorarium_engine::sim::network::NetworkOptions;
 use ::quorarium_engine::sim::network::Packet;
-use ::quorarium_engine::sim::observer;
+use ::quorarium_engine::sim::network;
 use ::quorarium_engine::sim::observer::Observer;
+use ::quorarium_engine::sim::observer;
 use ::quorarium_engine::sim::random::Source;
 use ::quorarium_engine::sim::random::Streams;
-use ::quorarium_engine::sim::swarm;
 use ::quorarium_engine::sim::swarm::ByHand;
 use ::quorarium_engine::sim::swarm::Failure;
 use ::quorarium_engine::sim::swarm::Finding;
@@ -12338,24 +6078,24 @@ use ::quorarium_engine::sim::swarm::recovery as swarm_recovery;
 use ::quorarium_engine::sim::swarm::recovery::Missing as recovery_Missing;
 use ::quorarium_engine::sim::swarm::recovery::Recovery as recovery_Recovery;
 use ::quorarium_engine::sim::swarm::recovery::RecoveryStep;
-use ::quorarium_engine::sim::swarm::schedule;
 use ::quorarium_engine::sim::swarm::schedule::Line;
 use ::quorarium_engine::sim::swarm::schedule::MessageName;
 use ::quorarium_engine::sim::swarm::schedule::RecordedAction;
 use ::quorarium_engine::sim::swarm::schedule::Recorder;
 use ::quorarium_engine::sim::swarm::schedule::Replay;
 use ::quorarium_engine::sim::swarm::schedule::Schedule;
-use ::quorarium_engine::sim::swarm::shrink;
+use ::quorarium_engine::sim::swarm::schedule;
 use ::quorarium_engine::sim::swarm::shrink::Method;
 use ::quorarium_engine::sim::swarm::shrink::Recover;
 use ::quorarium_engine::sim::swarm::shrink::Shrinker;
 use ::quorarium_engine::sim::swarm::shrink::ShrunkRun;
+use ::quorarium_engine::sim::swarm::shrink;
 use ::quorarium_engine::sim::swarm::trial::Change;
 use ::quorarium_engine::sim::swarm::trial::Trial;
-use ::quorarium_engine::sim::trace;
+use ::quorarium_engine::sim::swarm;
 use ::quorarium_engine::sim::trace::Sentence;
 use ::quorarium_engine::sim::trace::TraceLine;
-use ::quorarium_engine::sim::world;
+use ::quorarium_engine::sim::trace;
 use ::quorarium_engine::sim::world::Breach;
 use ::quorarium_engine::sim::world::Host;
 use ::quorarium_engine::sim::world::News;
@@ -12363,10 +6103,11 @@ use ::quorarium_engine::sim::world::NewsSource;
 use ::quorarium_engine::sim::world::Offer;
 use ::quorarium_engine::sim::world::Setup as world_Setup;
 use ::quorarium_engine::sim::world::World;
-use ::quorarium_engine::sim::world::queries;
 use ::quorarium_engine::sim::world::queries::NodeVariable;
+use ::quorarium_engine::sim::world::queries;
 use ::quorarium_engine::sim::world::situation;
 use ::quorarium_engine::sim::world::state;
+use ::quorarium_engine::sim::world;
 use ::quorarium_engine::sim::zookeeper_guarantees;
 use ::serde::Deserialize;
 use ::serde::Serialize;
@@ -12423,499 +6164,303 @@ use ::std::string::ToString;
 use ::std::thread::LocalKey;
 use ::std::vec::Vec;
 
-#[cfg(not(target_arch = "wasm32"))]
-mod native_only {
-    use super::*;
-    const _: &&[(&str, &str)] = &course::FILES;
-    const _: &'static [(&'static str, &'static str)] = experiment::EXPERIMENTS;
-    const _: &'static str = <collection_File>::STDIN;
-    const _: () = {
-        fn f() -> collection_File {
-            collection_File { path: any_value(), text: any_value() }
-        }
-    };
-    const _: () = {
-        fn f<'a>(it: *mut Beside<'a>) -> *mut &'a dyn Fn(&str) -> Result<String, String> {
-            it
-        }
-    };
-    const _: () = {
-        fn f<'s>(a0: &'s Collection) -> impl Iterator<Item = &'s (String, compile_Source)> {
-            <Collection>::all(a0)
-        }
-    };
-    const _: () = {
-        use ::quorarium::language::{Piece, Table, file};
-    };
-    const _: () = {
-        use ::quorarium::language::file;
-    };
-    const _: () = {
-        use ::quorarium::lesson::{
-            check, collection, compile, course, path, player, progress, prose, solution,
-        };
-    };
-    const _: () = {
-        use ::quorarium::lesson::{
-            check, collection, compile, course, player, progress, prose, solution,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::embed::{command, options};
-    };
-    const _: () = {
-        use ::quorarium::web::lab::{
-            explained, input, playback, run, sharing, state, story, transition, view_model,
-            view_options,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::lab::{
-            explained, input, playback, run, sharing, state, transition, view_model, view_options,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::present::{font_size, slides, story};
-    };
-    const _: () = {
-        use ::quorarium::web::reference::{Entry, address, entries, llms, markdown, page};
-    };
-    const _: () = {
-        use ::quorarium::web::studio::{snippets, spec};
-    };
-    const _: () = {
-        use ::quorarium::web::{
-            action, crash, drag, embed, hero, keys, lab, lesson_source, link, pace, present,
-            reference, route, studio,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::{
-            action, chosen, crash, drag, embed, hero, keys, lab, lesson_source, link, pace,
-            present, reference, route, studio,
-        };
-    };
-    const _: () = {
-        use ::quorarium::{
-            api, catalog, compare, embed, experiment, find, fleet, language, lesson, link, machine,
-            presets, protocol, protocols, reference, render, scenario, scenarios, services,
-            session, sim, text, web,
-        };
-    };
-    const _: () = {
-        use ::quorarium::{
-            api, catalog, compare, embed, experiment, find, fleet, language, lesson, link, machine,
-            presets, protocol, protocols, reference, render, scenario, scenarios, services,
-            session, sim, text, web,
-        };
-    };
-    const _: fn(&File) -> Vec<(String, String)> = <File>::rows;
-    const _: fn(&File) -> Vec<(String, usize, Vec<String>)> = <File>::untranslated;
-    const _: fn(&File) -> Vec<String> = <File>::covered;
-    const _: fn(&File, &str) -> bool = <File>::has;
-    const _: fn(&LoneVerdicts) -> bool = <LoneVerdicts>::beats_chance;
-    const _: fn(&LoneVerdicts) -> usize = <LoneVerdicts>::questions;
-    const _: fn(&Solution, Rc<Lesson>) -> Grade = <Solution>::grade_any;
-    const _: fn(&[Answer]) -> Guesses = <Guesses>::over;
-    const _: fn(&[collection_File]) -> Collection = collection::assemble;
-    const _: fn(
-        &[collection_File],
-        &dyn Fn(&collection_File, &str) -> Result<String, String>,
-    ) -> Collection = collection::assemble_with;
-    const _: fn(&compile_Source) -> Result<CheckReport, Vec<Diagnostic>> = check::check;
-    const _: fn(&compile_Source) -> Vec<Diagnostic> = check::warnings;
-    const _: fn(&mut Collection, String) = <Collection>::number;
-    const _: fn(&mut LoneVerdicts, LoneVerdicts) = <LoneVerdicts>::extend;
-    const _: fn(&str) -> Link = <Link>::packed;
-    const _: fn(&str) -> Option<String> = collection::lesson_stem;
-    const _: fn(&str) -> Result<File, Vec<Diagnostic>> = <File>::read;
-    const _: fn(&str) -> Result<compile_Source, Vec<Diagnostic>> = compile::read;
-    const _: fn(&str) -> String = collection::id_of;
-    const _: fn(&str) -> String = reference::address;
-    const _: fn(&str) -> String = web_reference::address;
-    const _: fn(&str) -> bool = collection::is_course_file;
-    const _: fn(&str) -> bool = compile::has_front_matter;
-    const _: fn(&str) -> link_Link = <link_Link>::packed;
-    const _: fn(&str, Beside<'_>) -> Result<compile_Source, Vec<Diagnostic>> = compile::read_with;
-    const _: fn() -> String = reference::llms;
-    const _: fn() -> String = reference::markdown;
-    const _: fn() -> String = reference::page;
-    const _: fn() -> String = web_reference::llms;
-    const _: fn() -> String = web_reference::markdown;
-    const _: fn() -> String = web_reference::page;
-    const _: fn() -> Vec<(&'static str, Vec<reference_Entry>)> = reference::entries;
-    const _: fn() -> Vec<(&'static str, Vec<web_reference_Entry>)> = web_reference::entries;
-    const _: for<'s> fn(&'s LoneVerdicts) -> &'s [String] = <LoneVerdicts>::won;
-    fields!(Answer { ask: String, right: String, place: usize, lengths: Vec<usize> });
-    fields!(BlockLines { begins: u32, statements: u32 });
-    fields!(CheckReport { parts: usize, answers: Vec<Answer>, goals: usize });
-    fields!(CheckReport { parts: usize, answers: Vec<Answer>, goals: usize, warnings: Vec<Diagnostic>, lone_verdicts: LoneVerdicts });
-    fields!(Collection { lessons: Vec<(String, compile_Source)>, translations: Vec<(String, compile_Source)>, outline: Option<Outline>, paths: Vec<LearningPath>, recall: Option<(String, compile_Source)>, terms: Vec<GlossaryTerm>, wrong: Vec<(String, Diagnostic)> });
-    fields!(Collection { lessons: Vec<(String, compile_Source)>, translations: Vec<(String, compile_Source)>, outline: Option<Outline>, recall: Option<(String, compile_Source)>, terms: Vec<GlossaryTerm>, wrong: Vec<(String, Diagnostic)> });
-    fields!(File {});
-    fields!(Guesses { first: usize, shortest: usize, longest: usize, any: usize });
-    fields!(LoneVerdicts {});
-    fields!(PartLines { heading: u32, blocks: Vec<BlockLines> });
-    fields!(Quorarium {});
-    fields!(collection_File { path: String, text: String });
-    fields!(compile_Source { lesson: Lesson, about: String, lines: Vec<PartLines>, refers: Vec<(u32, LinkTarget)>, id_line: u32, explained: Vec<(u32, String)> });
-    fields!(reference_Entry { usage: &'static str, says: &'static str, example: String });
-    fields!(web_reference_Entry { usage: &'static str, says: &'static str, example: String });
-    implements!(Answer: Clone + Debug + Eq + PartialEq + Send + Sync);
-    implements!(BlockLines: Clone + Copy + Debug + Send + Sync);
-    implements!(CheckReport: Clone + Debug + Default + Eq + PartialEq + Send + Sync);
-    implements!(Collection: Debug + Default + Send + Sync);
-    implements!(File: Send + Sync);
-    implements!(Guesses: Clone + Copy + Debug + Default + Eq + PartialEq + Send + Sync);
-    implements!(LoneVerdicts: Clone + Debug + Default + Eq + PartialEq + Send + Sync);
-    implements!(PartLines: Clone + Debug + Send + Sync);
-    implements!(Quorarium: Preprocessor + Send + Sync);
-    implements!(Story: Default + Send);
-    implements!(collection_File: Clone + Debug + Send + Sync);
-    implements!(compile_Source: Clone + Debug + Send + Sync);
-    implements!(reference_Entry: Send + Sync);
-    implements!(web_reference_Entry: Send + Sync);
-    use ::mdbook_preprocessor::Preprocessor;
-    use ::mdbook_quorarium::Quorarium;
-    use ::quorarium::language::file::File;
-    use ::quorarium::lesson::check;
-    use ::quorarium::lesson::check::Answer;
-    use ::quorarium::lesson::check::CheckReport;
-    use ::quorarium::lesson::check::Guesses;
-    use ::quorarium::lesson::check::LoneVerdicts;
-    use ::quorarium::lesson::collection;
-    use ::quorarium::lesson::collection::Collection;
-    use ::quorarium::lesson::collection::File as collection_File;
-    use ::quorarium::lesson::compile;
-    use ::quorarium::lesson::compile::Beside;
-    use ::quorarium::lesson::compile::BlockLines;
-    use ::quorarium::lesson::compile::PartLines;
-    use ::quorarium::lesson::compile::Source as compile_Source;
-    use ::quorarium::reference;
-    use ::quorarium::reference::Entry as reference_Entry;
-    use ::quorarium::web::reference as web_reference;
-    use ::quorarium::web::reference::Entry as web_reference_Entry;
+#[cfg(not(target_arch = "wasm32"))] mod native_only { use super::*;
+const _: &&[(&str, &str)] = &course::FILES;
+const _: &'static [(&'static str, &'static str)] = experiment::EXPERIMENTS;
+const _: &'static str = <collection_File>::STDIN;
+const _: () = { fn f() -> collection_File { collection_File { path: any_value(), text: any_value() } } };
+const _: () = { fn f<'a>(it: *mut Beside<'a>) -> *mut &'a dyn Fn(&str) -> Result<String, String> { it } };
+const _: () = { fn f<'s>(a0: &'s Collection) -> impl Iterator<Item = &'s (String, compile_Source)> { <Collection>::all(a0) } };
+const _: () = { use ::quorarium::language::{file, Table, Piece}; };
+const _: () = { use ::quorarium::language::{file}; };
+const _: () = { use ::quorarium::lesson::{check, collection, compile, course, path, player, progress, prose, solution}; };
+const _: () = { use ::quorarium::lesson::{check, collection, compile, course, player, progress, prose, solution}; };
+const _: () = { use ::quorarium::web::embed::{command, options}; };
+const _: () = { use ::quorarium::web::lab::{explained, input, playback, run, sharing, state, story, transition, view_model, view_options}; };
+const _: () = { use ::quorarium::web::lab::{explained, input, playback, run, sharing, state, transition, view_model, view_options}; };
+const _: () = { use ::quorarium::web::present::{font_size, slides, story}; };
+const _: () = { use ::quorarium::web::reference::{Entry, entries, address, markdown, page, llms}; };
+const _: () = { use ::quorarium::web::studio::{snippets, spec}; };
+const _: () = { use ::quorarium::web::{action, crash, drag, embed, hero, keys, lab, lesson_source, link, pace, present, reference, route, studio}; };
+const _: () = { use ::quorarium::web::{action, crash, embed, hero, keys, lab, pace, present, studio, chosen, drag, link, route, lesson_source, reference}; };
+const _: () = { use ::quorarium::{api, catalog, compare, experiment, find, language, lesson, link, presets, reference, render, scenario, services, session, text, web, fleet, machine, protocol, protocols, sim, embed, scenarios}; };
+const _: () = { use ::quorarium::{web, api, catalog, compare, experiment, find, language, lesson, link, presets, reference, render, scenario, services, session, text, fleet, machine, protocol, protocols, sim, embed, scenarios}; };
+const _: fn(&File) -> Vec<(String, String)> = <File>::rows;
+const _: fn(&File) -> Vec<(String, usize, Vec<String>)> = <File>::untranslated;
+const _: fn(&File) -> Vec<String> = <File>::covered;
+const _: fn(&File, &str) -> bool = <File>::has;
+const _: fn(&LoneVerdicts) -> bool = <LoneVerdicts>::beats_chance;
+const _: fn(&LoneVerdicts) -> usize = <LoneVerdicts>::questions;
+const _: fn(&Solution, Rc<Lesson>) -> Grade = <Solution>::grade_any;
+const _: fn(&[Answer]) -> Guesses = <Guesses>::over;
+const _: fn(&[collection_File]) -> Collection = collection::assemble;
+const _: fn(&[collection_File], &dyn Fn(&collection_File, &str) -> Result<String, String>) -> Collection = collection::assemble_with;
+const _: fn(&compile_Source) -> Result<CheckReport, Vec<Diagnostic>> = check::check;
+const _: fn(&compile_Source) -> Vec<Diagnostic> = check::warnings;
+const _: fn(&mut Collection, String) = <Collection>::number;
+const _: fn(&mut LoneVerdicts, LoneVerdicts) = <LoneVerdicts>::extend;
+const _: fn(&str) -> Link = <Link>::packed;
+const _: fn(&str) -> Option<String> = collection::lesson_stem;
+const _: fn(&str) -> Result<File, Vec<Diagnostic>> = <File>::read;
+const _: fn(&str) -> Result<compile_Source, Vec<Diagnostic>> = compile::read;
+const _: fn(&str) -> String = collection::id_of;
+const _: fn(&str) -> String = reference::address;
+const _: fn(&str) -> String = web_reference::address;
+const _: fn(&str) -> bool = collection::is_course_file;
+const _: fn(&str) -> bool = compile::has_front_matter;
+const _: fn(&str) -> link_Link = <link_Link>::packed;
+const _: fn(&str, Beside<'_>) -> Result<compile_Source, Vec<Diagnostic>> = compile::read_with;
+const _: fn() -> String = reference::llms;
+const _: fn() -> String = reference::markdown;
+const _: fn() -> String = reference::page;
+const _: fn() -> String = web_reference::llms;
+const _: fn() -> String = web_reference::markdown;
+const _: fn() -> String = web_reference::page;
+const _: fn() -> Vec<(&'static str, Vec<reference_Entry>)> = reference::entries;
+const _: fn() -> Vec<(&'static str, Vec<web_reference_Entry>)> = web_reference::entries;
+const _: for<'s> fn(&'s LoneVerdicts) -> &'s [String] = <LoneVerdicts>::won;
+fields!(Answer { ask: String, right: String, place: usize, lengths: Vec<usize> });
+fields!(BlockLines { begins: u32, statements: u32 });
+fields!(CheckReport { parts: usize, answers: Vec<Answer>, goals: usize });
+fields!(CheckReport { parts: usize, answers: Vec<Answer>, goals: usize, warnings: Vec<Diagnostic>, lone_verdicts: LoneVerdicts });
+fields!(Collection { lessons: Vec<(String, compile_Source)>, translations: Vec<(String, compile_Source)>, outline: Option<Outline>, paths: Vec<LearningPath>, recall: Option<(String, compile_Source)>, terms: Vec<GlossaryTerm>, wrong: Vec<(String, Diagnostic)> });
+fields!(Collection { lessons: Vec<(String, compile_Source)>, translations: Vec<(String, compile_Source)>, outline: Option<Outline>, recall: Option<(String, compile_Source)>, terms: Vec<GlossaryTerm>, wrong: Vec<(String, Diagnostic)> });
+fields!(File {});
+fields!(Guesses { first: usize, shortest: usize, longest: usize, any: usize });
+fields!(LoneVerdicts {});
+fields!(PartLines { heading: u32, blocks: Vec<BlockLines> });
+fields!(Quorarium {});
+fields!(collection_File { path: String, text: String });
+fields!(compile_Source { lesson: Lesson, about: String, lines: Vec<PartLines>, refers: Vec<(u32, LinkTarget)>, id_line: u32, explained: Vec<(u32, String)> });
+fields!(reference_Entry { usage: &'static str, says: &'static str, example: String });
+fields!(web_reference_Entry { usage: &'static str, says: &'static str, example: String });
+implements!(Answer: Clone + Debug + Eq + PartialEq + Send + Sync);
+implements!(BlockLines: Clone + Copy + Debug + Send + Sync);
+implements!(CheckReport: Clone + Debug + Default + Eq + PartialEq + Send + Sync);
+implements!(Collection: Debug + Default + Send + Sync);
+implements!(File: Send + Sync);
+implements!(Guesses: Clone + Copy + Debug + Default + Eq + PartialEq + Send + Sync);
+implements!(LoneVerdicts: Clone + Debug + Default + Eq + PartialEq + Send + Sync);
+implements!(PartLines: Clone + Debug + Send + Sync);
+implements!(Quorarium: Preprocessor + Send + Sync);
+implements!(Story: Default + Send);
+implements!(collection_File: Clone + Debug + Send + Sync);
+implements!(compile_Source: Clone + Debug + Send + Sync);
+implements!(reference_Entry: Send + Sync);
+implements!(web_reference_Entry: Send + Sync);
+use ::mdbook_preprocessor::Preprocessor;
+use ::mdbook_quorarium::Quorarium;
+use ::quorarium::language::file::File;
+use ::quorarium::lesson::check::Answer;
+use ::quorarium::lesson::check::CheckReport;
+use ::quorarium::lesson::check::Guesses;
+use ::quorarium::lesson::check::LoneVerdicts;
+use ::quorarium::lesson::check;
+use ::quorarium::lesson::collection::Collection;
+use ::quorarium::lesson::collection::File as collection_File;
+use ::quorarium::lesson::collection;
+use ::quorarium::lesson::compile::Beside;
+use ::quorarium::lesson::compile::BlockLines;
+use ::quorarium::lesson::compile::PartLines;
+use ::quorarium::lesson::compile::Source as compile_Source;
+use ::quorarium::lesson::compile;
+use ::quorarium::reference::Entry as reference_Entry;
+use ::quorarium::reference;
+use ::quorarium::web::reference as web_reference;
+use ::quorarium::web::reference::Entry as web_reference_Entry;
 }
 
-#[cfg(target_arch = "wasm32")]
-mod wasm_only {
-    use super::*;
-    const _: &'static [Chunk] = <Chunk>::ALL;
-    const _: &'static str = studio::STYLE;
-    const _: &'static str = web_compare::STYLE;
-    const _: &'static str = web_embed::STYLE;
-    const _: () = {
-        async fn f(a0: &Spec) -> Option<Stills> {
-            stills::stills(a0).await
-        }
-    };
-    const _: () = {
-        async fn f(a0: &str, a1: link_Source) -> Result<ScenarioText, String> {
-            tasks::text_of(a0, a1).await
-        }
-    };
-    const _: () = {
-        async fn f(a0: &str, a1: web_link_Source) -> Result<ScenarioText, String> {
-            tasks::text_of(a0, a1).await
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Callback<UiAction> {
-            <LabParts<'_>>::dispatch(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::brief(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::notices(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::panel(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::picture(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::timeline(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::view(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>) -> Html {
-            <LabParts<'_>>::words(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: &LabParts<'_>, a1: bool, a2: bool) -> Html {
-            <LabParts<'_>>::dock(a0, a1, a2)
-        }
-    };
-    const _: () = {
-        fn f(a0: &impl Serialize) {
-            parent::send(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: impl FnMut(&JsValue) + 'static) {
-            parent::listen(a0)
-        }
-    };
-    const _: () = {
-        fn f(a0: impl FnMut(&JsValue) + 'static) {
-            parent::overhear(a0)
-        }
-    };
-    const _: () = {
-        fn f(it: *mut Fetch) -> *mut Pin<Box<dyn future_Future<Output = Result<Came, Missing>>>> {
-            it
-        }
-    };
-    const _: () = {
-        fn f(it: *mut Next) -> *mut Pin<Box<dyn future_Future<Output = Task>>> {
-            it
-        }
-    };
-    const _: () = {
-        fn f(it: *mut compare_Compare) -> *mut Wrapper {
-            it
-        }
-    };
-    const _: () = {
-        let _ = <Chunks>::look;
-    };
-    const _: () = {
-        let _ = <Drawing>::draw;
-    };
-    const _: () = {
-        use ::quorarium::language::{Piece, Table};
-    };
-    const _: () = {
-        use ::quorarium::lesson::{course, path, player, progress, prose, solution};
-    };
-    const _: () = {
-        use ::quorarium::lesson::{course, player, progress, prose, solution};
-    };
-    const _: () = {
-        use ::quorarium::web::chunks::Chunks;
-    };
-    const _: () = {
-        use ::quorarium::web::compare::page;
-    };
-    const _: () = {
-        use ::quorarium::web::crash::banner;
-    };
-    const _: () = {
-        use ::quorarium::web::embed::{around_lesson, command, options, parent};
-    };
-    const _: () = {
-        use ::quorarium::web::lab::{
-            drawing, explained, input, playback, run, sharing, state, story, transition,
-            view_model, view_options,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::lab::{
-            drawing, explained, input, playback, run, sharing, state, transition, view_model,
-            view_options,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::present::{Leads, font_size, slides, story};
-    };
-    const _: () = {
-        use ::quorarium::web::studio::{page, snippets, spec, stills};
-    };
-    const _: () = {
-        use ::quorarium::web::{
-            action, chunks, compare, crash, drag, embed, hero, keys, lab, lesson_source, link,
-            pace, present, route, studio, tasks,
-        };
-    };
-    const _: () = {
-        use ::quorarium::web::{
-            action, chosen, chunks, compare, crash, drag, embed, hero, keys, lab, lesson_source,
-            link, pace, present, route, studio, tasks,
-        };
-    };
-    const _: () = {
-        use ::quorarium::{
-            api, catalog, compare, embed, experiment, find, fleet, language, lesson, link, machine,
-            presets, protocol, protocols, render, scenario, scenarios, services, session, sim,
-            text, web,
-        };
-    };
-    const _: () = {
-        use ::quorarium::{
-            api, catalog, compare, embed, experiment, find, fleet, language, lesson, link, machine,
-            presets, protocol, protocols, render, scenario, scenarios, services, session, sim,
-            text, web,
-        };
-    };
-    const _: Chunk = Chunk::Compare;
-    const _: Chunk = Chunk::Find;
-    const _: Chunk = Chunk::Fleet;
-    const _: Chunk = Chunk::Language;
-    const _: Chunk = Chunk::Learn;
-    const _: Chunk = Chunk::Present;
-    const _: Chunk = Chunk::Sheets;
-    const _: Chunk = Chunk::Speed;
-    const _: Chunk = Chunk::Studio;
-    const _: Chunk = Chunk::Views;
-    const _: Presents = present::PRESENTS;
-    const _: Task = Task::GoOn;
-    const _: Task = Task::MomentChanged;
-    const _: compare_Message = compare_Message::Again;
-    const _: compare_Message = compare_Message::Resized;
-    const _: compare_Message = compare_Message::Share;
-    const _: fn(&'static str) = parent::report_height;
-    const _: fn(&Chunks) -> Html = <Chunks>::apology;
-    const _: fn(&Chunks) -> bool = <Chunks>::is_coming;
-    const _: fn(&Chunks, &LabState) -> Html = <Chunks>::sheet;
-    const _: fn(&Chunks, Chunk) -> Option<Brings> = <Chunks>::get;
-    const _: fn(&Document, u64, String) -> Option<Element> = banner::banner;
-    const _: fn(&Drawing, Target) -> Option<render_Point> = <Drawing>::place;
-    const _: fn(&JsValue, &str) -> JsValue = parent::get;
-    const _: fn(&Session) -> Stills = <Stills>::of;
-    const _: fn(&mut Chunks) = <Chunks>::try_again;
-    const _: fn(&mut Chunks, Chunk) -> Option<Fetch> = <Chunks>::need;
-    const _: fn(&mut Chunks, Chunk, Result<Came, Missing>) = <Chunks>::came;
-    const _: fn(&mut Drawing, &LabState, bool, bool) -> bool = <Drawing>::has_other_room;
-    const _: fn(&mut Drawing, f64) -> bool = <Drawing>::measure;
-    const _: fn(&mut Lab, &html_Context<Lab>, Chunk) = <Lab>::need;
-    const _: fn(&mut Lab, &html_Context<Lab>, UiAction) = <Lab>::apply;
-    const _: fn(&mut LabState, Task) -> Option<Next> = tasks::run;
-    const _: fn(&parent_Event<'_>) = parent::post;
-    const _: fn(&str) -> Vec<&'static ProtocolEntry> = chunks::lacking_protocols;
-    const _: fn(&str) = parent::hand_back;
-    const _: fn(&str, &str) -> Html = web_embed::page;
-    const _: fn() = banner::watch;
-    const _: fn() = web::start;
-    const _: fn(Chunk) -> Fetch = <Chunk>::fetch;
-    fields!(Brings::Find { 0: _ });
-    fields!(Brings::Fleet { 0: _ });
-    fields!(Brings::Language { 0: fn(&[u8]) -> bool });
-    fields!(Brings::Place { 0: _ });
-    fields!(Brings::Present { 0: Presents });
-    fields!(Brings::Sheets { 0: fn(&LabState) -> Html });
-    fields!(Brings::Speed { 0: _ });
-    fields!(Brings::Views { 0: _ });
-    fields!(Came { style: &'static str, brings: Brings });
-    fields!(Chunks {});
-    fields!(CompareProps {});
-    fields!(Drawing { stage: NodeRef, frame: Frame, shapes: Rc<Vec<Shape>>, beside: Rc<Vec<Shape>>, views: _ });
-    fields!(Lab { state: Result<LabState, String>, chunks: Chunks, presenter: _, drawing: Drawing, sources: _, scrolling: _ });
-    fields!(Lab { state: Result<LabState, String>, chunks: _, presenter: _, drawing: Drawing, sources: _, scrolling: _ });
-    fields!(LabProps { protocol: AttrValue, page: _, host: _ });
-    fields!(MessageId::Number { 0: f64 });
-    fields!(MessageId::Text { 0: String });
-    fields!(Presents { lab: Leads, notes: fn() -> Html });
-    fields!(Presents { lab: _, notes: fn() -> Html });
-    fields!(Stills { picture: String, diagram: Option<String>, caption: String });
-    fields!(Task::Came { 0: Link, 1: Vec<String>, 2: Result<ScenarioText, String> });
-    fields!(Task::Came { 0: link_Link, 1: Vec<String>, 2: Result<ScenarioText, String> });
-    fields!(Task::Done { 0: &'static str });
-    fields!(Task::Dropped { 0: web_sys_File });
-    fields!(Task::Failed { 0: &'static str });
-    fields!(Task::Forget { 0: String });
-    fields!(Task::MakeAddress { 0: u64 });
-    fields!(Task::Packed { 0: u64, 1: Result<Link, &'static str> });
-    fields!(Task::Packed { 0: u64, 1: Result<link_Link, &'static str> });
-    fields!(Task::Read { 0: Result<ScenarioText, String> });
-    fields!(Task::Visit { 0: String, 1: String });
-    fields!(Task::Words { 0: String });
-    fields!(Wrapper {});
-    fields!(['a] [] LabParts<'a> as LabParts {});
-    fields!(['a] [] parent_Event<'a> as parent_Event::Checkpoint { lesson: &'a str, part: usize });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Error { id: Option<&'a MessageId>, message: &'a str });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Event { kind: &'a str, step: u64, says: &'a str });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Key { key: &'a str });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Ready { protocol: &'a str, title: &'a str, step: u64, last: u64 });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Resize { height: u32 });
-    fields!(['a] [] parent_Event<'a> as parent_Event::State { id: &'a MessageId, protocol: &'a str, title: &'a str, step: u64, last: u64, time: f64, branch: &'a str, fingerprint: &'a str, playing: bool, scenario: Option<&'a str> });
-    fields!(['a] [] parent_Event<'a> as parent_Event::Step { step: u64, last: u64, time: f64, says: &'a str, why: &'a str, cite: &'a str, fingerprint: &'a str });
-    fields!(compare_Compare {});
-    fields!(compare_Message::Came { 0: Internal });
-    fields!(compare_Message::Came { 0: _ });
-    fields!(compare_Message::Do { 0: UiAction });
-    fields!(compare_Message::Done { 0: &'static str });
-    fields!(compare_Message::Edit { 0: Internal });
-    fields!(compare_Message::Edit { 0: _ });
-    fields!(compare_Message::Frame { 0: f64 });
-    fields!(compare_Message::Packed { 0: Internal });
-    fields!(compare_Message::Packed { 0: _ });
-    fields!(compare_Message::Rested { 0: u32 });
-    fields!(compare_Message::Seed { 0: String });
-    implements!(Brings: Clone + Copy + Send + Sync);
-    implements!(Came: Clone + Copy + Send + Sync);
-    implements!(Chunk: Clone + Copy + Debug + Eq + PartialEq + Send + Sync);
-    implements!(Chunks: Default + Send + Sync);
-    implements!(CompareProps: Clone + PartialEq + Properties);
-    implements!(Drawing: Default);
-    implements!(Internal: Send + Sync);
-    implements!(Lab: html_Component<Properties = LabProps>);
-    implements!(LabProps: Clone + PartialEq + Properties);
-    implements!(MessageId: Clone + Debug + PartialEq + Send + Serialize + Sync);
-    implements!(Presents: Clone + Copy + Send + Sync);
-    implements!(Stills: Clone + PartialEq + Send + Sync);
-    implements!(Story: Default);
-    implements!(Task: Send + Sync);
-    implements!(Wrapper: Default + html_Component<Message = compare_Message, Properties = CompareProps>);
-    implements!(['a] [] parent_Event<'a>: Send + Serialize + Sync);
-    implements!(compare_Compare: html_Component<Message = compare_Message, Properties = CompareProps>);
-    implements!(compare_Message: Send + Sync);
-    use ::quorarium::web;
-    use ::quorarium::web::chunks;
-    use ::quorarium::web::chunks::Brings;
-    use ::quorarium::web::chunks::Came;
-    use ::quorarium::web::chunks::Chunk;
-    use ::quorarium::web::chunks::Chunks;
-    use ::quorarium::web::chunks::Fetch;
-    use ::quorarium::web::compare as web_compare;
-    use ::quorarium::web::compare::Compare as compare_Compare;
-    use ::quorarium::web::compare::CompareProps;
-    use ::quorarium::web::compare::Internal;
-    use ::quorarium::web::compare::Message as compare_Message;
-    use ::quorarium::web::compare::Wrapper;
-    use ::quorarium::web::crash::banner;
-    use ::quorarium::web::embed as web_embed;
-    use ::quorarium::web::embed::parent;
-    use ::quorarium::web::embed::parent::Event as parent_Event;
-    use ::quorarium::web::embed::parent::MessageId;
-    use ::quorarium::web::lab::Lab;
-    use ::quorarium::web::lab::LabParts;
-    use ::quorarium::web::lab::LabProps;
-    use ::quorarium::web::lab::drawing::Drawing;
-    use ::quorarium::web::present::Leads;
-    use ::quorarium::web::present::Presents;
-    use ::quorarium::web::studio;
-    use ::quorarium::web::studio::stills;
-    use ::quorarium::web::studio::stills::Stills;
-    use ::quorarium::web::tasks;
-    use ::quorarium::web::tasks::Next;
-    use ::quorarium::web::tasks::Task;
-    use ::wasm_bindgen::JsValue;
-    use ::web_sys::Document;
-    use ::web_sys::Element;
-    use ::web_sys::File as web_sys_File;
-    use ::yew::AttrValue;
-    use ::yew::Callback;
-    use ::yew::html::Component as html_Component;
-    use ::yew::html::Context as html_Context;
-    use ::yew::html::Html;
-    use ::yew::html::NodeRef;
-    use ::yew::html::Properties;
+#[cfg(target_arch = "wasm32")] mod wasm_only { use super::*;
+const _: &'static [Chunk] = <Chunk>::ALL;
+const _: &'static str = studio::STYLE;
+const _: &'static str = web_compare::STYLE;
+const _: &'static str = web_embed::STYLE;
+const _: () = { async fn f(a0: &Spec) -> Option<Stills> { stills::stills(a0).await } };
+const _: () = { async fn f(a0: &str, a1: link_Source) -> Result<ScenarioText, String> { tasks::text_of(a0, a1).await } };
+const _: () = { async fn f(a0: &str, a1: web_link_Source) -> Result<ScenarioText, String> { tasks::text_of(a0, a1).await } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Callback<UiAction> { <LabParts<'_>>::dispatch(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::brief(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::notices(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::panel(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::picture(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::timeline(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::view(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>) -> Html { <LabParts<'_>>::words(a0) } };
+const _: () = { fn f(a0: &LabParts<'_>, a1: bool, a2: bool) -> Html { <LabParts<'_>>::dock(a0, a1, a2) } };
+const _: () = { fn f(a0: &impl Serialize) { parent::send(a0) } };
+const _: () = { fn f(a0: impl FnMut(&JsValue) + 'static) { parent::listen(a0) } };
+const _: () = { fn f(a0: impl FnMut(&JsValue) + 'static) { parent::overhear(a0) } };
+const _: () = { fn f(it: *mut Fetch) -> *mut Pin<Box<dyn future_Future<Output = Result<Came, Missing>>>> { it } };
+const _: () = { fn f(it: *mut Next) -> *mut Pin<Box<dyn future_Future<Output = Task>>> { it } };
+const _: () = { fn f(it: *mut compare_Compare) -> *mut Wrapper { it } };
+const _: () = { let _ = <Chunks>::look; };
+const _: () = { let _ = <Drawing>::draw; };
+const _: () = { use ::quorarium::language::{Table, Piece}; };
+const _: () = { use ::quorarium::lesson::{course, path, player, progress, prose, solution}; };
+const _: () = { use ::quorarium::lesson::{course, player, progress, prose, solution}; };
+const _: () = { use ::quorarium::web::chunks::{Chunks}; };
+const _: () = { use ::quorarium::web::compare::{page}; };
+const _: () = { use ::quorarium::web::crash::{banner}; };
+const _: () = { use ::quorarium::web::embed::{command, options, parent, around_lesson}; };
+const _: () = { use ::quorarium::web::lab::{explained, input, playback, run, sharing, state, story, transition, view_model, view_options, drawing}; };
+const _: () = { use ::quorarium::web::lab::{explained, input, playback, run, sharing, state, transition, view_model, view_options, drawing}; };
+const _: () = { use ::quorarium::web::present::{font_size, slides, story, Leads}; };
+const _: () = { use ::quorarium::web::studio::{snippets, spec, stills, page}; };
+const _: () = { use ::quorarium::web::{action, crash, drag, embed, hero, keys, lab, lesson_source, link, pace, present, route, studio, chunks, compare, tasks}; };
+const _: () = { use ::quorarium::web::{action, crash, embed, hero, keys, lab, pace, present, studio, compare, chosen, chunks, tasks, drag, link, route, lesson_source}; };
+const _: () = { use ::quorarium::{api, catalog, compare, experiment, find, language, lesson, link, presets, render, scenario, services, session, text, web, fleet, machine, protocol, protocols, sim, embed, scenarios}; };
+const _: () = { use ::quorarium::{web, api, catalog, compare, experiment, find, language, lesson, link, presets, render, scenario, services, session, text, fleet, machine, protocol, protocols, sim, embed, scenarios}; };
+const _: Chunk = Chunk::Compare;
+const _: Chunk = Chunk::Find;
+const _: Chunk = Chunk::Fleet;
+const _: Chunk = Chunk::Language;
+const _: Chunk = Chunk::Learn;
+const _: Chunk = Chunk::Present;
+const _: Chunk = Chunk::Sheets;
+const _: Chunk = Chunk::Speed;
+const _: Chunk = Chunk::Studio;
+const _: Chunk = Chunk::Views;
+const _: Presents = present::PRESENTS;
+const _: Task = Task::GoOn;
+const _: Task = Task::MomentChanged;
+const _: compare_Message = compare_Message::Again;
+const _: compare_Message = compare_Message::Resized;
+const _: compare_Message = compare_Message::Share;
+const _: fn(&'static str) = parent::report_height;
+const _: fn(&Chunks) -> Html = <Chunks>::apology;
+const _: fn(&Chunks) -> bool = <Chunks>::is_coming;
+const _: fn(&Chunks, &LabState) -> Html = <Chunks>::sheet;
+const _: fn(&Chunks, Chunk) -> Option<Brings> = <Chunks>::get;
+const _: fn(&Document, u64, String) -> Option<Element> = banner::banner;
+const _: fn(&Drawing, Target) -> Option<render_Point> = <Drawing>::place;
+const _: fn(&JsValue, &str) -> JsValue = parent::get;
+const _: fn(&Session) -> Stills = <Stills>::of;
+const _: fn(&mut Chunks) = <Chunks>::try_again;
+const _: fn(&mut Chunks, Chunk) -> Option<Fetch> = <Chunks>::need;
+const _: fn(&mut Chunks, Chunk, Result<Came, Missing>) = <Chunks>::came;
+const _: fn(&mut Drawing, &LabState, bool, bool) -> bool = <Drawing>::has_other_room;
+const _: fn(&mut Drawing, f64) -> bool = <Drawing>::measure;
+const _: fn(&mut Lab, &html_Context<Lab>, Chunk) = <Lab>::need;
+const _: fn(&mut Lab, &html_Context<Lab>, UiAction) = <Lab>::apply;
+const _: fn(&mut LabState, Task) -> Option<Next> = tasks::run;
+const _: fn(&parent_Event<'_>) = parent::post;
+const _: fn(&str) -> Vec<&'static ProtocolEntry> = chunks::lacking_protocols;
+const _: fn(&str) = parent::hand_back;
+const _: fn(&str, &str) -> Html = web_embed::page;
+const _: fn() = banner::watch;
+const _: fn() = web::start;
+const _: fn(Chunk) -> Fetch = <Chunk>::fetch;
+fields!(Brings::Find { 0: _ });
+fields!(Brings::Fleet { 0: _ });
+fields!(Brings::Language { 0: fn(&[u8]) -> bool });
+fields!(Brings::Place { 0: _ });
+fields!(Brings::Present { 0: Presents });
+fields!(Brings::Sheets { 0: fn(&LabState) -> Html });
+fields!(Brings::Speed { 0: _ });
+fields!(Brings::Views { 0: _ });
+fields!(Came { style: &'static str, brings: Brings });
+fields!(Chunks {});
+fields!(CompareProps {});
+fields!(Drawing { stage: NodeRef, frame: Frame, shapes: Rc<Vec<Shape>>, beside: Rc<Vec<Shape>>, views: _ });
+fields!(Lab { state: Result<LabState, String>, chunks: Chunks, presenter: _, drawing: Drawing, sources: _, scrolling: _ });
+fields!(Lab { state: Result<LabState, String>, chunks: _, presenter: _, drawing: Drawing, sources: _, scrolling: _ });
+fields!(LabProps { protocol: AttrValue, page: _, host: _ });
+fields!(MessageId::Number { 0: f64 });
+fields!(MessageId::Text { 0: String });
+fields!(Presents { lab: Leads, notes: fn() -> Html });
+fields!(Presents { lab: _, notes: fn() -> Html });
+fields!(Stills { picture: String, diagram: Option<String>, caption: String });
+fields!(Task::Came { 0: Link, 1: Vec<String>, 2: Result<ScenarioText, String> });
+fields!(Task::Came { 0: link_Link, 1: Vec<String>, 2: Result<ScenarioText, String> });
+fields!(Task::Done { 0: &'static str });
+fields!(Task::Dropped { 0: web_sys_File });
+fields!(Task::Failed { 0: &'static str });
+fields!(Task::Forget { 0: String });
+fields!(Task::MakeAddress { 0: u64 });
+fields!(Task::Packed { 0: u64, 1: Result<Link, &'static str> });
+fields!(Task::Packed { 0: u64, 1: Result<link_Link, &'static str> });
+fields!(Task::Read { 0: Result<ScenarioText, String> });
+fields!(Task::Visit { 0: String, 1: String });
+fields!(Task::Words { 0: String });
+fields!(Wrapper {});
+fields!(['a] [] LabParts<'a> as LabParts {});
+fields!(['a] [] parent_Event<'a> as parent_Event::Checkpoint { lesson: &'a str, part: usize });
+fields!(['a] [] parent_Event<'a> as parent_Event::Error { id: Option<&'a MessageId>, message: &'a str });
+fields!(['a] [] parent_Event<'a> as parent_Event::Event { kind: &'a str, step: u64, says: &'a str });
+fields!(['a] [] parent_Event<'a> as parent_Event::Key { key: &'a str });
+fields!(['a] [] parent_Event<'a> as parent_Event::Ready { protocol: &'a str, title: &'a str, step: u64, last: u64 });
+fields!(['a] [] parent_Event<'a> as parent_Event::Resize { height: u32 });
+fields!(['a] [] parent_Event<'a> as parent_Event::State { id: &'a MessageId, protocol: &'a str, title: &'a str, step: u64, last: u64, time: f64, branch: &'a str, fingerprint: &'a str, playing: bool, scenario: Option<&'a str> });
+fields!(['a] [] parent_Event<'a> as parent_Event::Step { step: u64, last: u64, time: f64, says: &'a str, why: &'a str, cite: &'a str, fingerprint: &'a str });
+fields!(compare_Compare {});
+fields!(compare_Message::Came { 0: Internal });
+fields!(compare_Message::Came { 0: _ });
+fields!(compare_Message::Do { 0: UiAction });
+fields!(compare_Message::Done { 0: &'static str });
+fields!(compare_Message::Edit { 0: Internal });
+fields!(compare_Message::Edit { 0: _ });
+fields!(compare_Message::Frame { 0: f64 });
+fields!(compare_Message::Packed { 0: Internal });
+fields!(compare_Message::Packed { 0: _ });
+fields!(compare_Message::Rested { 0: u32 });
+fields!(compare_Message::Seed { 0: String });
+implements!(Brings: Clone + Copy + Send + Sync);
+implements!(Came: Clone + Copy + Send + Sync);
+implements!(Chunk: Clone + Copy + Debug + Eq + PartialEq + Send + Sync);
+implements!(Chunks: Default + Send + Sync);
+implements!(CompareProps: Clone + PartialEq + Properties);
+implements!(Drawing: Default);
+implements!(Internal: Send + Sync);
+implements!(Lab: html_Component<Properties = LabProps>);
+implements!(LabProps: Clone + PartialEq + Properties);
+implements!(MessageId: Clone + Debug + PartialEq + Send + Serialize + Sync);
+implements!(Presents: Clone + Copy + Send + Sync);
+implements!(Stills: Clone + PartialEq + Send + Sync);
+implements!(Story: Default);
+implements!(Task: Send + Sync);
+implements!(Wrapper: Default + html_Component<Message = compare_Message, Properties = CompareProps>);
+implements!(['a] [] parent_Event<'a>: Send + Serialize + Sync);
+implements!(compare_Compare: html_Component<Message = compare_Message, Properties = CompareProps>);
+implements!(compare_Message: Send + Sync);
+use ::quorarium::web::chunks::Brings;
+use ::quorarium::web::chunks::Came;
+use ::quorarium::web::chunks::Chunk;
+use ::quorarium::web::chunks::Chunks;
+use ::quorarium::web::chunks::Fetch;
+use ::quorarium::web::chunks;
+use ::quorarium::web::compare as web_compare;
+use ::quorarium::web::compare::Compare as compare_Compare;
+use ::quorarium::web::compare::CompareProps;
+use ::quorarium::web::compare::Internal;
+use ::quorarium::web::compare::Message as compare_Message;
+use ::quorarium::web::compare::Wrapper;
+use ::quorarium::web::crash::banner;
+use ::quorarium::web::embed as web_embed;
+use ::quorarium::web::embed::parent::Event as parent_Event;
+use ::quorarium::web::embed::parent::MessageId;
+use ::quorarium::web::embed::parent;
+use ::quorarium::web::lab::Lab;
+use ::quorarium::web::lab::LabParts;
+use ::quorarium::web::lab::LabProps;
+use ::quorarium::web::lab::drawing::Drawing;
+use ::quorarium::web::present::Leads;
+use ::quorarium::web::present::Presents;
+use ::quorarium::web::studio::stills::Stills;
+use ::quorarium::web::studio::stills;
+use ::quorarium::web::studio;
+use ::quorarium::web::tasks::Next;
+use ::quorarium::web::tasks::Task;
+use ::quorarium::web::tasks;
+use ::quorarium::web;
+use ::wasm_bindgen::JsValue;
+use ::web_sys::Document;
+use ::web_sys::Element;
+use ::web_sys::File as web_sys_File;
+use ::yew::AttrValue;
+use ::yew::Callback;
+use ::yew::html::Component as html_Component;
+use ::yew::html::Context as html_Context;
+use ::yew::html::Html;
+use ::yew::html::NodeRef;
+use ::yew::html::Properties;
 }
