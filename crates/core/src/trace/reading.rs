@@ -68,7 +68,7 @@ pub fn read(
             && let Err(why) = reader.add(number, text)
         {
             let is_unfinished =
-                serde_json::from_slice::<IgnoredAny>(text).is_err_and(|it| it.is_eof());
+                serde_json::from_slice::<IgnoredAny>(text).is_err_and(|error| error.is_eof());
             is_cut = is_unfinished
                 && reader.trace.servers > 0
                 && source.fill_buf().unwrap_or_default().is_empty();

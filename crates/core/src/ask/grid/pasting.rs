@@ -26,7 +26,8 @@ impl Grid {
     /// Takes text that is pasted into a cell, and returns the cell to go on in. Returns `None` for text that belongs in that
     /// one row, and is simply typed.
     pub fn paste(&mut self, (first, column): Place, text: &str) -> Option<Place> {
-        let lines: Vec<&str> = text.lines().map(str::trim).filter(|it| !it.is_empty()).collect();
+        let lines: Vec<&str> =
+            text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
         let sign = self.layout.pair_sign;
         let is_typed = |line: &str| {
             column == Column::Other
@@ -158,12 +159,13 @@ impl Grid {
         let sign = self.layout.pair_sign;
         let is_named = |line: &str| {
             read(&join_pairs(line.trim(), sign))
-                .is_some_and(|it| it.iter().all(|it| node_of(it).is_some()))
+                .is_some_and(|names| names.iter().all(|name| node_of(name).is_some()))
         };
         let skipped = pasted::around_logs(&lines.join("\n"), &is_named);
         self.note_skipped(lines, &skipped);
 
-        let kept = (1..).zip(lines).filter(|(line, _)| skipped.iter().all(|it| it.line != *line));
+        let kept =
+            (1..).zip(lines).filter(|(line, _)| skipped.iter().all(|unread| unread.line != *line));
         let bare = |(_, line): (u32, &&str)| match pasted::bare(line) {
             bare if is_named(&bare) && !self.names_columns(line) => bare.trim().to_string(),
             _ => line.to_string(),
@@ -174,10 +176,11 @@ impl Grid {
     fn note_skipped(&mut self, lines: &[&str], skipped: &[Skipped]) {
         self.skipped = skipped
             .iter()
-            .filter_map(|it| lines.get(it.line as usize - 1))
-            .map(|it| it.trim().to_string())
+            .filter_map(|unread| lines.get(unread.line as usize - 1))
+            .map(|line| line.trim().to_string())
             .collect();
-        self.first_index = skipped.iter().find_map(|it| it.first_index).filter(|it| *it != 1);
+        self.first_index =
+            skipped.iter().find_map(|unread| unread.first_index).filter(|index| *index != 1);
     }
 
     /// The row of a pasted node: its own, or else a blank one that no other pasted line names, or else a new one.

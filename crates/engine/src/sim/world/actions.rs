@@ -329,14 +329,15 @@ impl World {
             .filter(|_| self.scratch.telling)
             .and_then(|service| service.caveat(&self.ghost, self.cluster(), client, operation));
         self.remark(|cluster| {
-            let told = service.and_then(|it| it.told(client, operation)).unwrap_or_else(|| {
-                tr!(
-                    "{client} sends {command} to {node}.",
-                    client,
-                    command = in_sentence(&operation.to_string()),
-                    node = cluster.name(to)
-                )
-            });
+            let told =
+                service.and_then(|service| service.told(client, operation)).unwrap_or_else(|| {
+                    tr!(
+                        "{client} sends {command} to {node}.",
+                        client,
+                        command = in_sentence(&operation.to_string()),
+                        node = cluster.name(to)
+                    )
+                });
             Vec::from_iter([told].into_iter().chain(caveat)).join(" ")
         });
         self.send_request(client, sequence, operation.clone(), to);

@@ -115,7 +115,8 @@ impl<'s> Log<'s> {
         let is_internal =
             |cell: &LogCell| cell.is_noop() || cell.kind == CommandKind::Configuration;
         let cells = Vec::from_iter(
-            all.iter().filter(|it| shows_noops || !is_internal(it) || Some(it.index) == subject),
+            all.iter()
+                .filter(|cell| shows_noops || !is_internal(cell) || Some(cell.index) == subject),
         );
 
         let missing = match all.last() {

@@ -126,8 +126,8 @@ pub(super) fn cut_marks(plan: &mut Plan) -> Vec<Shape> {
     for (from, to, route) in drawn(plan) {
         let Some(position) = links::mark_position(plan.scene, from, to) else { continue };
         let side = 2 * links::SCISSORS;
-        let places =
-            [0, -120, 120, -240, 240].map(|it| Bounds::around(route.at(position + it), side, side));
+        let places = [0, -120, 120, -240, 240]
+            .map(|shift| Bounds::around(route.at(position + shift), side, side));
         if let Some(place) = plan.token_room.claim(&places, &|_| 0) {
             all.push(links::cut_mark(
                 plan.scene,

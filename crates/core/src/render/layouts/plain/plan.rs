@@ -298,7 +298,7 @@ impl<'a> Plan<'a> {
         let is_ambiguous = |place: &Bounds| {
             let reach = 2 * (outer_radius(self.radius) + 2 * GAP);
             let nodes = self.places.iter().map(|it| Bounds::around(*it, reach, reach));
-            nodes.filter(|it| it.meets(place)).count() > 1
+            nodes.filter(|node| node.meets(place)).count() > 1
                 || groups::is_across(&walls, figure.middle(), place.middle())
         };
 

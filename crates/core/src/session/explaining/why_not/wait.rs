@@ -330,7 +330,8 @@ pub(super) fn lacks_leader(world: &World) -> bool {
 fn working_leader(world: &World) -> Option<NodeId> {
     let leader = world.leader().filter(|it| world.host(*it).is_awake())?;
     let epoch = |node| world.status(node).map(|it| it.epoch);
-    let followers = world.reachable_voters(leader).iter().filter(|it| epoch(*it) <= epoch(leader));
+    let followers =
+        world.reachable_voters(leader).iter().filter(|voter| epoch(*voter) <= epoch(leader));
     world
         .membership_at(leader)
         .has_quorum(QuorumKind::Commit, followers.collect())
