@@ -117,10 +117,10 @@ fn lab(title: &str, state: LabState) -> Picture {
 fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
     let (player, session) = Player::enter(lesson.clone(), 0)
         .map_err(|wrong| format!("{}: {}", lesson.id, wrong.error.message))?;
-    let (part, emphasis) = (&lesson.parts[0], player.emphasis());
+    let (part, description) = (&lesson.parts[0], player.description(&session));
     let hides = |detail| part.hides.contains(&detail);
     let view = View {
-        beside: if hides(Detail::Count) || emphasis.hides_count() {
+        beside: if hides(Detail::Count) || description.emphasis.hides_count() {
             Beside::Logs
         } else {
             Beside::All
@@ -128,7 +128,7 @@ fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
         focus: player.focus(&session),
         quorums: if player.outlines_quorums() { session.quorums() } else { Vec::new() },
         has_console: false,
-        emphasis,
+        description,
     };
     let mut class = session.protocol().to_string() + &player.classes();
     let is_asking = matches!(player.pending(), Pending::Question(_));

@@ -15,6 +15,7 @@ use quorarium_core::render::fleet::{self, Moment};
 use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::{client_history, mermaid, still};
+use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
 use quorarium_core::session::fleet::FleetSession;
@@ -259,6 +260,9 @@ fn still(arguments: &Arguments, input: &Input, limits: Limits) -> Result<String,
         return of_diagram(arguments, &session, layout);
     }
     Ok(match arguments.format() {
+        Format::Svg | Format::Png if session.picture(None).kind == PictureKind::History => {
+            of_history(arguments, &session)?
+        }
         Format::Svg | Format::Png | Format::Gif => {
             still::picture(&session, arguments.width(), &stylesheet(arguments.theme.into()))
         }

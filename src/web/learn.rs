@@ -66,6 +66,7 @@ pub const STYLE: &str = style_sheets!(
     "lesson-figure.css",
     "lesson-flow.css",
     "overview.css",
+    "plain-stage.css",
     "course.css",
     "chapters.css",
     "continue.css",

@@ -6,6 +6,7 @@ use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
 use quorarium::language::{fill_in, in_english};
 use quorarium::presets;
 use quorarium::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
+use quorarium::scenario::picture_parts::Part;
 use quorarium::session::open::open_scenario;
 use quorarium::session::picture_form::PictureForm;
 
@@ -109,7 +110,8 @@ fn the_form_rewrites_only_the_lines_of_its_fields() {
     let story = "note One.\ntimeout A # Go\nnote Two.\npicture full\n";
     let text = format!("cluster raft 3\ngroup West C\nname c7=Ann\n{story}");
     let mut form = PictureForm::read(&text, &open(&text)).unwrap();
-    form.choice.parts[..4].copy_from_slice(&[false, true, true, true]);
+    form.choice.parts.set(Part::Clients, false);
+    form.choice.parts.set(Part::Terms, true);
     form.rows[1].name = "the first".to_string();
     form.rows[1].group = Some("West".to_string());
 

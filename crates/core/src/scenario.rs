@@ -77,6 +77,8 @@ pub mod number;
 pub mod parse;
 pub(crate) mod pasted;
 pub mod phrase;
+#[doc(hidden)]
+pub mod picture_parts;
 pub mod recovery;
 pub mod section;
 pub(crate) mod spelling;

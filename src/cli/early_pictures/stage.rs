@@ -2,7 +2,7 @@
 //! between them.
 
 use quorarium::web::lab::state::LabState;
-use quorarium_core::render::emphasis::Emphasis;
+use quorarium_core::render::description::{Assembled, Description};
 use quorarium_core::render::layout::Beside;
 use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Seen, StageParams};
@@ -24,7 +24,7 @@ pub struct Grid {
 #[derive(Default)]
 pub struct View {
     pub beside: Beside,
-    pub emphasis: Emphasis,
+    pub description: Description,
     /// The targets that the open question or goal is about.
     pub focus: Vec<Target>,
     pub quorums: Vec<Quorum>,
@@ -35,13 +35,14 @@ impl View {
     /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage.
     pub fn draw(&self, state: &LabState, grid: &Grid, is_phone: bool) -> Vec<Vec<String>> {
         let shown = &state.run.shown;
-        let (mut scene, mut before) =
-            (Scene::clone(&shown.scene), shown.before.as_deref().cloned());
-        before.iter_mut().chain([&mut scene]).for_each(|scene| self.emphasis.apply(scene));
+        let assemble =
+            |scene: &Scene| self.description.assemble(state.run.session(), scene.clone());
+        let Assembled { scene, painter, .. } = assemble(&shown.scene);
+        let before = shown.before.as_deref().map(|before| assemble(before).scene);
         let stage = if self.has_console && !is_phone {
             stage::beside_console(&scene)
         } else {
-            stage::of(&scene)
+            painter.stage
         };
         let (beside, clock) = (self.beside, state.on_stage().1);
         let draw = |frame| {

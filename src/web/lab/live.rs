@@ -36,6 +36,7 @@ use parts::LabParts;
 use quorarium_core::chunks::has_scenarios;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Query, View};
+use quorarium_core::render::description::Description;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -173,20 +174,26 @@ impl LiveLab {
         }
     }
 
-    /// Follows the scenario's choice of a picture. Returns false while the code for that is being downloaded.
-    fn follow_author(&mut self) -> bool {
-        if self.appearance.painter.is_some() || !self.state.run.session().chooses_picture() {
-            self.drawing.authored = authored::Authored::default();
-            return true;
+    /// The page's or the scenario's choice of a picture. It is `None` while the code for that is being downloaded.
+    fn chosen_picture(&mut self) -> Option<Description> {
+        if self.appearance.picture.is_some() {
+            return self.appearance.picture.clone();
         }
 
-        // After a failed download, the full picture is better than none.
-        self.drawing.authored.code = self.handle.load(authored::CODE);
-        let Some(code) = self.drawing.authored.code else {
-            return self.handle.has_failed(authored::CODE);
-        };
-        (code.follow)(&mut self.drawing.authored, &mut self.state);
-        true
+        let subject =
+            self.handle.loaded(links::CODE).and_then(|code| (code.reader.subject)(&self.state));
+        let mut emphasis = self.appearance.emphasis.clone();
+        emphasis.subject = emphasis.subject.take().or(subject);
+        if self.state.run.session().chooses_picture() {
+            if let Some(describe) = self.handle.load(authored::CODE) {
+                return Some(describe(&mut self.state, emphasis));
+            }
+            // After a failed download, the full picture is better than none.
+            if !self.handle.has_failed(authored::CODE) {
+                return None;
+            }
+        }
+        Some(Description::full(emphasis))
     }
 
     /// Updates the answers as far as the page allows them, and downloads the panels' code once that is needed.
@@ -241,7 +248,7 @@ impl Playable for LiveLab {
 
     fn root(&self) -> Root {
         let (state, options) = (&self.state, &self.state.view_options);
-        let alarm = (!self.appearance.emphasis.hides_violations).then(|| state.run.alarm());
+        let alarm = (!self.drawing.chosen.emphasis.hides_violations).then(|| state.run.alarm());
         let announcements = html! {
             <>
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
@@ -397,7 +404,11 @@ impl Playable for LiveLab {
             self.state.refusal = lookup(NOT_LOADED).to_string();
         }
         let _names = self.state.run.session().use_display_names();
-        let has_picture = self.follow_author();
+        let picture = self.chosen_picture();
+        let has_picture = picture.is_some();
+        if let Some(picture) = picture {
+            self.drawing.choose(picture, &mut self.state);
+        }
         self.explain();
         let (state, handle) = (&mut self.state, &self.handle);
         state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
@@ -422,7 +433,6 @@ impl Playable for LiveLab {
         {
             update(&mut self.drawing.history, state, self.appearance.history);
         }
-        self.drawing.subject = handle.loaded(links::CODE).and_then(|it| (it.reader.subject)(state));
         if has_picture {
             self.drawing.draw(
                 state,

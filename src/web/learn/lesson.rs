@@ -28,8 +28,9 @@ use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::prose::resolve_target;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::link::{Query, View};
+use quorarium_core::render::description::Description;
 use quorarium_core::render::layout::Beside;
-use quorarium_core::render::plain::{self, PAINTER};
+use quorarium_core::render::plain;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::Session;
 use quorarium_core::session::open::open_scenario;
@@ -384,16 +385,17 @@ impl Playable for LabLesson {
         self.figure.iter_mut().for_each(|it| it.update(state));
         let headline = part.now.drawn.headline(state.run.shown.fingerprint);
         appearance.headline = headline.filter(|_| !state.playback.is_playing).map(str::to_string);
-        appearance.emphasis = part.now.drawn.emphasis();
-        appearance.emphasis.hides_violations |= part.now.player.emphasis().hides_violations;
-        let is_plain =
-            part.lesson.is_plain(part.at) && has_room && !state.view_options.is_presenting;
-        appearance.painter = is_plain.then_some(PAINTER);
-        if self.has_taken_over {
-            appearance.emphasis = std::mem::take(&mut appearance.emphasis).for_free_play();
-        } else if state.playback.is_replaying() {
-            appearance.emphasis.show_messages();
+        let mut picture = part.now.drawn.description(state.run.session());
+        picture.emphasis.hides_violations |= part.now.player.emphasis().hides_violations;
+        if !has_room || state.view_options.is_presenting {
+            picture = Description::full(picture.emphasis);
         }
+        if self.has_taken_over {
+            picture = picture.for_acting();
+        } else if state.playback.is_replaying() {
+            picture.show_messages();
+        }
+        appearance.picture = Some(picture);
         appearance.history = reveals(part);
         self.lab.help = help(part);
         if self.is_on_script() {

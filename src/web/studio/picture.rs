@@ -3,7 +3,8 @@
 use super::form::{checkbox, choice, found};
 use crate::web::dom_events;
 use quorarium_core::language::tr;
-use quorarium_core::scenario::drawing::{PARTS, PictureKind};
+use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::picture_form::{PictureForm, Row};
 use yew::prelude::*;
 
@@ -19,12 +20,12 @@ pub fn fields(form: &PictureForm, problem: &str, changed: &Callback<PictureForm>
         })
     };
 
-    let part = |(index, name): (usize, &'static str)| {
-        checkbox(
-            name,
-            form.choice.parts[index],
-            change(index, |form, index, value| form.choice.parts[index] = value == "on"),
-        )
+    let part = |(index, &(part, name)): (usize, &(Part, &'static str))| {
+        let switch = change(index, |form, index, value| {
+            let (part, _) = Part::NAMED[index];
+            form.choice.parts.set(part, value == "on");
+        });
+        checkbox(name, form.choice.parts.has(part), switch)
     };
     let row = |(index, row): (usize, &Row)| {
         let rename = change(index, |form, index, name| form.rows[index].name = name);
@@ -42,7 +43,7 @@ pub fn fields(form: &PictureForm, problem: &str, changed: &Callback<PictureForm>
         <fieldset>
             { choice(tr!("Picture"), &PictureKind::ALL[..PictureKind::History as usize], form.choice.kind, kind) }
             if form.choice.kind == PictureKind::Plain {
-                { for PARTS.into_iter().enumerate().map(part) }
+                { for Part::NAMED.iter().enumerate().map(part) }
                 { for form.rows.iter().enumerate().map(row) }
             }
             if !problem.is_empty() { <p class="wide problem" role="alert">{ problem }</p> }

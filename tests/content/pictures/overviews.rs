@@ -7,10 +7,9 @@ use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
 use quorarium::lesson::player::{Player, perform};
 use quorarium::render::layout::Beside;
-use quorarium::render::plain::PAINTER;
-use quorarium::render::stage::{Seen, StageParams};
 use quorarium::render::target::Target;
 use quorarium::render::{Frame, Shape};
+use quorarium::scenario::picture_parts::Part;
 use quorarium::session::Session;
 use std::rc::Rc;
 
@@ -28,11 +27,9 @@ const ELEMENTS: [(Detail, &str); 6] = [
 ];
 
 fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
-    let mut scene = session.scene();
-    player.emphasis().apply(&mut scene);
-    let frame = Frame { width, height };
-    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-    PAINTER.picture(&scene, Seen::default(), params)
+    let _names = session.use_display_names();
+    let picture = player.description(session).assemble(session, session.scene());
+    picture.shapes(Frame { width, height }, Beside::All, None)
 }
 
 /// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.
@@ -176,9 +173,8 @@ fn a_variable_gets_a_column_and_entries_stand_under_their_indexes() {
 fn the_message_that_a_stop_is_about_has_a_card() {
     let mut missing = Vec::new();
     visit("", |name, _, player, session, _| {
-        let mut scene = session.scene();
-        player.emphasis().apply(&mut scene);
-        let subject = scene.extras.message.filter(|_| !scene.extras.revealed.hides("card"));
+        let scene = player.description(session).assemble(session, session.scene()).scene;
+        let subject = scene.extras.message.filter(|_| scene.shows(Part::Card));
         let Some(number) = subject else { return };
         for frame in &FRAMES[..2] {
             let shapes = draw(player, session, *frame);

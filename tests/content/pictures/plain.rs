@@ -8,10 +8,9 @@ use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
 use quorarium::handout::images::{Images, Look};
 use quorarium::presets::LECTURES;
-use quorarium::render::emphasis::Emphasis;
+use quorarium::render::description::Description;
 use quorarium::render::layout::{Beside, Bounds};
-use quorarium::render::plain::{self, PAINTER};
-use quorarium::render::stage::{Seen, StageParams};
+use quorarium::render::plain;
 use quorarium::render::stylesheet::Theme;
 use quorarium::render::{Form, Frame, Shape, still};
 use quorarium::session::Session;
@@ -21,15 +20,9 @@ const WIDTHS: [u32; 3] = [686, 358, 1_180];
 
 fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
     let _names = session.use_display_names();
-    let mut emphasis = Emphasis::default();
-    emphasis.subject = session.subject();
-    let mut scene = session.scene();
-    emphasis.apply(&mut scene);
-    plain::prepare(&mut scene, session, session.picture(None), emphasis.subject.as_ref());
-
-    let frame = plain::natural_frame(&scene, width);
-    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-    (PAINTER.picture(&scene, Seen::default(), params), frame)
+    let picture = Description::of_step(session).of_cluster().assemble(session, session.scene());
+    let frame = plain::natural_frame(&picture.scene, width);
+    (picture.shapes(frame, Beside::All, None), frame)
 }
 
 /// The texts of the shapes whose keys begin like this.

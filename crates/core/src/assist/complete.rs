@@ -9,10 +9,10 @@ use crate::catalog::{self, SERVICES, entries, find_protocol};
 use crate::experiment::{Measure, Parameter};
 use crate::language::lookup;
 use crate::protocol::options::OptionKind;
-use crate::scenario::drawing::PARTS;
 use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
+use crate::scenario::picture_parts::Part;
 use crate::scenario::statement::{LEADER, MACHINE, MAP};
 use crate::scenario::subject::COUNTS;
 use crate::scenario::token;
@@ -117,7 +117,7 @@ fn offer<'a>(words: &Words, slot: Slot, arguments: &[&str], word: &'a str) -> Of
         }
         Slot::Other("RULE-ID") => words.rules(|rule| rule.can_be_off()),
         Slot::Other("COUNT") => COUNTS.map(Completion::word).to_vec(),
-        Slot::Other("PART") => PARTS.map(Completion::word).to_vec(),
+        Slot::Other("PART") => Part::words().map(Completion::word).collect(),
         Slot::Other("NODE=NAME") => assigned(words.nodes()),
         Slot::Other("KIND") => words.messages(),
         Slot::Other("TIMER") => {

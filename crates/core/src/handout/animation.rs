@@ -2,9 +2,10 @@
 
 use super::Kind;
 use super::images::Images;
-use super::picture::Staged;
+use super::picture::{assemble, describe};
 use crate::language::tr;
 use crate::protocol::time::Micros;
+use crate::render::layouts::description::Assembled;
 use crate::render::markup::flip_book::FlipBook;
 use crate::render::stills::flow::MUTED;
 use crate::render::{Frame, Shape};
@@ -101,7 +102,7 @@ impl<'i> Animation<'i> {
             traffic.is_unhurried = true;
             traffic.follow(session);
             let (mut clock, due) = (session.now(), session.next_due().unwrap_or_default());
-            let staged = Staged::new(session, None, self.images.look.is_slide);
+            let picture = assemble(session, &describe(session, None, self.images.look.is_slide));
             while traffic.time_left(tempo) > left {
                 if traffic.hold().is_none() {
                     clock += Micros(
@@ -109,7 +110,7 @@ impl<'i> Animation<'i> {
                     );
                 }
                 traffic.pass(left, tempo);
-                self.book.add(self.on_the_way(index, &staged, &traffic, clock), FRAME_MS);
+                self.book.add(self.on_the_way(index, &picture, &traffic, clock), FRAME_MS);
                 traffic.begin_frame();
                 left = FRAME_MS * 1_000;
             }
@@ -128,19 +129,19 @@ impl<'i> Animation<'i> {
     fn on_the_way(
         &self,
         index: usize,
-        staged: &Staged,
+        picture: &Assembled,
         traffic: &Traffic,
         clock: Micros,
     ) -> Vec<Shape> {
         let entry = &self.images.entries[index];
         let is_question = entry.kind == Kind::Question;
-        let headline = if is_question || staged.scene.step == entry.start {
+        let headline = if is_question || picture.scene.step == entry.start {
             ""
         } else {
-            &staged.scene.headline
+            &picture.scene.headline
         };
         let caption = (MUTED, entry.lead_in.unwrap_or(headline));
-        self.images.draw(staged, caption, is_question, traffic.trips(), clock)
+        self.images.draw(picture, caption, is_question, traffic.trips(), clock)
     }
 
     /// Lowers the frame rate of the movements until at most this many frames are left. The holds keep their frames.

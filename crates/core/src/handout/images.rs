@@ -1,10 +1,11 @@
 //! The stops of a story as images. They all have one size, so that nothing jumps from one slide to the next.
 
-use super::picture::{Staged, has_history_below, history};
+use super::picture::{assemble, describe, has_history_below, history};
 use super::{Entry, Kind, entries};
 use crate::language::tr;
 use crate::live::{current_styles, style_sheets};
 use crate::protocol::time::Micros;
+use crate::render::layouts::description::Assembled;
 use crate::render::layouts::plain;
 use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage::{Seen, StageParams};
@@ -75,7 +76,7 @@ impl Images {
             start: place.step,
             place,
             lead_in: None,
-            caption: Staged::new(&session, None, false).scene.headline,
+            caption: assemble(&session, &describe(&session, None, false)).scene.headline,
             detail: None,
             notes: Vec::new(),
             subject: None,
@@ -116,9 +117,9 @@ impl Images {
         if look.is_slide {
             self.fit_slide(below);
         } else {
-            let height = |staged: Staged| match staged.kind {
+            let height = |picture: Assembled| match picture.kind {
                 PictureKind::Plain | PictureKind::History => {
-                    plain::natural_frame(&staged.scene, width).height
+                    plain::natural_frame(&picture.scene, width).height
                 }
                 _ => FULL.height,
             };
@@ -141,7 +142,7 @@ impl Images {
     /// Enlarges a stage of the proportions 16:9 until every stop fits, with this much room below it.
     fn fit_slide(&mut self, below: u32) {
         let count = self.entries.len();
-        let (mut index, mut staged) = (0, self.go_to(0));
+        let (mut index, mut picture) = (0, self.go_to(0));
 
         for unit in 48..200 {
             self.top = self.caption_height(16 * unit);
@@ -150,15 +151,15 @@ impl Images {
 
             // The stop that was too large for the last stage is tried first.
             let all_fit = (0..count).all(|_| {
-                let fits = match staged.kind {
+                let fits = match picture.kind {
                     PictureKind::Plain | PictureKind::History => {
-                        plain::fits(&staged.scene, self.stage)
+                        plain::fits(&picture.scene, self.stage)
                     }
                     _ => self.stage.width >= FULL.width && self.stage.height >= FULL.height,
                 };
                 if fits {
                     index = (index + 1) % count;
-                    staged = self.go_to(index);
+                    picture = self.go_to(index);
                 }
                 fits
             });
@@ -258,21 +259,22 @@ impl Images {
         self.session.perform(&place.statement()).expect("a stop is a step of its own run");
     }
 
-    fn go_to(&mut self, index: usize) -> Staged {
+    fn go_to(&mut self, index: usize) -> Assembled {
         self.seek(index);
-        Staged::new(&self.session, Some(&self.entries[index]), self.look.is_slide)
+        let description = describe(&self.session, Some(&self.entries[index]), self.look.is_slide);
+        assemble(&self.session, &description)
     }
 
     pub(super) fn at_stop(&mut self, index: usize) -> Vec<Shape> {
         self.lay_out();
-        let staged = self.go_to(index);
-        let now = staged.scene.now;
+        let picture = self.go_to(index);
+        let now = picture.scene.now;
         let entry = &self.entries[index];
         self.draw(
-            &staged,
+            &picture,
             (Images::caption_style(self.stage.width), &entry.caption),
             entry.kind == Kind::Question,
-            &Trip::at_rest(&staged.scene, now),
+            &Trip::at_rest(&picture.scene, now),
             now,
         )
     }
@@ -280,7 +282,7 @@ impl Images {
     /// Everything on the canvas, from back to front.
     pub(super) fn draw(
         &self,
-        staged: &Staged,
+        picture: &Assembled,
         (style, text): (TextStyle, &str),
         hides_counts: bool,
         trips: &[Trip],
@@ -305,7 +307,7 @@ impl Images {
 
         // Each shape gets a group of its own, so that an animation repeats only the shapes that change.
         let group = |class: &str, at, parts| Shape::new("", class, at, Form::Group { parts });
-        for mut shape in self.cluster(staged, trips, clock).into_iter().filter_map(Shape::inert) {
+        for mut shape in self.cluster(picture, trips, clock).into_iter().filter_map(Shape::inert) {
             let mut at = Point::default();
             if matches!(shape.form, Form::Group { .. }) {
                 at = std::mem::take(&mut shape.at);
@@ -318,10 +320,10 @@ impl Images {
             });
         }
 
-        if staged.kind == PictureKind::History || has_history_below(&self.session) {
+        if picture.kind == PictureKind::History || has_history_below(&self.session) {
             let (shapes, _, frame) =
                 history(&self.session, hides_counts, width - 2 * MARGIN as u32);
-            let above = if staged.kind == PictureKind::History {
+            let above = if picture.kind == PictureKind::History {
                 self.stage.height.saturating_sub(frame.height) / 3
             } else {
                 self.stage.height
@@ -338,7 +340,7 @@ impl Images {
 
     fn cluster(
         &self,
-        Staged { scene, painter, kind }: &Staged,
+        Assembled { scene, painter, kind }: &Assembled,
         trips: &[Trip],
         clock: Micros,
     ) -> Vec<Shape> {

@@ -2,8 +2,8 @@
 
 use super::{Entry, Kind};
 use crate::render::charts::client_history;
-use crate::render::layouts::plain;
-use crate::render::layouts::stage::{self, Painter, Seen, StageParams};
+use crate::render::layouts::description::{Assembled, Description};
+use crate::render::layouts::stage;
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::markup::svg;
 use crate::render::parts::layout::Beside;
@@ -11,7 +11,6 @@ use crate::render::{Frame, Shape};
 use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
-use crate::session::showing::scene::Scene;
 use crate::text::escaped;
 
 /// The size of the picture on a slide, before it is enlarged.
@@ -56,37 +55,24 @@ impl Figures {
     }
 }
 
-/// The scene of the session's present step, as the author wants it drawn.
-pub(super) struct Staged {
-    pub scene: Scene,
-    pub painter: Painter,
-    pub kind: PictureKind,
+/// The picture of the session's present step. `entry` is the stop at which the run stands, if any.
+pub(super) fn describe(session: &Session, entry: Option<&Entry>, is_on_slide: bool) -> Description {
+    let caption = entry.map(|entry| entry.caption.as_str());
+    let mut emphasis = Emphasis::about(entry.and_then(|entry| entry.subject.clone()));
+    emphasis.favors_logs = true;
+    emphasis.is_on_slide = is_on_slide;
+    let description = Description::of_story(session, caption, emphasis);
+
+    // The way from a stop with the history to the next one shows the cluster.
+    if entry.is_none() && description.kind == PictureKind::History {
+        return description.of_cluster();
+    }
+    description
 }
 
-impl Staged {
-    /// `entry` is the stop at which the run stands, if any.
-    pub fn new(session: &Session, entry: Option<&Entry>, is_on_slide: bool) -> Staged {
-        let _names = session.use_display_names();
-        let choice = session.picture(entry.map(|it| it.caption.as_str()));
-        let mut emphasis = Emphasis::about(entry.and_then(|it| it.subject.clone()));
-        emphasis.favors_logs = true;
-        emphasis.is_on_slide = is_on_slide;
-        let mut scene = session.scene();
-        emphasis.apply(&mut scene);
-
-        let mut painter = Painter::usual(stage::of(&scene));
-        if choice.kind != PictureKind::Full {
-            plain::prepare(&mut scene, session, choice, emphasis.subject.as_ref());
-            painter = plain::PAINTER;
-        }
-        // The way from a stop with the history to the next one shows the cluster.
-        let kind = if entry.is_none() && choice.kind == PictureKind::History {
-            PictureKind::Plain
-        } else {
-            choice.kind
-        };
-        Staged { scene, painter, kind }
-    }
+pub(super) fn assemble(session: &Session, description: &Description) -> Assembled {
+    let _names = session.use_display_names();
+    description.assemble(session, session.scene())
 }
 
 /// True if the clients' history stands below every picture of the cluster.
@@ -109,24 +95,24 @@ pub(super) fn history(
 fn images(session: &Session, entry: &Entry, room: Frame) -> String {
     let _names = session.use_display_names();
     let is_question = entry.kind == Kind::Question;
-    let Staged { scene, painter, kind } = Staged::new(session, Some(entry), room != PHONE);
+    let description = describe(session, Some(entry), room != PHONE);
     let calls = |width| {
         let (shapes, words, frame) = history(session, is_question, width);
         image("client-history", &words, shapes, frame)
     };
-    let frame = match room {
-        _ if kind == PictureKind::History => return calls(room.width.min(HISTORY_WIDTH)),
-        _ if kind == PictureKind::Full => room,
-        PHONE => plain::natural_frame(&scene, room.width),
-        _ => plain::fitting_frame(&scene, room),
-    };
+    if description.kind == PictureKind::History {
+        return calls(room.width.min(HISTORY_WIDTH));
+    }
 
-    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-    let shapes = painter.picture(&scene, Seen::default(), params);
-    let title = stage::title(&scene, session.protocol_title());
+    let picture = assemble(session, &description.of_cluster());
+    let frame = match picture.painter.natural_frame {
+        Some(natural_frame) if room == PHONE => natural_frame(&picture.scene, room.width),
+        _ => picture.frame_for(room),
+    };
+    let shapes = picture.shapes(frame, Beside::All, None);
+    let title = stage::title(&picture.scene, session.protocol_title());
     // The description has the counts in words.
-    let label =
-        if is_question { title } else { format!("{title}. {}", (painter.stage.describe)(&scene)) };
+    let label = if is_question { title } else { format!("{title}. {}", picture.words()) };
     let mut images = image("stage", &label, shapes, frame);
 
     if has_history_below(session) {

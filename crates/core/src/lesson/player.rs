@@ -4,11 +4,11 @@
 //! author's script produces, whatever the reader did in the previous part, so that the prose stays true. Within a part the
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
+mod description;
 mod detours;
 mod migration;
 mod named;
 mod overview;
-mod plain_picture;
 mod resuming;
 mod rewind;
 mod script;

@@ -2,6 +2,8 @@
 
 pub mod ballots;
 pub(super) mod certificates;
+#[doc(hidden)]
+pub mod description;
 pub mod etcd;
 pub mod members;
 #[doc(hidden)]

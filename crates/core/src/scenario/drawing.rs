@@ -1,6 +1,7 @@
 //! The statements `picture`, `name` and `group`, which change how a run is drawn and never the run itself.
 
 use super::diagnostic::Diagnostic;
+use super::picture_parts::{Part, Parts};
 use super::spelling::lowercase;
 use super::statement::{AnnotationKind, Statement};
 use super::token::{self, TokenReader, opens_quote};
@@ -15,21 +16,6 @@ pub(super) const GROUP_USAGE: &str = "group \"LABEL\" A B";
 const NAME_MAX: usize = 16;
 const LABEL_MAX: usize = 20;
 const GROUPS_MAX: usize = 3;
-
-/// The names of the parts of a plain picture, in the order of `Part`.
-pub const PARTS: [&str; 7] =
-    ["clients", "roles", "logs", "terms", "indexes", "timers", "heartbeats"];
-
-#[derive(Clone, Copy)]
-pub(crate) enum Part {
-    Clients,
-    Roles,
-    Logs,
-    Terms,
-    Indexes,
-    Timers,
-    Heartbeats,
-}
 
 /// The kinds of picture that an author can choose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -58,15 +44,11 @@ impl PictureKind {
 #[non_exhaustive]
 pub struct PictureChoice {
     pub kind: PictureKind,
-    /// Whether it has each of [`PARTS`].
-    pub parts: [bool; PARTS.len()],
+    pub parts: Parts,
 }
 
 impl PictureChoice {
-    const PLAIN: PictureChoice = PictureChoice {
-        kind: PictureKind::Plain,
-        parts: [true, true, true, false, false, false, false],
-    };
+    const PLAIN: PictureChoice = PictureChoice { kind: PictureKind::Plain, parts: Parts::PLAIN };
 
     /// Parses the words after `picture`.
     pub(crate) fn parse(text: &str) -> Result<PictureChoice, String> {
@@ -87,36 +69,19 @@ impl PictureChoice {
                 return Err(format!("unexpected \"{switch}\". Usage: {PICTURE_USAGE}"));
             }
             while let Some(word) = words.next_if(is_part) {
-                let Some(part) = PARTS.iter().position(|it| *it == word) else {
-                    let [others @ .., last] = PARTS;
-                    let others = others.join(", ");
-                    return Err(format!("unknown part \"{word}\": use {others} or {last}"));
+                let Some(part) = Part::named(word) else {
+                    let all = Vec::from_iter(Part::words()).join(", ");
+                    return Err(format!("unknown part \"{word}\": use one of {all}"));
                 };
-                choice.parts[part] = switch == "with";
+                choice.parts.set(part, switch == "with");
             }
         }
         Ok(choice)
     }
 
-    pub(crate) fn has(self, part: Part) -> bool {
-        self.parts[part as usize]
-    }
-
     /// The same picture with at least the default parts, because the author has not chosen parts for this step.
-    pub(crate) fn with_default_parts(mut self) -> PictureChoice {
-        for (part, is_default) in self.parts.iter_mut().zip(PictureChoice::PLAIN.parts) {
-            *part |= is_default;
-        }
-        self
-    }
-
-    /// The same picture for a reader who has taken over, and so needs to see what an action does and what will happen next.
-    pub fn for_acting(mut self) -> PictureChoice {
-        if self.kind == PictureKind::History {
-            self.kind = PictureKind::Plain;
-        }
-        self.parts[Part::Timers as usize] = true;
-        self.with_default_parts()
+    pub(crate) fn with_default_parts(self) -> PictureChoice {
+        PictureChoice { parts: self.parts.and(Parts::PLAIN), ..self }
     }
 }
 
@@ -131,8 +96,9 @@ impl fmt::Display for PictureChoice {
         f.write_str(PictureKind::ALL[self.kind as usize].1)?;
         for (switch, is_on) in [("with", true), ("without", false)] {
             let is_switched =
-                |it: &usize| self.parts[*it] == is_on && Self::PLAIN.parts[*it] != is_on;
-            let parts = Vec::from_iter((0..PARTS.len()).filter(is_switched).map(|it| PARTS[it]));
+                |part| self.parts.has(part) == is_on && Parts::PLAIN.has(part) != is_on;
+            let switched = Part::NAMED.iter().filter(|(part, _)| is_switched(*part));
+            let parts = Vec::from_iter(switched.map(|(_, word)| *word));
             if self.kind == PictureKind::Plain && !parts.is_empty() {
                 write!(f, " {switch} {}", parts.join(" "))?;
             }

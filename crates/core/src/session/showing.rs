@@ -5,11 +5,13 @@ pub(crate) mod decided;
 pub mod extras;
 #[doc(hidden)]
 pub mod falsified;
-pub(crate) mod figure;
 pub mod moment;
 pub(super) mod older_ballots;
 #[doc(hidden)]
 pub mod partition;
+mod picture_choice;
+pub(crate) mod plain_contents;
+pub(crate) mod plain_settings;
 #[doc(hidden)]
 pub mod rule_titles;
 pub mod scene;

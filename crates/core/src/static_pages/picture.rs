@@ -13,8 +13,7 @@ use crate::protocol::invariant;
 use crate::render::charts::client_history;
 use crate::render::charts::diagram::Diagram;
 use crate::render::charts::fleet::{self, Moment};
-use crate::render::layouts::plain::PAINTER;
-use crate::render::layouts::stage::{self, Painter, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::marks::quorum;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg;
@@ -52,22 +51,19 @@ pub trait Drawn: Simulation {
 
 impl Drawn for Session {
     fn picture(&self, player: &Player) -> Picture {
-        let (mut scene, hides) = (self.scene(), &player.lesson().parts[player.part()].hides);
-        let is_plain = player.lesson().is_plain(player.part());
-        let painter = if is_plain { PAINTER } else { Painter::usual(stage::of(&scene)) };
-        let stage = painter.stage;
-        let mut before = self.previous_scene();
-        let emphasis = player.emphasis();
-        before.iter_mut().chain([&mut scene]).for_each(|scene| emphasis.apply(scene));
+        let _names = self.use_display_names();
+        let hides = &player.lesson().parts[player.part()].hides;
+        let description = player.description(self).of_cluster();
+        let (emphasis, is_plain) = (&description.emphasis, description.is_plain());
+        let picture = description.assemble(self, self.scene());
+        let (scene, stage) = (&picture.scene, picture.painter.stage);
+        let before = self.previous_scene().map(|before| description.assemble(self, before).scene);
         let quorums = if player.outlines_quorums() { self.quorums() } else { Vec::new() };
         let sizes = if is_plain { PLAIN_SIZES } else { SIZES }.map(|(size, frame)| {
             let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
             let beside = if hides_count { Beside::Logs } else { Beside::All };
-            let mut shapes =
-                quorum::shapes(&scene, &quorums, &(stage.layout)(&scene, frame, beside));
-            let params = StageParams { frame, clock: scene.now, selected: None, beside };
-            let seen = Seen { selected: None, before: before.as_ref() };
-            shapes.extend(painter.picture(&scene, seen, params));
+            let mut shapes = quorum::shapes(scene, &quorums, &(stage.layout)(scene, frame, beside));
+            shapes.extend(picture.shapes(frame, beside, before.as_ref()));
             let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
             format!("<div class=\"{size}\">{}</div>", svg::document(&shapes, frame, ""))
         });
@@ -75,20 +71,16 @@ impl Drawn for Session {
         let hidden: String = hidden.map(|it| format!(" no-{}", it.name())).collect();
         let classes = format!("{}{hidden}", self.protocol());
         let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
-        let label = format!(
-            "{}. {}",
-            stage::title(&scene, self.protocol_title()),
-            (stage.describe)(&scene)
-        );
+        let label = format!("{}. {}", stage::title(scene, self.protocol_title()), picture.words());
         Picture::Inline(format!(
             "<figure><div class=\"stage {classes}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}{}{}</figure>",
             escaped(&label),
             sizes.concat(),
             history(self, player).unwrap_or_default(),
             breakdown(self, player)
-                .or_else(|| diagram(self, &scene, player, &classes))
+                .or_else(|| diagram(self, scene, player, &classes))
                 .unwrap_or_default(),
-            caption(&scene, player.headline(self.fingerprint()), hides, is_plain)
+            caption(scene, player.headline(self.fingerprint()), hides, is_plain)
         ))
     }
 }

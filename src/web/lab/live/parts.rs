@@ -81,7 +81,7 @@ impl LabParts<'_> {
             memo(Picture { shapes: shapes.clone(), frame: drawing.frame, label, role: "group" })
         };
         let stage = html! {
-            <div class={classes!("stage", drawing.authored.plain.is_some().then_some("plain-stage"), drawing.authored.is_history.then_some("replaced"))} ref={drawing.stage.clone()}>
+            <div class={classes!("stage", drawing.plain_height().map(|_| "plain-stage"), drawing.is_history.then_some("replaced"))} ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, drawing.description.clone()) }
                 { self.drop_button().unwrap_or_default() }

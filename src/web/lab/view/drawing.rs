@@ -1,6 +1,6 @@
 //! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
 
-use super::authored::Authored;
+use super::authored;
 use super::client_history::{Band, Reveals};
 use super::pointer::Pointer;
 use super::roll_marks::RollMarks;
@@ -8,6 +8,7 @@ use super::run_views::{Look, ViewCache};
 use super::turns::{Part, Turns};
 use crate::web::lab::state::LabState;
 use quorarium_core::link::View;
+use quorarium_core::render::description::{Assembled, Description};
 use quorarium_core::render::emphasis::Emphasis;
 use quorarium_core::render::layout::{Beside, Layout};
 use quorarium_core::render::message::Flights;
@@ -15,7 +16,6 @@ use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Painter, Seen, Stage, StageParams};
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Frame, Point, Shape, partition};
-use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::scene::Scene;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
@@ -29,15 +29,15 @@ const HISTORY_WIDTH: f64 = 670.0;
 pub struct Appearance {
     /// What is drawn next to the nodes, except on a slide.
     pub beside: Beside,
-    /// The count and the extras of the picture.
+    /// The count and the extras of the picture that the run's scenario chooses.
     pub emphasis: Emphasis,
+    /// The page's own picture, in place of that one.
+    pub picture: Option<Description>,
     pub highlights: Highlights,
     /// An author's words, which take the place of the generated headline and of the description of the step.
     pub headline: Option<String>,
     /// How much of the clients' history is drawn, if it is shown.
     pub history: Reveals,
-    /// Draws the picture in place of the protocol's own stage.
-    pub painter: Option<Painter>,
 }
 
 /// The targets that a lesson's text refers to.
@@ -61,7 +61,10 @@ pub struct Drawing {
     pub(crate) size: Frame,
     /// The size of the picture, which is scaled to the stage.
     pub frame: Frame,
-    pub(crate) authored: Authored,
+    /// The picture that the page or the scenario has chosen.
+    pub(crate) chosen: Description,
+    /// True if the clients' history takes the place of the cluster.
+    pub(crate) is_history: bool,
     /// The nodes and the messages.
     pub shapes: Rc<Vec<Shape>>,
     /// The shapes next to the nodes, such as their logs and the quorum count.
@@ -71,11 +74,8 @@ pub struct Drawing {
     pub data: Option<(Rc<Vec<Shape>>, Frame)>,
     /// What the shapes next to the nodes show, in words.
     pub(crate) description: String,
-    /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
-    emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
+    staged: Option<Staged>,
     roll_marks: Option<RollMarks>,
-    /// The subject of the story's stop at which the run stands.
-    pub subject: Option<Subject>,
     /// The timeline and the views other than the stage.
     pub views: ViewCache,
     pub(crate) history: Band,
@@ -92,6 +92,14 @@ type BesideInputs = (Rc<Scene>, Frame, Option<Target>, Beside, Highlights, Optio
 /// row on a phone.
 type Room = (View, bool, u32, [bool; 6]);
 
+/// The assembled picture, with the scene, the description and the size that it was made from.
+struct Staged {
+    inputs: (Rc<Scene>, Description, Frame),
+    scene: Rc<Scene>,
+    painter: Painter,
+    height: Option<u32>,
+}
+
 fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
     let mut scene = scene.clone();
     if *emphasis != Emphasis::default() {
@@ -107,15 +115,15 @@ impl Default for Drawing {
             stage: NodeRef::default(),
             size,
             frame: size,
-            authored: Authored::default(),
+            chosen: Description::default(),
+            is_history: false,
             shapes: Rc::default(),
             beside: Rc::default(),
             beside_of: None,
             data: None,
             description: String::new(),
-            emphasized: None,
+            staged: None,
             roll_marks: None,
-            subject: None,
             views: ViewCache::new(),
             history: Band::default(),
             turns: Turns::default(),
@@ -137,7 +145,7 @@ impl Drawing {
         let before = (self.size, self.history.frame);
         self.size = size(&self.stage, zoom).unwrap_or(self.size);
         // A history that has the whole stage is enlarged like the cluster.
-        let enlarged = if self.authored.is_history {
+        let enlarged = if self.is_history {
             (f64::from(self.size.width) / HISTORY_WIDTH).max(1.0)
         } else {
             1.0
@@ -157,12 +165,24 @@ impl Drawing {
         f64::from(self.size.width) / f64::from(self.frame.width)
     }
 
+    /// The height in pixels at which a plain picture looks best, if one is on the stage.
+    pub(crate) fn plain_height(&self) -> Option<u32> {
+        self.staged.as_ref()?.height
+    }
+
+    /// Sets the picture that is drawn from now on.
+    pub(crate) fn choose(&mut self, picture: Description, state: &mut LabState) {
+        authored::follow(self.chosen.kind, picture.kind, state);
+        self.is_history = authored::is_history(picture.kind, state);
+        self.chosen = picture;
+    }
+
     /// Tells the style sheet how tall a plain picture is, so that an embed can grow.
     pub fn request_height(&self) {
-        if let Some(plain) = &self.authored.plain
+        if let Some(height) = self.plain_height()
             && let Some(stage) = self.stage.cast::<HtmlElement>()
         {
-            let _ = stage.style().set_property("--needed", &format!("{}px", plain.height));
+            let _ = stage.style().set_property("--needed", &format!("{height}px"));
         }
     }
 
@@ -193,43 +213,24 @@ impl Drawing {
     pub fn draw(
         &mut self,
         state: &mut LabState,
-        Appearance { beside, emphasis, highlights, painter, .. }: &Appearance,
+        Appearance { beside, highlights, .. }: &Appearance,
         pointer: &Pointer,
         look: Option<Look>,
     ) {
+        let picture = self.picture_for_view(state);
         let kind = match if state.view_options.is_presenting { Beside::All } else { *beside } {
-            Beside::All if emphasis.hides_count() => Beside::Logs,
+            Beside::All if picture.emphasis.hides_count() => Beside::Logs,
             kind => kind,
         };
-        let emphasis = &mut emphasis.clone();
-        emphasis.is_on_slide |= state.view_options.is_presenting;
-        emphasis.favors_logs |= emphasis.is_on_slide;
-        emphasis.subject = emphasis.subject.take().or_else(|| self.subject.clone());
-        emphasis.has_outlines = state.view_options.shows_quorums;
-        let (scene, clock) = state.on_stage();
-        let mut unmarked = self.emphasize(scene, emphasis);
-
-        if let Some(code) = self.authored.code {
-            (code.prepare)(
-                &mut self.authored,
-                state,
-                &unmarked,
-                emphasis.subject.as_ref(),
-                self.size,
-            );
-        }
-        let mut painter = *painter;
-        self.frame = self.size;
-        if let Some(plain) = &self.authored.plain {
-            unmarked = plain.scene.clone();
-            painter = Some(plain.painter);
-            self.frame = plain.frame;
-        }
-        let Painter { stage, frame, .. } = painter.unwrap_or(Painter::usual(state.stage()));
+        let (_, clock) = state.on_stage();
+        let (unmarked, painter) = self.assemble(state, &picture);
+        let is_plain = self.plain_height().is_some();
+        let Painter { stage, frame, .. } =
+            if is_plain { painter } else { Painter::usual(state.stage()) };
 
         let cached = self.roll_marks.take();
         self.roll_marks = look
-            .filter(|_| painter.is_none())
+            .filter(|_| !is_plain)
             .and_then(|look| RollMarks::of(state, &unmarked, look.roll_marks, cached));
         let scene = &self.roll_marks.as_ref().map_or(unmarked, |it| it.scene.clone());
         let mut layout = (stage.layout)(scene, self.frame, kind);
@@ -243,7 +244,7 @@ impl Drawing {
         }
         // The tally and the logs change together with the headline that is about them.
         if self.turns.is_due(Part::Words) {
-            self.draw_beside(state, scene, (stage, kind, &layout), (emphasis, highlights));
+            self.draw_beside(state, scene, (stage, kind, &layout), (&picture.emphasis, highlights));
         }
         let options = &state.view_options;
         let selected = options.selected_node();
@@ -306,17 +307,47 @@ impl Drawing {
         self.roll_marks.iter().for_each(|it| it.clear_rows(&mut beside));
         highlights.apply(&mut beside);
         self.beside = Rc::new(beside);
-        let described = if self.authored.plain.is_some() { scene } else { state.on_stage().0 };
+        let described = if self.plain_height().is_some() { scene } else { state.on_stage().0 };
         self.description = (stage.describe)(described);
         self.beside_of = Some(key);
     }
 
-    /// Applies the emphasis once for each scene, instead of once for each frame.
-    fn emphasize(&mut self, scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
-        let cached = self.emphasized.take();
-        let cached = cached.filter(|(of, with, _)| Rc::ptr_eq(of, scene) && with == emphasis);
-        let fresh = || (scene.clone(), emphasis.clone(), emphasized(scene, emphasis));
-        self.emphasized.insert(cached.unwrap_or_else(fresh)).2.clone()
+    /// The chosen picture as it is in the reader's view, or on a slide.
+    fn picture_for_view(&self, state: &LabState) -> Description {
+        let options = &state.view_options;
+        let mut picture = match options.view == View::Stage || options.is_presenting {
+            true => self.chosen.clone().of_cluster(),
+            false => Description::full(self.chosen.emphasis.clone()),
+        };
+        picture.emphasis.is_on_slide |= options.is_presenting;
+        picture.emphasis.favors_logs |= options.is_presenting;
+        picture.emphasis.has_outlines = options.shows_quorums;
+        picture
+    }
+
+    /// Assembles the picture once for each scene, instead of once for each frame.
+    fn assemble(&mut self, state: &LabState, picture: &Description) -> (Rc<Scene>, Painter) {
+        let (source, _) = state.on_stage();
+        let room = self.size;
+        let cached =
+            self.staged.take().filter(|Staged { inputs: (scene, description, size), .. }| {
+                Rc::ptr_eq(scene, source) && description == picture && *size == room
+            });
+
+        let staged = cached.unwrap_or_else(|| {
+            let assembled = picture.assemble(state.run.session(), Scene::clone(source));
+            self.frame = assembled.frame_for(room);
+            let Assembled { scene, painter, .. } = assembled;
+            let height = painter.natural_frame.map(|frame| frame(&scene, room.width).height);
+            Staged {
+                inputs: (source.clone(), picture.clone(), room),
+                scene: Rc::new(scene),
+                painter,
+                height,
+            }
+        });
+        let staged = self.staged.insert(staged);
+        (staged.scene.clone(), staged.painter)
     }
 
     /// Puts back the nodes' captions as they are on the screen, because their countdowns are slow to lay out and paint.

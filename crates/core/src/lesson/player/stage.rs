@@ -47,7 +47,6 @@ impl Player {
         let hidden =
             badges.filter(|(detail, _)| self.lesson.parts[self.part].hides.contains(detail));
         emphasis.hidden_badges = hidden.map(|(_, letter)| letter).collect();
-        emphasis.revealed = self.revealed().unwrap_or_default();
         emphasis.hides_violations =
             self.shows_history() && matches!(self.pending(), Pending::Question(_));
         emphasis

@@ -1,6 +1,6 @@
 //! The plain picture: a few large nodes, their clients and their logs, and a card for the message that matters.
 //!
-//! A scenario chooses its parts with `picture`, and an overview reveals them one by one. `plan` gives everything its place,
+//! The scene's settings say which parts it has. `plan` gives everything its place,
 //! in a `ring`, in `columns` or in `rows`. The other modules draw at those places.
 
 mod card;
@@ -23,12 +23,11 @@ mod words;
 
 pub use words::renamed;
 
-use super::stage::{self, Painter, Stage, StageParams};
+use super::stage::{Painter, Stage, StageParams};
 use crate::render::parts::layout::{Layout, tenths};
 use crate::render::parts::message::Flights;
 use crate::render::{Frame, Shape};
-use crate::scenario::drawing::PictureChoice;
-use crate::scenario::subject::Subject;
+use crate::scenario::picture_parts::Part;
 use crate::session::Session;
 use crate::session::showing::scene::Scene;
 use messages::Messages;
@@ -38,7 +37,8 @@ use plan::Plan;
 const SLIDE_WIDTH: u32 = 700;
 
 /// Draws the picture.
-pub static PAINTER: Painter = Painter { stage: &STAGE, frame };
+pub static PAINTER: Painter =
+    Painter { stage: &STAGE, frame, fit: fitting_frame, natural_frame: Some(natural_frame) };
 
 static STAGE: Stage = Stage {
     layout: |scene, frame, beside| Plan::new(scene, frame).layout(beside),
@@ -57,14 +57,12 @@ static STAGE: Stage = Stage {
     has_members_on_the_right: false,
 };
 
-/// Adds what a scenario says about its picture to a scene that already has the subject's emphasis.
-pub fn prepare(
-    scene: &mut Scene,
-    session: &Session,
-    choice: PictureChoice,
-    subject: Option<&Subject>,
-) {
-    session.add_figure(scene, choice, subject.and_then(Subject::count).is_some());
+/// Adds what the settings of a scene ask for, once it has its emphasis.
+pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
+    let has_indexes = scene.shows(Part::Indexes) && scene.has_log;
+    scene.extras.settings.parts.set(Part::Indexes, has_indexes);
+    session.add_plain_contents(scene);
+    PAINTER
 }
 
 /// The frame that a prepared scene needs at this width.
@@ -74,7 +72,7 @@ pub fn natural_frame(scene: &Scene, width: u32) -> Frame {
 }
 
 /// The smallest frame with the proportions of `room` that holds the picture. The caller scales it to the room.
-pub fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
+fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
     let scaled = |percent: u32| Frame {
         width: room.width * percent / 100,
         height: room.height * percent / 100,
@@ -102,12 +100,11 @@ pub fn has_room_for_lesson(frame: Frame) -> bool {
 
 fn describe(scene: &Scene) -> String {
     let plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
-    if plan.figure.is_none() {
-        return (stage::of(scene).describe)(scene) + &variables::describe(&plan);
-    }
     let nodes = plan.members.iter().map(|node| figures::describe(&plan, *node));
     let clients = plan.callers.iter().map(clients::describe);
-    Vec::from_iter(groups::describe(&plan).chain(nodes).chain(clients)).join(". ")
+    let tally = footer::tally(&plan).filter(|_| scene.shows(Part::Answers));
+    let all = groups::describe(&plan).chain(nodes).chain(clients).chain(variables::describe(&plan));
+    Vec::from_iter(all.chain(tally)).join(". ")
 }
 
 /// The shapes that move, from back to front.

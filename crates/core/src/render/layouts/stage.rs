@@ -44,6 +44,10 @@ pub struct Stage {
 pub struct Painter {
     pub stage: &'static Stage,
     pub frame: DrawFrame,
+    /// The frame that the picture needs for a room of this size.
+    pub fit: fn(&Scene, Frame) -> Frame,
+    /// The frame at which the picture looks best at this width, unless it fills any height.
+    pub natural_frame: Option<fn(&Scene, u32) -> Frame>,
 }
 
 type DrawFrame = fn(&Scene, &Layout, StageParams, Flights, &[Shape]) -> Vec<Shape>;
@@ -51,7 +55,7 @@ type DrawFrame = fn(&Scene, &Layout, StageParams, Flights, &[Shape]) -> Vec<Shap
 impl Painter {
     /// Draws the nodes and the messages of this stage as every lab does.
     pub fn usual(stage: &'static Stage) -> Painter {
-        Painter { stage, frame }
+        Painter { stage, frame, fit: |_, room| room, natural_frame: None }
     }
 
     /// The whole picture, in back-to-front order.

@@ -3,9 +3,9 @@
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::protocol::inspect::MemberGroup;
+use crate::scenario::picture_parts::Part;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::showing::consequences::Mark;
-use crate::session::showing::extras::Revealed;
 use crate::session::showing::scene::Scene;
 use crate::session::showing::subject::last_index;
 
@@ -68,8 +68,6 @@ pub struct Emphasis {
     pub hides_violations: bool,
     /// The letters of the badges that a lesson has not explained yet, which cards then leave out.
     pub(crate) hidden_badges: Vec<&'static str>,
-    /// What an overview has explained so far.
-    pub(crate) revealed: Revealed,
 }
 
 /// The start of the extra that names the subject.
@@ -145,27 +143,6 @@ impl Emphasis {
         !matches!(self.tallied().counted, Counted::Auto | Counted::None)
     }
 
-    /// The emphasis for a reader who has taken over a lesson's plain picture. It has no subject, and shows what is needed to act.
-    #[doc(hidden)]
-    pub fn for_free_play(self) -> Emphasis {
-        let Revealed { names, epochs, indexes, .. } = self.revealed;
-        let parts = Revealed {
-            roles: true,
-            logs: true,
-            timers: true,
-            heartbeats: true,
-            ..Revealed::default()
-        };
-        let revealed = Revealed { names, epochs, indexes, has_table: true, is_free: true, ..parts };
-        Emphasis { revealed, ..Emphasis::default() }
-    }
-
-    /// Draws the messages that a stop hides, because the movement toward it consists of them.
-    #[doc(hidden)]
-    pub fn show_messages(&mut self) {
-        self.revealed.hidden.retain(|it| it != "messages");
-    }
-
     /// True if the picture counts nothing.
     #[doc(hidden)]
     pub fn hides_count(&self) -> bool {
@@ -216,7 +193,10 @@ impl Emphasis {
         let mut own = scene.count.take();
         // The ticks of a plain picture must agree with its logs, and not only with the quorum that committed the entry.
         own.take_if(|it| {
-            self.revealed.count && it.entry.is_some() && it.known.len() >= it.needed()
+            scene.shows(Part::Count)
+                && !scene.shows(Part::CountedEntries)
+                && it.entry.is_some()
+                && it.known.len() >= it.needed()
         });
         scene.count = match (own, count) {
             (Some(own), Some(count)) if own.is_same_as(&count) && scene.moment.is_some() => {
@@ -250,7 +230,6 @@ impl Emphasis {
         (extras.omits.epochs, extras.is_on_slide) = (hides_epochs, self.is_on_slide);
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         extras.omits.commands = self.hides_commands;
-        extras.revealed.clone_from(&self.revealed);
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
     }
 }

@@ -2,12 +2,11 @@
 
 use super::flow::{Flow, HEADLINE, SMALL, STRONG, TITLE};
 use crate::language::{lookup, msg, tr};
-use crate::live::current_styles;
+use crate::live::{current_styles, style_sheets};
 use crate::protocol::inspect::Vocabulary;
-use crate::render::layouts::plain;
+use crate::render::layouts::description::{Assembled, Description};
 use crate::render::layouts::space_time::{self as diagram, Arrangement};
-use crate::render::layouts::stage::{self, Seen, StageParams};
-use crate::render::marks::emphasis::Emphasis;
+use crate::render::layouts::stage;
 use crate::render::markup::css::compact;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg;
@@ -16,6 +15,7 @@ use crate::render::parts::layout::Beside;
 use crate::render::parts::node;
 use crate::render::{Anchor, Form, Frame, Point, Shape, px};
 use crate::scenario::drawing::PictureKind;
+use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
 use crate::session::showing::consequences::LostWrite;
 use crate::session::showing::scene::{NodeScene, Scene};
@@ -42,6 +42,9 @@ const COLUMNS: usize = 100;
 /// The description of step 0.
 const NOTHING_YET: &str = msg!("Nothing has happened yet.");
 
+/// The rules that hide what would answer a question.
+pub(crate) const QUESTION_STYLE: &str = style_sheets!("question-pictures.css");
+
 /// The styles of a still beyond those of the page. Its font lists leave out the keywords that only browsers know.
 pub(crate) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif;--font-display:var(--font-ui);\
 --font-mono:'JetBrains Mono',Menlo,Consolas,monospace}\
@@ -53,49 +56,52 @@ pub(crate) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif
 /// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from
 /// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
-    match session.picture(None).kind {
+    let description = Description::of_step(session);
+    match description.kind {
         PictureKind::SpaceTime => space_time(session, Arrangement::Rounds, width, style),
-        _ => cluster(session, width, style),
+        _ => cluster(session, description, width, style),
     }
 }
 
-fn cluster(session: &Session, width: u32, style: &str) -> String {
-    match session.picture(None).kind {
-        PictureKind::Full => full_picture(session, width, style),
-        _ => plain_picture(session, width, style),
+fn cluster(session: &Session, description: Description, width: u32, style: &str) -> String {
+    let _names = session.use_display_names();
+    let picture = description.of_cluster().assemble(session, session.scene());
+    if let Some(natural_frame) = picture.painter.natural_frame {
+        return below_caption(session, &picture, natural_frame(&picture.scene, width), style);
     }
+
+    framed(session, &picture.scene, width, style, &|frame| {
+        let shapes = picture.shapes(frame, Beside::All, session.previous_scene().as_ref());
+        (shapes, stage::title(&picture.scene, session.protocol_title()))
+    })
 }
 
 /// Only the picture, below the author's caption if this step has one.
-fn plain_picture(session: &Session, width: u32, style: &str) -> String {
-    let _names = session.use_display_names();
-    let subject = session.subject();
-    let mut scene = session.scene();
-    Emphasis::about(subject.clone()).apply(&mut scene);
-    plain::prepare(&mut scene, session, session.picture(None), subject.as_ref());
-
+fn below_caption(session: &Session, picture: &Assembled, frame: Frame, style: &str) -> String {
+    let scene = &picture.scene;
     let mut annotations = session.annotations().into_iter();
     let caption = annotations.rfind(|(at, kind, _)| at.step == scene.step && kind.is_caption());
     let caption = caption.map_or(scene.headline.as_str(), |(.., text)| lookup(text));
-    let mut flow = Flow::new(width as i32 - 2 * MARGIN);
-    flow.text(if width > COLUMN { HEADLINE } else { TITLE }, caption);
+    let mut flow = Flow::new(frame.width as i32 - 2 * MARGIN);
+    flow.text(if frame.width > COLUMN { HEADLINE } else { TITLE }, caption);
     flow.text(STRONG, &scene.consequences.warning().unwrap_or_default());
     flow.height += MARGIN;
 
-    let frame = plain::natural_frame(&scene, width);
-    let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-    let shapes = plain::PAINTER.picture(&scene, Seen::default(), params);
+    let shapes = unless_asked(session, picture.shapes(frame, Beside::All, None));
     flow.picture("", -MARGIN, shapes, frame.height as i32 - MARGIN / 2);
-    flow.finish("", &format!("{caption} {}", (plain::PAINTER.stage.describe)(&scene)), style, "")
+    flow.finish("", &format!("{caption} {}", picture.words()), style, QUESTION_STYLE)
 }
 
-fn full_picture(session: &Session, width: u32, style: &str) -> String {
-    framed(session, width, style, &|scene, frame| {
-        let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
-        let before = session.previous_scene();
-        let seen = Seen { selected: None, before: before.as_ref() };
-        (stage::of(scene).picture(scene, seen, look), stage::title(scene, session.protocol_title()))
-    })
+/// Hides the counts among these shapes if the step's last caption is a question, as the image of that stop does.
+fn unless_asked(session: &Session, shapes: Vec<Shape>) -> Vec<Shape> {
+    let mut annotations = session.annotations().into_iter();
+    let caption =
+        annotations.rfind(|(at, kind, _)| at.step == session.position() && kind.is_caption());
+    let group = |class, parts| vec![Shape::new("", class, Point::default(), Form::Group { parts })];
+    match caption {
+        Some((_, AnnotationKind::Question, _)) => group("no-tally", group("stage", shapes)),
+        _ => shapes,
+    }
 }
 
 /// Like [`picture`], with the space-time diagram in the place of the cluster.
@@ -103,26 +109,27 @@ fn full_picture(session: &Session, width: u32, style: &str) -> String {
 pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style: &str) -> String {
     let _names = session.use_display_names();
     let style = format!("{style}{}", compact(current_styles(diagram::STYLE)));
-    framed(session, width, &style, &|scene, frame| {
+    let mut description = Description::of_step(session);
+    description.kind = PictureKind::SpaceTime;
+    let scene = &description.assemble(session, session.scene()).scene;
+    framed(session, scene, width, &style, &|frame| {
         let section = diagram::section(session, scene.step, width, arrangement);
         (diagram::picture(&section, scene, frame, arrangement, None), diagram::title(&section))
     })
 }
 
-/// Draws a scene into a frame, and returns the shapes and their title.
-type Draw<'a> = &'a dyn Fn(&Scene, Frame) -> (Vec<Shape>, String);
+/// Draws into a frame, and returns the shapes and their title.
+type Draw<'a> = &'a dyn Fn(Frame) -> (Vec<Shape>, String);
 
 /// A picture with the headline above it and the words below it.
-fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
+fn framed(session: &Session, scene: &Scene, width: u32, style: &str, draw: Draw) -> String {
     let across = i32::try_from(width).unwrap_or_default();
     let room = across - 2 * MARGIN;
     let wrap = |text: &str| STRONG.lines(text, room);
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
-    let mut scene = session.scene();
-    Emphasis::about(session.subject()).apply(&mut scene);
     let mut words = caption_lines(session, &wrap);
-    words.extend(warnings(&scene).flat_map(|it| wrap(&it)).map(|line| ("strong", line)));
-    let head = SMALL.lines(&heading_and_place(session, &scene), room);
+    words.extend(warnings(scene).flat_map(|it| wrap(&it)).map(|line| ("strong", line)));
+    let head = SMALL.lines(&heading_and_place(session, scene), room);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
     let headline = 24 + line_y(head.len()) + 30;
     let title = HEADLINE.lines(&scene.headline, room);
@@ -135,7 +142,8 @@ fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     let line = |key: String, class, y, text: String| {
         Shape::text(key, class, Point { x: px(MARGIN), y: px(y) }, Anchor::Start, text)
     };
-    let (parts, label) = draw(&scene, frame(stage_height));
+    let (parts, label) = draw(frame(stage_height));
+    let parts = unless_asked(session, parts);
     let mut shapes = vec![
         Shape::new("paper", "paper", Point::default(), paper),
         Shape::new("stage", "", Point { x: px(0), y: px(top) }, Form::Group { parts }),
@@ -155,12 +163,17 @@ fn framed(session: &Session, width: u32, style: &str, draw: Draw) -> String {
     shapes.extend(words.into_iter().enumerate().map(|(place, (class, text))| {
         line(format!("words{place}"), class, below + MARGIN + line_y(place + 1) - 8, text)
     }));
-    svg::styled(&shapes, frame(height), &label, &format!("{style}{STYLE}"))
+    svg::styled(
+        &shapes,
+        frame(height),
+        &label,
+        &format!("{style}{STYLE}{}", current_styles(QUESTION_STYLE)),
+    )
 }
 
 /// The cluster for embedding in another page. It is as wide as a column of text, and follows the page's light or dark theme.
 pub fn figure(session: &Session) -> String {
-    cluster(session, COLUMN, &stylesheet(Theme::Auto))
+    cluster(session, Description::of_step(session), COLUMN, &stylesheet(Theme::Auto))
 }
 
 fn heading_and_place(session: &Session, scene: &Scene) -> String {

@@ -1,8 +1,9 @@
 //! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
 
 use super::decided::cell_at;
-use super::figure::Figure;
 use super::partition::QuorumSize;
+use super::plain_contents::PlainContents;
+use super::plain_settings::PlainSettings;
 use super::scene::{NodeScene, Scene, heard};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::CallId;
@@ -65,9 +66,11 @@ pub struct Extras {
     /// The details that the picture leaves out.
     #[doc(hidden)]
     pub omits: Omitted,
-    /// What the plain picture draws.
+    /// What the plain picture draws, and what it has read from the rest of the run.
     #[doc(hidden)]
-    pub revealed: Revealed,
+    pub settings: PlainSettings,
+    #[doc(hidden)]
+    pub contents: PlainContents,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
     #[doc(hidden)]
     pub older_ballots: Vec<BallotRow>,
@@ -104,39 +107,6 @@ pub struct Omitted {
     pub epochs: bool,
     /// The commands of log entries, so that whole logs fit.
     pub commands: bool,
-}
-
-/// The parts of the plain picture that a scenario asks for, or that an overview has explained so far.
-#[doc(hidden)]
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Revealed {
-    pub(crate) count: bool,
-    pub(crate) timers: bool,
-    pub(crate) epochs: bool,
-    pub(crate) logs: bool,
-    pub(crate) roles: bool,
-    pub(crate) heartbeats: bool,
-    pub(crate) indexes: bool,
-    /// True if a place next to the nodes is kept for the logs and the variables.
-    pub(crate) has_table: bool,
-    /// True if a lesson's reader is acting on the cluster, and so needs every link and message.
-    pub(crate) is_free: bool,
-    /// The variables that get a column, in the author's words.
-    pub(crate) variables: Vec<String>,
-    /// The names of the nodes whose rows stand out.
-    pub(crate) highlighted: Vec<String>,
-    /// The parts and the nodes that the author leaves out.
-    pub(crate) hidden: Vec<String>,
-    /// Words of the scenario, each with the name that is displayed in its place.
-    pub(crate) names: Vec<(String, String)>,
-    /// The further contents of a picture that a scenario has chosen.
-    pub(crate) figure: Option<Box<Figure>>,
-}
-
-impl Revealed {
-    pub fn hides(&self, name: &str) -> bool {
-        self.hidden.iter().any(|it| it == name)
-    }
 }
 
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a

@@ -10,6 +10,7 @@ use crate::render::parts::layout::{Bounds, length};
 use crate::render::parts::message;
 use crate::render::parts::room::around;
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::MessageScene;
 
 /// The longest detail that the card of a stop's subject shows, in characters.
@@ -32,8 +33,7 @@ impl Words {
             label if label.eq_ignore_ascii_case(&card.name) => None,
             label => Some(Boxed::plain(scene, label)),
         };
-        let has_note = plan.figure.is_some_and(|figure| figure.is_at_stop)
-            && (1..=NOTE_MAX).contains(&card.note.len());
+        let has_note = scene.shows(Part::CardNotes) && (1..=NOTE_MAX).contains(&card.note.len());
         let value = value.or_else(|| has_note.then(|| Boxed::plain(scene, &card.note)));
         Words { name: named(scene, &card.name), value }
     }

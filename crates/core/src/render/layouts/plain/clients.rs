@@ -5,7 +5,7 @@ use crate::language::tr;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::figure::Caller;
+use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::MessageEnd;
 
 pub(super) fn width(plan: &Plan, caller: &Caller) -> i32 {

@@ -5,10 +5,11 @@ use crate::language::tr;
 use crate::protocol::command::{CommandKind, written};
 use crate::protocol::inspect::LogCell;
 use crate::protocol::profile::Picture;
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::{ClientScene, NodeScene, Scene};
 
-/// The most entries that a figure shows of a log.
+/// The most entries that the picture shows of a log.
 pub(super) const LATEST: usize = 3;
 
 /// The end of the class of an entry that the tally counts.
@@ -26,13 +27,12 @@ pub(super) struct Needs {
 
 impl Needs {
     pub fn of(scene: &Scene, font: Type) -> Needs {
-        let revealed = &scene.extras.revealed;
-        let Some(figure) = revealed.figure.as_ref().filter(|_| revealed.logs) else {
+        if scene.extras.settings.has_fixed_ring || !scene.shows(Part::Logs) {
             return Needs::default();
-        };
+        }
 
         // The numbers of later entries are not known yet, so these stand in for them.
-        let index = if revealed.indexes { "0: " } else { "" };
+        let index = if scene.shows(Part::Indexes) { "0: " } else { "" };
         let sample = format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample);
         let number = if !is_numbered(scene) {
             ""
@@ -41,8 +41,13 @@ impl Needs {
         } else {
             &sample
         };
-        let commands =
-            figure.commands.iter().map(String::as_str).chain(revealed.indexes.then_some("no-op"));
+        let commands = scene
+            .extras
+            .contents
+            .commands
+            .iter()
+            .map(String::as_str)
+            .chain(scene.shows(Part::Indexes).then_some("no-op"));
         let mut texts = Vec::from_iter(commands.map(|it| format!("{index}{number}{it}")));
 
         let mut count = if is_log(scene) { texts.len().max(1) } else { 1 };
@@ -62,15 +67,14 @@ pub(super) fn is_log(scene: &Scene) -> bool {
     scene.has_log && scene.picture != Picture::Ballots
 }
 
-/// A lesson that does not teach no-ops turns them off, whereas a figure hides them, and configuration entries too.
+/// True if the logs have no-ops and configuration entries. Under indexes, leaving them out would make gaps.
 pub(super) fn shows_noops(scene: &Scene) -> bool {
-    scene.extras.revealed.indexes || scene.extras.revealed.figure.is_none()
+    scene.shows(Part::Indexes) || scene.shows(Part::InternalEntries)
 }
 
-/// The index of the entry that a figure is about.
+/// The index of the entry that the picture is about.
 fn subject(scene: &Scene) -> Option<u64> {
-    let revealed = &scene.extras.revealed;
-    if revealed.count && revealed.figure.is_some() && is_log(scene) {
+    if scene.shows(Part::Count) && scene.shows(Part::CountedEntries) && is_log(scene) {
         scene.count.as_ref()?.entry
     } else {
         None
@@ -86,7 +90,7 @@ pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s Lo
     };
     let mut readers = scene.clients.iter().filter(is_marked);
     let has_served = readers.any(|client| scene.nodes[client.node].name == node.name);
-    if !has_served || scene.extras.revealed.hides("consequences") {
+    if !has_served || !scene.shows(Part::Consequences) {
         return None;
     }
     let log = &node.view.as_ref()?.log;
@@ -138,7 +142,7 @@ impl<'s> Log<'s> {
 
     fn boxed(&self, cell: &LogCell) -> Boxed {
         let mut entry = Boxed::entry(self.scene, cell);
-        if is_log(self.scene) && self.scene.extras.revealed.indexes {
+        if is_log(self.scene) && self.scene.shows(Part::Indexes) {
             entry.text = format!("{}: {}", cell.index, entry.text);
         }
         if self.counted == Some(cell.index) {
@@ -152,16 +156,16 @@ impl<'s> Log<'s> {
 
     /// As many entries as pass the test, with boxes that count the others.
     pub fn window(&self, fits: &dyn Fn(&[Boxed]) -> bool) -> Vec<Boxed> {
-        let is_figure = self.scene.extras.revealed.figure.is_some();
+        let is_short = !self.scene.shows(Part::LongLogs);
         // A count of one earlier entry would take as much room as that entry.
-        let most = if is_figure {
+        let most = if is_short {
             LATEST + usize::from(self.cells.len() == LATEST + 1)
         } else {
             2 * LATEST
         };
         for length in (1..=most.min(self.cells.len())).rev() {
             let first = (self.cells.len() - length).min(self.end - 1);
-            let ways = [is_figure, false].map(|is_worded| self.part(first, length, is_worded));
+            let ways = [is_short, false].map(|is_worded| self.part(first, length, is_worded));
             if let Some(boxes) = ways.into_iter().find(|it| fits(it)) {
                 return boxes;
             }
@@ -193,7 +197,7 @@ fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
 /// The value that a node without a log wants, is proposing or has learned.
 pub(super) fn value(scene: &Scene, node: &NodeScene) -> Option<Boxed> {
     let view = node.view.as_ref()?;
-    let mut wishes = scene.extras.revealed.figure.iter().flat_map(|figure| &figure.wishes);
+    let mut wishes = scene.extras.contents.wishes.iter();
     if let Some((_, value)) = wishes.find(|(proposer, _)| *proposer == node.name) {
         return Some(Boxed::plain(scene, value));
     }

@@ -19,6 +19,7 @@ use crate::render::parts::layout::{Bounds, Layout, tenths};
 use crate::render::parts::node::{self, Attention};
 use crate::render::parts::sign::{self, Sign};
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
 
@@ -36,7 +37,7 @@ pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> V
             is_tab_stop: params.selected.unwrap_or_default() == index,
         };
         let color = hue(scene, node::epoch(node));
-        if scene.extras.revealed.timers {
+        if scene.shows(Part::Timers) {
             all.extend(node::timer_arc(index, node, layout, params.clock));
         }
 
@@ -71,7 +72,7 @@ pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> V
 pub(super) fn describe(plan: &Plan, index: usize) -> String {
     let mut words = vec![plan.name(index).to_string(), role(plan, index).0.to_string()];
     words.extend(remark(plan, index));
-    if plan.scene.extras.revealed.logs {
+    if plan.scene.shows(Part::Logs) {
         let entries = Log::of(plan.scene, &plan.scene.nodes[index]).window(&|_| true);
         words.extend(entries.into_iter().map(|it| it.text));
     }
@@ -82,7 +83,7 @@ pub(super) fn describe(plan: &Plan, index: usize) -> String {
 pub(super) fn badge_room(plan: &Plan) -> i32 {
     let scene = plan.scene;
     let widest = BADGE.widest(scene.members().map(|it| scene.vocabulary.number(10, &it.name)));
-    if scene.extras.revealed.epochs { widest + 140 } else { 0 }
+    if scene.shows(Part::Terms) { widest + 140 } else { 0 }
 }
 
 /// A term, ballot or epoch as people write it, unless it is 0.
@@ -99,7 +100,7 @@ fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
     let epoch = view.epoch;
     let is_led = scene.nodes.iter().any(|it| it.leads() && node::epoch(it) == epoch);
     let is_worn = node.part.is_some() || view.glyph != Glyph::Circle || !is_led;
-    if !scene.extras.revealed.epochs
+    if !scene.shows(Part::Terms)
         || !is_worn
         || (variables::has_promises(scene) && plan.has_log(index))
     {
@@ -127,7 +128,7 @@ fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
 
 /// The mark of a node that the tally counts, or whose reply is a rejection or still in flight.
 fn tick(plan: &Plan, index: usize, color: &str) -> Option<Shape> {
-    let count = plan.scene.count.as_ref().filter(|_| plan.scene.extras.revealed.count)?;
+    let count = plan.scene.count.as_ref().filter(|_| plan.scene.shows(Part::Count))?;
     let Point { x, y } = plan.places[index];
     let at = Point::new(x.0 + plan.radius * 9 / 10, y.0 + plan.radius * 9 / 10);
     let radius = (plan.font.size * 3 / 4).min(plan.radius / 2);
@@ -139,7 +140,7 @@ fn tick(plan: &Plan, index: usize, color: &str) -> Option<Shape> {
 fn value(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
     if plan.has_log(index)
         || plan.arrangement != Arrangement::Ring
-        || (plan.figure.is_some() && !logs::has_room(plan))
+        || !(plan.scene.shows(Part::Values) || logs::has_room(plan))
     {
         return None;
     }
@@ -171,11 +172,7 @@ fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     let standing = node.latest_view().and_then(|view| view.standing);
     if node.up && node.paused {
         (tr!("paused"), true)
-    } else if node.leads()
-        && is_replaced
-        && scene.has_leaders()
-        && !plan.figure.is_some_and(|it| it.is_at_question)
-    {
+    } else if node.leads() && is_replaced && scene.has_leaders() && scene.shows(Part::Answers) {
         (tr!("stale leader"), true)
     } else if !stands_out && standing == Some(Standing::Outside) {
         (tr!("not a member"), true)
@@ -183,23 +180,20 @@ fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
         (tr!("learner"), true)
     } else if standing == Some(Standing::Removed) {
         (node::role_name(node), true)
-    } else if !stands_out
-        && plan.figure.is_some_and(|it| it.restarted.contains(NodeId(index as u8)))
-    {
+    } else if !stands_out && plan.contents.restarted.contains(NodeId(index as u8)) {
         (tr!("restarted"), true)
     } else {
         (node::role_name(node), stands_out)
     }
 }
 
-/// What a figure says about a node in place of its role: the entry that its stale read missed, the value that a proposer has given up, a participant's lock, or
+/// What the picture says about a node in place of its role: the entry that its stale read missed, the value that a proposer has given up, a participant's lock, or
 /// the signatures that a replica has for the subject.
 fn remark(plan: &Plan, index: usize) -> Option<String> {
     if let Some(cell) = entries::unapplied(plan.scene, &plan.scene.nodes[index]) {
         return Some(tr!("{entry} not applied", entry = named(plan.scene, &written(cell.name()))));
     }
-    plan.figure?;
-    let view = plan.scene.nodes[index].view.as_ref()?;
+    let view = plan.scene.nodes[index].view.as_ref().filter(|_| plan.scene.shows(Part::Remarks))?;
     if let Some(proposal) = &view.proposal
         && let (Some(own), Some(value)) = (&proposal.own, &proposal.value)
         && own != value
@@ -225,7 +219,7 @@ fn remark(plan: &Plan, index: usize) -> Option<String> {
 /// The role with its class, if it is shown. A crash is always shown, and a remark only if it fits.
 fn shown_role(plan: &Plan, index: usize, room: i32) -> Option<(String, &'static str)> {
     let node = &plan.scene.nodes[index];
-    if node.up && !plan.scene.extras.revealed.roles {
+    if node.up && !plan.scene.shows(Part::Roles) {
         return None;
     }
     Some(match (remark(plan, index), role(plan, index)) {
@@ -271,8 +265,8 @@ fn role_in_ring(plan: &mut Plan, index: usize) -> Option<Shape> {
     }
 
     let mut figure = plan.bounds(&MessageEnd::Node(index))?;
-    let has_value =
-        plan.figure.is_none() || entries::value(plan.scene, &plan.scene.nodes[index]).is_some();
+    let has_value = plan.settings.has_fixed_ring
+        || entries::value(plan.scene, &plan.scene.nodes[index]).is_some();
     if has_value && plan.has_logs_at_nodes && !plan.has_log(index) && !ring::has_values_below(plan)
     {
         // The node's value stands on its left.

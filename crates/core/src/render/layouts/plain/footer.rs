@@ -12,6 +12,7 @@ use crate::protocol::invariant;
 use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 
@@ -38,7 +39,7 @@ pub(super) fn free_line(plan: &Plan) -> Option<Bounds> {
     if tally(plan).is_none() {
         return Some(first_line(plan));
     }
-    (plan.figure.is_none() && trouble(plan).is_none()).then(|| second_line(plan))
+    (!plan.scene.shows(Part::Key) && trouble(plan).is_none()).then(|| second_line(plan))
 }
 
 /// True if nothing stands below the picture, so that a card can have its whole width.
@@ -60,7 +61,7 @@ fn second_line(plan: &Plan) -> Bounds {
 
 pub(super) fn tally(plan: &Plan) -> Option<String> {
     let scene = plan.scene;
-    if !scene.extras.revealed.count {
+    if !scene.shows(Part::Count) {
         return None;
     }
     let counted = scene.count.as_ref()?;
@@ -70,13 +71,11 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         counted.known.iter().next().and_then(|it| scene.nodes.get(it.index())?.latest_view());
     let entry = holder.zip(counted.entry).and_then(|(view, index)| cell_at(&view.log, index));
     Some(match entry {
-        Some(entry) if plan.figure.is_some() && scene.has_leaders() => {
+        Some(entry) if scene.shows(Part::Key) && scene.has_leaders() => {
             of_entry(plan, counted, entry)
         }
         // A count's own label names its term or its ballot.
-        _ if plan.figure.is_some()
-            || (counted.entry.is_none() && !scene.extras.revealed.epochs) =>
-        {
+        _ if scene.shows(Part::Key) || (counted.entry.is_none() && !scene.shows(Part::Terms)) => {
             format!("{share} {}", named(scene, &counted.subject()))
         }
         _ => format!("{share} {}", named(scene, &count::subject(scene, counted))),
@@ -121,8 +120,6 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
         Some((class, words)) => {
             vec![font.within(class, second_line(plan), Anchor::Start, &named(plan.scene, &words))]
         }
-        // A lesson explains the dashes in its text.
-        None if plan.figure.is_none() => Vec::new(),
         None => key(plan),
     };
     all.push(font.numbered("key", "spoiler", parts));
@@ -140,7 +137,7 @@ fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
     if let Some(count) = (1..=titles.len()).rfind(fits) {
         return Some(("word strong violated", naming(count)));
     }
-    if plan.scene.extras.revealed.hides("consequences") {
+    if !plan.scene.shows(Part::Consequences) {
         return None;
     }
     let (words, short) = match plan.scene.consequences.marks.last()? {
@@ -165,7 +162,10 @@ fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
 fn key(plan: &Plan) -> Vec<Shape> {
     let scene = plan.scene;
     let mut entries = scene.members().flat_map(|node| Log::of(scene, node).window(&|_| true));
-    if !scene.extras.revealed.logs || !entries.any(|it| it.class.contains(" hol ")) {
+    if !scene.shows(Part::Key)
+        || !scene.shows(Part::Logs)
+        || !entries.any(|it| it.class.contains(" hol "))
+    {
         return Vec::new();
     }
 

@@ -9,6 +9,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::NodeScene;
 
@@ -33,7 +34,7 @@ fn cell(node: &NodeScene, index: u64) -> Option<&LogCell> {
 
 fn boxed(plan: &Plan, cell: &LogCell) -> Boxed {
     let entry = Boxed::entry(plan.scene, cell);
-    if !plan.scene.extras.revealed.hides("commands") {
+    if plan.scene.shows(Part::Commands) {
         return entry;
     }
     let letter = if plan.is_narrow() { "" } else { plan.scene.vocabulary.letter };
@@ -44,17 +45,17 @@ impl Grid {
     /// The latest indexes that fit into this width, or those from the subject on. Returns `None` if the picture has no indexes.
     pub fn new(plan: &Plan, room: i32) -> Option<Grid> {
         let scene = plan.scene;
-        if !scene.extras.revealed.indexes || !is_log(scene) {
+        if !scene.shows(Part::Indexes) || !is_log(scene) {
             return None;
         }
         let last = scene
             .members()
             .filter_map(|it| Some(it.latest_view()?.log.last()?.index))
             .fold(1, u64::max);
-        // A figure needs no column for an index that no log has any more.
+        // Short logs need no column for an index that no log has any more.
         let firsts = scene.members().filter_map(|it| Some(it.latest_view()?.log.first()?.index));
         let lowest =
-            if plan.figure.is_some() { firsts.min().unwrap_or(1).clamp(1, last) } else { 1 };
+            if !scene.shows(Part::LongLogs) { firsts.min().unwrap_or(1).clamp(1, last) } else { 1 };
         let subject = scene.extras.index.unwrap_or(last).clamp(1, last);
         let room = room - 2 * PADDING + BETWEEN;
 

@@ -64,7 +64,7 @@ fn status(plan: &Plan, nodes: &[usize]) -> Status {
 }
 
 pub(super) fn describe(plan: &Plan) -> impl Iterator<Item = String> {
-    plan.figure.into_iter().flat_map(|it| &it.groups).map(|(label, nodes)| {
+    plan.contents.groups.iter().map(|(label, nodes)| {
         let [words, _] = status(plan, nodes).words;
         let names = Vec::from_iter(nodes.iter().map(|it| plan.name(*it))).join(", ");
         format!("{label} ({names}) {words}").trim_end().to_string()
@@ -73,7 +73,7 @@ pub(super) fn describe(plan: &Plan) -> impl Iterator<Item = String> {
 
 pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
     let mut parts = Vec::new();
-    for ((label, nodes), place) in plan.figure.iter().flat_map(|it| &it.groups).zip(&plan.groups) {
+    for ((label, nodes), place) in plan.contents.groups.iter().zip(&plan.groups) {
         draw(plan, label, &status(plan, nodes), *place, &mut parts);
     }
     for (from, to) in walls(plan) {

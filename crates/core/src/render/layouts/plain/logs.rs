@@ -8,14 +8,16 @@ use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::NodeScene;
 
 /// The space around an entry.
 pub(super) const PADDING: i32 = 60;
 
-/// False if the logs need no place. A lesson keeps their place until it reveals them.
+/// False if the logs need no place.
 pub(super) fn has_room(plan: &Plan) -> bool {
-    plan.scene.extras.revealed.has_table
+    let settings = plan.settings;
+    if settings.has_fixed_ring { settings.reserved } else { settings.parts }.has(Part::Logs)
 }
 
 /// The width of a log that shows this many of the widest entries, and counts the others.
@@ -58,7 +60,7 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
 fn highlights(plan: &Plan) -> Vec<Shape> {
     let mut all = Vec::new();
     for (node, mut band) in plan.logs.iter().copied() {
-        if !plan.scene.extras.revealed.highlighted.contains(&plan.scene.nodes[node].name) {
+        if !plan.settings.highlighted.contains(&plan.scene.nodes[node].name) {
             continue;
         }
         for column in &plan.variables {
@@ -74,8 +76,8 @@ fn highlights(plan: &Plan) -> Vec<Shape> {
 pub(super) fn is_shown(plan: &Plan) -> bool {
     let scene = plan.scene;
     let is_filled = |node: &NodeScene| node.latest_view().is_some_and(|it| !it.log.is_empty());
-    let is_store = plan.figure.is_none() && !scene.has_log && scene.picture != Picture::Ballots;
-    if is_store { scene.nodes.iter().any(is_filled) } else { scene.extras.revealed.logs }
+    let is_store = scene.shows(Part::Stores) && !scene.has_log && scene.picture != Picture::Ballots;
+    if is_store { scene.nodes.iter().any(is_filled) } else { scene.shows(Part::Logs) }
 }
 
 /// The indexes, or else the word for the logs.

@@ -13,6 +13,7 @@ use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::parts::message::Flights;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Length, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{MessageEnd, MessageScene};
 
 /// The radius of a heartbeat.
@@ -28,14 +29,12 @@ pub(super) struct Messages<'a> {
 }
 
 impl<'a> Messages<'a> {
-    /// In a lesson, a token follows the simulated clock, so that a slow message is visibly behind the others. A figure and a manual
-    /// network are paced like a lab, because their messages take no simulated time.
+    /// Tokens are paced like a lab's unless the picture shows latency, which the messages of a manual network do not have.
     pub fn new(plan: &Plan<'a>, clock: Micros, flights: Flights<'a>) -> Messages<'a> {
         let scene = plan.scene;
-        let revealed = &scene.extras.revealed;
         let selected = flights.selected.or(scene.extras.message);
         let mut moving = Vec::new();
-        if plan.figure.is_some() || scene.network_manual {
+        if !scene.shows(Part::Latency) || scene.network_manual {
             let trips = flights.trips.iter().filter(|it| it.is_drawn() || it.is_docked);
             moving.extend(
                 trips.map(|it| (&it.message, if it.is_docked { 0 } else { it.progress() })),
@@ -45,7 +44,7 @@ impl<'a> Messages<'a> {
             let subject = scene.messages.iter().find(|it| Some(it.number) == selected);
             let has_left = |it: &&MessageScene| {
                 it.sent < clock
-                    || revealed.is_free
+                    || scene.shows(Part::Targets)
                     || subject.is_some_and(|subject| subject.kind == it.kind)
             };
             for message in scene.messages.iter().filter(has_left) {
@@ -57,20 +56,21 @@ impl<'a> Messages<'a> {
             }
         }
 
-        // A figure's subject may be the message that has just arrived and decided something.
+        // The subject may be the message that has just arrived and decided something.
         let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
         if let Some(message) = deciding
-            && plan.figure.is_some()
+            && !scene.shows(Part::Latency)
             && Some(message.number) == scene.extras.message
             && moving.iter().all(|it| it.0.number != message.number)
         {
             moving.push((message, 1_000));
         }
 
-        let shows_routine = revealed.heartbeats || (revealed.is_free && scene.network_manual);
+        let shows_routine =
+            scene.shows(Part::Heartbeats) || (scene.shows(Part::Targets) && scene.network_manual);
         moving.retain(|(it, _)| {
             Some(it.number) == selected
-                || (!revealed.hides("messages") && (shows_routine || !is_routine(plan, it)))
+                || (scene.shows(Part::Messages) && (shows_routine || !is_routine(plan, it)))
         });
         let all = moving
             .into_iter()
@@ -78,12 +78,12 @@ impl<'a> Messages<'a> {
         Messages { all: all.collect(), selected }
     }
 
-    /// Tints the part of its link that each message has crossed. A figure may not have that link, so the rest is drawn too.
+    /// Tints the part of its link that each message has crossed. The picture may not have that link, so the rest is drawn too.
     pub fn trails(&self, plan: &Plan) -> Vec<Shape> {
         let mut all = Vec::new();
         for (message, part) in self.all.iter().filter(|(it, _)| !it.card.is_heartbeat) {
             let number = message.number;
-            if plan.figure.is_some()
+            if !plan.scene.shows(Part::IdleLinks)
                 && let Some(whole) = Route::new(plan, &message.from, &message.to)
             {
                 all.push(Shape::new(format!("route-{number}"), "lk", whole.start(), whole.form()));
@@ -114,7 +114,7 @@ impl<'a> Messages<'a> {
         if let Some(chosen) = messages().find(|message| Some(message.number) == self.selected) {
             return vec![chosen];
         }
-        if !plan.figure.is_some_and(|figure| figure.is_at_stop) {
+        if plan.scene.shows(Part::LatestCard) {
             return Vec::from_iter(messages().rfind(|message| !message.card.is_heartbeat));
         }
 
@@ -131,7 +131,7 @@ impl<'a> Messages<'a> {
     }
 
     pub fn cards(&self, plan: &mut Plan) -> Vec<Shape> {
-        if plan.scene.extras.revealed.hides("card") {
+        if !plan.scene.shows(Part::Card) {
             return Vec::new();
         }
         let mut lines = network::lines(plan);

@@ -9,6 +9,7 @@ use crate::protocol::inspect::Glyph;
 use crate::render::parts::layout::{Bounds, along};
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{MessageEnd, Scene};
 
 /// True for a leader, a candidate, a proposer or a coordinator.
@@ -37,7 +38,7 @@ fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
     is_faulty || serves(scene, from, to) || serves(scene, to, from)
 }
 
-/// The links that cross no wall. A figure has only those in use, whereas a lesson's goals need them all.
+/// The links that cross no wall.
 fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
     let scene = plan.scene;
     let walled = if groups::walls(plan).is_empty() { Vec::new() } else { scene.sides() };
@@ -55,7 +56,7 @@ fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
 
     let is_drawn = |&(from, to): &(usize, usize)| {
         side(from) == side(to)
-            && (plan.figure.is_none() || is_in_use(plan, from, to) || are_stranded(from, to))
+            && (scene.shows(Part::IdleLinks) || is_in_use(plan, from, to) || are_stranded(from, to))
     };
     let pairs = plan.links().into_iter().filter(is_drawn);
     pairs.filter_map(|(from, to)| Some((from, to, Route::of_link(plan, from, to)?))).collect()
@@ -77,7 +78,7 @@ pub(super) fn links(plan: &Plan) -> Vec<Shape> {
     let mut all = Vec::new();
     for (from, to, route) in drawn(plan) {
         let mut link = links::link(scene, (from, to), route.start(), &route.form());
-        if !scene.extras.revealed.is_free && plan.members.len() > 3 && !is_in_use(plan, from, to) {
+        if !scene.shows(Part::Targets) && plan.members.len() > 3 && !is_in_use(plan, from, to) {
             link.class += " idle";
         }
         if !(scene.nodes[from].up && scene.nodes[to].up) {
@@ -102,7 +103,7 @@ pub(super) fn links(plan: &Plan) -> Vec<Shape> {
         }
     }
 
-    let arrows = plan.figure.iter().flat_map(|it| &it.arrows);
+    let arrows = plan.contents.arrows.iter();
     all.extend(arrows.filter_map(|(from, to)| arrow(plan, *from, *to)));
     all
 }

@@ -9,7 +9,9 @@ use crate::render::parts::layout::{Beside, Bounds, Layout, count, outer_radius, 
 use crate::render::parts::node;
 use crate::render::parts::room::{Room, around};
 use crate::render::{Frame, Point};
-use crate::session::showing::figure::{Caller, Figure};
+use crate::scenario::picture_parts::Part;
+use crate::session::showing::plain_contents::{Caller, PlainContents};
+use crate::session::showing::plain_settings::PlainSettings;
 use crate::session::showing::scene::{MessageEnd, Scene};
 
 /// The width in pixels below which a picture is laid out for a phone.
@@ -55,8 +57,8 @@ pub(super) struct GroupPlace {
 
 pub(super) struct Plan<'a> {
     pub scene: &'a Scene,
-    /// What the scenario says about its picture. A lesson has no figure.
-    pub figure: Option<&'a Figure>,
+    pub settings: &'a PlainSettings,
+    pub contents: &'a PlainContents,
     pub frame: Frame,
     pub font: Type,
     /// The cluster's members, in the order in which they are drawn.
@@ -95,10 +97,10 @@ pub(super) struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     pub fn new(scene: &'a Scene, frame: Frame) -> Plan<'a> {
-        let is_tall = frame.height >= ROOMY.height || scene.extras.revealed.figure.is_some();
+        let is_tall = frame.height >= ROOMY.height || !scene.extras.settings.has_fixed_ring;
         if frame.width >= ROOMY.width && is_tall {
             let large = Plan::arranged(scene, frame, Type::LARGE);
-            if large.figure.is_none() || large.height <= tenths(frame.height) {
+            if large.settings.has_fixed_ring || large.height <= tenths(frame.height) {
                 return large;
             }
         }
@@ -107,7 +109,7 @@ impl<'a> Plan<'a> {
 
     fn arranged(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
         let mut plan = Plan::empty(scene, frame, font);
-        if plan.figure.is_none() || ring::fits(&plan) {
+        if plan.settings.has_fixed_ring || ring::fits(&plan) {
             ring::arrange(&mut plan);
         } else {
             // The first pass finds the height, and the second centers the picture.
@@ -121,7 +123,8 @@ impl<'a> Plan<'a> {
         }
 
         // A hidden node keeps its place, so that the others do not move when it appears.
-        plan.members.retain(|it| !scene.extras.revealed.hides(&scene.nodes[*it].name));
+        plan.members
+            .retain(|it| !scene.extras.settings.hidden_nodes.contains(&scene.nodes[*it].name));
         for node in plan.members.clone() {
             plan.room.take(plan.bounds(&MessageEnd::Node(node)));
             plan.token_room.take([Bounds::around(
@@ -141,29 +144,30 @@ impl<'a> Plan<'a> {
     }
 
     fn empty(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
-        let figure = scene.extras.revealed.figure.as_deref();
-        let groups = figure.iter().flat_map(|it| &it.groups);
-        let mut members = Vec::from_iter(groups.flat_map(|(_, nodes)| nodes).copied());
+        let (settings, contents) = (&scene.extras.settings, &scene.extras.contents);
+        let mut members =
+            Vec::from_iter(contents.groups.iter().flat_map(|(_, nodes)| nodes).copied());
         for (index, node) in scene.nodes.iter().enumerate() {
-            if (node.program.is_none() || figure.is_none()) && !members.contains(&index) {
+            if node.program.is_none() && !members.contains(&index) {
                 members.push(index);
             }
         }
 
-        let clients = if scene.extras.revealed.hides("clients") { &[][..] } else { &scene.clients };
-        let in_lesson = clients.iter().map(Caller::of).map(|it| Caller {
-            name: named(scene, &it.name),
-            outcome: named(scene, &it.outcome),
-            command: String::new(),
-            ..it
+        let clients = contents.clients.iter().filter(|_| scene.shows(Part::Clients));
+        let callers = clients.map(|client| Caller {
+            name: named(scene, &client.name),
+            outcome: named(scene, &client.outcome),
+            command: named(scene, if scene.shows(Part::Requests) { &client.command } else { "" }),
+            ..client.clone()
         });
         Plan {
             scene,
-            figure,
+            settings,
+            contents,
             frame,
             font,
             members,
-            callers: figure.map_or_else(|| in_lesson.collect(), |it| it.clients.clone()),
+            callers: callers.collect(),
             entries: entries::Needs::of(scene, font),
             variables: variables::columns(scene, font, frame.width < NARROW),
             arrangement: Arrangement::Ring,
@@ -201,7 +205,7 @@ impl<'a> Plan<'a> {
     }
 
     pub fn name(&self, node: usize) -> &'a str {
-        self.figure.map_or(&self.scene.nodes[node].name, |it| &it.names[node])
+        self.contents.names.get(node).unwrap_or(&self.scene.nodes[node].name)
     }
 
     /// True if a node's name stands next to its role, because it or a similar name is too long for a node.
@@ -209,7 +213,7 @@ impl<'a> Plan<'a> {
         let is_long =
             |name: &str| name.chars().count() > SHORT_NAME || node::radius_for(name, 150) > 340;
         let has_any =
-            self.figure.is_some() && self.members.iter().any(|it| is_long(self.name(*it)));
+            !self.settings.has_fixed_ring && self.members.iter().any(|it| is_long(self.name(*it)));
         has_any && self.name(node).chars().count() > 2
     }
 
@@ -234,7 +238,7 @@ impl<'a> Plan<'a> {
 
     /// The nodes of each group with its label, and then the other members.
     pub fn sections(&self) -> Vec<(Option<&'a str>, Vec<usize>)> {
-        let groups = self.figure.into_iter().flat_map(|it| &it.groups);
+        let groups = self.contents.groups.iter();
         let mut all =
             Vec::from_iter(groups.map(|(label, nodes)| (Some(label.as_str()), nodes.clone())));
         let grouped: usize = all.iter().map(|(_, nodes)| nodes.len()).sum();

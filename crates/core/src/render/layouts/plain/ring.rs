@@ -8,6 +8,7 @@ use crate::protocol::profile::Picture;
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, count, outer_radius, tenths};
 use crate::render::parts::room::Room;
+use crate::scenario::picture_parts::Part;
 
 /// The greatest distance between two rows of nodes.
 const PITCH: i32 = 1_500;
@@ -18,7 +19,7 @@ const STACKED_LOG: i32 = 360;
 /// The room above and below stacked nodes, which a card needs.
 const CARD_ROOM: i32 = 420;
 
-/// True if a figure has no groups, and a ring has room for its nodes, names and entries.
+/// True if there are no groups, and a ring has room for its nodes, names and entries.
 pub(super) fn fits(plan: &Plan) -> bool {
     let (storing, others) = by_role(plan);
     let width = tenths(plan.frame.width);
@@ -58,7 +59,7 @@ pub(super) fn arrange(plan: &mut Plan) {
         plan.radius = plan.radius.min(190);
         value_room = GAP;
     }
-    if plan.figure.is_some() {
+    if !plan.settings.has_fixed_ring {
         plan.radius = plan.radius.max(plan.least_radius());
         plan.height = needed_height(plan, storing.len(), rows);
         value_room = plan.entries.width + 2 * GAP;
@@ -94,9 +95,9 @@ pub(super) fn arrange(plan: &mut Plan) {
     plan.room = Room::new(network);
 }
 
-/// True if the logs stand below the nodes. The values of a lesson's acceptors are short enough to stay beside them.
+/// True if the logs stand below the nodes.
 fn is_stacked(plan: &Plan) -> bool {
-    plan.is_narrow() && (plan.figure.is_some() || plan.scene.picture != Picture::Ballots)
+    plan.is_narrow() && (!plan.settings.has_fixed_ring || plan.scene.picture != Picture::Ballots)
 }
 
 /// True if the proposers have no room for their values on their left.
@@ -114,7 +115,7 @@ fn divide_table(plan: &mut Plan) {
     let width = match plan.grid {
         _ if !logs::is_shown(plan) => 0,
         Some(grid) => grid.width().max(plan.font.size * 10),
-        None if plan.figure.is_some() => room,
+        None if !plan.settings.has_fixed_ring => room,
         None if is_ballots => plan.font.size * 8,
         None => plan.font.size * 20,
     };
@@ -148,19 +149,20 @@ fn needed_height(plan: &Plan, logs: usize, rows: usize) -> i32 {
 fn client_area(plan: &Plan, network: Bounds, levels: Bounds) -> Bounds {
     let size = plan.font.size;
     let corner = Point::new(network.left, 0);
-    if plan.figure.is_none() {
+    if plan.settings.has_fixed_ring {
         let side = 2 * (levels.height() / 11).clamp(size * 5 / 4, size * 2);
         return Bounds::at(corner, side + 2 * size, side);
     }
-    let is_unused = plan.callers.is_empty() && !plan.figure.is_some_and(|it| it.keeps_client_room);
+    let is_kept = plan.settings.reserved.has(Part::Clients) && !plan.contents.clients.is_empty();
+    let is_unused = plan.callers.is_empty() && !is_kept;
     let width = if is_unused { 0 } else { (tenths(plan.frame.width) / 6).max(size * 6) };
     Bounds::at(corner, width, clients::height(plan))
 }
 
 /// Each client stands level with its node if it can, or else at the nearest free height.
 fn place_clients(plan: &mut Plan, area: Bounds, levels: Bounds) {
-    let is_figure = plan.figure.is_some();
-    let rows = if is_figure { 3 } else { plan.members.len().max(plan.callers.len()) };
+    let fits_names = !plan.settings.has_fixed_ring;
+    let rows = if fits_names { 3 } else { plan.members.len().max(plan.callers.len()) };
     let apart = levels.pitch(plan.callers.len().max(3)) - 10;
     let mut placed: Vec<ClientPlace> = Vec::new();
     for caller in &plan.callers {
@@ -173,10 +175,10 @@ fn place_clients(plan: &mut Plan, area: Bounds, levels: Bounds) {
             free.min_by_key(|y| y.abs_diff(wanted)).unwrap_or(wanted),
         );
 
-        let width = if is_figure { clients::width(plan, caller) } else { area.height() };
+        let width = if fits_names { clients::width(plan, caller) } else { area.height() };
         let body = Bounds::around(at, width, area.height());
         let top = body.bottom + 20;
-        let status = if is_figure {
+        let status = if fits_names {
             Bounds { top, bottom: top + 2 * plan.font.line(), ..area }
         } else {
             let width = plan.font.width(&caller.outcome);
@@ -233,11 +235,12 @@ impl Regions {
             return Regions { network, levels, logs: logs.collect(), dock: dock(network.bottom) };
         }
 
-        let log_width = match plan.figure {
-            Some(it) if it.keeps_log_room && !has_roles => width * 2 / 5,
-            Some(_) => logs::width_for(plan, plan.entries.count).max(width / 6).min(width * 2 / 5),
-            None if !logs::has_room(plan) => 0,
-            None => (width * 2 / 5).max(1_740),
+        let keeps_log_room = plan.settings.reserved.has(Part::Logs) && plan.scene.has_log;
+        let log_width = match plan.settings.has_fixed_ring {
+            false if keeps_log_room && !has_roles => width * 2 / 5,
+            false => logs::width_for(plan, plan.entries.count).max(width / 6).min(width * 2 / 5),
+            true if !logs::has_room(plan) => 0,
+            true => (width * 2 / 5).max(1_740),
         };
         let left = width - margin - log_width;
         let height = height - dock_height;

@@ -1,4 +1,4 @@
-//! Draws the variables that a lesson names, each as a column next to the logs.
+//! Draws the variables that the settings name, each as a column next to the logs.
 
 use super::figures;
 use super::plan::{GAP, Plan};
@@ -10,6 +10,7 @@ use crate::protocol::value::Value;
 use crate::render::parts::gauges;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
 
 const EMPTY: &str = "–";
@@ -89,11 +90,10 @@ pub(super) struct Column {
 
 /// True if the acceptors' promises have a column, which comes first and replaces their badges.
 pub(super) fn has_promises(scene: &Scene) -> bool {
-    let revealed = &scene.extras.revealed;
     scene.picture == Picture::Ballots
-        && revealed.epochs
-        && revealed.logs
-        && revealed.figure.is_none()
+        && scene.shows(Part::Terms)
+        && scene.shows(Part::Logs)
+        && scene.shows(Part::Promises)
 }
 
 pub(super) fn columns(scene: &Scene, font: Type, is_narrow: bool) -> Vec<Column> {
@@ -108,12 +108,12 @@ pub(super) fn columns(scene: &Scene, font: Type, is_narrow: bool) -> Vec<Column>
 
     let mut all = Vec::new();
     // Next to the acceptors, a phone has room for only one column.
-    if has_promises(scene) && (!is_narrow || scene.extras.revealed.variables.is_empty()) {
+    if has_promises(scene) && (!is_narrow || scene.extras.settings.variables.is_empty()) {
         all.push(column(tr!("Promised").to_string(), &|node| {
             figures::number(scene, node.latest_view()?.epoch)
         }));
     }
-    for source in scene.extras.revealed.variables.iter().map(|it| Source::parse(it)) {
+    for source in scene.extras.settings.variables.iter().map(|it| Source::parse(it)) {
         all.push(column(source.title(is_narrow), &|node| source.text(scene, node)));
     }
     all
@@ -136,14 +136,10 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
 }
 
 /// A sentence for each column.
-pub(super) fn describe(plan: &Plan) -> String {
-    let mut words = String::new();
-    for column in &plan.variables {
-        let values = plan
-            .logs
-            .iter()
-            .map(|(node, _)| format!("{} {}", plan.name(*node), column.texts[*node]));
-        words += &format!(" {}: {}.", column.title, Vec::from_iter(values).join(", "));
-    }
-    words
+pub(super) fn describe(plan: &Plan) -> impl Iterator<Item = String> {
+    plan.variables.iter().map(|column| {
+        let value =
+            |(node, _): &(usize, Bounds)| format!("{} {}", plan.name(*node), column.texts[*node]);
+        format!("{}: {}", column.title, Vec::from_iter(plan.logs.iter().map(value)).join(", "))
+    })
 }

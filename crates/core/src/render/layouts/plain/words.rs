@@ -8,6 +8,7 @@ use crate::protocol::profile::Picture;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::Scene;
 
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
@@ -131,10 +132,7 @@ impl Boxed {
         let class = match scene.ballots.iter().find(|it| it.number == cell.number) {
             Some(ballot) => format!("cell {} {color}", scene.ballot_look(ballot)),
             // Each replica commits by its own certificate, and cannot trust that another one has.
-            None if scene.has_certificates()
-                && !cell.committed
-                && scene.extras.revealed.figure.is_some() =>
-            {
+            None if scene.has_certificates() && !cell.committed => {
                 format!("cell hol {color}")
             }
             None => scene.cell_class(cell).replace(&scene.hue(cell.epoch), &color),
@@ -157,28 +155,26 @@ impl Boxed {
 /// True if entries begin with their numbers. A zxid or a proposal number is the entry's own, whereas a term is usually left
 /// to the color.
 pub(super) fn is_numbered(scene: &Scene) -> bool {
-    let revealed = &scene.extras.revealed;
     let is_own = scene.extras.has_zxids || scene.picture == Picture::Ballots;
-    let has_terms =
-        if revealed.figure.is_some() { revealed.epochs } else { !revealed.hides("terms") };
-    (revealed.epochs && is_own) || (revealed.indexes && has_terms)
+    (scene.shows(Part::Terms) && is_own)
+        || (scene.shows(Part::Indexes) && scene.shows(Part::EntryTerms))
 }
 
 /// The class of a term's color. Everything has one color unless the picture shows terms.
 pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
-    if scene.extras.revealed.epochs { scene.hue(epoch) } else { "t1".to_string() }
+    if scene.shows(Part::Terms) { scene.hue(epoch) } else { "t1".to_string() }
 }
 
 /// An entry's command. A configuration's own label lists the voters by their short names, and leaves out the learners.
 pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
-    match cell.kind == CommandKind::Configuration && scene.extras.revealed.figure.is_some() {
+    match cell.kind == CommandKind::Configuration && !scene.shows(Part::InternalEntries) {
         true => tr!("config").to_string(),
         false => named(scene, &written(cell.name())),
     }
 }
 
 pub(super) fn named(scene: &Scene, text: &str) -> String {
-    renamed(text, &scene.extras.revealed.names)
+    renamed(text, &scene.extras.settings.words)
 }
 
 /// The text, with the author's display names in place of whole words.

@@ -1,15 +1,13 @@
-//! What the plain picture of a scenario shows beyond one step's scene: the author's names and groups, the room that the
-//! whole story needs, and what has changed since the previous stop.
+//! What the plain picture shows beyond one step's scene: the author's names and groups, the clients and commands of the whole
+//! run, and what has changed since the previous caption.
 
 use super::decided::cell_at;
-use super::extras::Revealed;
 use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
-use crate::language::{NameScope, lookup, tr};
+use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::written;
-use crate::protocol::profile::{Picture, Workload};
-use crate::scenario::drawing::{Part, PictureChoice, PictureKind};
-use crate::scenario::statement::AnnotationKind;
+use crate::protocol::profile::Picture;
+use crate::scenario::picture_parts::Part;
 use crate::services::recipe::{self, Lock};
 use crate::session::Session;
 use crate::sim::action::Action;
@@ -19,27 +17,20 @@ use crate::sim::event::EventKind;
 const RECENT: u64 = 2_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Figure {
+pub struct PlainContents {
     /// The display name of each node.
-    pub names: Vec<String>,
+    pub(crate) names: Vec<String>,
     /// Each label, with the indexes of its nodes.
-    pub groups: Vec<(String, Vec<usize>)>,
+    pub(crate) groups: Vec<(String, Vec<usize>)>,
     /// The clients of the whole story, so that nothing moves when one sends its first request.
-    pub clients: Vec<Caller>,
+    pub(crate) clients: Vec<Caller>,
     /// The commands of the whole story, for which the logs keep room.
-    pub commands: Vec<String>,
+    pub(crate) commands: Vec<String>,
     /// The name of each proposer with the first value that the story gives it, at a stop before any proposal.
-    pub wishes: Vec<(String, String)>,
-    /// True if the author has a caption for this step.
-    pub is_at_stop: bool,
-    /// True if that caption is a question, whose answer a label must not give away.
-    pub is_at_question: bool,
-    /// Whether the story shows clients and logs at any stop while its parts change. A ring then keeps their places throughout.
-    pub keeps_client_room: bool,
-    pub keeps_log_room: bool,
-    pub restarted: NodeSet,
+    pub(crate) wishes: Vec<(String, String)>,
+    pub(crate) restarted: NodeSet,
     /// The links on which a message has changed the subject.
-    pub arrows: Vec<(usize, usize)>,
+    pub(crate) arrows: Vec<(usize, usize)>,
 }
 
 /// A client, which in a service is also a node.
@@ -74,154 +65,57 @@ impl Caller {
 }
 
 impl Session {
-    /// True if the scenario says anything about its picture.
-    #[doc(hidden)]
-    pub fn chooses_picture(&self) -> bool {
-        self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
-    }
-
-    /// Ignores what the scenario says about its picture.
-    #[doc(hidden)]
-    pub fn use_full_picture(&mut self) {
-        self.naming.is_overridden = true;
-    }
-
-    /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
-    #[doc(hidden)]
-    pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
-        if self.naming.is_overridden {
-            return PictureChoice::default();
-        }
-
-        let mut choice = self.naming.implied_picture();
-
-        let mut is_past_caption = false;
-        let mut is_history = false;
-        for (at, kind, text) in self.annotations() {
-            if kind.is_caption() {
-                if is_past_caption || at.step > self.position() {
-                    break;
-                }
-                is_past_caption = at.step == self.position() && caption == Some(lookup(text));
-                is_history = false;
-            } else if kind == AnnotationKind::Picture {
-                match PictureChoice::parse(text).unwrap_or(choice) {
-                    PictureChoice { kind: PictureKind::History, .. } => {
-                        is_history = at.step == self.position()
-                    }
-                    other => choice = other,
-                }
-            } else if kind == AnnotationKind::Detour && at.step < self.position() {
-                choice = choice.with_default_parts();
-            }
-        }
-
-        if is_history && self.world().protocol().profile().workload == Workload::Requests {
-            choice.kind = PictureKind::History;
-        }
-        choice
-    }
-
-    /// What the `picture` lines of the current branch say.
-    fn pictures(&self) -> Vec<PictureChoice> {
-        let lines = self.annotations().into_iter().filter(|it| it.1 == AnnotationKind::Picture);
-        lines.flat_map(|it| PictureChoice::parse(it.2)).collect()
-    }
-
-    /// True if the author shows the clients' history at stops of its own, so that it need not stand below the cluster.
-    #[doc(hidden)]
-    pub fn has_history_stops(&self) -> bool {
-        !self.naming.is_overridden
-            && self.pictures().iter().any(|it| it.kind == PictureKind::History)
-    }
-
-    /// Makes generated sentences use the author's display names, until the result is dropped.
-    #[doc(hidden)]
-    pub fn use_display_names(&self) -> NameScope {
-        // The full picture has room only for the short names, and the sentences must agree with it.
-        if self.naming.names.is_empty() || self.picture(None).kind == PictureKind::Full {
-            return NameScope::enter(None);
-        }
-
-        // A list of nodes is recognized only if all of its names are known.
-        let unchanged = self.world().cluster().names().iter().map(|it| (it.clone(), it.clone()));
-        NameScope::enter(Some(self.naming.names.iter().cloned().chain(unchanged).collect()))
-    }
-
-    fn display_name(&self, name: &str) -> String {
-        self.naming.name_of(name).unwrap_or(name).to_string()
-    }
-
-    /// The label and the nodes of each of the author's groups.
-    #[doc(hidden)]
-    pub fn groups(&self) -> Vec<(String, NodeSet)> {
-        let nodes = |names: &[String]| {
-            names.iter().filter_map(|it| self.world().cluster().node(it)).collect()
-        };
-        self.naming.groups.iter().map(|(label, names)| (label.clone(), nodes(names))).collect()
-    }
-
-    /// Prepares a scene for the plain picture. If `counts` is true, the scene's count is the author's subject.
-    pub(crate) fn add_figure(&self, scene: &mut Scene, choice: PictureChoice, counts: bool) {
+    /// Adds the contents that the scene's settings ask for.
+    pub(crate) fn add_plain_contents(&self, scene: &mut Scene) {
         // The ticks must agree with the logs, so every replica counts, and not only those that made the quorum.
-        if let Some(count) = scene.count.as_mut().filter(|it| it.entry.is_some()) {
+        let counts_replicas = scene.shows(Part::CountedEntries);
+        if let Some(count) =
+            scene.count.as_mut().filter(|count| count.entry.is_some() && counts_replicas)
+        {
             count.known = count.counted() | count.late;
         }
 
         let index_of = |name: &String| scene.nodes.iter().position(|it| it.name == *name);
-        let mut figure = Figure {
+        let mut contents = PlainContents {
             names: scene.nodes.iter().map(|it| self.display_name(&it.name)).collect(),
-            ..Figure::default()
+            ..PlainContents::default()
         };
         for (label, nodes) in &self.naming.groups {
             let nodes = Vec::from_iter(nodes.iter().filter_map(index_of));
             if !nodes.is_empty() {
-                figure.groups.push((label.clone(), nodes));
+                contents.groups.push((label.clone(), nodes));
             }
         }
 
-        self.add_changes(&mut figure, scene, counts);
-        self.add_requests(&mut figure, scene);
-        let pictures = self.pictures();
-        let is_kept = |part| pictures.len() > 1 && pictures.iter().any(|it| it.has(part));
-        figure.keeps_client_room = is_kept(Part::Clients) && !figure.clients.is_empty();
-        figure.keeps_log_room = is_kept(Part::Logs) && scene.has_log;
-        if !choice.has(Part::Clients) {
-            figure.clients.clear();
+        if scene.shows(Part::Changes) {
+            self.add_changes(&mut contents, scene);
         }
-
-        scene.extras.revealed = Revealed {
-            count: counts,
-            timers: choice.has(Part::Timers),
-            epochs: choice.has(Part::Terms),
-            logs: choice.has(Part::Logs),
-            roles: choice.has(Part::Roles),
-            heartbeats: choice.has(Part::Heartbeats),
-            indexes: choice.has(Part::Indexes) && scene.has_log,
-            has_table: choice.has(Part::Logs),
-            figure: Some(Box::new(figure)),
-            ..Revealed::default()
-        };
+        self.add_requests(&mut contents, scene);
+        if !scene.shows(Part::IdleClients) {
+            contents.clients = scene.clients.iter().map(Caller::of).collect();
+        }
+        scene.extras.contents = contents;
     }
 
     /// Adds the commands and the clients of every branch, and then those that act by themselves.
-    fn add_requests(&self, figure: &mut Figure, scene: &Scene) {
+    fn add_requests(&self, contents: &mut PlainContents, scene: &Scene) {
         let mut views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
         let has_proposal = !scene.ballots.is_empty() || views.any(|view| view.proposal.is_some());
-        let is_opening = figure.is_at_stop && scene.picture == Picture::Ballots && !has_proposal;
+        let is_opening =
+            scene.shows(Part::Wishes) && scene.picture == Picture::Ballots && !has_proposal;
         let mut callers = Vec::new();
         for (_, action) in self.history().branches().iter().flat_map(|it| it.actions()) {
             match action {
                 Action::Request { client, operation, to } => {
-                    figure.commands.push(written(&operation.brief()));
+                    contents.commands.push(written(&operation.brief()));
                     callers.push(Caller { home: to.index(), ..self.caller(*client, scene) });
                 }
                 Action::Propose { proposer, value, .. } => {
                     let value = written(&value.brief());
                     if is_opening && let Some(node) = scene.nodes.get(proposer.index()) {
-                        figure.wishes.push((node.name.clone(), value.clone()));
+                        contents.wishes.push((node.name.clone(), value.clone()));
                     }
-                    figure.commands.push(value);
+                    contents.commands.push(value);
                 }
                 _ => {}
             }
@@ -245,8 +139,8 @@ impl Session {
                     caller.outcome = tr!("paused").to_string();
                 }
             }
-            if figure.clients.iter().all(|it| it.end != caller.end) {
-                figure.clients.push(Caller { name: self.display_name(&caller.name), ..caller });
+            if contents.clients.iter().all(|it| it.end != caller.end) {
+                contents.clients.push(Caller { name: self.display_name(&caller.name), ..caller });
             }
         }
     }
@@ -289,19 +183,15 @@ impl Session {
         caller
     }
 
-    fn add_changes(&self, figure: &mut Figure, scene: &Scene, counts: bool) {
+    fn add_changes(&self, contents: &mut PlainContents, scene: &Scene) {
         let captions = self.annotations().into_iter().filter(|(_, kind, _)| kind.is_caption());
-        figure.is_at_stop = captions.clone().any(|(at, ..)| at.step == scene.step);
-        figure.is_at_question = captions
-            .clone()
-            .any(|(at, kind, _)| at.step == scene.step && kind == AnnotationKind::Question);
         let previous = captions.map(|(at, ..)| at.step).rfind(|step| *step < scene.step);
         let since = previous.unwrap_or(0).max(scene.step.saturating_sub(RECENT));
 
         let mut deliveries = Vec::new();
         for record in (since + 1..=scene.step).filter_map(|step| self.record(step)) {
             if record.kind == EventKind::Restart {
-                figure.restarted.insert(NodeId(record.node));
+                contents.restarted.insert(NodeId(record.node));
             } else if record.kind == EventKind::Deliver
                 && record.changed
                 && let Some(cause) = self.record(record.cause.into())
@@ -310,10 +200,10 @@ impl Session {
             }
         }
 
-        if counts {
+        if scene.shows(Part::Count) {
             let before = scene::scene(&self.history().world_at(since), false);
-            figure.arrows = newly_counted(&before, scene).unwrap_or_default();
-            figure.arrows.retain(|link| deliveries.contains(link));
+            contents.arrows = newly_counted(&before, scene).unwrap_or_default();
+            contents.arrows.retain(|link| deliveries.contains(link));
         }
     }
 }

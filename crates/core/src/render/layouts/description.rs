@@ -1,0 +1,156 @@
+//! The one description of a step's picture, and the one function that assembles it.
+//!
+//! A scenario converts to a description here, and a lesson in `lesson/player/description.rs`. The page, stills, handouts,
+//! static pages and early pictures all pass it to [`Description::assemble`].
+
+use super::plain;
+use super::stage::{self, Painter, Seen, StageParams};
+use crate::render::marks::emphasis::Emphasis;
+use crate::render::parts::layout::Beside;
+use crate::render::{Frame, Shape};
+use crate::scenario::drawing::PictureKind;
+use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::subject::Subject;
+use crate::session::Session;
+use crate::session::showing::plain_settings::PlainSettings;
+use crate::session::showing::scene::Scene;
+
+/// What a reader needs in order to see what an action does, and what will happen next.
+const FOR_ACTING: Parts =
+    Parts::PLAIN.and(Parts::of(&[Part::Timers, Part::Heartbeats, Part::Targets, Part::Answers]));
+
+/// What the picture of a step shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Description {
+    pub kind: PictureKind,
+    /// The subject and the count.
+    pub emphasis: Emphasis,
+    /// How the cluster is drawn, unless it has the full picture.
+    plain: Option<Plain>,
+}
+
+/// The plain picture's settings. Its code comes with them, so that a page with only full pictures does not download it.
+#[derive(Clone, Debug)]
+struct Plain {
+    settings: PlainSettings,
+    painter: fn(&mut Scene, &Session) -> Painter,
+}
+
+impl PartialEq for Plain {
+    fn eq(&self, other: &Plain) -> bool {
+        self.settings == other.settings
+    }
+}
+
+/// A scene that is ready to be drawn, and its painter.
+#[non_exhaustive]
+pub struct Assembled {
+    pub scene: Scene,
+    pub painter: Painter,
+    pub kind: PictureKind,
+}
+
+impl Description {
+    /// The lab's own picture.
+    pub fn full(emphasis: Emphasis) -> Description {
+        Description { kind: PictureKind::Full, emphasis, plain: None }
+    }
+
+    pub(crate) fn new(
+        kind: PictureKind,
+        emphasis: Emphasis,
+        settings: PlainSettings,
+    ) -> Description {
+        let plain = Plain { settings, painter: plain::prepare };
+        Description { kind, emphasis, plain: (kind != PictureKind::Full).then_some(plain) }
+    }
+
+    /// What a scenario chooses for the present step. If several captions share that step, `caption` is the one that is shown.
+    pub fn of_story(session: &Session, caption: Option<&str>, emphasis: Emphasis) -> Description {
+        let choice = session.picture(caption);
+        let mut settings = session.plain_settings(choice.parts);
+        settings
+            .parts
+            .set(Part::Count, emphasis.subject.as_ref().and_then(Subject::count).is_some());
+        Description::new(choice.kind, emphasis, settings)
+    }
+
+    /// The same for the last caption of the step.
+    pub fn of_step(session: &Session) -> Description {
+        Description::of_story(session, None, Emphasis::about(session.subject()))
+    }
+
+    /// True if the cluster has the plain picture, wherever it is drawn.
+    pub fn is_plain(&self) -> bool {
+        self.plain.is_some()
+    }
+
+    /// The cluster in place of a diagram or the clients' history.
+    pub fn of_cluster(self) -> Description {
+        let kind = if self.is_plain() { PictureKind::Plain } else { PictureKind::Full };
+        Description { kind, ..self }
+    }
+
+    /// The picture for a reader who has taken over. Nothing that the author chose for one stop remains.
+    pub fn for_acting(mut self) -> Description {
+        if self.kind == PictureKind::History {
+            self = self.of_cluster();
+        }
+        if let Some(Plain { settings, .. }) = &mut self.plain {
+            let is_on_slide = self.emphasis.is_on_slide;
+            self.emphasis = Emphasis::default();
+            self.emphasis.is_on_slide = is_on_slide;
+            settings.parts = settings.parts.and(FOR_ACTING);
+            settings.parts.set(Part::Count, false);
+            settings.reserved = settings.reserved.and(FOR_ACTING);
+            settings.variables.clear();
+            settings.highlighted.clear();
+            settings.hidden_nodes.clear();
+        }
+        self
+    }
+
+    /// Draws the messages that a stop hides, because the movement toward it consists of them.
+    pub fn show_messages(&mut self) {
+        if let Some(plain) = &mut self.plain {
+            plain.settings.parts.set(Part::Messages, true);
+        }
+    }
+
+    /// Prepares a scene of a session, and chooses its painter.
+    pub fn assemble(&self, session: &Session, mut scene: Scene) -> Assembled {
+        let _names = session.use_display_names();
+
+        // A space-time diagram shows late replies as such, so its tally must not count them as the plain picture does.
+        let plain = self.plain.as_ref().filter(|_| self.kind != PictureKind::SpaceTime);
+        if let Some(plain) = plain {
+            scene.extras.settings = plain.settings.clone();
+        }
+        self.emphasis.apply(&mut scene);
+
+        let painter = match plain {
+            Some(plain) => (plain.painter)(&mut scene, session),
+            None => Painter::usual(stage::of(&scene)),
+        };
+        Assembled { scene, painter, kind: self.kind }
+    }
+}
+
+impl Assembled {
+    /// The cluster at rest. `before` is the previous step, if its changes are to be marked.
+    pub fn shapes(&self, frame: Frame, beside: Beside, before: Option<&Scene>) -> Vec<Shape> {
+        let params = StageParams { frame, clock: self.scene.now, selected: None, beside };
+        self.painter.picture(&self.scene, Seen { selected: None, before }, params)
+    }
+
+    /// The picture in words.
+    pub fn words(&self) -> String {
+        (self.painter.stage.describe)(&self.scene)
+    }
+
+    /// The frame that the picture needs for a room of this size. The caller scales it to the room.
+    pub fn frame_for(&self, room: Frame) -> Frame {
+        (self.painter.fit)(&self.scene, room)
+    }
+}

@@ -1,0 +1,120 @@
+//! The parts of the plain picture. Scenarios and lessons choose among the same ones, by the same words.
+
+/// Something that the plain picture can draw or leave out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Part {
+    Clients,
+    Roles,
+    Logs,
+    Terms,
+    Indexes,
+    Timers,
+    Heartbeats,
+    Messages,
+    /// The card that says what a message carries.
+    Card,
+    /// The commands in entries that stand under their indexes.
+    Commands,
+    /// The line that names an overwritten entry or a stale read.
+    Consequences,
+
+    /// The tally, and a tick on each node that it counts.
+    Count,
+    /// Labels that could answer an open question, such as "stale leader".
+    Answers,
+    /// The key to dashed entries, and the tally's verdict on its entry.
+    Key,
+    /// Arrows for the messages that have changed the tally since the previous caption, and the label "restarted".
+    Changes,
+    /// Words that replace a role, such as "x locked".
+    Remarks,
+    /// The clients that have sent nothing yet.
+    IdleClients,
+    /// Each client's last command, next to its outcome.
+    Requests,
+    /// No-ops and configuration entries, even without indexes. A configuration entry then lists its voters.
+    InternalEntries,
+    /// The terms in entries that stand under their indexes.
+    EntryTerms,
+    /// The column of the acceptors' promises.
+    Promises,
+    /// The values of proposers and learners, even without logs.
+    Values,
+    /// The value that each proposer is going to propose, before any has proposed.
+    Wishes,
+    /// A register's values as soon as there are any, whether or not the picture has logs.
+    Stores,
+    /// A card for the latest message, if no message is the subject.
+    LatestCard,
+    /// A short detail on the card of a message that carries no value.
+    CardNotes,
+    /// Tokens at the places where the simulated clock has them, so that a slow message is visibly behind the others.
+    Latency,
+    /// Every link and message that a reader could click, including those that have only just been sent.
+    Targets,
+    /// The links that no leader, candidate or proposer uses.
+    IdleLinks,
+    /// A highlight behind each entry that the tally counts.
+    CountedEntries,
+    /// Up to six entries of a log, and the columns of entries that a snapshot has replaced.
+    LongLogs,
+}
+
+impl Part {
+    /// The parts that an author can choose, each with its word.
+    pub const NAMED: &[(Part, &str)] = &[
+        (Part::Clients, "clients"),
+        (Part::Roles, "roles"),
+        (Part::Logs, "logs"),
+        (Part::Terms, "terms"),
+        (Part::Indexes, "indexes"),
+        (Part::Timers, "timers"),
+        (Part::Heartbeats, "heartbeats"),
+        (Part::Messages, "messages"),
+        (Part::Card, "card"),
+        (Part::Commands, "commands"),
+        (Part::Consequences, "consequences"),
+    ];
+
+    pub(crate) fn named(word: &str) -> Option<Part> {
+        Part::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
+    }
+
+    pub(crate) fn words() -> impl Iterator<Item = &'static str> {
+        Part::NAMED.iter().map(|(_, word)| *word)
+    }
+}
+
+/// A set of parts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Parts(u64);
+
+impl Parts {
+    /// What every plain picture has, unless its author leaves it out.
+    pub(crate) const BASIC: Parts =
+        Parts::of(&[Part::Clients, Part::Messages, Part::Card, Part::Commands, Part::Consequences]);
+
+    /// What `picture plain` stands for.
+    pub(crate) const PLAIN: Parts = Parts::BASIC.and(Parts::of(&[Part::Roles, Part::Logs]));
+
+    pub(crate) const fn of(parts: &[Part]) -> Parts {
+        match parts {
+            [] => Parts(0),
+            [first, rest @ ..] => Parts(1 << *first as u64 | Parts::of(rest).0),
+        }
+    }
+
+    /// The parts of both sets.
+    pub(crate) const fn and(self, other: Parts) -> Parts {
+        Parts(self.0 | other.0)
+    }
+
+    pub fn has(self, part: Part) -> bool {
+        self.0 >> part as u64 & 1 == 1
+    }
+
+    pub fn set(&mut self, part: Part, is_drawn: bool) {
+        self.0 = self.0 & !(1 << part as u64) | u64::from(is_drawn) << part as u64;
+    }
+}
