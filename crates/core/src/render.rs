@@ -229,7 +229,7 @@ impl Shape {
 }
 
 /// The CSS class for the color of a term, ballot or epoch in a fixed cycle of eight, where `t0` means no term yet. It is
-/// for pictures without a run: those of a run assign colors in order of appearance.
+/// for pictures without a run: those of a run also tell rival ballots apart.
 pub fn hue(epoch: Epoch) -> String {
     format!("t{}", epoch.hue())
 }

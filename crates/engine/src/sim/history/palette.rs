@@ -117,10 +117,17 @@ impl Palette {
 
     fn assign(&mut self, epoch: Epoch, world: &World) {
         let (Err(position), true) = (self.find(epoch), epoch.number > 0) else { return };
-        let hue = match self.assigned.len() {
-            used if used < HUES as usize => used as u8,
-            _ => self.least_visible_hue(world),
+
+        // An epoch prefers the color of its number, so that it has the same color on every branch and in every part of a
+        // lesson. A rival with the same number takes the color that the later epochs need last.
+        let own = match self.is_by_proposer {
+            true => self.assigned.len() as u64,
+            false => epoch.number - 1,
         };
+        let is_free = |hue: &u8| self.assigned.iter().all(|taken| taken.hue != *hue);
+        let mut choices = std::iter::once((own % HUES) as u8).chain((0..HUES as u8).rev());
+        let hue = choices.find(is_free).unwrap_or_else(|| self.least_visible_hue(world));
+
         let assignment = Assignment { epoch: self.key(epoch), step: world.steps(), hue };
         Arc::make_mut(&mut self.assigned).insert(position, assignment);
     }
