@@ -3,6 +3,8 @@
 //! Every file that a user gives us goes through [`decode`]. Text that arrives as a string, such as the contents of a field,
 //! gets the same line endings from the reader that takes it.
 
+#[doc(hidden)]
+pub mod direction;
 #[cfg(not(target_arch = "wasm32"))]
 mod toml;
 

@@ -13,9 +13,9 @@ use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg::Canvas;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::message::Flights;
-use crate::render::stills::flow::{HEADLINE, MARGIN, TITLE, TextStyle};
+use crate::render::stills::flow::{HEADLINE, MARGIN, TITLE, TextStyle, paragraph_start};
 use crate::render::stills::still;
-use crate::render::{Anchor, Form, Frame, Point, Shape, px};
+use crate::render::{Form, Frame, Point, Shape, px};
 use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::pacing::traffic::Trip;
@@ -295,12 +295,13 @@ impl Images {
 
         let TextStyle(class, _, line) = style;
         let rows = 1..=(self.top as i32 - MARGIN) / line;
+        let (start, anchor) = paragraph_start(text, width as i32 - 2 * MARGIN);
         for (row, text) in rows.zip(style.lines(text, width as i32 - 2 * MARGIN)) {
             all.push(Shape::text(
                 "",
                 class,
-                Point { x: px(MARGIN), y: px(MARGIN / 2 + row * line) },
-                Anchor::Start,
+                Point { x: px(MARGIN + start), y: px(MARGIN / 2 + row * line) },
+                anchor,
                 text,
             ));
         }

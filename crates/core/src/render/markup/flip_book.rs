@@ -1,9 +1,13 @@
 //! Turns frames into an SVG that CSS animates. Each shape is defined once, and is shown for as long as it stays the same.
 
 use super::svg::{self, Canvas, Node};
+use crate::protocol::digest::Digest;
 use crate::render::{Form, Frame, Point, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+
+/// The number of different prefixes of IDs. Longer ones would add much to a file, because every frame repeats them.
+const PREFIXES: u64 = 1 << 20;
 
 /// The index of a shape, and its position.
 type Placed = (usize, Point);
@@ -104,9 +108,13 @@ impl FlipBook {
     pub fn svg(&self, canvas: &Canvas, label: &str) -> String {
         let (mut root, mut style) = canvas.tree(&self.shapes, label);
         let mut definitions = std::mem::take(&mut root.children);
+
+        // Two animations in one page share their IDs and their classes. An ID therefore begins with a digest of the shapes, and
+        // a class is named after what it means.
+        let prefix = format!("s{:x}-", Digest::of(&Vec::from_iter(&self.indexes)) % PREFIXES);
         for (index, node) in definitions.iter_mut().enumerate() {
             shorten(node);
-            node.attributes.push(("id", format!("s{index}")));
+            node.attributes.push(("id", format!("{prefix}{index}")));
         }
         root.children.push(Node::new("defs", Vec::new(), definitions));
 
@@ -117,7 +125,7 @@ impl FlipBook {
             let mut attributes = Vec::new();
             if end - start < total {
                 durations.insert(end - start);
-                attributes.push(("class", format!("timed d{}", end - start)));
+                attributes.push(("class", format!("for{}of{total}", end - start)));
                 attributes.push(("style", format!("animation-delay:{start}ms")));
             }
             if end < total {
@@ -126,28 +134,30 @@ impl FlipBook {
             root.children.push(Node::new(
                 "g",
                 attributes,
-                together.iter().map(|it| reference(it.0)).collect(),
+                together.iter().map(|(placed, _)| reference(&prefix, *placed)).collect(),
             ));
         }
 
-        style += &format!(
-            "@media screen and (prefers-reduced-motion:no-preference){{.timed{{visibility:hidden;animation:{total}ms step-end infinite}}"
-        );
+        style += "@media screen and (prefers-reduced-motion:no-preference){";
         for duration in durations {
             // Rounding up lets two frames overlap for an instant, whereas a gap would flicker.
             let share = (duration * 100_000_000).div_ceil(total);
             let percent = format!("{}.{:06}", share / 1_000_000, share % 1_000_000);
+            let name = format!("for{duration}of{total}");
             style += &format!(
-                ".d{duration}{{animation-name:d{duration}}}@keyframes d{duration}{{0%{{visibility:visible}}{percent}%,to{{visibility:hidden}}}}"
+                ".{name}{{visibility:hidden;animation:{name} {total}ms step-end infinite}}@keyframes {name}{{0%{{visibility:visible}}{percent}%,to{{visibility:hidden}}}}"
             );
         }
         root.document(&(style + "}"))
     }
 }
 
-fn reference((index, at): Placed) -> Node<'static> {
-    let attributes =
-        vec![("href", format!("#s{index}")), ("x", at.x.to_string()), ("y", at.y.to_string())];
+fn reference(prefix: &str, (index, at): Placed) -> Node<'static> {
+    let attributes = vec![
+        ("href", format!("#{prefix}{index}")),
+        ("x", at.x.to_string()),
+        ("y", at.y.to_string()),
+    ];
     Node::new("use", attributes, Vec::new())
 }
 

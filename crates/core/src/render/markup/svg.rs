@@ -149,6 +149,8 @@ impl<'s> Node<'s> {
             ("width", width.to_string()),
             ("height", height.to_string()),
             ("viewBox", format!("0 0 {width} {height}")),
+            // A right-to-left page would otherwise swap the anchors of all texts.
+            ("direction", "ltr".to_string()),
             ("role", "group".to_string()),
             ("aria-label", label.to_string()),
         ];

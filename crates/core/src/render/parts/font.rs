@@ -116,7 +116,10 @@ impl Font {
 
         // Other letters come from the reader's system, so their widths are generous.
         match letter {
-            '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{fe00}'..='\u{fe0f}' => 0,
+            '\u{300}'..='\u{36f}'
+            | '\u{200b}'..='\u{200f}'
+            | '\u{202a}'..='\u{202e}'
+            | '\u{fe00}'..='\u{fe0f}' => 0,
             ..'\u{900}' | '\u{1e00}'..'\u{2300}' if self.weight.is_none() => MONO,
             // Small letters of alphabets such as Greek, Cyrillic, Hebrew and Arabic.
             ..'\u{900}' | '\u{1e00}'..'\u{2000}' if !letter.is_uppercase() => EM * 3 / 4,

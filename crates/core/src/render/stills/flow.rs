@@ -5,7 +5,8 @@ use crate::live::current_styles;
 use crate::render::markup::svg;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
-use crate::render::{Form, Frame, Shape, px};
+use crate::render::{Anchor, Form, Frame, Shape, px};
+use crate::text::direction::{directed, is_right_to_left};
 
 /// The blank border around a still, in pixels.
 pub const MARGIN: i32 = 20;
@@ -18,13 +19,18 @@ impl TextStyle {
     /// Wraps a text for a column of this many pixels. An eighth stays free, because an SVG file may be
     /// shown in a wider font where Inter is not installed.
     pub(crate) fn lines(self, text: &str, width: i32) -> Vec<String> {
-        self.1.wrap(text, px(width).0 * 7 / 8)
+        self.1.wrap(text, px(width).0 * 7 / 8).iter().map(|line| directed(line, text)).collect()
     }
 
     /// The same metrics with another class.
     pub fn with_class(self, class: &'static str) -> TextStyle {
         TextStyle(class, self.1, self.2)
     }
+}
+
+/// The edge of a column at which the lines of a paragraph begin.
+pub(crate) fn paragraph_start(text: &str, width: i32) -> (i32, Anchor) {
+    if is_right_to_left(text) { (width, Anchor::End) } else { (0, Anchor::Start) }
 }
 
 pub const HEADLINE: TextStyle = TextStyle("headline", Font::inter(280, 650), 32);
@@ -54,9 +60,10 @@ impl Flow {
 
     /// Adds a paragraph. A word that is longer than a line is broken, so that nothing is cut off.
     pub fn text(&mut self, font: TextStyle, text: &str) {
+        let (x, anchor) = paragraph_start(text, self.width);
         for line in font.lines(text, self.width) {
             self.height += font.2;
-            self.pen.text(font.0, 0, self.height, &line);
+            self.pen.add(font.0, x, self.height, Form::Text { text: line, anchor });
         }
     }
 

@@ -3,7 +3,7 @@
 //! An arrow is placed where its message arrived or was lost, so that the lines are in the order of the steps.
 
 use super::still::heading;
-use crate::language::tr;
+use crate::language::{displayed, tr};
 use crate::session::Session;
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
@@ -21,6 +21,7 @@ const RESERVED: &[&str] = &[
 /// A diagram of the steps from `from` to the current one. Each message is an arrow, and notes mark role changes, commits
 /// and user actions. Messages that are still in flight come last.
 pub fn sequence(session: &Session, from: u64) -> String {
+    let _names = session.use_display_names();
     let to = session.position();
     let space_time = session.space_time(from, to);
     let mut clients: Vec<&str> = Vec::new();
@@ -39,8 +40,12 @@ pub fn sequence(session: &Session, from: u64) -> String {
         text: "sequenceDiagram\n".to_string(),
     };
     diagram.line("accTitle: ", heading(session));
-    clients.iter().for_each(|name| diagram.participant("actor", name));
-    space_time.names.iter().for_each(|name| diagram.participant("participant", name));
+    let actors = clients.iter().map(|name| ("actor", *name));
+    for (kind, name) in
+        actors.chain(space_time.names.iter().map(|name| ("participant", name.as_str())))
+    {
+        diagram.participant(kind, name, &displayed(name));
+    }
     let first = space_time.steps.first().map_or(0, |event| event.step);
     let mut ended = vec![Vec::new(); space_time.steps.len()];
     for flight in &space_time.messages {
@@ -69,9 +74,9 @@ impl Diagram<'_> {
         let _ = writeln!(self.text, "    {start}{}", escaped(words));
     }
 
-    fn participant(&mut self, kind: &str, name: &str) {
+    fn participant(&mut self, kind: &str, name: &str, shown: &str) {
         let known = known_as(name);
-        let alias = if known == name { String::new() } else { format!(" as {name}") };
+        let alias = if known == shown { String::new() } else { format!(" as {}", escaped(shown)) };
         let _ = writeln!(self.text, "    {kind} {known}{alias}");
     }
 
