@@ -27,6 +27,7 @@ mod output;
 mod png;
 mod practice;
 mod render;
+mod rows_note;
 mod run;
 mod serve;
 mod strict;

@@ -116,7 +116,14 @@ pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), 
     let line_of = |it: &Diagnostic| input.text.lines().nth((it.line as usize).saturating_sub(1));
     let missing: Vec<Diagnostic> =
         played.warnings.extract_if(.., |it| line_of(it).is_some_and(is_subject)).collect();
-    concluded(input, played, strict)?;
+    let mut session = concluded(input, played, strict)?;
+
+    // A figure in a page begins after one blank line for each line above it.
+    let place = match input.text.len() - input.text.trim_start_matches('\n').len() {
+        0 => input.name.clone(),
+        above => format!("{}:{}", input.name, above + 1),
+    };
+    super::rows_note::print(&place, &mut session, super::rows_note::FIGURE_WIDTH);
     if missing.is_empty() { Ok(()) } else { Err(input.failure(1, &missing)) }
 }
 

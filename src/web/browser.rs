@@ -147,10 +147,13 @@ pub fn scroll_to(selector: &str) {
     }
 }
 
-/// Scrolls this window, and never one around it, until the first element of a selector is at its top.
-pub fn scroll_page_to(selector: &str) {
-    if let Some(element) = find(selector) {
-        let by = element.get_bounding_client_rect().top();
+/// Scrolls this window, and never one around it, until the topmost of these elements is at its top.
+pub fn scroll_page_to(selectors: &[&str]) {
+    let boxes =
+        selectors.iter().filter_map(|selector| Some(find(selector)?.get_bounding_client_rect()));
+    if let Some(by) =
+        boxes.filter(|bounds| bounds.height() > 0.0).map(|bounds| bounds.top()).reduce(f64::min)
+    {
         gloo_utils::window().scroll_by_with_x_and_y(0.0, by);
     }
 }

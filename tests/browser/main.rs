@@ -78,6 +78,7 @@ mod one_button;
 mod partition;
 mod pasting;
 mod picture_styles;
+mod plain_picture;
 mod practice;
 mod present;
 mod problem_report;

@@ -5,6 +5,7 @@
 
 mod colors;
 mod contrast;
+mod description;
 mod diagrams;
 mod fonts;
 mod legibility;
@@ -12,6 +13,7 @@ mod meaning;
 mod messages;
 mod overviews;
 mod plain;
+mod plain_layout;
 mod playing;
 mod runs;
 mod services;

@@ -21,15 +21,29 @@ pub fn random(seed: u32) -> Option<String> {
         " with terms",
         " with terms indexes timers heartbeats",
         " without logs",
+        " with people",
         " without clients roles",
     ];
     text += &format!("picture plain{}\n", dice.pick(&parts));
-    let stem = dice.pick(&["", "", "etcd-", "control-plane-w", "узел-"]);
+    let stem = dice.pick(&[
+        "",
+        "",
+        "etcd-",
+        "vault-",
+        "db-primary-",
+        "control-plane-w",
+        "consul-server-east-",
+        "узел-",
+    ]);
     if !stem.is_empty() {
         text.extend(
             nodes.iter().zip('a'..).map(|(node, letter)| format!("name {node}={stem}{letter}\n")),
         );
-        text += dice.pick(&["name c1=Ann\n", "name c1=\"Warehouse system\"\n"]);
+        text += dice.pick(&[
+            "name c1=Ann\n",
+            "name c1=\"Warehouse system\"\n",
+            "name c1=\"Order processing API\"\n",
+        ]);
     }
     let groups = dice.below(4);
     let label = dice.pick(&["Rack ", "Northern Virginia, "]);

@@ -36,7 +36,7 @@ pub use running::{advance, explore, fleet};
 pub use running::{branch_name, capacity};
 pub use showing::{consequences, extras, moment, scene, space_time};
 #[doc(hidden)]
-pub use showing::{falsified, partition, rule_titles};
+pub use showing::{falsified, partition, plain_contents, rule_titles};
 #[doc(hidden)]
 pub use warnings::dormant_rules;
 
@@ -74,6 +74,8 @@ use past::command_outcome::CommandOutcome;
 use past::cost::Cost;
 use resolving::facts::Context;
 use resolving::resolve;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use resolving::resolve::client_of;
 use running::budget::Budget;
 use running::capacity::Capacity;
 use running::checks::{Checks, Watched};

@@ -41,6 +41,15 @@ pub fn is_asked_for(arguments: &Arguments) -> bool {
     story.stop.is_some() || story.slide || story.no_caption || is_animated(arguments)
 }
 
+/// The width for which the picture is laid out. A slide is laid out for about a column's width, and then enlarged.
+pub fn layout_width(arguments: &Arguments) -> u32 {
+    match arguments.width {
+        _ if !is_asked_for(arguments) => arguments.width(),
+        Some(width) if !arguments.story.slide => width,
+        _ => quorarium_core::render::still::COLUMN,
+    }
+}
+
 fn is_animated(arguments: &Arguments) -> bool {
     arguments.story.animate || arguments.format() == Format::Gif
 }

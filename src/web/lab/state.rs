@@ -93,6 +93,9 @@ pub struct LabState {
     pub(super) ask: Ask,
     /// What the Why panel is asked, and how much the page lets it say.
     pub(super) inquiry: Inquiry,
+    /// How the nodes of a plain picture look, for the headline.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) node_marks: Vec<quorarium_core::session::plain_contents::NodeMark>,
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
     /// True if the lab is on its own page and shows its bottom bar.
@@ -147,6 +150,8 @@ impl LabState {
             reader: Reader::default(),
             refusal: String::new(),
             asked_for: None,
+            #[cfg(target_arch = "wasm32")]
+            node_marks: Vec::new(),
             console: Console::default(),
             ask: Ask::default(),
             inquiry: Inquiry::default(),
@@ -501,11 +506,9 @@ impl LabState {
         old
     }
 
-    /// Replaces only the session. The address's choice of picture is not in the scenario's text, so each session needs it again.
+    /// Replaces only the session. The reader's choice of picture is not in the scenario's text, so each session needs it again.
     fn swap_session(&mut self, mut session: Session) -> Session {
-        if self.view_options.has_full_picture {
-            session.use_full_picture();
-        }
+        session.override_picture(self.view_options.picture);
         self.run.replace(session)
     }
 

@@ -20,6 +20,8 @@ pub(super) mod focus;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod inspector;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod named_nodes;
+#[cfg(target_arch = "wasm32")]
 pub(super) mod pointer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod reader;
@@ -35,7 +37,6 @@ pub(crate) mod scrolling;
 pub(crate) mod status;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod timeline;
-#[cfg(target_arch = "wasm32")]
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;
 #[cfg(target_arch = "wasm32")]

@@ -16,6 +16,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::inquiry::Help;
 use crate::web::lab::state::sharing::FromLesson;
 use crate::web::lab::state::stall_line::Stalls;
+use crate::web::lab::view::authored::is_history;
 use crate::web::lab::view::client_history::Reveals;
 use crate::web::lab::view::toolbar::view_button;
 use crate::web::player::header::header;
@@ -237,7 +238,11 @@ impl Playable for LabLesson {
         let flags = [
             (" asking", asks(&now.drawn) || (is_next_hidden && asks(&now.player))),
             (" strayed", now.player.has_strayed(state.run.session())),
-            (" drawn-plain", self.part.lesson.is_plain(self.part.at)),
+            (
+                " drawn-plain",
+                self.part.lesson.is_plain(self.part.at)
+                    || self.lab.drawing.plain_height().is_some(),
+            ),
             (" unanswered", asks(&now.player)),
             (" at-question", asks(&now.drawn) && self.waits()),
             (" at-answer", now.verdict.is_some() && !now.player.has_strayed(state.run.session())),
@@ -395,6 +400,9 @@ impl Playable for LabLesson {
         } else if state.playback.is_replaying() {
             picture.show_messages();
         }
+        let has_history_stops = state.run.session().has_history_stops();
+        state.view_options.is_at_history =
+            has_history_stops.then(|| is_history(picture.kind, state));
         appearance.picture = Some(picture);
         appearance.history = reveals(part);
         self.lab.help = help(part);

@@ -20,7 +20,7 @@ use quorarium_core::language::tr;
 use quorarium_core::lesson::Control;
 use quorarium_core::lesson::overview::{Kind, Stop};
 use quorarium_core::lesson::player::Pending;
-use quorarium_core::link::Query;
+use quorarium_core::link::{Query, View};
 use quorarium_core::protocol::time::Micros;
 use yew::prelude::*;
 
@@ -331,11 +331,15 @@ impl Playable for Overview {
                 { self.caption(&parts.dispatch()) }
                 { self.bar() }
                 <div class="scene">
-                    <section class="stagebox" aria-label={tr!("Cluster")}>
-                        { parts.picture() }
-                        <p class="refusal" aria-hidden="true">{ &lab.state.refusal }</p>
-                        if !self.lesson.has_taken_over { { self.lesson.figure(Figure::in_text) } }
-                    </section>
+                    if lab.state.view_options.view == View::Stage {
+                        <section class="stagebox" aria-label={tr!("Cluster")}>
+                            { parts.picture() }
+                            <p class="refusal" aria-hidden="true">{ &lab.state.refusal }</p>
+                            if !self.lesson.has_taken_over { { self.lesson.figure(Figure::in_text) } }
+                        </section>
+                    } else {
+                        { parts.chosen_view() }
+                    }
                     { self.more(&parts.dispatch()) }
                     { parts.panel() }
                 </div>
@@ -389,8 +393,8 @@ impl Playable for Overview {
             UiAction::StepBy(_) => self.go_back(),
             // A host may look at an earlier step without leaving the story.
             UiAction::Seek(_) => return self.lesson.apply(action),
-            // An overview has only one view.
-            UiAction::View(_) => {}
+            // Only the author chooses an overview's view.
+            UiAction::View(_) | UiAction::NextView => {}
             action => {
                 let before = self.lesson.lab.state.run.shown.fingerprint;
                 self.lesson.apply(action)?;
@@ -445,7 +449,7 @@ impl Playable for Overview {
             if browser::is_document_focused() && browser::has_lost_focus() {
                 browser::focus(CONTINUE);
             }
-            browser::scroll_page_to(".overview-caption");
+            browser::scroll_page_to(&[".overview-caption", ".overview .scene"]);
         }
     }
 }

@@ -98,6 +98,7 @@ impl ReaderState {
         let migrated = self.player.migrate(record, open);
         let record = migrated.as_ref().unwrap_or(record);
         let mut run = open(&record.parsed::<String>("run")?)?;
+        run.add_names(self.player.lesson().names());
         self.player.resume(record, session, &mut run).then_some(())?;
 
         let reached = self.player.goals().filter(|(_, goal)| goal.is_reached).count();

@@ -16,6 +16,7 @@ use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::language::{msg, tr};
 use quorarium_core::link::Query;
+use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::bookmark::Bookmark;
 use yew::prelude::*;
 
@@ -145,7 +146,9 @@ fn with_story(player: &Player) -> Option<Callback<Html, Html>> {
         },
         stem: player.page.file_name()?.trim_end_matches(".scenario").to_string(),
         step: Html::default(),
-        has_full_picture: Query::split(&location::fragment()).1.get("picture").is_some(),
+        picture: Query::split(&location::fragment())
+            .1
+            .take_value("picture", PictureKind::of_viewer),
     };
 
     let remote = player.remote.clone();

@@ -9,6 +9,7 @@ use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
+use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::open::open_shared;
 use std::io::{Cursor, Write};
@@ -31,15 +32,13 @@ pub struct Story {
     pub stem: String,
     /// The picture of the page's present step, with its buttons.
     pub step: Html,
-    pub has_full_picture: bool,
+    pub picture: Option<PictureKind>,
 }
 
 impl Story {
     fn images(&self, look: Look) -> Option<Images> {
         let mut session = open_shared(&self.text, None).ok()?.session;
-        if self.has_full_picture {
-            session.use_full_picture();
-        }
+        session.override_picture(self.picture);
         Images::of_story(session, &self.branch, look)
     }
 }

@@ -78,7 +78,6 @@ fn what_an_overview_cannot_show_is_an_error() {
                 .replace("writes = [\"y=2\"]", "plain = [1, 3]"),
             "there is no part 3",
         ),
-        (OWN.replace("raft 3", "raft 7"), "at most 5 nodes"),
         (OWN.replace("logs =", "timeline ="), "but not timeline"),
         (OWN.replace("```headline\nThe write is committed.\n```\n", ""), "only below a headline"),
         (OWN.replace("```remember", "```quorums\n```\n```remember"), "no room"),

@@ -103,6 +103,27 @@ fn is_walled(shapes: &[Shape], one: Point, other: Point) -> bool {
     })
 }
 
+/// True if the straight line between two points crosses a wall that bends around a side of a ring.
+fn crosses_bent_wall(shapes: &[Shape], one: Point, other: Point) -> bool {
+    let [one, other] = [one, other].map(|point| [point.x.0 as f32, point.y.0 as f32]);
+    let is_left = |from: [f32; 2], to: [f32; 2], point: [f32; 2]| {
+        (to[0] - from[0]) * (point[1] - from[1]) > (to[1] - from[1]) * (point[0] - from[0])
+    };
+    shapes.iter().any(|shape| match &shape.form {
+        Form::Group { parts } => {
+            let [one, other] = [one, other].map(|[x, y]| Point::new(x as i32, y as i32));
+            crosses_bent_wall(parts, one, other)
+        }
+        Form::Path { data } if shape.class == "barrier bent" => {
+            pairs(data).windows(2).any(|stroke| {
+                is_left(one, other, stroke[0]) != is_left(one, other, stroke[1])
+                    && is_left(stroke[0], stroke[1], one) != is_left(stroke[0], stroke[1], other)
+            })
+        }
+        _ => false,
+    })
+}
+
 /// What is wrong with the places of the cards and of the clients' lines.
 pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
     let mut wrong = Vec::new();
@@ -110,7 +131,9 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
     for (card, bounds) in cards(shapes) {
         let label = words(card);
         let is_named = |message: &&MessageScene| {
-            label.contains(&message.card.name) || label.contains(&message.card.short_name)
+            // A lesson displays "ann" as "Ann".
+            let names = [&message.card.name, &message.card.short_name];
+            names.iter().any(|name| label.to_lowercase().contains(&name.to_lowercase()))
         };
         let meant = Vec::from_iter(scene.messages.iter().chain(deciding.clone()).filter(is_named));
         let Bounds { left, top, right, bottom } = bounds;
@@ -128,7 +151,9 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
             let is_own = meant
                 .iter()
                 .any(|message| ends.contains(&message.from) && ends.contains(&message.to));
-            if covers(line) && !is_own {
+            let may_cover =
+                scene.picture == profile::Picture::Ballots && line.class.contains("idle");
+            if covers(line) && !is_own && !may_cover {
                 wrong.push(format!("the card \"{label}\" stands on {}", line.key));
             }
         }
@@ -141,11 +166,14 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
 
         let middle =
             Point::new(bounds.left.midpoint(bounds.right), bounds.top.midpoint(bounds.bottom));
+        // A card without a tail stands below the ring, and so on neither side.
+        let has_tail = matches!(&card.form, Form::Group { parts } if parts.iter().any(|part| part.key == "tail"));
         let is_across = |message: &&MessageScene| {
             nodes(shapes).any(|(node, at)| {
                 message.from == MessageEnd::Node(node)
                     && scene.nodes[node].program.is_none()
-                    && is_walled(shapes, at, middle)
+                    && (is_walled(shapes, at, middle)
+                        || (has_tail && crosses_bent_wall(shapes, at, middle)))
             })
         };
         if !meant.is_empty() && meant.iter().all(is_across) {

@@ -14,7 +14,7 @@ use quorarium::session::Session;
 use std::rc::Rc;
 
 /// The stage in windows of 1366×650, 390×844, 683×325 and 320×256.
-const FRAMES: [(u32, u32); 4] = [(1_366, 386), (390, 490), (668, 300), (305, 470)];
+pub const FRAMES: [(u32, u32); 4] = [(1_318, 382), (374, 508), (652, 292), (289, 462)];
 
 /// The class of each element that a lesson has to introduce.
 const ELEMENTS: [(Detail, &str); 6] = [
@@ -26,15 +26,24 @@ const ELEMENTS: [(Detail, &str); 6] = [
     (Detail::Logs, "log-row"),
 ];
 
-fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
+pub fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
     let _names = session.use_display_names();
     let picture = player.description(session).assemble(session, session.scene());
     picture.shapes(Frame { width, height }, Beside::All, None)
 }
 
+/// The size in which the page draws the picture. It scales down only in the smallest window.
+fn scaled(player: &Player, session: &Session, (width, height): (u32, u32)) -> (u32, u32) {
+    let frame = player
+        .description(session)
+        .assemble(session, session.scene())
+        .frame_for(Frame { width, height });
+    if (width, height) == FRAMES[3] { (frame.width, frame.height) } else { (width, height) }
+}
+
 /// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.
 /// It takes the lessons whose ids have this ending.
-fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
+pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
     for (_, source) in COURSE
         .lessons
         .iter()
@@ -78,6 +87,7 @@ fn no_text_is_cut_off_or_covered_at_any_step() {
         for step in from.max(session.position().saturating_sub(30))..=session.position() {
             session.seek(step);
             for frame in FRAMES {
+                let frame = scaled(player, &session, frame);
                 let shapes = draw(player, &session, frame);
                 let texts = fonts.texts(&shapes, "stage");
                 let problems = illegible(&texts, frame)
@@ -150,7 +160,8 @@ fn a_long_log_shows_its_latest_entry_and_counts_the_others() {
     let texts = Fonts::new().texts(&draw(&player, &session, FRAMES[3]), "stage");
     let row: Vec<&str> =
         texts.iter().filter(|it| it.owner == "log-0").map(|it| &*it.text).collect();
-    let folded: usize = row[1].strip_prefix('+').unwrap().parse().unwrap();
+    let folded: usize =
+        row[1].trim_matches(|letter: char| !letter.is_ascii_digit()).parse().unwrap();
     assert_eq!((folded + row.len() - 2, row.last()), (9, Some(&"x←8")));
 }
 

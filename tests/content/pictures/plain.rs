@@ -18,7 +18,7 @@ use quorarium::session::Session;
 /// A column of documentation, a phone and a laptop.
 const WIDTHS: [u32; 3] = [686, 358, 1_180];
 
-fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
+pub fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
     let _names = session.use_display_names();
     let picture = Description::of_step(session).of_cluster().assemble(session, session.scene());
     let frame = plain::natural_frame(&picture.scene, width);
@@ -26,7 +26,7 @@ fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
 }
 
 /// The texts of the shapes whose keys begin like this.
-fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
+pub fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
     let texts = Fonts::new().texts(&draw(session, width).0, "stage");
     texts.into_iter().filter(|it| it.owner.starts_with(owner)).map(|it| it.text).collect()
 }
@@ -219,7 +219,9 @@ fn the_paxos_lecture_shows_the_values_that_its_captions_name() {
     let at = |caption, owner| words(&lecture_at("paxos", caption), 686, owner);
     assert_eq!(at("Two proposers want", "value"), ["tea", "coffee"]);
     assert_eq!(at("Phase 2a", "card"), ["Accept", "1.P1 tea"]);
-    assert_eq!(at("P1 hears of both", "card"), ["Promise", "1.P1 tea", "Promise", "2.P2 coffee"]);
+    let cards = at("P1 hears of both", "card");
+    assert!(cards[0].ends_with("Promise") && cards[2].ends_with("Promise"), "{cards:?}");
+    assert_eq!([&cards[1], &cards[3]], ["1.P1 tea", "2.P2 coffee"]);
 }
 
 #[test]
@@ -289,7 +291,7 @@ fn learners_and_removed_servers_are_named_and_configuration_entries_are_hidden()
         let (shapes, _) = draw(&session, 686);
         assert_eq!(
             shapes.iter().filter(|shape| shape.key.starts_with("link")).count(),
-            2,
+            3,
             "{protocol}"
         );
     }

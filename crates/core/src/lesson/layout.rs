@@ -4,6 +4,10 @@ use super::{Block, Detail, Lesson};
 use crate::render::layouts::plain::renamed;
 use serde::{Deserialize, Serialize};
 
+/// The key under which an overview's names list each client that is a person, so that the format of compiled lessons stays the
+/// same. It has a space, and so is no word of any run.
+pub(super) const PERSON: &str = "is person";
+
 /// What an `overview` or a `column` block says about the whole lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -28,7 +32,19 @@ impl Lesson {
     /// A value or a generated sentence, with the names that the picture displays.
     #[doc(hidden)]
     pub fn with_names(&self, text: &str) -> String {
-        renamed(text, self.overview().map_or(&[], |it| &it.names))
+        renamed(text, self.names())
+    }
+
+    /// The words of its scenarios, each with the name that is displayed in its place.
+    #[doc(hidden)]
+    pub fn names(&self) -> &[(String, String)] {
+        self.overview().map_or(&[], |overview| &overview.names)
+    }
+
+    /// The clients that are drawn as people.
+    pub(super) fn people(&self) -> Vec<String> {
+        let people = self.names().iter().filter(|(word, _)| word == PERSON);
+        people.map(|(_, client)| client.clone()).collect()
     }
 
     /// True if the part with this index has the plain picture.

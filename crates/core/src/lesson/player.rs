@@ -35,7 +35,9 @@ use crate::session::Session;
 pub use crate::session::Simulation;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::session::running::fleet::FleetSession;
+use crate::session::showing::reserved::Reserved;
 use script::{holds, said, set_up};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// A part of a lesson, and the reader's progress through it.
@@ -60,6 +62,8 @@ pub struct Player {
     /// The latest judgment of an attempt that has gone wrong.
     review: Option<Rc<setback::Review>>,
     wrong: Vec<PlayError>,
+    /// What the stops of the part draw, once a plain picture has needed that.
+    reserved: Rc<OnceCell<Reserved>>,
 }
 
 /// A headline, with the state that it describes.
@@ -132,6 +136,7 @@ impl Player {
             slider_branches: Vec::new(),
             review: None,
             wrong: Vec::new(),
+            reserved: Rc::default(),
         };
         // Clear the goals of the previous part.
         session.set_goals(Vec::new());
@@ -340,6 +345,7 @@ impl Player {
                 ),
             });
         }
+        let _names = session.use_names();
         let whys: Vec<Text> = predict
             .choices
             .iter()
@@ -425,6 +431,7 @@ impl Player {
 
     /// Ties the headlines that the reader has just come to, which are those above the first open goal, to the present state.
     fn set_headlines(&mut self, session: &dyn Simulation) {
+        let _names = session.use_names();
         let open = self.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
         let first = self.headlines.last().map_or(0, |it| it.block + 1);
         for block in first..open.unwrap_or(self.seen.len()) {
@@ -438,6 +445,7 @@ impl Player {
 
     fn shown(&mut self, block: Block, session: &dyn Simulation) -> ShownBlock {
         let mut wrong = Vec::new();
+        let _names = session.use_names();
         let facts = session.facts();
         let seen = match block {
             Block::Prose(prose) => ShownBlock::Plain(Block::Prose(prose.filled(facts, &mut wrong))),
@@ -524,6 +532,7 @@ impl Player {
             }
             let ways = if goal.is_reached { Vec::new() } else { goal.task.ways_to_lose() };
             let lost = ways.iter().find(|(lost, _)| holds(lost, session) == Ok(true));
+            let _names = session.use_names();
             let reason = lost.map(|(_, reason)| filled(reason, session.facts(), &mut Vec::new()));
             (goal.is_lost, goal.reason) = (lost.is_some(), reason.unwrap_or_default());
             if !ways.is_empty() && !goal.is_lost {

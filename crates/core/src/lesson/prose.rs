@@ -1,5 +1,6 @@
 //! Prose as data: paragraphs, the targets that their words point at, and the values that are filled in.
 
+use crate::language::displayed;
 use crate::protocol::value::{Value, grouped};
 use crate::render::parts::target::Target;
 use crate::scenario::condition::Expr;
@@ -108,10 +109,12 @@ pub fn filled(text: &Text, facts: &dyn Facts, wrong: &mut Vec<String>) -> Text {
             Inline::Emphasis(text) => Inline::Emphasis(filled(text, facts, wrong)),
             Inline::Code(text) => Inline::Code(filled(text, facts, wrong)),
             Inline::Link(text, target) => Inline::Link(filled(text, facts, wrong), target.clone()),
-            Inline::Value(asked) => Inline::Value(value(asked, facts).unwrap_or_else(|message| {
-                wrong.push(format!("cannot evaluate {{{asked}}}: {message}"));
-                format!("{{{asked}}}")
-            })),
+            Inline::Value(asked) => Inline::Value(
+                value(asked, facts).map(|value| displayed(&value)).unwrap_or_else(|message| {
+                    wrong.push(format!("cannot evaluate {{{asked}}}: {message}"));
+                    format!("{{{asked}}}")
+                }),
+            ),
         });
     }
     done

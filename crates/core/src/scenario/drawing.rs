@@ -13,7 +13,7 @@ pub(super) const PICTURE_USAGE: &str =
 pub(super) const NAME_USAGE: &str = "name NODE=NAME";
 pub(super) const GROUP_USAGE: &str = "group \"LABEL\" A B";
 
-const NAME_MAX: usize = 16;
+const NAME_MAX: usize = 20;
 const LABEL_MAX: usize = 20;
 const GROUPS_MAX: usize = 3;
 
@@ -37,6 +37,16 @@ impl PictureKind {
         (PictureKind::SpaceTime, "space-time"),
         (PictureKind::History, "history"),
     ];
+
+    pub fn word(self) -> &'static str {
+        let (_, word) = PictureKind::ALL[self as usize];
+        word
+    }
+
+    /// The kind that a viewer asks for with this word in an address.
+    pub fn of_viewer(word: &str) -> Option<PictureKind> {
+        [PictureKind::Full, PictureKind::Plain].into_iter().find(|kind| kind.word() == word)
+    }
 }
 
 /// What a `picture` line says.
@@ -93,7 +103,7 @@ impl Default for PictureChoice {
 
 impl fmt::Display for PictureChoice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(PictureKind::ALL[self.kind as usize].1)?;
+        f.write_str(self.kind.word())?;
         for (switch, is_on) in [("with", true), ("without", false)] {
             let is_switched =
                 |part| self.parts.has(part) == is_on && Parts::PLAIN.has(part) != is_on;
@@ -114,8 +124,8 @@ pub(crate) struct Naming {
     pub names: Vec<(String, String)>,
     /// Labels, each with its nodes.
     pub groups: Vec<(String, Vec<String>)>,
-    /// True if the viewer wants the full picture, whatever the scenario says.
-    pub is_overridden: bool,
+    /// The picture that the viewer wants, whatever the scenario says.
+    pub viewers_choice: Option<PictureKind>,
 }
 
 impl Naming {

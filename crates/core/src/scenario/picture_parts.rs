@@ -11,6 +11,10 @@ pub enum Part {
     Indexes,
     Timers,
     Heartbeats,
+    /// Clients as people instead of boxes.
+    People,
+    /// No-ops and configuration entries, even without indexes. A configuration entry then lists its voters.
+    NoOps,
     Messages,
     /// The card that says what a message carries.
     Card,
@@ -18,13 +22,13 @@ pub enum Part {
     Commands,
     /// The line that names an overwritten entry or a stale read.
     Consequences,
+    /// The key to dashed entries, and the tally's verdict on its entry.
+    Key,
 
     /// The tally, and a tick on each node that it counts.
     Count,
     /// Labels that could answer an open question, such as "stale leader".
     Answers,
-    /// The key to dashed entries, and the tally's verdict on its entry.
-    Key,
     /// Arrows for the messages that have changed the tally since the previous caption, and the label "restarted".
     Changes,
     /// Words that replace a role, such as "x locked".
@@ -33,8 +37,6 @@ pub enum Part {
     IdleClients,
     /// Each client's last command, next to its outcome.
     Requests,
-    /// No-ops and configuration entries, even without indexes. A configuration entry then lists its voters.
-    InternalEntries,
     /// The terms in entries that stand under their indexes.
     EntryTerms,
     /// The column of the acceptors' promises.
@@ -53,12 +55,8 @@ pub enum Part {
     Latency,
     /// Every link and message that a reader could click, including those that have only just been sent.
     Targets,
-    /// The links that no leader, candidate or proposer uses.
-    IdleLinks,
-    /// A highlight behind each entry that the tally counts.
-    CountedEntries,
-    /// Up to six entries of a log, and the columns of entries that a snapshot has replaced.
-    LongLogs,
+    /// A color for each term, even at a stop that does not number the terms.
+    TermColors,
 }
 
 impl Part {
@@ -71,10 +69,13 @@ impl Part {
         (Part::Indexes, "indexes"),
         (Part::Timers, "timers"),
         (Part::Heartbeats, "heartbeats"),
+        (Part::People, "people"),
+        (Part::NoOps, "no-ops"),
         (Part::Messages, "messages"),
         (Part::Card, "card"),
         (Part::Commands, "commands"),
         (Part::Consequences, "consequences"),
+        (Part::Key, "key"),
     ];
 
     pub(crate) fn named(word: &str) -> Option<Part> {
@@ -96,7 +97,8 @@ impl Parts {
         Parts::of(&[Part::Clients, Part::Messages, Part::Card, Part::Commands, Part::Consequences]);
 
     /// What `picture plain` stands for.
-    pub(crate) const PLAIN: Parts = Parts::BASIC.and(Parts::of(&[Part::Roles, Part::Logs]));
+    pub(crate) const PLAIN: Parts =
+        Parts::BASIC.and(Parts::of(&[Part::Roles, Part::Logs, Part::Key]));
 
     pub(crate) const fn of(parts: &[Part]) -> Parts {
         match parts {

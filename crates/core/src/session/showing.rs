@@ -10,8 +10,10 @@ pub(super) mod older_ballots;
 #[doc(hidden)]
 pub mod partition;
 mod picture_choice;
-pub(crate) mod plain_contents;
+#[doc(hidden)]
+pub mod plain_contents;
 pub(crate) mod plain_settings;
+pub(crate) mod reserved;
 #[doc(hidden)]
 pub mod rule_titles;
 pub mod scene;

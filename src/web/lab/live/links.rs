@@ -15,6 +15,7 @@ use quorarium_core::catalog::is_custom;
 use quorarium_core::language::tr;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
+use quorarium_core::scenario::drawing::PictureKind;
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
@@ -73,8 +74,7 @@ pub fn visit(
     if is_alone && let Some(tab) = query.take_value("story", StoryTab::parse) {
         state.show_story(tab);
     }
-    state.view_options.has_full_picture =
-        query.take_value("picture", |it| (it == "full").then_some(())).is_some();
+    state.choose_picture(query.take_value("picture", PictureKind::of_viewer));
     let has_question = query.get("ask").is_some()
         && state.run.shown.scene.service.is_none()
         && !is_custom(protocol);

@@ -6,6 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::console;
+use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::status::status;
 use crate::web::lab::view::timeline::timeline;
 use crate::web::lab::view::turns::Part;
@@ -141,7 +142,7 @@ impl LabParts<'_> {
             if let Some(headline) = &self.lab.appearance.headline {
                 return html! {
                     <div class="claim authored">
-                        <p class="headline" data-length={headline::length(headline).to_string()}>{ headline.clone() }</p>
+                        <p class="headline" data-length={headline::length(headline).to_string()}>{ with_marks(headline, &state.node_marks) }</p>
                         { words::rules_off_badge(state) }
                     </div>
                 };
@@ -151,7 +152,7 @@ impl LabParts<'_> {
                 && (state.run.departure.is_some() || !state.run.session().stops().is_empty());
             html! {
                 <div class={if has_notes { "claim noted" } else { "claim" }}>
-                    <p class="headline" data-length={headline::length(headline).to_string()}>{ headline.clone() }</p>
+                    <p class="headline" data-length={headline::length(headline).to_string()}>{ with_marks(headline, &state.node_marks) }</p>
                     { self.brief() }
                     if has_notes { <div class="scenario-note" tabindex="0">{ words::caption(state, "remark") }</div> }
                 </div>

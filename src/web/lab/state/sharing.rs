@@ -16,6 +16,7 @@ use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use quorarium_core::lesson::player::Player;
 use quorarium_core::link::Link;
+use quorarium_core::scenario::drawing::PictureKind;
 
 use address::Address;
 use branch_edits::BranchEdits;
@@ -45,6 +46,8 @@ commands! {
         Decline = "decline",
         /// Heals the network, and restarts or resumes every node that is not running.
         HealEverything = "heal",
+        /// Switches between the plain picture and the full one.
+        SwitchPicture = "picture",
     }
 }
 
@@ -170,6 +173,13 @@ impl LabState {
                     self.apply(UiAction::Statement(statement));
                 }
             }
+            LabTask::SwitchPicture => {
+                let other =
+                    if self.has_plain_picture() { PictureKind::Full } else { PictureKind::Plain };
+                self.choose_picture(Some(other));
+                (self.view_options.view, self.view_options.sheet) =
+                    (quorarium_core::link::View::Stage, None);
+            }
             LabTask::UndoDelete => self.undo_delete(),
             LabTask::Branch(name) => {
                 let (name, at) = (Word::new(name.trim()), self.run.step());
@@ -178,6 +188,19 @@ impl LabState {
             LabTask::Compare(branches) => self.sharing.branches.compare(&self.run, &branches),
         }
         BrowserEffect::Nothing
+    }
+
+    pub(crate) fn has_plain_picture(&self) -> bool {
+        self.run.session().picture(None).kind != PictureKind::Full
+    }
+
+    /// Overrides the scenario's picture, or lets the scenario decide.
+    pub(crate) fn choose_picture(&mut self, kind: Option<PictureKind>) {
+        if std::mem::replace(&mut self.view_options.picture, kind) != kind {
+            self.run.session_mut().override_picture(kind);
+            // Only the plain picture has display names, and the sentences must agree with it.
+            self.run.refresh(self.playback.is_playing);
+        }
     }
 
     /// The file name to save the run under.

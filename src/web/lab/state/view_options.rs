@@ -8,6 +8,7 @@ pub use quorarium_core::link::View;
 use quorarium_core::protocol::cluster::{NodeId, NodeSet};
 use quorarium_core::protocol::profile::Workload;
 use quorarium_core::render::target::Target;
+use quorarium_core::scenario::drawing::PictureKind;
 
 impl Panel {
     /// The most informative panel for a target.
@@ -26,8 +27,8 @@ pub struct ViewOptions {
     pub spacing: Option<Spacing>,
     /// Whether the space-time view fades everything outside the current step's causal past.
     pub shows_past: bool,
-    /// Whether the address asks for the full picture, whatever the scenario chooses.
-    pub(crate) has_full_picture: bool,
+    /// The picture that the address or the View menu asks for, whatever the scenario chooses.
+    pub(crate) picture: Option<PictureKind>,
     /// Whether the present stop shows the clients' history, if the story has such stops.
     pub(crate) is_at_history: Option<bool>,
     /// The index of the node that was selected last. It may no longer be selected.
@@ -71,7 +72,7 @@ impl ViewOptions {
             view: View::Stage,
             spacing: None,
             shows_past: false,
-            has_full_picture: false,
+            picture: None,
             is_at_history: None,
             inspected_node: 0,
             selected: None,

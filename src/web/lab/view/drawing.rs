@@ -225,6 +225,7 @@ impl Drawing {
         let (_, clock) = state.on_stage();
         let (unmarked, painter) = self.assemble(state, &picture);
         let is_plain = self.plain_height().is_some();
+        state.node_marks.clone_from(&unmarked.extras.contents.node_marks);
         let Painter { stage, frame, .. } =
             if is_plain { painter } else { Painter::usual(state.stage()) };
 

@@ -14,7 +14,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::view_options::Panel;
 use crate::web::widgets::buttons::{close_button, segment};
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::tr;
+use quorarium_core::language::{displayed, tr};
 use quorarium_core::link::View;
 use quorarium_core::protocol::command::written;
 use quorarium_core::render::target::Target;
@@ -26,6 +26,7 @@ use yew::prelude::*;
 
 /// Draws the open panel. The lab uses `list` to scroll the list of steps to the current step.
 pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &NodeRef) -> Html {
+    let _names = state.run.session().use_display_names();
     let Some(open) = state.view_options.panel else {
         // With no panel open, the space-time view can list the current event's causal past.
         let past = views.known.clone().filter(|_| state.view_options.view == View::SpaceTime);
@@ -85,7 +86,7 @@ fn steps(state: &LabState, list: &NodeRef) -> Steps {
         hides_quiet: state.view_options.hides_heartbeats,
         only: state.view_options.event_filter.clone(),
         earlier: state.run.earlier,
-        names: scene.names(),
+        names: scene.names().iter().map(|name| displayed(name)).collect(),
         commands: commands(scene),
         step: state.run.step(),
         last_step: state.run.shown.last_step,

@@ -1,5 +1,6 @@
 //! Draws the reader's words and its bar, and gives it its keys.
 
+use super::named_nodes::piece;
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
@@ -9,7 +10,10 @@ use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
+use quorarium_core::render::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
+use quorarium_core::session::plain_contents::NodeMark;
+use quorarium_core::text::direction::is_right_to_left;
 use yew::prelude::*;
 
 /// The reader's entry points.
@@ -75,13 +79,14 @@ pub fn class(state: &LabState) -> &'static str {
 
 fn words(state: &LabState) -> Html {
     let place = Place::of(state);
-    html! { <div class="claim story-claim">{ caption(Words::at(&place, state), &place, false) }</div> }
+    html! { <div class="claim story-claim">{ caption(Words::at(&place, state), &place, &state.node_marks, false) }</div> }
 }
 
 /// The words, in the largest size at which they fit the band around them. On a slide, they are the page's heading.
 pub fn caption(
     Words { lead_in, headline, detail, is_authored }: Words,
     place: &Place,
+    marks: &[NodeMark],
     is_slide: bool,
 ) -> Html {
     let (tag, class) = if is_slide { ("h1", "big headline") } else { ("p", "headline") };
@@ -93,17 +98,22 @@ pub fn caption(
     html! {
         <div class={if is_authored { "story-words authored" } else { "story-words" }}>
             <p class="lead-in">if place.is_asking() { <b>{ tr!("Question") }</b> }{ lead_in }</p>
-            <div class="story-headline" {tabindex}><@{tag} {class} data-length={length}>{ with_whole_terms(&headline) }</@></div>
-            if !is_authored || !detail.is_empty() { <p class="story-detail">{ detail }</p> }
+            <div class="story-headline" {tabindex} dir={is_right_to_left(&headline).then_some("rtl")}><@{tag} {class} data-length={length}>{ with_whole_terms(&headline, marks) }</@></div>
+            if !is_authored || !detail.is_empty() { <p class="story-detail" dir={is_right_to_left(&detail).then_some("rtl")}>{ detail }</p> }
         </div>
     }
 }
 
-fn with_whole_terms(caption: &str) -> Html {
-    let term = |(index, term): (usize, String)| {
-        html! { <>if index > 0 { { " " } }if term.contains(' ') { <span>{ term }</span> } else { { term } }</> }
+fn with_whole_terms(caption: &str, marks: &[NodeMark]) -> Html {
+    let mentions = mentions(caption, marks);
+    let mut start = 0;
+    let term = |term: String| {
+        let words = piece(caption, start..start + term.len(), &mentions);
+        let html = html! { <>if start > 0 { { " " } }if term.contains(' ') { <span>{ words }</span> } else { { words } }</> };
+        start += term.len() + 1;
+        html
     };
-    unbreakable(caption).into_iter().enumerate().map(term).collect()
+    unbreakable(caption).into_iter().map(term).collect()
 }
 
 /// The buttons of the bar, or the way back once the reader has taken over.

@@ -2,6 +2,8 @@
 
 use super::Overview;
 use crate::web::action::{LessonCommand, UiAction};
+use crate::web::lab::view::named_nodes::with_marks;
+use crate::web::language::authored;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::lesson::Block;
@@ -105,9 +107,10 @@ impl Overview {
     fn headline_and_line(&self, act: &Callback<UiAction>) -> Html {
         let part = &self.lesson.part;
         let (line, more) = self.paragraphs(act);
+        let headline = part.now.drawn.headline_of(self.stop().block).unwrap_or_default();
         html! {
             <>
-                <h1 class="headline">{ part.own(part.now.drawn.headline_of(self.stop().block).unwrap_or_default()) }</h1>
+                <h1 class="headline">{ authored(&part.lesson.lang, with_marks(headline, &self.lesson.lab.state.node_marks)) }</h1>
                 <div class="line">
                     if self.follows_goal() { <b class="judged right">{ icon(icon::TICK) }{ tr!("Goal reached") }</b> }
                     { for line }
@@ -148,7 +151,7 @@ impl Overview {
         let scene = self.lesson.lab.state.on_stage().0;
         html! {
             <>
-                <h1 class="headline">{ self.lesson.part.lesson.with_names(&scene.headline) }</h1>
+                <h1 class="headline">{ with_marks(&self.lesson.part.lesson.with_names(&scene.headline), &self.lesson.lab.state.node_marks) }</h1>
                 <div class="line"><p>{ tr!("You control the cluster now. Use the buttons, and then click Play.") }</p></div>
             </>
         }

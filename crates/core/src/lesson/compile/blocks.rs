@@ -13,6 +13,7 @@ use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::drawing::PictureKind;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Statement};
@@ -77,6 +78,8 @@ pub(super) struct Reader<'t> {
     pub(super) cluster: Option<Box<dyn Simulation>>,
     /// The protocol of that cluster, unless it is Multi-Raft.
     pub(super) protocol: Option<&'static str>,
+    /// The picture that its scenario has chosen so far, with `picture`, `name` or `group`.
+    pub(super) chosen_picture: Option<PictureKind>,
     introduced: Introduced,
     pub(super) beside: Beside<'t>,
     /// True while a part with an exercise is being read.
@@ -110,6 +113,7 @@ impl<'t> Reader<'t> {
             names: Vec::new(),
             cluster: None,
             protocol: None,
+            chosen_picture: None,
             introduced,
             beside,
             in_exercise: false,
@@ -279,7 +283,7 @@ impl Reader<'_> {
         if !is_first {
             self.complain(line, "a cluster can be set up only at the start of a part: start a new part, or remove the cluster line");
         }
-        (self.cluster, self.protocol) = (None, None);
+        (self.cluster, self.protocol, self.chosen_picture) = (None, None, None);
         let scenario = match parse(text) {
             Ok(scenario) => scenario,
             Err(errors) => {
@@ -321,6 +325,7 @@ impl Reader<'_> {
 
     /// Checks the words of a statement's condition against the present cluster.
     fn check_words(&mut self, statement: &Statement, line: u32) {
+        self.note_picture(statement);
         let Some(cluster) = &self.cluster else { return };
         let vocabulary = Vocabulary::new(cluster.facts(), Some(&self.introduced));
         if let Err(error) = vocabulary.check_statement(statement) {

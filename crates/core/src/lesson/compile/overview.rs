@@ -4,19 +4,19 @@ use super::super::overview::belongs_to_caption;
 use super::super::{Block, Detail, Layout, Overview};
 use super::BlockLines;
 use super::blocks::Reader;
-use crate::protocol::profile::Picture;
+use crate::lesson::layout::PERSON;
+use crate::session::client_of;
 use crate::wording::and_list;
 use serde::Deserialize;
 use std::collections::BTreeMap;
-
-/// The most nodes with a log that fit into the picture.
-const NODES_MAX: usize = 5;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct OverviewText {
     #[serde(default)]
     names: BTreeMap<String, String>,
+    #[serde(default)]
+    people: Vec<String>,
     #[serde(default)]
     known: Vec<Detail>,
     #[serde(default)]
@@ -39,7 +39,15 @@ impl Reader<'_> {
         }
         self.set_layout(Layout { known: text.known, writes: text.writes, plain: Vec::new() }, line);
         self.is_overview.get_or_insert(true);
-        Block::Overview(Overview { names: text.names.into_iter().collect() })
+
+        if let Some(stranger) = text.people.iter().find(|name| client_of(name).is_none()) {
+            self.complain(
+                line + 1,
+                format!("`people` can list only clients such as c1, but not \"{stranger}\""),
+            );
+        }
+        let people = text.people.into_iter().map(|client| (PERSON.to_string(), client));
+        Block::Overview(Overview { names: text.names.into_iter().chain(people).collect() })
     }
 
     pub(super) fn column(&mut self, text: ColumnText, line: u32) -> Block {
@@ -106,11 +114,12 @@ impl Reader<'_> {
             };
             problem.into_iter().for_each(|it| self.complain(line.begins, it));
         }
-        if self.is_plain() && !self.fits_overview() {
-            let message = format!(
-                "a lesson's plain picture can show Paxos, Multi-Paxos, Raft, ZAB or a register, with at most {NODES_MAX} nodes in each role"
+        if self.is_plain() && self.cluster.as_ref().is_some_and(|cluster| cluster.scene().is_none())
+        {
+            self.complain(
+                heading,
+                "the plain picture cannot show Multi-Raft: use a single cluster",
             );
-            self.complain(heading, message);
         }
         if !is_overview {
             return;
@@ -123,15 +132,6 @@ impl Reader<'_> {
             self.complain(heading, message);
         }
         self.check_variables_are_named(blocks, lines);
-    }
-
-    /// True if an overview's picture can draw the present cluster. A cluster with an error has been reported already.
-    fn fits_overview(&self) -> bool {
-        let Some(cluster) = &self.cluster else { return true };
-        cluster.scene().is_some_and(|scene| {
-            matches!(scene.picture, Picture::Ring | Picture::Ballots)
-                && scene.parts().iter().all(|(_, size)| *size <= NODES_MAX)
-        })
     }
 }
 

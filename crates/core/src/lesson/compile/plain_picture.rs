@@ -7,26 +7,39 @@ use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::{Text, plain};
 use crate::lesson::{Block, Detail, Layout, Part};
 use crate::render::layouts::plain::variables::Source;
+use crate::scenario::drawing::{PictureChoice, PictureKind};
+use crate::scenario::picture_parts;
+use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::scenario::word::did_you_mean;
 use crate::session::showing::scene::Scene;
 
 const VARIABLES_MAX: usize = 2;
 
-/// What can be hidden, besides the details and the nodes without a log.
-const SHOWN_BY_DEFAULT: [&str; 5] = ["clients", "messages", "card", "commands", "consequences"];
-
 /// The first words of the extras that the full picture has too.
 const COMMON: [&str; 7] = ["about", "index", "range", "latency", "history", "dots", "space-time"];
 
 impl Reader<'_> {
+    /// Follows a statement that chooses the picture.
+    pub(super) fn note_picture(&mut self, statement: &Statement) {
+        self.chosen_picture = match statement {
+            Statement::Annotation(AnnotationKind::Picture, text) => {
+                PictureChoice::parse(text).ok().map(|choice| choice.kind)
+            }
+            Statement::Annotation(kind, _) if kind.is_drawing() => {
+                self.chosen_picture.or(Some(PictureKind::Plain))
+            }
+            _ => return,
+        };
+    }
+
     /// The extras under which a picture's choices are stored.
     pub(super) fn extras(&mut self, show: Vec<String>, hide: &[String], line: u32) -> Vec<String> {
-        if !self.is_plain() {
+        if !self.is_plain() && self.chosen_picture.is_none_or(|kind| kind == PictureKind::Full) {
             let is_plain = |word: &String| {
                 [WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it))
             };
             if !hide.is_empty() || show.iter().any(is_plain) {
-                self.complain(line, "only the plain picture can hide or highlight its parts: put an overview or a column block above this one");
+                self.complain(line, "only the plain picture can hide or highlight its parts: add `picture plain` to the scenario, or put an overview or a column block above this one");
             }
             return show;
         }
@@ -35,9 +48,10 @@ impl Reader<'_> {
         };
 
         let has_settings = self.layout.as_ref().is_some_and(|(it, _)| *it != Layout::default());
+        let ignores_values = !has_settings && self.is_plain();
         let shown = show.iter().map(|word| match word.as_str() {
             // An overview without settings may have been written for a release that ignored these two.
-            "values" | "timeouts" if !has_settings => Ok(word.clone()),
+            "values" | "timeouts" if ignores_values => Ok(word.clone()),
             word => shown(word, &scene),
         });
         let mut extras = Vec::new();
@@ -87,10 +101,11 @@ fn texts(block: &Block) -> Vec<&Text> {
     }
 }
 
-/// The stored name of one of the picture's details.
+/// The stored name of one of the picture's parts.
 fn detail(word: &str) -> Option<&'static str> {
     let word = if word == "timers" { Detail::Waits.name() } else { word };
-    Detail::IN_OVERVIEW.iter().map(|it| it.name()).find(|it| *it == word)
+    let details = Detail::IN_OVERVIEW.iter().map(|detail| detail.name());
+    details.chain(picture_parts::Part::words()).find(|name| *name == word)
 }
 
 fn shown(word: &str, scene: &Scene) -> Result<String, String> {
@@ -124,10 +139,10 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
 fn hidden(word: &str, scene: &Scene) -> Result<String, String> {
     let is_optional_node =
         scene.nodes.iter().any(|it| it.name == word && it.part.is_some_and(|part| !part.sized));
-    if detail(word).is_none() && !SHOWN_BY_DEFAULT.contains(&word) && !is_optional_node {
-        let others = SHOWN_BY_DEFAULT.join(", ");
+    if detail(word).is_none() && !is_optional_node {
+        let others = Vec::from_iter(picture_parts::Part::words()).join(", ");
         return Err(format!(
-            "cannot hide \"{word}\": use a part such as logs, {others}, or the name of a proposer or a learner"
+            "cannot hide \"{word}\": use {others}, or the name of a proposer or a learner"
         ));
     }
     Ok(format!("{WITHOUT}{}", detail(word).unwrap_or(word)))

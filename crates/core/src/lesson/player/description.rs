@@ -1,13 +1,16 @@
 //! Describes a lesson's picture at the reader's place.
 
-use super::{Pending, Player};
+use super::{Pending, Player, statements};
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::{Block, Detail, Picture};
 use crate::render::layouts::description::Description;
-use crate::scenario::drawing::PictureKind;
+use crate::scenario::drawing::{PictureChoice, PictureKind};
+use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::session::Session;
-use crate::session::showing::plain_settings::PlainSettings;
+use crate::session::showing::plain_settings::{LABELS, PlainSettings};
+use crate::session::showing::reserved::Reserved;
 
 /// The part that each of a lesson's details stands for.
 const DETAILS: [(Detail, Part); 7] = [
@@ -20,19 +23,11 @@ const DETAILS: [(Detail, Part); 7] = [
     (Detail::Indexes, Part::Indexes),
 ];
 
-/// A lesson's text explains the notation, so its picture needs few labels, and can show more of the protocol.
-const EXPLAINED: Parts = Parts::of(&[
-    Part::Answers,
-    Part::InternalEntries,
-    Part::EntryTerms,
-    Part::Promises,
-    Part::Values,
-    Part::Stores,
-    Part::LatestCard,
-    Part::Latency,
-    Part::IdleLinks,
-    Part::LongLogs,
-]);
+/// A lesson's text explains the notation, so its own picture needs few labels, and can show more of the protocol.
+const EXPLAINED: Parts = Parts::of(&[Part::NoOps, Part::Promises, Part::Values, Part::Stores]);
+
+/// What a lesson's picture has even if its scenario chooses the parts.
+const ALWAYS: Parts = Parts::of(&[Part::EntryTerms, Part::LatestCard, Part::Latency]);
 
 impl Player {
     /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
@@ -53,67 +48,164 @@ impl Player {
             || self.picture().is_some_and(asks)
     }
 
-    /// The picture at this place.
+    /// The picture at this place. `session` is the run that this player has played.
     #[doc(hidden)]
-    pub fn description(&self, _session: &Session) -> Description {
-        let kind =
-            if self.lesson.is_plain(self.part) { PictureKind::Plain } else { PictureKind::Full };
-        Description::new(kind, self.emphasis(), self.plain_settings())
+    pub fn description(&self, session: &Session) -> Description {
+        let kind = match self.scenarios_choice(session) {
+            // Only the full picture has outlines of quorums.
+            _ if self.outlines_quorums() => PictureKind::Full,
+            Some(choice) => choice.kind,
+            None if self.lesson.is_plain(self.part) => PictureKind::Plain,
+            None => PictureKind::Full,
+        };
+        if kind == PictureKind::Full {
+            return Description::full(self.emphasis());
+        }
+
+        let mut settings = self.plain_settings(session);
+        settings.reserved = self.reserved.get_or_init(|| self.rehearse()).clone();
+        settings.parts.set(Part::TermColors, settings.reserved.parts.has(Part::TermColors));
+        Description::new(kind, self.emphasis(), settings)
     }
 
-    fn plain_settings(&self) -> PlainSettings {
-        let choices = |kind| self.picture().map(|it| it.choices(kind)).unwrap_or_default();
-        let mut parts = Parts::BASIC.and(EXPLAINED);
-        for (detail, part) in DETAILS {
-            parts.set(part, self.has_introduced(detail));
-        }
-        parts.set(Part::Targets, self.pending() == Pending::Goals);
+    /// What the scenario's `picture`, `name` and `group` lines choose, if it has any.
+    fn scenarios_choice(&self, session: &Session) -> Option<PictureChoice> {
+        session.chooses_picture().then(|| session.picture(None))
+    }
 
+    /// The settings of this stop alone.
+    fn plain_settings(&self, session: &Session) -> PlainSettings {
+        let choices = |kind| self.picture().map(|it| it.choices(kind)).unwrap_or_default();
+        let mut parts = self.parts_before_hiding(session);
         let mut hidden_nodes = Vec::new();
         for word in choices(WITHOUT) {
-            let detail = DETAILS.into_iter().find(|(detail, _)| detail.name() == word);
-            match detail.map(|(_, part)| part).or(Part::named(&word)) {
-                Some(Part::Terms) => [Part::Terms, Part::EntryTerms]
-                    .into_iter()
-                    .for_each(|part| parts.set(part, false)),
+            match part_named(&word) {
                 Some(part) => parts.set(part, false),
-                None => hidden_nodes.push(word),
+                None => hidden_nodes.push(word.clone()),
+            }
+            if word == Detail::Terms.name() {
+                parts.set(Part::EntryTerms, false);
             }
         }
 
         // In an overview, a diagram takes the place of the logs and the variables.
-        let overview = self.lesson.overview();
-        let is_covered = overview.is_some() && (self.shows_diagram() || self.shows_latency());
+        let is_covered = self.is_table_covered();
         parts.set(Part::Logs, parts.has(Part::Logs) && !is_covered);
 
         PlainSettings {
             parts,
-            reserved: Parts::of(if self.needs_table() { &[Part::Logs] } else { &[] }),
-            has_fixed_ring: true,
+            reserved: Reserved::default(),
             variables: if is_covered { Vec::new() } else { choices(VARIABLE) },
+            fields: self.named_fields(),
             highlighted: choices(NODE),
             hidden_nodes,
-            words: overview.map(|it| it.names.clone()).unwrap_or_default(),
+            people: self.lesson.people(),
+            words: self.lesson.names().to_vec(),
         }
     }
 
-    /// True if any stop of the part can have something next to the nodes. They then stay in place from stop to stop.
-    fn needs_table(&self) -> bool {
-        let is_overview = self.lesson.overview().is_some();
-        let needs = |block: &Block| match block {
-            Block::Picture(it) => {
-                !it.choices(VARIABLE).is_empty()
-                    || it.choices(WITH).iter().any(|it| it == Detail::Logs.name())
-                    || (is_overview && it.shows_latency())
-            }
-            Block::Diagram(_) => is_overview,
-            _ => false,
-        };
+    /// The parts that the scenario chooses, and those that the lesson has added.
+    fn parts_before_hiding(&self, session: &Session) -> Parts {
+        // Names and groups alone must not reveal what an overview introduces later.
+        let has_parts = !session.pictures().is_empty() || !self.lesson.is_plain(self.part);
+        let mut parts = ALWAYS.and(match self.scenarios_choice(session) {
+            Some(choice) if has_parts => choice.parts.and(LABELS),
+            Some(_) => Parts::BASIC.and(LABELS),
+            None => Parts::BASIC.and(EXPLAINED),
+        });
 
-        let mut introduced =
-            self.lesson.parts.iter().flat_map(|it| &it.blocks).flat_map(Block::introduces);
-        self.lesson.layout().is_none_or(|it| it.known.contains(&Detail::Logs))
-            || introduced.any(|it| it == Detail::Logs)
-            || self.blocks().iter().any(needs)
+        let introduced = DETAILS.into_iter().filter(|(detail, _)| self.has_introduced(*detail));
+        introduced.for_each(|(_, part)| parts.set(part, true));
+        if let Some(picture) = self.picture() {
+            picture
+                .choices(WITH)
+                .iter()
+                .filter_map(|word| part_named(word))
+                .for_each(|part| parts.set(part, true));
+            if has_parts && picture.emphasis().is_ok_and(|emphasis| emphasis.names_count()) {
+                parts.set(Part::Count, true);
+            }
+        }
+
+        parts.set(Part::Targets, self.pending() == Pending::Goals);
+        parts.set(Part::Answers, !matches!(self.pending(), Pending::Question(_)));
+        parts
     }
+
+    fn is_table_covered(&self) -> bool {
+        self.lesson.overview().is_some() && (self.shows_diagram() || self.shows_latency())
+    }
+
+    /// True if any part of the lesson numbers the terms. They then have their colors from the start.
+    fn ever_shows_terms(&self) -> bool {
+        let shows_terms = |block: &Block| match block {
+            Block::Scenario(text) => {
+                statements(text).any(|(_, line)| match parse_statement(line) {
+                    Ok(Statement::Annotation(AnnotationKind::Picture, words)) => {
+                        PictureChoice::parse(&words)
+                            .is_ok_and(|choice| choice.parts.has(Part::Terms))
+                    }
+                    _ => false,
+                })
+            }
+            Block::Layout(layout) => layout.known.contains(&Detail::Terms),
+            Block::Picture(picture) => {
+                picture.choices(WITH).iter().any(|word| word == Detail::Terms.name())
+            }
+            _ => block.introduces().any(|detail| detail == Detail::Terms),
+        };
+        self.lesson.parts.iter().flat_map(|part| &part.blocks).any(shows_terms)
+    }
+
+    /// Plays the part's script on a run of its own, and gathers what its stops draw. An error only ends the rehearsal early,
+    /// because the reader's run reports it.
+    fn rehearse(&self) -> Reserved {
+        let mut reserved = Reserved::default();
+        reserved.parts.set(Part::TermColors, self.ever_shows_terms());
+        let Ok((mut player, mut session)) = Player::enter(self.lesson.clone(), self.part) else {
+            return reserved;
+        };
+        reserved.absent = session.world().cluster().names().to_vec();
+
+        let has_stops = self.lesson.overview().is_some();
+        let mut stops =
+            self.lesson.parts[self.part].stops().into_iter().filter(|_| has_stops).peekable();
+        loop {
+            while let Some(stop) = stops.next_if(|stop| player.has_reached(stop)) {
+                player.up_to(stop.end).reserve(&mut reserved, &session);
+            }
+            if !has_stops {
+                player.reserve(&mut reserved, &session);
+            }
+            if !player.follow_script(&mut session).unwrap_or(false) {
+                break;
+            }
+        }
+
+        // The nodes that the clients asked in earlier parts no longer matter.
+        for (client, node) in &mut reserved.clients {
+            *node = session.world().clients().get(*client).map_or(*node, |known| known.target);
+        }
+        reserved
+    }
+
+    /// Makes room for the picture at this place.
+    fn reserve(&self, reserved: &mut Reserved, session: &Session) {
+        let PlainSettings { mut parts, variables, hidden_nodes, .. } = self.plain_settings(session);
+        let has_store = parts.has(Part::Stores) && session.scene().has_stored_value();
+        parts.set(Part::Logs, parts.has(Part::Logs) || has_store || self.is_table_covered());
+
+        reserved.include(session, parts.has(Part::Clients));
+        reserved.parts = reserved.parts.and(parts);
+        reserved.absent.retain(|name| hidden_nodes.contains(name));
+        if !variables.is_empty() && !reserved.variables.contains(&variables) {
+            reserved.variables.push(variables);
+        }
+    }
+}
+
+/// The part that a word of `show` or `hide` stands for.
+fn part_named(word: &str) -> Option<Part> {
+    let detail = DETAILS.into_iter().find(|(detail, _)| detail.name() == word);
+    detail.map(|(_, part)| part).or(Part::named(word))
 }

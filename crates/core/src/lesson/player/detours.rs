@@ -69,6 +69,7 @@ impl Player {
         let words = format!("{}: {}", slider.label, value.label);
         let at_value = |message: &str| format!("at \"{}\": {message}", value.label);
         perform(session, &value.statements).map_err(|error| at_value(&error.message))?;
+        let _names = session.use_names();
         let mut wrong = Vec::new();
         self.slid = Some((index, filled(&value.reading, session.facts(), &mut wrong)));
         self.headlines.push(Headline { block, fingerprint: session.fingerprint(), words });

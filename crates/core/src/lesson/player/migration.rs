@@ -29,6 +29,7 @@ impl Player {
         }
 
         let mut run = open(&record.parsed::<String>("run")?)?;
+        run.add_names(self.lesson.names());
         let (player, mut script) = Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
         Some(player.at_stop_of(record, &mut script, &mut run)?.adopt(record))
     }

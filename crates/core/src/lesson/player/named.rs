@@ -1,23 +1,27 @@
-//! Finds the message that a lesson's text names, so that the picture can draw it in full.
+//! Finds the message and the fields that a lesson's text names, so that the picture can draw them.
 
 use super::{Player, ShownBlock};
 use crate::lesson::Block;
-use crate::lesson::prose::{LinkTarget, targets};
+use crate::lesson::prose::{Inline, LinkTarget, plain, targets};
 use crate::scenario::subject::Subject;
+use crate::session::showing::plain_settings::field_names;
 
 impl Player {
-    /// The first message that a `look:` link names in the text about the present state of the run.
-    pub(super) fn named_message(&self) -> Option<Subject> {
+    /// The blocks about the present state of the run.
+    fn since_last_move(&self) -> &[ShownBlock] {
         let has_moved = |block: &ShownBlock| match block {
             ShownBlock::Moves(is_done) => *is_done,
             ShownBlock::Question(question) => question.outcome.is_some(),
             ShownBlock::Goal(goal) => goal.is_reached,
             ShownBlock::Plain(_) => false,
         };
-        let first = self.seen.iter().rposition(has_moved).map_or(0, |at| at + 1);
+        &self.seen[self.seen.iter().rposition(has_moved).map_or(0, |at| at + 1)..]
+    }
 
+    /// The first message that a `look:` link names in those blocks.
+    pub(super) fn named_message(&self) -> Option<Subject> {
         let mut links = Vec::new();
-        for block in &self.seen[first..] {
+        for block in self.since_last_move() {
             if let ShownBlock::Plain(Block::Prose(prose)) = block {
                 prose.texts().into_iter().for_each(|text| targets(text, &mut links));
             }
@@ -29,5 +33,25 @@ impl Player {
             }
             _ => None,
         })
+    }
+
+    /// The words in those blocks that may be fields of a message, with the latest text first.
+    pub(super) fn named_fields(&self) -> Vec<String> {
+        let texts = self.since_last_move().iter().rev().flat_map(|block| match block {
+            ShownBlock::Plain(Block::Headline(text)) => vec![text],
+            ShownBlock::Plain(Block::Prose(prose)) => prose.texts(),
+            ShownBlock::Question(question) => vec![&question.predict.ask],
+            _ => Vec::new(),
+        });
+
+        let mut names = Vec::new();
+        for text in texts {
+            names.extend(field_names(&plain(text)));
+            names.extend(text.iter().filter_map(|inline| match inline {
+                Inline::Code(code) => Some(plain(code)),
+                _ => None,
+            }));
+        }
+        names
     }
 }

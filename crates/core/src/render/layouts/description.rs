@@ -16,8 +16,14 @@ use crate::session::showing::plain_settings::PlainSettings;
 use crate::session::showing::scene::Scene;
 
 /// What a reader needs in order to see what an action does, and what will happen next.
-const FOR_ACTING: Parts =
-    Parts::PLAIN.and(Parts::of(&[Part::Timers, Part::Heartbeats, Part::Targets, Part::Answers]));
+const FOR_ACTING: Parts = Parts::BASIC.and(Parts::of(&[
+    Part::Roles,
+    Part::Logs,
+    Part::Timers,
+    Part::Heartbeats,
+    Part::Targets,
+    Part::Answers,
+]));
 
 /// What the picture of a step shows.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -70,9 +76,8 @@ impl Description {
     pub fn of_story(session: &Session, caption: Option<&str>, emphasis: Emphasis) -> Description {
         let choice = session.picture(caption);
         let mut settings = session.plain_settings(choice.parts);
-        settings
-            .parts
-            .set(Part::Count, emphasis.subject.as_ref().and_then(Subject::count).is_some());
+        let counts = emphasis.subject.as_ref().and_then(Subject::count).is_some();
+        settings.parts.set(Part::Count, counts || choice.parts.has(Part::Count));
         Description::new(choice.kind, emphasis, settings)
     }
 
@@ -103,7 +108,7 @@ impl Description {
             self.emphasis.is_on_slide = is_on_slide;
             settings.parts = settings.parts.and(FOR_ACTING);
             settings.parts.set(Part::Count, false);
-            settings.reserved = settings.reserved.and(FOR_ACTING);
+            settings.reserved.absent.clear();
             settings.variables.clear();
             settings.highlighted.clear();
             settings.hidden_nodes.clear();

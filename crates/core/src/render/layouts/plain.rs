@@ -12,15 +12,23 @@ mod footer;
 mod grid;
 mod groups;
 mod logs;
+mod mentions;
 mod messages;
 mod network;
+mod obstacle;
 mod plan;
+mod polygon;
 mod ring;
+mod roles;
 mod route;
 mod rows;
+mod table;
+mod two_sides;
 pub(crate) mod variables;
+mod walls;
 mod words;
 
+pub use mentions::{Mention, mentions};
 pub use words::renamed;
 
 use super::stage::{Painter, Stage, StageParams};
@@ -62,13 +70,17 @@ pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
     let has_indexes = scene.shows(Part::Indexes) && scene.has_log;
     scene.extras.settings.parts.set(Part::Indexes, has_indexes);
     session.add_plain_contents(scene);
+
+    let names = scene.extras.contents.names.iter().map(|name| words::named(scene, name));
+    scene.extras.contents.names = names.collect();
+    scene.extras.contents.node_marks = mentions::marks(scene);
     PAINTER
 }
 
 /// The frame that a prepared scene needs at this width.
 pub fn natural_frame(scene: &Scene, width: u32) -> Frame {
     let plan = Plan::new(scene, Frame { width, height: 10_000 });
-    Frame { width, height: plan.height.unsigned_abs().div_ceil(10) }
+    Frame { width, height: plan.natural_height.unsigned_abs().div_ceil(10) }
 }
 
 /// The smallest frame with the proportions of `room` that holds the picture. The caller scales it to the room.
@@ -93,6 +105,11 @@ pub(crate) fn fits(scene: &Scene, frame: Frame) -> bool {
     Plan::new(scene, frame).height <= tenths(frame.height)
 }
 
+/// Why a prepared scene is drawn in rows at this width, and what its author can do about that.
+pub fn why_rows(scene: &Scene, width: u32) -> Option<String> {
+    Some(Plan::new(scene, Frame { width, height: 10_000 }).obstacle?.advice())
+}
+
 /// True if a frame holds a lesson's five nodes and their logs.
 pub fn has_room_for_lesson(frame: Frame) -> bool {
     frame.height >= if frame.width < plan::NARROW { 450 } else { 270 }
@@ -100,7 +117,7 @@ pub fn has_room_for_lesson(frame: Frame) -> bool {
 
 fn describe(scene: &Scene) -> String {
     let plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
-    let nodes = plan.members.iter().map(|node| figures::describe(&plan, *node));
+    let nodes = plan.members.iter().map(|node| roles::describe(&plan, *node));
     let clients = plan.callers.iter().map(clients::describe);
     let tally = footer::tally(&plan).filter(|_| scene.shows(Part::Answers));
     let all = groups::describe(&plan).chain(nodes).chain(clients).chain(variables::describe(&plan));
@@ -122,6 +139,7 @@ fn frame(
 
     all.extend(clients::shapes(&mut plan));
     all.extend(figures::shapes(&mut plan, layout, params));
+    all.extend(roles::shapes(&mut plan));
     all.extend(messages.cards(&mut plan));
     all.extend(network::cut_marks(&mut plan));
     all.extend(messages.tokens(&mut plan));

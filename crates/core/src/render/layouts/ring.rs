@@ -1,6 +1,6 @@
 //! The stage of a protocol whose nodes are all alike: a ring of nodes, and a table with a row for each of them.
 
-mod polygon;
+pub(super) mod polygon;
 #[cfg(test)]
 mod tests;
 

@@ -159,8 +159,6 @@ impl Emphasis {
             let entry = subject.entry_in(scene).map(|it| it.index);
             scene.extras.index = entry.or(scene.extras.index);
             scene.extras.is_about_entry = entry.is_some();
-            let compares = self.is_on_slide && scene.has_certificates();
-            scene.extras.compared = subject.entry_in(scene).filter(|_| compares).cloned();
             scene.extras.message = subject.message_in(scene).map(|it| it.number);
         }
         if self.tallied().counted != Counted::Auto {
@@ -193,10 +191,7 @@ impl Emphasis {
         let mut own = scene.count.take();
         // The ticks of a plain picture must agree with its logs, and not only with the quorum that committed the entry.
         own.take_if(|it| {
-            scene.shows(Part::Count)
-                && !scene.shows(Part::CountedEntries)
-                && it.entry.is_some()
-                && it.known.len() >= it.needed()
+            scene.shows(Part::Count) && it.entry.is_some() && it.known.len() >= it.needed()
         });
         scene.count = match (own, count) {
             (Some(own), Some(count)) if own.is_same_as(&count) && scene.moment.is_some() => {

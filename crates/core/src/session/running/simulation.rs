@@ -2,6 +2,7 @@
 
 use super::fleet::FleetSession;
 use super::rejections::Requests;
+use crate::language::NameScope;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -51,9 +52,24 @@ pub trait Simulation {
 
     /// A hash of the current state.
     fn fingerprint(&self) -> u64;
+
+    /// Adds a lesson's display names to those of the scenario.
+    #[doc(hidden)]
+    fn add_names(&mut self, _names: &[(String, String)]) {}
+    /// Makes values and generated sentences use the display names, until the result is dropped.
+    #[doc(hidden)]
+    fn use_names(&self) -> NameScope {
+        NameScope::enter(None)
+    }
 }
 
 impl Simulation for Session {
+    fn add_names(&mut self, names: &[(String, String)]) {
+        self.add_display_names(names);
+    }
+    fn use_names(&self) -> NameScope {
+        self.use_display_names()
+    }
     fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
         Session::open(scenario)
     }

@@ -73,12 +73,7 @@ impl Scene {
             true => "ok unlearned",
             false => "hol",
         };
-        let hue = match self.extras.compared.as_ref().filter(|it| it.index == cell.index) {
-            Some(subject) if subject.label == cell.label => self.hue(subject.epoch),
-            Some(_) => "t0".to_string(),
-            None => self.hue(cell.epoch),
-        };
-        format!("cell {look} {hue}")
+        format!("cell {look} {}", self.hue(cell.epoch))
     }
 
     /// True if the nodes certify a request at its index, so that the view of an entry is no part of its identity.

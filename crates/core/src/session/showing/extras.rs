@@ -36,9 +36,6 @@ pub struct Extras {
     /// True if the counted entry is an author's subject, which is highlighted.
     #[doc(hidden)]
     pub is_about_entry: bool,
-    /// The entry that a slide is about, if an entry stays the same in a later view. Its color then marks the equal ones.
-    #[doc(hidden)]
-    pub compared: Option<LogCell>,
     /// The number of the message that is an author's subject, which gets its card.
     #[doc(hidden)]
     pub message: Option<u64>,

@@ -4,29 +4,59 @@ use crate::language::{NameScope, lookup};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::profile::Workload;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
+use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
+use crate::session::resolving::resolve::client_of;
+
+/// The parts of a plain picture that a viewer has asked for. No author has chosen any, so it has all that a lesson teaches.
+const FOR_EXPLORING: Parts =
+    Parts::PLAIN.and(Parts::of(&[Part::Terms, Part::Timers, Part::Heartbeats, Part::Count]));
 
 impl Session {
-    /// True if the scenario says anything about its picture.
+    /// True if the scenario says anything about its picture, or the viewer wants the plain one.
     #[doc(hidden)]
     pub fn chooses_picture(&self) -> bool {
-        self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
+        self.naming.viewers_choice == Some(PictureKind::Plain)
+            || self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
     }
 
     /// Ignores what the scenario says about its picture.
     #[doc(hidden)]
     pub fn use_full_picture(&mut self) {
-        self.naming.is_overridden = true;
+        self.override_picture(Some(PictureKind::Full));
+    }
+
+    /// Draws the cluster with the full or the plain picture, whatever the scenario says, or lets the scenario decide again.
+    #[doc(hidden)]
+    pub fn override_picture(&mut self, kind: Option<PictureKind>) {
+        self.naming.viewers_choice = kind;
+    }
+
+    /// Adds display names for those of these words that are nodes or clients, unless the scenario has named them.
+    pub(crate) fn add_display_names(&mut self, names: &[(String, String)]) {
+        for (own, name) in names {
+            let exists = self.world().cluster().node(own).is_some() || client_of(own).is_some();
+            if exists && self.naming.name_of(own).is_none() {
+                self.naming.names.push((own.clone(), name.clone()));
+            }
+        }
     }
 
     /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
     #[doc(hidden)]
     pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
-        if self.naming.is_overridden {
-            return PictureChoice::default();
+        let chosen = self.authors_picture(caption);
+        match self.naming.viewers_choice {
+            Some(PictureKind::Full) => PictureChoice::default(),
+            Some(kind) if chosen.kind == PictureKind::Full => {
+                PictureChoice { kind, parts: FOR_EXPLORING }
+            }
+            _ => chosen,
         }
+    }
 
+    fn authors_picture(&self, caption: Option<&str>) -> PictureChoice {
         let mut choice = self.naming.implied_picture();
 
         let mut is_past_caption = false;
@@ -57,7 +87,7 @@ impl Session {
     }
 
     /// What the `picture` lines of the current branch say.
-    pub(super) fn pictures(&self) -> Vec<PictureChoice> {
+    pub(crate) fn pictures(&self) -> Vec<PictureChoice> {
         let lines = self.annotations().into_iter().filter(|it| it.1 == AnnotationKind::Picture);
         lines.flat_map(|it| PictureChoice::parse(it.2)).collect()
     }
@@ -65,7 +95,7 @@ impl Session {
     /// True if the author shows the clients' history at stops of its own, so that it need not stand below the cluster.
     #[doc(hidden)]
     pub fn has_history_stops(&self) -> bool {
-        !self.naming.is_overridden
+        self.naming.viewers_choice != Some(PictureKind::Full)
             && self.pictures().iter().any(|it| it.kind == PictureKind::History)
     }
 

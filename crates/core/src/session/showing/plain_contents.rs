@@ -1,4 +1,4 @@
-//! What the plain picture shows beyond one step's scene: the author's names and groups, the clients and commands of the whole
+//! What the plain picture shows beyond one step's scene: the author's names and groups, the clients of the whole
 //! run, and what has changed since the previous caption.
 
 use super::decided::cell_at;
@@ -18,19 +18,27 @@ const RECENT: u64 = 2_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlainContents {
-    /// The display name of each node.
+    /// The display name of each node, followed by those of the servers that are started later.
     pub(crate) names: Vec<String>,
     /// Each label, with the indexes of its nodes.
     pub(crate) groups: Vec<(String, Vec<usize>)>,
     /// The clients of the whole story, so that nothing moves when one sends its first request.
     pub(crate) clients: Vec<Caller>,
-    /// The commands of the whole story, for which the logs keep room.
-    pub(crate) commands: Vec<String>,
     /// The name of each proposer with the first value that the story gives it, at a stop before any proposal.
     pub(crate) wishes: Vec<(String, String)>,
     pub(crate) restarted: NodeSet,
     /// The links on which a message has changed the subject.
     pub(crate) arrows: Vec<(usize, usize)>,
+    /// How each node looks, for a headline that names it.
+    pub node_marks: Vec<NodeMark>,
+}
+
+/// A node's display name, and the classes of its shape and its color.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct NodeMark {
+    pub name: String,
+    pub class: String,
 }
 
 /// A client, which in a service is also a node.
@@ -59,6 +67,10 @@ impl Caller {
         Caller { home: client.node, node: Some(client.node), command, outcome, ..idle }
     }
 
+    pub fn is_idle(&self) -> bool {
+        self.node.is_none() && self.outcome.is_empty()
+    }
+
     fn idle(end: MessageEnd, name: String) -> Caller {
         Caller { end, name, home: 0, node: None, command: String::new(), outcome: String::new() }
     }
@@ -68,16 +80,29 @@ impl Session {
     /// Adds the contents that the scene's settings ask for.
     pub(crate) fn add_plain_contents(&self, scene: &mut Scene) {
         // The ticks must agree with the logs, so every replica counts, and not only those that made the quorum.
-        let counts_replicas = scene.shows(Part::CountedEntries);
-        if let Some(count) =
-            scene.count.as_mut().filter(|count| count.entry.is_some() && counts_replicas)
-        {
+        if let Some(count) = scene.count.as_mut().filter(|count| count.entry.is_some()) {
             count.known = count.counted() | count.late;
         }
 
-        let index_of = |name: &String| scene.nodes.iter().position(|it| it.name == *name);
+        // Only a client that is drawn needs room. One that a lesson's later stop draws has its room already.
+        let has_clients = scene.shows(Part::Clients)
+            || (scene.reserves(Part::Clients) && scene.shows(Part::IdleClients));
+        scene.extras.settings.reserved.include(self, has_clients);
+
+        let mut names = Vec::from_iter(scene.nodes.iter().map(|node| node.name.clone()));
+        let reserved = &scene.extras.settings.reserved;
+        names.extend(
+            reserved
+                .started
+                .iter()
+                .filter(|name| scene.nodes.iter().all(|node| node.name != **name))
+                .cloned(),
+        );
+        let index_of = |name: &String| {
+            names.iter().position(|own| own == name).filter(|_| !reserved.absent.contains(name))
+        };
         let mut contents = PlainContents {
-            names: scene.nodes.iter().map(|it| self.display_name(&it.name)).collect(),
+            names: names.iter().map(|name| self.display_name(name)).collect(),
             ..PlainContents::default()
         };
         for (label, nodes) in &self.naming.groups {
@@ -90,39 +115,42 @@ impl Session {
         if scene.shows(Part::Changes) {
             self.add_changes(&mut contents, scene);
         }
-        self.add_requests(&mut contents, scene);
-        if !scene.shows(Part::IdleClients) {
-            contents.clients = scene.clients.iter().map(Caller::of).collect();
+        if scene.shows(Part::Wishes) {
+            contents.wishes = self.wishes(scene);
         }
+        self.add_clients(&mut contents, scene, has_clients);
         scene.extras.contents = contents;
     }
 
-    /// Adds the commands and the clients of every branch, and then those that act by themselves.
-    fn add_requests(&self, contents: &mut PlainContents, scene: &Scene) {
+    /// The value that each proposer is going to propose, unless one of them has begun.
+    fn wishes(&self, scene: &Scene) -> Vec<(String, String)> {
         let mut views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
         let has_proposal = !scene.ballots.is_empty() || views.any(|view| view.proposal.is_some());
-        let is_opening =
-            scene.shows(Part::Wishes) && scene.picture == Picture::Ballots && !has_proposal;
-        let mut callers = Vec::new();
-        for (_, action) in self.history().branches().iter().flat_map(|it| it.actions()) {
-            match action {
-                Action::Request { client, operation, to } => {
-                    contents.commands.push(written(&operation.brief()));
-                    callers.push(Caller { home: to.index(), ..self.caller(*client, scene) });
-                }
-                Action::Propose { proposer, value, .. } => {
-                    let value = written(&value.brief());
-                    if is_opening && let Some(node) = scene.nodes.get(proposer.index()) {
-                        contents.wishes.push((node.name.clone(), value.clone()));
-                    }
-                    contents.commands.push(value);
-                }
-                _ => {}
-            }
+        if scene.picture != Picture::Ballots || has_proposal {
+            return Vec::new();
         }
 
+        let actions = self.history().branches().iter().flat_map(|branch| branch.actions());
+        let wishes = actions.filter_map(|(_, action)| match action {
+            Action::Propose { proposer, value, .. } => {
+                Some((scene.nodes.get(proposer.index())?.name.clone(), written(&value.brief())))
+            }
+            _ => None,
+        });
+        wishes.collect()
+    }
+
+    /// Adds the clients that have room, and then those that act by themselves.
+    fn add_clients(&self, contents: &mut PlainContents, scene: &Scene, has_clients: bool) {
+        let reserved = scene.extras.settings.reserved.clients.iter();
+        let mut callers =
+            Vec::from_iter(reserved.map(|(client, first)| Caller {
+                home: first.index(),
+                ..self.caller(*client, scene)
+            }));
+
         for (index, node) in scene.nodes.iter().enumerate() {
-            if node.program.is_some() && !node.is_unused() {
+            if has_clients && node.program.is_some() && !node.is_unused() {
                 let idle = Caller::idle(MessageEnd::Node(index), node.name.clone());
                 let outcome = node.view.as_ref().map(|it| it.doing.clone()).unwrap_or_default();
                 callers.push(Caller { outcome, ..idle });

@@ -1,34 +1,40 @@
 //! The settings of a plain picture. They say what to draw, so the drawing never knows whether a lesson or a scenario chose them.
 
+use super::reserved::Reserved;
 use super::scene::Scene;
+use crate::language::lookup;
+use crate::protocol::profile::Picture;
+use crate::scenario::drawing::PictureKind;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::AnnotationKind;
+use crate::scenario::subject::Subject;
 use crate::session::Session;
 
-/// A figure has no text that explains its notation, so it labels more than a lesson does.
-const SELF_EXPLAINING: Parts = Parts::of(&[
-    Part::Key,
-    Part::Changes,
-    Part::Remarks,
-    Part::IdleClients,
-    Part::Requests,
-    Part::CountedEntries,
-]);
+/// A scenario has no text that explains its notation, so its picture has these labels too.
+pub(crate) const LABELS: Parts = Parts::of(&[Part::Remarks, Part::IdleClients, Part::Requests]);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlainSettings {
     pub(crate) parts: Parts,
-    /// The parts whose places are kept, because other stops draw them.
-    pub(crate) reserved: Parts,
-    /// True if the nodes stand in a ring that depends only on the frame, and not on the names and entries.
-    pub(crate) has_fixed_ring: bool,
+    /// What the other stops draw.
+    pub(crate) reserved: Reserved,
     /// The variables that get a column, in the author's words.
     pub(crate) variables: Vec<String>,
-    /// The names of the nodes whose rows stand out, and of those that are left out.
+    /// The fields of a message that its card shows, if it has them.
+    pub(crate) fields: Vec<String>,
+    /// The names of the nodes whose rows stand out, of those that are left out, and of the clients that are people.
     pub(crate) highlighted: Vec<String>,
     pub(crate) hidden_nodes: Vec<String>,
+    pub(crate) people: Vec<String>,
     /// Words of the run, each with the word that is displayed in its place.
     pub(crate) words: Vec<(String, String)>,
+}
+
+/// The words of a text that could only be the names of fields, such as `prevLogIndex`. A word such as "term" is ordinary English too.
+pub(crate) fn field_names(text: &str) -> impl Iterator<Item = String> {
+    let is_field =
+        |word: &&str| word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase);
+    text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(is_field).map(str::to_string)
 }
 
 impl Scene {
@@ -37,27 +43,48 @@ impl Scene {
     pub fn shows(&self, part: Part) -> bool {
         self.extras.settings.parts.has(part)
     }
+
+    /// True if the nodes store values without a log, and one of them has stored one.
+    pub(crate) fn has_stored_value(&self) -> bool {
+        let mut views = self.nodes.iter().filter_map(|node| node.latest_view());
+        !self.has_log && self.picture != Picture::Ballots && views.any(|view| !view.log.is_empty())
+    }
+
+    /// True if it has that part at this stop or at another one.
+    pub(crate) fn reserves(&self, part: Part) -> bool {
+        self.shows(part) || self.extras.settings.reserved.parts.has(part)
+    }
 }
 
 impl Session {
     /// The settings for the parts that a `picture` line has chosen, at the present step.
     pub(crate) fn plain_settings(&self, chosen: Parts) -> PlainSettings {
-        let mut captions = self.annotations();
-        captions.retain(|(at, kind, _)| kind.is_caption() && at.step == self.position());
-        let is_at_stop = !captions.is_empty();
-        let is_at_question = captions.iter().any(|(_, kind, _)| *kind == AnnotationKind::Question);
+        let annotations = self.annotations();
+        let captions = annotations
+            .iter()
+            .filter(|(at, kind, _)| kind.is_caption() && at.step == self.position());
+        let is_at_stop = captions.clone().next().is_some();
+        let is_at_question = captions.clone().any(|(_, kind, _)| *kind == AnnotationKind::Question);
+        let fields = captions.flat_map(|(.., text)| field_names(lookup(text))).collect();
+
+        let mut reserved = Reserved::default();
+        for picture in self.pictures().iter().filter(|picture| picture.kind == PictureKind::Plain) {
+            reserved.parts = reserved.parts.and(picture.parts);
+        }
+        let subjects = annotations.iter().filter(|(_, kind, _)| *kind == AnnotationKind::About);
+        let mut subjects = subjects.flat_map(|(.., text)| Subject::parse(text));
+        reserved.parts.set(Part::Count, subjects.any(|subject| subject.count().is_some()));
 
         // At a stop, only the subject gets a card, because other messages would compete with the caption.
-        let mut parts = chosen.and(SELF_EXPLAINING);
+        let mut parts = chosen.and(LABELS);
         parts.set(Part::LatestCard, !is_at_stop);
         parts.set(Part::CardNotes, is_at_stop);
         parts.set(Part::Wishes, is_at_stop);
+        // Finding the changes takes a replay, which a lab that plays on and on cannot afford at every step.
+        parts.set(Part::Changes, self.naming.viewers_choice.is_none() || is_at_stop);
         parts.set(Part::Answers, !is_at_question);
         parts.set(Part::EntryTerms, chosen.has(Part::Terms));
-
-        let pictures = self.pictures();
-        let changing = pictures.iter().filter(|_| pictures.len() > 1);
-        let reserved = changing.fold(Parts::default(), |all, picture| all.and(picture.parts));
-        PlainSettings { parts, reserved, ..PlainSettings::default() }
+        parts.set(Part::TermColors, chosen.and(reserved.parts).has(Part::Terms));
+        PlainSettings { parts, reserved, fields, ..PlainSettings::default() }
     }
 }

@@ -132,7 +132,7 @@ pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
         let detail = if words.is_authored { words.headline } else { String::new() };
         words = Words { headline: title.to_string(), detail, is_authored: true, ..words };
     }
-    html! { <div class="said story-claim">{ caption(words, place, true) }</div> }
+    html! { <div class="said story-claim">{ caption(words, place, &state.node_marks, true) }</div> }
 }
 
 /// Says how many invariants hold, or names the violated ones. A story names only those that were violated since the cue before,

@@ -125,8 +125,8 @@ impl LabState {
     pub(crate) fn panel_parameters(&self) -> (&str, String) {
         // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
         let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
-        let picture = if self.view_options.has_full_picture { "&picture=full" } else { "" };
-        (&self.ask.address, story.unwrap_or_default() + picture)
+        let picture = self.view_options.picture.map(|kind| format!("&picture={}", kind.word()));
+        (&self.ask.address, story.unwrap_or_default() + &picture.unwrap_or_default())
     }
 
     /// The part of the lab's address before the `?`.

@@ -25,6 +25,12 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
         <>
             <div class="items">{ for View::ALL.iter().map(choice) }</div>
             <div class="items">
+                if is_lab {
+                    <button type="button" aria-pressed={state.has_plain_picture().to_string()} data-do={LabTask::SwitchPicture}>
+                        { icon(icon::STAGE) }<b>{ tr!("Plain picture") }</b>
+                        if state.has_plain_picture() { <span>{ icon(icon::TICK) }</span> }
+                    </button>
+                }
                 if state.has_history() {
                     <button type="button" aria-pressed={state.shows_history().to_string()} data-do="client-history">
                         { icon(icon::CALLS) }<b>{ tr!("Client history") }</b>

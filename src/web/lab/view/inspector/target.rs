@@ -4,7 +4,7 @@ use super::variables::Variables;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{displayed, lookup, tr};
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::protocol::command::written;
 use quorarium_core::render::node;
@@ -97,7 +97,8 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     let (acts, more) = node_actions(state, place, node);
     let rate = Rate::of(node.clock).unwrap_or_default();
     let before = state.run.shown.before.as_ref().and_then(|scene| scene.nodes.get(place).cloned());
-    let variables = Variables { place, node: node.clone(), before, step: state.run.step() };
+    let names = scene.names().into_iter().map(|own| (own.clone(), displayed(&own))).collect();
+    let variables = Variables { place, node: node.clone(), before, step: state.run.step(), names };
     let rest = html! {
         <>
             if !state.is_recording() {
@@ -113,7 +114,7 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
         </>
     };
     Menu {
-        head: html! { <>{ name.clone() }{ status(scene, node) }</> },
+        head: html! { <>{ displayed(name) }{ status(scene, node) }</> },
         facts: html! {
             <>
                 if let Some((lines, present)) = scene.recipes().and_then(|view| view.column(place)?.program) {
@@ -334,7 +335,7 @@ fn of_message(state: &LabState, message: &MessageScene) -> Menu {
             <>
                 <span class={format!("pill tb {}", scene.hue(message.epoch))}>{ format!("#{number}") }</span>
                 { message.kind }
-                <span class="dim">{ format!("{} → {}", scene.name_of(&message.from), scene.name_of(&message.to)) }</span>
+                <span class="dim">{ arrow(scene.name_of(&message.from), scene.name_of(&message.to)) }</span>
             </>
         },
         facts: html! {
@@ -342,7 +343,7 @@ fn of_message(state: &LabState, message: &MessageScene) -> Menu {
             if !state.is_recording() { { super::lies::menu(state.run.session(), number) } }
             <dl class="flds">
                 { for message.fields.iter().map(|(name, value)| html! {
-                    <div><dt>{ *name }</dt><dd>{ value.to_string() }</dd></div>
+                    <div><dt>{ *name }</dt><dd>{ displayed(&value.to_string()) }</dd></div>
                 }) }
                 <div>
                     <dt>{ tr!("arrives") }</dt>
@@ -356,10 +357,14 @@ fn of_message(state: &LabState, message: &MessageScene) -> Menu {
     }
 }
 
+fn arrow(from: &str, to: &str) -> String {
+    format!("{} → {}", displayed(from), displayed(to))
+}
+
 fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &NodeScene)) -> Menu {
     let (a, b) = (&a.name, &b.name);
     let way = |link: (usize, usize), a: &str, b: &str| {
-        let text = format!("{a} → {b}");
+        let text = arrow(a, b);
         match scene.cuts.contains(&link) {
             true => act(icon::LINK, tr!("Heal {text}", text), None, format!("heal {a}->{b}")),
             false => act(icon::SCISSORS, tr!("Cut {text}", text), None, format!("cut {a}->{b}")),

@@ -2,6 +2,7 @@
 
 use crate::web::widgets::memo::Memo;
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::render::plain::renamed;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::scene::{NodeScene, TimerScene};
 use quorarium_core::sim::world::queries::NodeVariable;
@@ -16,11 +17,13 @@ pub struct Variables {
     pub before: Option<NodeScene>,
     /// The current step. The variables that it changed are highlighted.
     pub step: u64,
+    /// Each node's own name, and the one that is displayed. This component is drawn after the lab has put its names away.
+    pub names: Vec<(String, String)>,
 }
 
 impl Memo for Variables {
     fn draw(&self) -> Html {
-        let label = tr!("Variables of {node}", node = self.node.name);
+        let label = tr!("Variables of {node}", node = renamed(&self.node.name, &self.names));
         html! {
             <div class="vars" role="region" aria-label={label}>
                 { self.variables() }
@@ -50,10 +53,16 @@ impl Variables {
         html! { <>{ group(tr!("On disk"), true) }{ group(tr!("In memory"), false) }</> }
     }
 
+    /// A value with the display names of the nodes in it. A log or a state machine may have a key that only looks like a node.
+    fn text(&self, variable: &NodeVariable) -> String {
+        let text = variable.value.abridged();
+        if ["log", "state"].contains(&variable.name) { text } else { renamed(&text, &self.names) }
+    }
+
     /// Draws a variable, which the reader can click for an explanation. If the current step changed the value, the old
     /// value is shown next to it.
     fn row(&self, variable: &NodeVariable, target: Target) -> Html {
-        let value = variable.value.abridged();
+        let value = self.text(variable);
         let mut before = self.before.iter().flat_map(|node| &node.variables);
         let was = before.find(|it| it.name == variable.name);
         // A crash or a restart writes every variable, but leaves most values unchanged.
@@ -64,7 +73,7 @@ impl Variables {
                 <dt><button type="button" title={tr!("Why?")}>{ variable.name }</button></dt>
                 <dd>
                     if is_new {
-                        if let Some(was) = was { <s class="was">{ was.value.abridged() }</s>{ " " } }
+                        if let Some(was) = was { <s class="was">{ self.text(was) }</s>{ " " } }
                         <mark class="chg">{ value }</mark>
                     } else {
                         { value }

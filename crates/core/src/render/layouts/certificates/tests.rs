@@ -111,20 +111,22 @@ fn the_certificates_are_those_of_the_index_that_an_author_has_chosen() {
 }
 
 #[test]
-fn on_a_slide_equal_requests_share_a_color_and_a_different_one_does_not() {
+fn the_subject_of_a_slide_recolors_no_entry() {
     let lecture = crate::presets::named("pbft", "lecture").unwrap();
     let mut session = open_scenario(lecture.text).unwrap().session;
 
     // A has equivocated at the first stop. At the second, B committed in another view than C and D.
-    for (stop, expected) in [(7, [true, true, true, false]), (12, [true; 4])] {
+    for stop in [7, 12] {
         session.seek(session.stops()[stop - 1].step);
         let mut emphasis = Emphasis::parse("", &["about entry 2 for B".to_string()]).unwrap();
         emphasis.is_on_slide = true;
-        let mut scene = session.scene();
-        emphasis.apply(&mut scene);
+        let mut emphasized = session.scene();
+        emphasis.apply(&mut emphasized);
 
-        let class =
-            |node: usize| scene.cell_class(&scene.nodes[node].latest_view().unwrap().log[1]);
-        assert_eq!([0, 1, 2, 3].map(|node| class(node) == class(1)), expected, "stop {stop}");
+        let [before, after] = [session.scene(), emphasized].map(|scene| {
+            [0, 1, 2, 3]
+                .map(|node| scene.cell_class(&scene.nodes[node].latest_view().unwrap().log[1]))
+        });
+        assert_eq!(before, after, "stop {stop}");
     }
 }

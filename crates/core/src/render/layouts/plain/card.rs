@@ -1,10 +1,10 @@
 //! Draws the card that says what a message of a plain picture carries. It stands at its own link or in a dock below the
 //! picture, and never on another link or across a partition's wall, where it would seem to explain another message.
 
+use super::entries::fold;
 use super::plan::{Arrangement, GAP, Plan};
 use super::route::Route;
 use super::words::{Boxed, hue, named};
-use super::{footer, groups};
 use crate::language::displayed;
 use crate::render::parts::layout::{Bounds, length};
 use crate::render::parts::message;
@@ -19,47 +19,87 @@ const NOTE_MAX: usize = 16;
 /// The points of its link at which a card can stand, in thousandths.
 const STATIONS: [i32; 5] = [200, 350, 500, 650, 800];
 
+/// The most fields on a card.
+const FIELDS_MAX: usize = 3;
+
 /// The words on a card.
+#[derive(Clone)]
 struct Words {
     name: String,
-    value: Option<Boxed>,
+    /// The entries or the value that the message carries, and a count of the entries that are left out.
+    values: Vec<Boxed>,
+    /// The fields that the caption names.
+    fields: String,
 }
 
 impl Words {
-    fn of(plan: &Plan, MessageScene { card, .. }: &MessageScene) -> Words {
-        let scene = plan.scene;
-        let value = match card.label.as_str() {
-            "" => card.cells.first().map(|cell| Boxed::entry(scene, cell)),
-            label if label.eq_ignore_ascii_case(&card.name) => None,
-            label => Some(Boxed::plain(scene, label)),
-        };
-        let has_note = scene.shows(Part::CardNotes) && (1..=NOTE_MAX).contains(&card.note.len());
-        let value = value.or_else(|| has_note.then(|| Boxed::plain(scene, &card.note)));
-        Words { name: named(scene, &card.name), value }
-    }
-
-    /// The words for a dock, which name the sender. It has one line, so the sender and then the value are left out if necessary.
-    fn in_dock(mut self, plan: &Plan, message: &MessageScene, dock: Bounds) -> Words {
-        let font = plan.font;
-        let room = dock.width() - 2 * padding(plan);
-        let sender = named(plan.scene, &displayed(plan.scene.name_of(&message.from)));
-        let with_sender = format!("{sender}: {}", self.name);
-        if font.width(&with_sender) + self.value_width(plan) <= room {
-            self.name = with_sender;
-        } else if font.width(&self.name) + self.value_width(plan) > room {
-            self = Words { name: font.bold().fit(&self.name, room), value: None };
+    /// The ways to word a message's card, from the longest to the shortest. The entries give way before the fields that the
+    /// caption names, but never without being counted.
+    fn choices(plan: &Plan, message: &MessageScene) -> Vec<Words> {
+        let (scene, card) = (plan.scene, &message.card);
+        let mut fields: Vec<String> = Vec::new();
+        for wanted in &plan.settings.fields {
+            let field = message.fields.iter().find(|(name, _)| name == wanted);
+            let field = field.map(|(name, value)| {
+                named(scene, &format!("{name} = {}", displayed(&value.to_string())))
+            });
+            fields.extend(
+                field.filter(|field| !fields.contains(field) && field.len() <= 2 * NOTE_MAX),
+            );
         }
-        self
+        fields.truncate(FIELDS_MAX);
+
+        let has_note = scene.shows(Part::CardNotes)
+            && fields.is_empty()
+            && (1..=NOTE_MAX).contains(&card.note.len());
+        let entries = if card.label.is_empty() { &card.cells[..] } else { &[] };
+        let values = |shown: usize| match card.label.as_str() {
+            "" if !entries.is_empty() => {
+                let boxes = entries[..shown].iter().map(|cell| Boxed::entry(scene, cell));
+                boxes.chain(fold(entries.len() - shown + card.more_cells, false)).collect()
+            }
+            label if !label.is_empty() && !label.eq_ignore_ascii_case(&card.name) => {
+                vec![Boxed::plain(scene, label)]
+            }
+            _ => Vec::from_iter(has_note.then(|| Boxed::plain(scene, &card.note))),
+        };
+
+        let name = named(scene, &card.name);
+        let words = |shown, kept: usize| Words {
+            name: name.clone(),
+            values: values(shown),
+            fields: fields[..kept].join(", "),
+        };
+        let least = entries.len().min(1);
+        let mut all =
+            Vec::from_iter((least..=entries.len()).rev().map(|shown| words(shown, fields.len())));
+        all.extend((0..fields.len()).rev().map(|kept| words(least, kept)));
+        all.push(Words {
+            values: if entries.is_empty() { Vec::new() } else { values(0) },
+            ..words(0, 0)
+        });
+        all
     }
 
-    fn value_width(&self, plan: &Plan) -> i32 {
-        self.value.as_ref().map_or(0, |value| plan.font.box_width(&value.text) + padding(plan))
+    /// The width of the name and the values, which share a line.
+    fn first_line(&self, plan: &Plan) -> i32 {
+        let values =
+            self.values.iter().map(|value| plan.font.box_width(&value.text) + padding(plan));
+        plan.font.width(&self.name) + values.sum::<i32>()
     }
 
-    /// The size of a card with these words.
+    /// The size of a card next to a link, whose fields have a line of their own.
     fn size(&self, plan: &Plan) -> (i32, i32) {
-        let width = plan.font.width(&self.name) + self.value_width(plan) + 2 * padding(plan);
-        (width, plan.font.box_height() + padding(plan))
+        let width = self.first_line(plan).max(plan.font.width(&self.fields)) + 2 * padding(plan);
+        let fields = if self.fields.is_empty() { 0 } else { plan.font.line() };
+        (width, plan.font.box_height() + padding(plan) + fields)
+    }
+
+    /// The width of a card in a dock, which has only one line.
+    fn width_in_dock(&self, plan: &Plan) -> i32 {
+        let fields =
+            if self.fields.is_empty() { 0 } else { plan.font.width(&self.fields) + padding(plan) };
+        self.first_line(plan) + fields + 2 * padding(plan)
     }
 }
 
@@ -67,43 +107,56 @@ fn padding(plan: &Plan) -> i32 {
     plan.font.size / 2
 }
 
-/// Draws a card that keeps off the `others` among the lines, if it has a place. Only one card `may_dock`.
+/// Draws a card that keeps off the `others` among the lines, if it has a place. A card that stands in the dock takes it.
 pub(super) fn draw(
     plan: &mut Plan,
     message: &MessageScene,
     others: &[Route],
-    may_dock: bool,
+    dock: &mut Option<Bounds>,
 ) -> Option<Shape> {
-    let in_dock =
-        |plan: &Plan, dock: Option<Bounds>| in_dock(plan, message, dock.filter(|_| may_dock)?);
-    let is_dock_free = plan.arrangement == Arrangement::Ring || footer::tally(plan).is_none();
-    in_dock(plan, plan.shared_dock.filter(|_| is_dock_free))
-        .or_else(|| at_link(plan, message, others))
-        .or_else(|| in_dock(plan, footer::free_line(plan)))
+    Words::choices(plan, message).into_iter().find_map(|words| {
+        let mut docked =
+            |plan: &Plan| in_dock(plan, message, &words, (*dock)?).inspect(|_| *dock = None);
+
+        // The links of columns and rows run close together, so a card next to one would seem to belong to several.
+        match plan.arrangement {
+            Arrangement::Ring => at_link(plan, message, &words, others).or_else(|| docked(plan)),
+            _ => docked(plan).or_else(|| at_link(plan, message, &words, others)),
+        }
+    })
 }
 
-fn in_dock(plan: &Plan, message: &MessageScene, dock: Bounds) -> Option<Shape> {
-    let words = Words::of(plan, message).in_dock(plan, message, dock);
-    let (width, height) = words.size(plan);
-    let sender = plan.bounds(&message.from)?.middle();
+/// Draws the card below the picture, where it names its sender if there is room for that.
+fn in_dock(plan: &Plan, message: &MessageScene, words: &Words, dock: Bounds) -> Option<Shape> {
+    let sender = named(plan.scene, &displayed(plan.scene.name_of(&message.from)));
+    let with_sender = Words { name: format!("{sender}: {}", words.name), ..words.clone() };
+    let words = [&with_sender, words]
+        .into_iter()
+        .find(|words| words.width_in_dock(plan) <= dock.width())?;
+    let width = words.width_in_dock(plan);
 
-    // Between upright walls, the card can move along its line to stand below the sender.
-    let x = sender.x.0.min(plan.footer.right - width / 2).max(plan.footer.left + width / 2);
-    let below_sender = Point::new(x, dock.middle().y.0);
-    let may_move = footer::is_blank(plan);
-    let walls = groups::walls(plan);
-    let mut middles = std::iter::once(dock.middle()).chain(may_move.then_some(below_sender));
-    let middle = middles.find(|middle| !groups::is_across(&walls, sender, *middle))?;
+    // The card stands as nearly below its sender as it can. A ring's walls end above the dock, but those of rows do not.
+    let sender = plan.bounds(&message.from)?.middle();
+    let x = sender.x.0.min(dock.right - width / 2).max(dock.left + width / 2);
+    let middle = Point::new(x, dock.middle().y.0);
+    if plan.arrangement != Arrangement::Ring && plan.walls.separate(sender, middle) {
+        return None;
+    }
+    let height = (plan.font.box_height() + padding(plan)).min(dock.height() - 10);
     Some(shape(plan, message, words, Bounds::around(middle, width, height), None))
 }
 
 /// Draws the card next to the sender, on the side of its link, or else next to that link.
-fn at_link(plan: &mut Plan, message: &MessageScene, others: &[Route]) -> Option<Shape> {
-    let words = Words::of(plan, message);
+fn at_link(
+    plan: &mut Plan,
+    message: &MessageScene,
+    words: &Words,
+    others: &[Route],
+) -> Option<Shape> {
     let (width, height) = words.size(plan);
     let route = Route::new(plan, &message.from, &message.to)?;
     let sender = plan.bounds(&message.from)?;
-    let walls = groups::walls(plan);
+    let walls = &plan.walls;
 
     let middle = route.at(500);
     let cost = |place: Bounds| {
@@ -117,7 +170,7 @@ fn at_link(plan: &mut Plan, message: &MessageScene, others: &[Route]) -> Option<
                 && (other.crosses(place.padded(GAP / 3))
                     || other.distance(place.middle()) < route.distance(place.middle()))
         };
-        !groups::is_across(&walls, sender.middle(), place.middle()) && !others.iter().any(is_rival)
+        !walls.separate(sender.middle(), place.middle()) && !others.iter().any(is_rival)
     };
 
     let stations = STATIONS.map(|share| Bounds::around(route.at(share), GAP, GAP));
@@ -130,29 +183,36 @@ fn at_link(plan: &mut Plan, message: &MessageScene, others: &[Route]) -> Option<
     Some(shape(plan, message, words, place, Some(owner.middle())))
 }
 
+/// A card with a tail that points at its `owner`. A card without one stands in a dock, and so has a single line.
 fn shape(
     plan: &Plan,
     message: &MessageScene,
-    words: Words,
+    words: &Words,
     place: Bounds,
     owner: Option<Point>,
 ) -> Shape {
     let font = plan.font;
-    let value_width = words.value_width(plan);
-    let middle = place.middle().y.0;
-    let name_at = Point::new(place.left + (place.width() - value_width) / 2, middle);
+    let has_two_lines = owner.is_some() && !words.fields.is_empty();
+    let first = place.middle().y.0 - if has_two_lines { font.line() / 2 } else { 0 };
+    let start = place.left + padding(plan);
+
+    let back = Form::rect(place.width(), place.height(), 80);
     let mut parts = vec![
-        Shape::new(
-            "bx",
-            "bx",
-            Point::new(place.left, place.top),
-            Form::rect(place.width(), place.height(), 80),
-        ),
-        font.text("word strong", name_at, Anchor::Middle, &words.name),
+        Shape::new("bx", "bx", Point::new(place.left, place.top), back),
+        font.text("word strong", Point::new(start, first), Anchor::Start, &words.name),
     ];
     parts.extend(owner.map(|owner| tail(place, owner)));
-    let value_at = Point::new(place.right - value_width, middle);
-    parts.extend(words.value.map(|value| font.boxed("value".to_string(), value_at, &value)));
+
+    let mut left = start + font.width(&words.name) + padding(plan);
+    for (position, value) in words.values.iter().enumerate() {
+        parts.push(font.boxed(format!("value{position}"), Point::new(left, first), value));
+        left += font.box_width(&value.text) + padding(plan);
+    }
+    if !words.fields.is_empty() {
+        let below = first + (font.box_height() + font.line()) / 2;
+        let at = if has_two_lines { Point::new(start, below) } else { Point::new(left, first) };
+        parts.push(font.text("word", at, Anchor::Start, &words.fields));
+    }
 
     let class = format!("docked {}", hue(plan.scene, message.epoch));
     font.group("card", &class, Point::default(), parts)

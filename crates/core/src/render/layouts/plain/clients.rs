@@ -2,18 +2,89 @@
 
 use super::plan::{Arrangement, ClientPlace, Plan};
 use crate::language::tr;
-use crate::render::parts::layout::{Bounds, count};
+use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::render::parts::target::Target;
-use crate::render::{Anchor, Form, Point, Shape};
+use crate::render::{Anchor, Form, Length, Point, Shape};
+use crate::scenario::picture_parts::Part;
 use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::MessageEnd;
 
-pub(super) fn width(plan: &Plan, caller: &Caller) -> i32 {
-    (plan.font.width(&caller.name) + plan.font.size * 3 / 2).max(height(plan))
+fn is_person(plan: &Plan, caller: &Caller) -> bool {
+    let name = plan.scene.name_of(&caller.end);
+    plan.scene.shows(Part::People) || plan.settings.people.iter().any(|person| person == name)
 }
 
+pub(super) fn width(plan: &Plan, caller: &Caller) -> i32 {
+    let least = if is_person(plan, caller) { plan.font.size * 4 } else { 2 * plan.font.line() };
+    (plan.font.width(&caller.name) + plan.font.size * 3 / 2).max(least)
+}
+
+/// The height of every client. A person is taller than a box.
 pub(super) fn height(plan: &Plan) -> i32 {
-    2 * plan.font.line()
+    let has_person = plan.callers.iter().any(|caller| is_person(plan, caller));
+    if has_person { plan.font.size * 4 } else { 2 * plan.font.line() }
+}
+
+/// The width of a ring's column of clients, whose statuses stand below them.
+pub(super) fn column_width(plan: &Plan) -> i32 {
+    let status = match plan.is_narrow() {
+        true => (tenths(plan.frame.width) / 4).min(plan.font.size * 6),
+        false if plan.scene.shows(Part::Requests) => {
+            (tenths(plan.frame.width) * 2 / 15).max(plan.font.size * 7)
+        }
+        false => plan.font.size * 7,
+    };
+    plan.callers.iter().map(|caller| width(plan, caller).max(status)).max().unwrap_or(0)
+}
+
+/// The height of a client in that column, with its status.
+pub(super) fn column_height(plan: &Plan) -> i32 {
+    height(plan) + 2 * plan.font.line() + 30
+}
+
+/// A head above shoulders that bear the name, around the origin.
+fn person(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
+    let head = body.height() * 21 / 100;
+    let top = 2 * head + 20 - body.height() / 2;
+    let (half, bottom) = (body.width() / 2, body.height() / 2);
+    let round = (bottom - top) * 4 / 5;
+
+    let [foot, side, corner, neck] =
+        [(half, bottom), (half, top + round), (half, top), (half - round, top)]
+            .map(|(x, y)| [Point::new(-x, y), Point::new(x, y)]);
+    let shoulders = format!(
+        "M{}L{}Q{} {}L{}Q{} {}L{}z",
+        foot[0], side[0], corner[0], neck[0], neck[1], corner[1], side[1], foot[1]
+    );
+    vec![
+        Shape::new(
+            "head",
+            "body",
+            Point::new(0, head - bottom),
+            Form::Circle { radius: Length(head) },
+        ),
+        Shape::path("shoulders", Point::default(), &shoulders),
+        plan.font.text(
+            "word strong worn",
+            Point::new(0, top.midpoint(bottom) + 10),
+            Anchor::Middle,
+            name,
+        ),
+    ]
+}
+
+/// A box with the name, around the origin.
+fn program(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
+    let (width, height) = (body.width(), 2 * plan.font.line());
+    vec![
+        Shape::new(
+            "square",
+            "body",
+            Point::new(-width / 2, -height / 2),
+            Form::rect(width, height, height / 4),
+        ),
+        plan.font.text("word strong", Point::default(), Anchor::Middle, name),
+    ]
 }
 
 fn status(caller: &Caller) -> String {
@@ -52,16 +123,8 @@ fn lines(plan: &Plan, caller: &Caller, room: i32) -> Vec<String> {
 fn shape(plan: &mut Plan, caller: &Caller, ClientPlace { body, status }: ClientPlace) -> Shape {
     let font = plan.font;
     let at = body.middle();
-    let corner = Point::new(body.left - at.x.0, body.top - at.y.0);
-    let mut parts = vec![
-        Shape::new(
-            "square",
-            "body",
-            corner,
-            Form::rect(body.width(), body.height(), body.height() / 4),
-        ),
-        font.text("word strong", Point::default(), Anchor::Middle, &caller.name),
-    ];
+    let draw = if is_person(plan, caller) { person } else { program };
+    let mut parts = draw(plan, &caller.name, body);
     plan.reserve(body);
 
     let lines = lines(plan, caller, status.width());

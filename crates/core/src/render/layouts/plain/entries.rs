@@ -9,7 +9,7 @@ use crate::scenario::picture_parts::Part;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::{ClientScene, NodeScene, Scene};
 
-/// The most entries that the picture shows of a log.
+/// The number of entries that a log keeps room for.
 pub(super) const LATEST: usize = 3;
 
 /// The end of the class of an entry that the tally counts.
@@ -23,34 +23,33 @@ pub(super) struct Needs {
     pub longest: String,
     /// The number of entries in the longest log.
     pub count: usize,
+    /// The width of the longest command alone, and with its term.
+    pub value_width: i32,
+    pub cell_width: i32,
 }
 
 impl Needs {
     pub fn of(scene: &Scene, font: Type) -> Needs {
-        if scene.extras.settings.has_fixed_ring || !scene.shows(Part::Logs) {
-            return Needs::default();
+        let reserved = &scene.extras.settings.reserved;
+        let command = named(scene, &reserved.longest_command);
+        let value_width = font.box_width(&command);
+        if !scene.reserves(Part::Logs) {
+            return Needs { value_width, ..Needs::default() };
         }
 
         // The numbers of later entries are not known yet, so these stand in for them.
-        let index = if scene.shows(Part::Indexes) { "0: " } else { "" };
-        let sample = format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample);
-        let number = if !is_numbered(scene) {
-            ""
-        } else if scene.extras.has_zxids {
-            "0.0 "
-        } else {
-            &sample
+        let number = match () {
+            () if !is_numbered(scene, Scene::reserves) => String::new(),
+            () if scene.extras.has_zxids => "0.0 ".to_string(),
+            () => format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample),
         };
-        let commands = scene
-            .extras
-            .contents
-            .commands
-            .iter()
-            .map(String::as_str)
-            .chain(scene.shows(Part::Indexes).then_some("no-op"));
-        let mut texts = Vec::from_iter(commands.map(|it| format!("{index}{number}{it}")));
+        let has_indexes = scene.reserves(Part::Indexes) && is_log(scene);
+        let index = if has_indexes { "0: " } else { "" };
+        let commands = [command.as_str()].into_iter().chain(has_indexes.then_some("no-op"));
+        let mut texts = Vec::from_iter(commands.map(|command| format!("{index}{number}{command}")));
 
-        let mut count = if is_log(scene) { texts.len().max(1) } else { 1 };
+        let mut count =
+            if is_log(scene) { (reserved.commands + usize::from(has_indexes)).max(1) } else { 1 };
         for node in scene.members() {
             let log = Log::of(scene, node);
             count = count.max(log.cells.len() + log.missing);
@@ -59,7 +58,8 @@ impl Needs {
             );
         }
         let longest = texts.into_iter().max_by_key(|it| font.box_width(it)).unwrap_or_default();
-        Needs { width: font.box_width(&longest), longest, count }
+        let cell_width = font.box_width(&format!("{number}{command}"));
+        Needs { width: font.box_width(&longest), longest, count, value_width, cell_width }
     }
 }
 
@@ -69,16 +69,12 @@ pub(super) fn is_log(scene: &Scene) -> bool {
 
 /// True if the logs have no-ops and configuration entries. Under indexes, leaving them out would make gaps.
 pub(super) fn shows_noops(scene: &Scene) -> bool {
-    scene.shows(Part::Indexes) || scene.shows(Part::InternalEntries)
+    scene.shows(Part::Indexes) || scene.shows(Part::NoOps)
 }
 
 /// The index of the entry that the picture is about.
 fn subject(scene: &Scene) -> Option<u64> {
-    if scene.shows(Part::Count) && scene.shows(Part::CountedEntries) && is_log(scene) {
-        scene.count.as_ref()?.entry
-    } else {
-        None
-    }
+    if scene.shows(Part::Count) && is_log(scene) { scene.count.as_ref()?.entry } else { None }
 }
 
 /// The first committed entry that a node has not applied, if it has just served a stale read. Its log would
@@ -154,18 +150,13 @@ impl<'s> Log<'s> {
         entry
     }
 
-    /// As many entries as pass the test, with boxes that count the others.
-    pub fn window(&self, fits: &dyn Fn(&[Boxed]) -> bool) -> Vec<Boxed> {
-        let is_short = !self.scene.shows(Part::LongLogs);
+    /// As many entries as pass the test, up to `most`, with boxes that count the others.
+    pub fn window(&self, most: usize, fits: &dyn Fn(&[Boxed]) -> bool) -> Vec<Boxed> {
         // A count of one earlier entry would take as much room as that entry.
-        let most = if is_short {
-            LATEST + usize::from(self.cells.len() == LATEST + 1)
-        } else {
-            2 * LATEST
-        };
+        let most = most + usize::from(self.cells.len() == most + 1);
         for length in (1..=most.min(self.cells.len())).rev() {
             let first = (self.cells.len() - length).min(self.end - 1);
-            let ways = [is_short, false].map(|is_worded| self.part(first, length, is_worded));
+            let ways = [true, false].map(|is_worded| self.part(first, length, is_worded));
             if let Some(boxes) = ways.into_iter().find(|it| fits(it)) {
                 return boxes;
             }
@@ -189,7 +180,8 @@ impl<'s> Log<'s> {
     }
 }
 
-fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
+/// The box that counts entries which are left out.
+pub(super) fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
     let text = if is_worded { tr!("{count} earlier", count) } else { format!("+{count}") };
     (count > 0).then(|| Boxed { class: "cell folded".to_string(), text })
 }

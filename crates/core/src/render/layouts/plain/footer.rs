@@ -1,6 +1,6 @@
 //! Draws the lines below a plain picture: the tally, and either what has gone wrong or the key to dashed entries.
 
-use super::entries::Log;
+use super::entries::{self, Log};
 use super::plan::{GAP, Plan};
 use super::words::{hue, name_of, named};
 use crate::language::{displayed, lookup, tr};
@@ -9,6 +9,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant;
+use crate::protocol::profile::Picture;
 use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Form, Point, Shape};
@@ -19,43 +20,43 @@ use crate::session::showing::decided::cell_at;
 /// The width in pixels from which both lines stand side by side.
 const WIDE: u32 = 640;
 
+/// True if the tally and the other words each have a line of their own.
+fn has_two_lines(plan: &Plan) -> bool {
+    plan.frame.width < WIDE && (plan.scene.reserves(Part::Count) || plan.scene.reserves(Part::Key))
+}
+
 pub(super) fn height(plan: &Plan) -> i32 {
-    let second = if plan.frame.width < WIDE { plan.font.line() + GAP } else { 0 };
-    first_height(plan) + second
+    let line = plan.font.box_height() + if plan.frame.width < WIDE { 50 } else { GAP * 3 / 2 };
+    if has_two_lines(plan) { 2 * line } else { line }
 }
 
-fn first_height(plan: &Plan) -> i32 {
-    plan.font.box_height() + 2 * GAP
-}
-
-/// The place of the tally. Without a tally, a message's card can stand there.
-pub(super) fn first_line(plan: &Plan) -> Bounds {
-    let left = plan.footer.across(if plan.frame.width < WIDE { 0 } else { 48 });
-    Bounds { left, bottom: plan.footer.top + first_height(plan), ..plan.footer }
-}
-
-/// A place for a card that has found none next to its sender.
-pub(super) fn free_line(plan: &Plan) -> Option<Bounds> {
-    if tally(plan).is_none() {
-        return Some(first_line(plan));
-    }
-    (!plan.scene.shows(Part::Key) && trouble(plan).is_none()).then(|| second_line(plan))
-}
-
-/// True if nothing stands below the picture, so that a card can have its whole width.
-pub(super) fn is_blank(plan: &Plan) -> bool {
-    tally(plan).is_none() && trouble(plan).is_none() && key(plan).is_empty()
-}
-
-fn second_line(plan: &Plan) -> Bounds {
-    let first = first_line(plan);
+/// The place of the tally.
+fn first_line(plan: &Plan) -> Bounds {
     match plan.frame.width < WIDE {
-        true => Bounds {
-            top: first.bottom,
-            bottom: first.bottom + plan.font.line() + GAP / 3,
-            ..plan.footer
-        },
-        false => Bounds { right: first.left, ..plan.footer },
+        true if has_two_lines(plan) => Bounds { bottom: plan.footer.middle().y.0, ..plan.footer },
+        true => plan.footer,
+        false => Bounds { left: plan.footer.across(48), ..plan.footer },
+    }
+}
+
+/// The place of the key, or of what has gone wrong.
+fn second_line(plan: &Plan) -> Bounds {
+    match plan.frame.width < WIDE {
+        true if has_two_lines(plan) => Bounds { top: plan.footer.middle().y.0, ..plan.footer },
+        true => plan.footer,
+        false => Bounds { right: first_line(plan).left, ..plan.footer },
+    }
+}
+
+/// The widest part of the footer that has no words, where a card can stand.
+pub(super) fn dock(plan: &Plan) -> Option<Bounds> {
+    let is_first_free = tally(plan).is_none();
+    let is_second_free = trouble(plan).is_none() && key(plan).is_empty();
+    match (is_first_free, is_second_free) {
+        (true, true) if !has_two_lines(plan) => Some(plan.footer),
+        (true, _) => Some(first_line(plan)).filter(|line| *line != second_line(plan)),
+        (false, true) => Some(second_line(plan)),
+        (false, false) => None,
     }
 }
 
@@ -74,11 +75,14 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         Some(entry) if scene.shows(Part::Key) && scene.has_leaders() => {
             of_entry(plan, counted, entry)
         }
-        // A count's own label names its term or its ballot.
-        _ if scene.shows(Part::Key) || (counted.entry.is_none() && !scene.shows(Part::Terms)) => {
-            format!("{share} {}", named(scene, &counted.subject()))
+        _ => {
+            // The longer words name the count's term or ballot.
+            let short = format!("{share} {}", named(scene, &counted.subject()));
+            let long = format!("{share} {}", named(scene, &count::subject(scene, counted)));
+            let is_known = counted.entry.is_some() || scene.shows(Part::Terms);
+            let fits = plan.font.width(&long) <= first_line(plan).width() - 2 * GAP;
+            if is_known && fits { long } else { short }
         }
-        _ => format!("{share} {}", named(scene, &count::subject(scene, counted))),
     })
 }
 
@@ -107,7 +111,7 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
     if let Some(words) = tally(plan) {
         let line = first_line(plan);
         let width = (font.width(&words) + 2 * font.size).min(line.width());
-        let pill = Bounds::around(line.middle(), width, font.box_height() + 40);
+        let pill = Bounds::around(line.middle(), width, font.box_height() + 10);
         let form = Form::rect(pill.width(), pill.height(), pill.height() / 2);
         let parts = vec![
             Shape::new("", "back", Point::new(pill.left, pill.top), form),
@@ -158,13 +162,19 @@ fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
     ))
 }
 
-/// The key, if an entry is dashed.
+/// The key, if an entry is dashed. A stop's card matters more, and may need its place.
 fn key(plan: &Plan) -> Vec<Shape> {
     let scene = plan.scene;
-    let mut entries = scene.members().flat_map(|node| Log::of(scene, node).window(&|_| true));
-    if !scene.shows(Part::Key)
+    let mut boxes =
+        scene.members().flat_map(|node| Log::of(scene, node).window(entries::LATEST, &|_| true));
+    let labels_values = scene.picture == Picture::Ballots
+        && !scene.shows(Part::LatestCard)
+        && scene.messages.iter().any(|message| !message.card.cells.is_empty());
+    let has_card = scene.shows(Part::Card) && (scene.extras.message.is_some() || labels_values);
+    if has_card
+        || !scene.shows(Part::Key)
         || !scene.shows(Part::Logs)
-        || !entries.any(|it| it.class.contains(" hol "))
+        || !boxes.any(|it| it.class.contains(" hol "))
     {
         return Vec::new();
     }

@@ -1,11 +1,10 @@
-//! Aligns the entries of a ring's logs under their indexes, so that the logs can be compared.
+//! Aligns the entries of a table's logs under their indexes, so that the logs can be compared.
 
 use super::entries::is_log;
 use super::logs::PADDING;
 use super::plan::Plan;
 use super::words::Boxed;
 use crate::protocol::inspect::LogCell;
-use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
@@ -42,7 +41,7 @@ fn boxed(plan: &Plan, cell: &LogCell) -> Boxed {
 }
 
 impl Grid {
-    /// The latest indexes that fit into this width, or those from the subject on. Returns `None` if the picture has no indexes.
+    /// The latest indexes that fit into this width, or those from the subject on. Returns `None` if the picture has no indexes, or no room for one.
     pub fn new(plan: &Plan, room: i32) -> Option<Grid> {
         let scene = plan.scene;
         if !scene.shows(Part::Indexes) || !is_log(scene) {
@@ -52,10 +51,6 @@ impl Grid {
             .members()
             .filter_map(|it| Some(it.latest_view()?.log.last()?.index))
             .fold(1, u64::max);
-        // Short logs need no column for an index that no log has any more.
-        let firsts = scene.members().filter_map(|it| Some(it.latest_view()?.log.first()?.index));
-        let lowest =
-            if !scene.shows(Part::LongLogs) { firsts.min().unwrap_or(1).clamp(1, last) } else { 1 };
         let subject = scene.extras.index.unwrap_or(last).clamp(1, last);
         let room = room - 2 * PADDING + BETWEEN;
 
@@ -64,17 +59,16 @@ impl Grid {
             let cells = (first..first + columns)
                 .flat_map(|index| scene.members().filter_map(move |it| cell(it, index)));
             let widest = cells.map(|it| plan.font.box_width(&boxed(plan, it).text)).max();
-            let cell = widest.unwrap_or(plan.font.size * 4).min(room - BETWEEN);
+            let cell = widest.unwrap_or(0);
             Grid { first, columns: count(columns as usize), cell }
         };
-        (1..=(last - lowest + 1).min(COLUMNS_MAX))
-            .rev()
-            .map(with)
-            .find(|it| it.columns * (it.cell + BETWEEN) <= room)
-    }
+        let fits = |grid: &Grid| grid.columns * (grid.cell + BETWEEN) <= room;
+        let grid = (1..=last.min(COLUMNS_MAX)).rev().map(with).find(fits)?;
 
-    pub fn width(self) -> i32 {
-        self.columns * (self.cell + BETWEEN) - BETWEEN + 2 * PADDING
+        // Cells that are wide enough for any later command need not grow when it arrives.
+        let steady =
+            if scene.shows(Part::Commands) { plan.entries.cell_width } else { plan.font.size * 3 };
+        Some(Grid { cell: grid.cell.max(steady), ..grid }).filter(fits).or(Some(grid))
     }
 
     /// Each index, with its distance from the left end of a log.
@@ -86,8 +80,7 @@ impl Grid {
     pub fn entries(self, plan: &Plan, node: &NodeScene) -> Vec<Shape> {
         let font = plan.font;
         let entry = |(index, left): (u64, i32)| {
-            let mut entry = boxed(plan, cell(node, index)?);
-            entry.text = Font::mono(font.size).fit(&entry.text, self.cell - font.size);
+            let entry = boxed(plan, cell(node, index)?);
             Some(font.boxed_in(format!("entry{index}"), Point::new(left, 0), &entry, self.cell))
         };
         self.places().filter_map(entry).collect()

@@ -5,31 +5,13 @@ use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::partition;
-use crate::render::{Anchor, Point, Shape};
+use crate::render::{Anchor, Shape};
 
 /// The height of a label and a status, which share a line if any usual status would fit.
 pub(super) fn words_height(plan: &Plan, label: &str, room: i32) -> i32 {
     let font = plan.font;
     let shares_line = font.width(label) + GAP + font.width(tr!("No quorum")) <= room;
     font.line() * if shares_line { 1 } else { 2 }
-}
-
-/// The walls between the sides of a partition. Nodes never move, so sides that interleave get cut links instead.
-pub(super) fn walls(plan: &Plan) -> Vec<(Point, Point)> {
-    let sides = plan.scene.sides();
-    let side = |node: usize| sides.iter().position(|it| it.nodes.contains(NodeId(node as u8)));
-    let borders = plan.members.windows(2).zip(&plan.borders);
-    let walls = borders.filter(|(pair, _)| side(pair[0]) != side(pair[1]));
-    let walls = Vec::from_iter(walls.map(|(_, border)| *border));
-    if walls.len() + 1 == sides.len() { walls } else { Vec::new() }
-}
-
-/// True if one of these walls, which are level or upright, runs between two points.
-pub(super) fn is_across(walls: &[(Point, Point)], one: Point, other: Point) -> bool {
-    walls.iter().any(|(from, to)| match from.y == to.y {
-        true => (one.y < from.y) != (other.y < from.y),
-        false => (one.x < from.x) != (other.x < from.x),
-    })
 }
 
 /// What has happened to a whole group.
@@ -41,8 +23,17 @@ struct Status {
     words: [String; 2],
 }
 
+/// A group keeps room for the servers that are started later, but says nothing about them.
+fn started(plan: &Plan, nodes: &[usize]) -> Vec<usize> {
+    nodes.iter().copied().filter(|node| *node < plan.scene.nodes.len()).collect()
+}
+
 fn status(plan: &Plan, nodes: &[usize]) -> Status {
     let scene = plan.scene;
+    let nodes = started(plan, nodes);
+    if nodes.is_empty() {
+        return Status::default();
+    }
     if nodes.iter().all(|it| !scene.nodes[*it].up) {
         return Status {
             is_down: true,
@@ -66,7 +57,8 @@ fn status(plan: &Plan, nodes: &[usize]) -> Status {
 pub(super) fn describe(plan: &Plan) -> impl Iterator<Item = String> {
     plan.contents.groups.iter().map(|(label, nodes)| {
         let [words, _] = status(plan, nodes).words;
-        let names = Vec::from_iter(nodes.iter().map(|it| plan.name(*it))).join(", ");
+        let names =
+            Vec::from_iter(started(plan, nodes).into_iter().map(|node| plan.name(node))).join(", ");
         format!("{label} ({names}) {words}").trim_end().to_string()
     })
 }
@@ -76,9 +68,7 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
     for ((label, nodes), place) in plan.contents.groups.iter().zip(&plan.groups) {
         draw(plan, label, &status(plan, nodes), *place, &mut parts);
     }
-    for (from, to) in walls(plan) {
-        partition::wall(from, to, false, &mut parts);
-    }
+    plan.walls.draw(&mut parts);
     vec![plan.font.numbered("groups", "groups", parts)]
 }
 

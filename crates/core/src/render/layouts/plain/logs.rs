@@ -1,6 +1,7 @@
 //! Draws the logs of a plain picture.
 
 use super::entries::{self, LATEST, Log};
+use super::figures;
 use super::plan::{Arrangement, GAP, Plan};
 use super::words::Boxed;
 use crate::language::tr;
@@ -9,15 +10,13 @@ use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::NodeScene;
 
 /// The space around an entry.
 pub(super) const PADDING: i32 = 60;
 
 /// False if the logs need no place.
 pub(super) fn has_room(plan: &Plan) -> bool {
-    let settings = plan.settings;
-    if settings.has_fixed_ring { settings.reserved } else { settings.parts }.has(Part::Logs)
+    plan.scene.reserves(Part::Logs)
 }
 
 /// The width of a log that shows this many of the widest entries, and counts the others.
@@ -28,7 +27,7 @@ pub(super) fn width_for(plan: &Plan, entries: usize) -> i32 {
 }
 
 /// The width beyond which an entry is wrapped, in a log of this width.
-fn entry_room(plan: &Plan, width: i32) -> i32 {
+pub(super) fn entry_room(plan: &Plan, width: i32) -> i32 {
     width - (width_for(plan, 1) - plan.entries.width)
 }
 
@@ -49,7 +48,7 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
         return Vec::new();
     }
     let mut all = vec![plan.font.numbered("bands", "", highlights(plan))];
-    if plan.arrangement == Arrangement::Ring && is_shown(plan) {
+    if plan.has_table && is_shown(plan) {
         all.extend(heading(plan));
     }
     all.extend(plan.logs.iter().map(|(node, place)| row(plan, *node, *place)));
@@ -75,9 +74,8 @@ fn highlights(plan: &Plan) -> Vec<Shape> {
 /// A store without a log needs no explanation, and appears with its first value.
 pub(super) fn is_shown(plan: &Plan) -> bool {
     let scene = plan.scene;
-    let is_filled = |node: &NodeScene| node.latest_view().is_some_and(|it| !it.log.is_empty());
     let is_store = scene.shows(Part::Stores) && !scene.has_log && scene.picture != Picture::Ballots;
-    if is_store { scene.nodes.iter().any(is_filled) } else { scene.shows(Part::Logs) }
+    if is_store { scene.has_stored_value() } else { scene.shows(Part::Logs) }
 }
 
 /// The indexes, or else the word for the logs.
@@ -104,7 +102,14 @@ fn row(plan: &Plan, index: usize, place: Bounds) -> Shape {
     let (width, height) = (place.width(), place.height());
     let mut parts = Vec::new();
     if !plan.has_logs_at_nodes {
-        parts.push(font.text("word strong", Point::new(-GAP, 0), Anchor::End, plan.name(index)));
+        // Only in Basic Paxos do variables stand between the name and the log.
+        let start = plan.variables.iter().map(|column| column.left).fold(place.left, i32::min)
+            - place.left
+            - GAP;
+        parts.push(match figures::has_emblem(plan, index) {
+            true => figures::emblem(plan, index, Point::new(start - font.size, 0)),
+            false => font.text("word strong", Point::new(start, 0), Anchor::End, plan.name(index)),
+        });
     }
 
     if is_shown(plan) {
@@ -130,7 +135,7 @@ fn latest(plan: &Plan, index: usize, place: Bounds) -> Vec<Shape> {
     let font = plan.font;
     let node = &plan.scene.nodes[index];
     let (width, height) = (place.width(), place.height());
-    let is_stack = plan.arrangement == Arrangement::Columns;
+    let is_stack = plan.arrangement == Arrangement::Columns && !plan.has_table;
     let room = if is_stack { width - 2 * PADDING } else { entry_room(plan, width) };
     let pitch = font.box_height() + PADDING;
     let fits = |values: &[Boxed]| match is_stack {
@@ -144,7 +149,7 @@ fn latest(plan: &Plan, index: usize, place: Bounds) -> Vec<Shape> {
         }
     };
     let values = if plan.has_log(index) || plan.scene.has_transaction() {
-        Log::of(plan.scene, node).window(&fits)
+        Log::of(plan.scene, node).window(if plan.has_table { 2 * LATEST } else { LATEST }, &fits)
     } else {
         Vec::from_iter(entries::value(plan.scene, node))
     };

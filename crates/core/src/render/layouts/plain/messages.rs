@@ -4,7 +4,7 @@ use super::entries::shows_noops;
 use super::plan::Plan;
 use super::route::Route;
 use super::words::{hue, named};
-use super::{card, network};
+use super::{card, footer, network};
 use crate::language::tr;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::profile::Picture;
@@ -78,16 +78,11 @@ impl<'a> Messages<'a> {
         Messages { all: all.collect(), selected }
     }
 
-    /// Tints the part of its link that each message has crossed. The picture may not have that link, so the rest is drawn too.
+    /// Tints the part of its link that each message has crossed.
     pub fn trails(&self, plan: &Plan) -> Vec<Shape> {
         let mut all = Vec::new();
         for (message, part) in self.all.iter().filter(|(it, _)| !it.card.is_heartbeat) {
             let number = message.number;
-            if !plan.scene.shows(Part::IdleLinks)
-                && let Some(whole) = Route::new(plan, &message.from, &message.to)
-            {
-                all.push(Shape::new(format!("route-{number}"), "lk", whole.start(), whole.form()));
-            }
             let class = format!("trail crossed {}", hue(plan.scene, message.epoch));
             all.push(Shape::new(format!("trail-{number}"), class, part.start(), part.form()));
         }
@@ -138,6 +133,7 @@ impl<'a> Messages<'a> {
         let traveling = self.all.iter().filter(|(message, _)| !message.card.is_heartbeat);
         lines.extend(traveling.map(|(message, _)| [message.from.clone(), message.to.clone()]));
 
+        let mut dock = footer::dock(plan);
         let mut all = Vec::new();
         for message in self.explained(plan) {
             let is_copy =
@@ -154,10 +150,8 @@ impl<'a> Messages<'a> {
 
             let key =
                 if all.is_empty() { "card".to_string() } else { format!("card{}", all.len()) };
-            all.extend(
-                card::draw(plan, message, &others, all.is_empty())
-                    .map(|card| Shape { key, ..card }),
-            );
+            let card = card::draw(plan, message, &others, &mut dock);
+            all.extend(card.map(|card| Shape { key, ..card }));
         }
         all
     }

@@ -1,11 +1,11 @@
 //! Draws the links of a plain picture, the marks of cut links, and the arrows that the subject's messages leave.
 
-use super::groups;
-use super::plan::Plan;
+use super::plan::{Arrangement, Plan};
 use super::route::Route;
 use super::words::hue;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
+use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, along};
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
@@ -38,33 +38,37 @@ fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
     is_faulty || serves(scene, from, to) || serves(scene, to, from)
 }
 
-/// The links that cross no wall.
+/// True if a link is drawn faintly. A triangle has so few links that they cannot distract.
+fn is_idle(plan: &Plan, from: usize, to: usize) -> bool {
+    let is_triangle = plan.members.len() <= 3 && plan.arrangement == Arrangement::Ring;
+    !plan.scene.shows(Part::Targets) && !is_triangle && !is_in_use(plan, from, to)
+}
+
+/// The links that cross no wall. A removed server is outside the cluster, unless a leader still sends to it.
 fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
     let scene = plan.scene;
-    let walled = if groups::walls(plan).is_empty() { Vec::new() } else { scene.sides() };
+    let walled = if plan.walls.is_empty() { Vec::new() } else { scene.sides() };
     let side = |node: usize| walled.iter().position(|it| it.nodes.contains(NodeId(node as u8)));
-
-    // Without any line, the nodes of a side that has no leader would seem to be cut off from each other too.
-    let mut leaderless = scene.sides();
-    leaderless.retain(|side| !side.nodes.iter().any(|node| is_hub(scene, node.index())));
-    let is_leaderless =
-        |node: usize| leaderless.iter().any(|side| side.nodes.contains(NodeId(node as u8)));
-
     let is_removed = |node: usize| scene.extras.membership.removed.contains(NodeId(node as u8));
-    let are_stranded =
-        |from: usize, to: usize| is_leaderless(from) && !is_removed(from) && !is_removed(to);
 
     let is_drawn = |&(from, to): &(usize, usize)| {
         side(from) == side(to)
-            && (scene.shows(Part::IdleLinks) || is_in_use(plan, from, to) || are_stranded(from, to))
+            && (is_in_use(plan, from, to) || !(is_removed(from) || is_removed(to)))
     };
     let pairs = plan.links().into_iter().filter(is_drawn);
     pairs.filter_map(|(from, to)| Some((from, to, Route::of_link(plan, from, to)?))).collect()
 }
 
-/// The ends of every line in the picture, between two nodes or from a client.
+/// The ends of every line that a card must keep off, between two nodes or from a client. Basic Paxos has so many links that
+/// its cards may cover the faint ones, which carry nothing.
 pub(super) fn lines(plan: &Plan) -> Vec<[MessageEnd; 2]> {
-    let links = drawn(plan).into_iter().map(|(from, to, _)| [from, to].map(MessageEnd::Node));
+    let matters = |(from, to, _): &(usize, usize, Route)| {
+        plan.scene.picture != Picture::Ballots || !is_idle(plan, *from, *to)
+    };
+    let links = drawn(plan)
+        .into_iter()
+        .filter(matters)
+        .map(|(from, to, _)| [from, to].map(MessageEnd::Node));
     let callers = plan.callers.iter();
     links
         .chain(
@@ -78,7 +82,7 @@ pub(super) fn links(plan: &Plan) -> Vec<Shape> {
     let mut all = Vec::new();
     for (from, to, route) in drawn(plan) {
         let mut link = links::link(scene, (from, to), route.start(), &route.form());
-        if !scene.shows(Part::Targets) && plan.members.len() > 3 && !is_in_use(plan, from, to) {
+        if is_idle(plan, from, to) {
             link.class += " idle";
         }
         if !(scene.nodes[from].up && scene.nodes[to].up) {

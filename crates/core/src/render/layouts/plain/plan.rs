@@ -1,10 +1,11 @@
 //! The places in a plain picture, and the choice among its three arrangements.
 
 use super::grid::Grid;
-use super::route::Route;
+use super::obstacle::Obstacle;
 use super::variables::Column;
+use super::walls::Walls;
 use super::words::{Type, named};
-use super::{columns, entries, footer, groups, ring, rows, variables};
+use super::{columns, entries, footer, ring, rows, variables};
 use crate::render::parts::layout::{Beside, Bounds, Layout, count, outer_radius, tenths};
 use crate::render::parts::node;
 use crate::render::parts::room::{Room, around};
@@ -12,16 +13,16 @@ use crate::render::{Frame, Point};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::plain_contents::{Caller, PlainContents};
 use crate::session::showing::plain_settings::PlainSettings;
-use crate::session::showing::scene::{MessageEnd, Scene};
+use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
 
 /// The width in pixels below which a picture is laid out for a phone.
 pub(super) const NARROW: u32 = 480;
 
-/// The size in pixels from which the type is large.
-const ROOMY: Frame = Frame { width: 860, height: 330 };
+/// The width in pixels from which the type is large, if the height allows that too.
+const ROOMY: u32 = 860;
 
 /// The most characters of a name that stands inside its node.
-const SHORT_NAME: usize = 6;
+pub(super) const SHORT_NAME: usize = 6;
 
 /// The space between a label and the figure that it belongs to.
 pub(super) const GAP: i32 = 90;
@@ -33,7 +34,7 @@ pub(super) enum Arrangement {
     Rows,
 }
 
-/// The places of a node's words in columns and rows. In a ring, a role takes whatever place is free.
+/// The places of a node's words outside it. In a ring, a role takes whatever place is free.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Labels {
     pub name: Bounds,
@@ -61,17 +62,27 @@ pub(super) struct Plan<'a> {
     pub contents: &'a PlainContents,
     pub frame: Frame,
     pub font: Type,
-    /// The cluster's members, in the order in which they are drawn.
+    /// The cluster's members, in the order in which they are drawn. While the picture is being arranged, these are all seats.
     pub members: Vec<usize>,
+    /// The same with the members that only other stops draw. A server that is started later has an index beyond the scene's.
+    pub seats: Vec<usize>,
     pub callers: Vec<Caller>,
     pub entries: entries::Needs,
     pub variables: Vec<Column>,
 
     pub arrangement: Arrangement,
-    /// The height that the picture needs.
+    /// The reason for the arrangement in rows.
+    pub obstacle: Option<Obstacle>,
+    /// The height that the picture needs, and the one at which it looks best.
     pub height: i32,
+    pub natural_height: i32,
+    pub has_names_outside: bool,
+    /// True if the logs of a ring stand below its nodes.
+    pub is_stacked: bool,
+    /// The part of a ring between its clients and its logs.
+    pub network: Bounds,
     pub radius: i32,
-    /// These two have an element for each node of the scene.
+    /// These two have an element for each node of the scene, and for each later one.
     pub places: Vec<Point>,
     pub labels: Vec<Labels>,
     pub clients: Vec<ClientPlace>,
@@ -81,13 +92,14 @@ pub(super) struct Plan<'a> {
     pub grid: Option<Grid>,
     /// True if each log stands directly at its node, and so needs no name.
     pub has_logs_at_nodes: bool,
-    /// The line between each member and the next, where a partition can run.
+    /// True if the logs are the rows of one table, with a heading.
+    pub has_table: bool,
+    /// The line between each column or row and the next, where a partition can run.
     pub borders: Vec<(Point, Point)>,
+    pub walls: Walls,
     /// How far the longest link can swing out.
     pub swing: i32,
     pub footer: Bounds,
-    /// The place of every card, if the links leave no room for cards next to their senders.
-    pub shared_dock: Option<Bounds>,
 
     /// Where labels and cards may stand.
     pub room: Room,
@@ -97,34 +109,44 @@ pub(super) struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     pub fn new(scene: &'a Scene, frame: Frame) -> Plan<'a> {
-        let is_tall = frame.height >= ROOMY.height || !scene.extras.settings.has_fixed_ring;
-        if frame.width >= ROOMY.width && is_tall {
-            let large = Plan::arranged(scene, frame, Type::LARGE);
-            if large.settings.has_fixed_ring || large.height <= tenths(frame.height) {
-                return large;
-            }
-        }
-        Plan::arranged(scene, frame, Type::SMALL)
+        let large = (frame.width >= ROOMY).then(|| Plan::arranged(scene, frame, Type::LARGE));
+        large
+            .filter(|plan| plan.height <= tenths(frame.height) && plan.obstacle.is_none())
+            .unwrap_or_else(|| Plan::arranged(scene, frame, Type::SMALL))
     }
 
     fn arranged(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
         let mut plan = Plan::empty(scene, frame, font);
-        if plan.settings.has_fixed_ring || ring::fits(&plan) {
-            ring::arrange(&mut plan);
-        } else {
+        let has_groups = !plan.contents.groups.is_empty();
+        plan.obstacle =
+            if has_groups { columns::obstacle(&plan) } else { ring::arrange(&mut plan).err() };
+        if has_groups || plan.obstacle.is_some() {
             // The first pass finds the height, and the second centers the picture.
-            let arrange = if columns::fit(&plan) { columns::arrange } else { rows::arrange };
+            let arrange = if plan.obstacle.is_none() { columns::arrange } else { rows::arrange };
             let mut trial = Plan::empty(scene, frame, font);
             plan.height = arrange(&mut trial, 0) + footer::height(&plan);
+            plan.natural_height = plan.height;
             let top = (tenths(frame.height) - plan.height).max(0) / 2;
             let bottom = arrange(&mut plan, top);
             plan.footer = Bounds { top: bottom, bottom: top + plan.height, ..plan.footer };
-            plan.shared_dock = Some(footer::first_line(&plan));
         }
+        plan.walls = Walls::of(&plan);
 
-        // A hidden node keeps its place, so that the others do not move when it appears.
-        plan.members
-            .retain(|it| !scene.extras.settings.hidden_nodes.contains(&scene.nodes[*it].name));
+        // What this stop hides keeps its place, so that nothing moves when it appears.
+        plan.members.retain(|node| {
+            scene
+                .nodes
+                .get(*node)
+                .is_some_and(|node| !plan.settings.hidden_nodes.contains(&node.name))
+        });
+        plan.logs.retain(|(node, _)| *node < scene.nodes.len());
+        let is_shown = |caller: &Caller| {
+            scene.shows(Part::Clients) && (scene.shows(Part::IdleClients) || !caller.is_idle())
+        };
+        let clients =
+            std::mem::take(&mut plan.callers).into_iter().zip(std::mem::take(&mut plan.clients));
+        (plan.callers, plan.clients) = clients.filter(|(caller, _)| is_shown(caller)).unzip();
+
         for node in plan.members.clone() {
             plan.room.take(plan.bounds(&MessageEnd::Node(node)));
             plan.token_room.take([Bounds::around(
@@ -133,10 +155,13 @@ impl<'a> Plan<'a> {
                 plan.radius,
             )]);
         }
-        for (from, to) in groups::walls(&plan) {
-            plan.room.take([Bounds::at(from, to.x.0 - from.x.0, to.y.0 - from.y.0).padded(40)]);
-        }
-        let logs = plan.logs.iter().map(|(_, place)| *place);
+        plan.room.take(plan.walls.bounds());
+        let names = plan.members.iter().filter(|node| plan.has_long_name(**node));
+        let logs = plan
+            .logs
+            .iter()
+            .map(|(_, place)| *place)
+            .chain(names.map(|node| plan.labels[*node].name));
         for place in Vec::from_iter(logs.chain(plan.groups.iter().map(|group| group.words))) {
             plan.reserve(place);
         }
@@ -147,14 +172,17 @@ impl<'a> Plan<'a> {
         let (settings, contents) = (&scene.extras.settings, &scene.extras.contents);
         let mut members =
             Vec::from_iter(contents.groups.iter().flat_map(|(_, nodes)| nodes).copied());
-        for (index, node) in scene.nodes.iter().enumerate() {
-            if node.program.is_none() && !members.contains(&index) {
+        let has_seat = |node: &NodeScene| {
+            node.program.is_none() && !settings.reserved.absent.contains(&node.name)
+        };
+        let seats = scene.nodes.len().max(contents.names.len());
+        for index in 0..seats {
+            if scene.nodes.get(index).is_none_or(has_seat) && !members.contains(&index) {
                 members.push(index);
             }
         }
 
-        let clients = contents.clients.iter().filter(|_| scene.shows(Part::Clients));
-        let callers = clients.map(|client| Caller {
+        let callers = contents.clients.iter().map(|client| Caller {
             name: named(scene, &client.name),
             outcome: named(scene, &client.outcome),
             command: named(scene, if scene.shows(Part::Requests) { &client.command } else { "" }),
@@ -166,31 +194,39 @@ impl<'a> Plan<'a> {
             contents,
             frame,
             font,
+            seats: members.clone(),
             members,
             callers: callers.collect(),
             entries: entries::Needs::of(scene, font),
             variables: variables::columns(scene, font, frame.width < NARROW),
             arrangement: Arrangement::Ring,
+            obstacle: None,
             height: 0,
+            natural_height: 0,
+            has_names_outside: false,
+            is_stacked: false,
+            network: Bounds::default(),
             radius: 0,
-            places: vec![Point::default(); scene.nodes.len()],
-            labels: vec![Labels::default(); scene.nodes.len()],
+            places: vec![Point::default(); seats],
+            labels: vec![Labels::default(); seats],
             clients: Vec::new(),
             groups: Vec::new(),
             logs: Vec::new(),
             grid: None,
             has_logs_at_nodes: true,
+            has_table: false,
             borders: Vec::new(),
+            walls: Walls::default(),
             swing: 0,
             footer: Bounds::of(frame).padded(-font.size),
-            shared_dock: None,
             room: Room::new(Bounds::of(frame)),
             token_room: Room::new(Bounds::of(frame)),
         }
     }
 
     /// The places, as the code that all pictures share reads them.
-    pub fn layout(self, beside: Beside) -> Layout {
+    pub fn layout(mut self, beside: Beside) -> Layout {
+        self.places.truncate(self.scene.nodes.len());
         let blank = Layout::blank(self.frame, beside, self.places.len(), self.radius);
         Layout { links: self.links(), places: self.places, ..blank }
     }
@@ -199,27 +235,37 @@ impl<'a> Plan<'a> {
         self.frame.width < NARROW
     }
 
-    /// The height of the titles above a ring's logs.
+    /// The height of the titles above a table's logs.
     pub fn heading(&self) -> i32 {
         self.logs.first().map_or(0, |(_, first)| first.top - self.font.size * 8 / 10)
     }
 
     pub fn name(&self, node: usize) -> &'a str {
-        self.contents.names.get(node).unwrap_or(&self.scene.nodes[node].name)
+        self.contents.names.get(node).unwrap_or_else(|| &self.scene.nodes[node].name)
     }
 
-    /// True if a node's name stands next to its role, because it or a similar name is too long for a node.
+    /// True if a node's name stands outside it. Two letters always fit inside.
     pub fn has_long_name(&self, node: usize) -> bool {
+        self.has_names_outside && self.name(node).chars().count() > 2
+    }
+
+    /// True if any name is too long for a node of any size.
+    pub fn needs_names_outside(&self) -> bool {
         let is_long =
             |name: &str| name.chars().count() > SHORT_NAME || node::radius_for(name, 150) > 340;
-        let has_any =
-            !self.settings.has_fixed_ring && self.members.iter().any(|it| is_long(self.name(*it)));
-        has_any && self.name(node).chars().count() > 2
+        self.members.iter().any(|node| is_long(self.name(*node)))
+    }
+
+    /// The widest name of a node or a client.
+    pub fn longest_name(&self) -> String {
+        let names = self.members.iter().map(|node| self.name(*node));
+        let names = names.chain(self.callers.iter().map(|caller| caller.name.as_str()));
+        names.max_by_key(|name| self.font.width(name)).unwrap_or_default().to_string()
     }
 
     /// The width of the widest name that stands outside its node.
     pub fn long_name_width(&self) -> i32 {
-        let long = self.members.iter().filter(|it| self.has_long_name(**it));
+        let long = self.seats.iter().filter(|it| self.has_long_name(**it));
         long.map(|it| self.font.width(self.name(*it))).max().unwrap_or(0)
     }
 
@@ -233,7 +279,7 @@ impl<'a> Plan<'a> {
 
     /// False for a node that has only a value, such as a proposer.
     pub fn has_log(&self, node: usize) -> bool {
-        self.scene.nodes[node].part.is_none_or(|part| part.sized)
+        self.scene.nodes.get(node).and_then(|node| node.part).is_none_or(|part| part.sized)
     }
 
     /// The nodes of each group with its label, and then the other members.
@@ -285,25 +331,22 @@ impl<'a> Plan<'a> {
         self.token_room.take([bounds]);
     }
 
-    /// Reserves a free place of this size next to a figure. It covers as few links as possible, and keeps
-    /// away from the other nodes and the other side of a partition, to which it would seem to belong.
+    /// Reserves a free place of this size next to a figure. It covers as few links as possible, and keeps away from the other
+    /// nodes and the other side of a partition, to which it would seem to belong. It ignores the lines that come and go, such
+    /// as a client's, because a label would hop whenever they do.
     pub fn reserve_beside(&mut self, figure: Bounds, width: i32, height: i32) -> Option<Bounds> {
         let links = self.links().into_iter().map(|(from, to)| (self.places[from], self.places[to]));
         let links = Vec::from_iter(links);
-        let request =
-            |caller: &Caller| Route::new(self, &caller.end, &MessageEnd::Node(caller.node?));
-        let requests = Vec::from_iter(self.callers.iter().filter_map(request));
         let crossings = |place: &Bounds| {
-            let links = links.iter().filter(|(from, to)| place.is_crossed_by(*from, *to));
-            count(links.count() + requests.iter().filter(|route| route.crosses(*place)).count())
+            count(links.iter().filter(|(from, to)| place.is_crossed_by(*from, *to)).count())
         };
 
-        let walls = groups::walls(self);
+        let (places, walls) = (&self.places, &self.walls);
+        let reach = 2 * (outer_radius(self.radius) + 2 * GAP);
         let is_ambiguous = |place: &Bounds| {
-            let reach = 2 * (outer_radius(self.radius) + 2 * GAP);
-            let nodes = self.places.iter().map(|it| Bounds::around(*it, reach, reach));
+            let nodes = places.iter().map(|node| Bounds::around(*node, reach, reach));
             nodes.filter(|node| node.meets(place)).count() > 1
-                || groups::is_across(&walls, figure.middle(), place.middle())
+                || walls.separate(figure.middle(), place.middle())
         };
 
         let cost = |place: Bounds| crossings(&place) + 2 * i32::from(is_ambiguous(&place));

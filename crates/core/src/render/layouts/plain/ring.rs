@@ -1,272 +1,186 @@
-//! Arranges up to five nodes in a ring, with the clients on the left and the logs on the right or below.
+//! Arranges a cluster without groups: the clients on the left, then the nodes, and the logs on the right or below.
 
-use super::grid::Grid;
-use super::plan::{ClientPlace, GAP, Plan};
-use super::words::Type;
-use super::{clients, footer, logs};
+use super::obstacle::{Obstacle, RING_CLIENTS_MAX, RING_NODES_MAX};
+use super::plan::{ClientPlace, GAP, Plan, SHORT_NAME};
+use super::polygon::{self, Polygon};
+use super::{clients, footer, logs, table, two_sides};
 use crate::protocol::profile::Picture;
+use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
-use crate::render::parts::layout::{Bounds, count, outer_radius, tenths};
-use crate::render::parts::room::Room;
+use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::scenario::picture_parts::Part;
 
-/// The greatest distance between two rows of nodes.
-const PITCH: i32 = 1_500;
+/// The least width of a table beside the nodes.
+const TABLE_LEAST: i32 = 1_740;
 
-/// The height of a log below the nodes, with the space around it.
-const STACKED_LOG: i32 = 360;
+/// The longest and the shortest line from the clients to the nearest node.
+const CLIENT_LINK_MAX: i32 = 1_600;
+const CLIENT_LINK_MIN: i32 = 100;
 
-/// The room above and below stacked nodes, which a card needs.
-const CARD_ROOM: i32 = 420;
-
-/// True if there are no groups, and a ring has room for its nodes, names and entries.
-pub(super) fn fits(plan: &Plan) -> bool {
-    let (storing, others) = by_role(plan);
-    let width = tenths(plan.frame.width);
-    let has_shape = plan.sections().iter().all(|(label, _)| label.is_none())
-        && storing.len().max(others.len()) <= 5
-        && (others.is_empty() || plan.scene.picture == Picture::Ballots)
-        && plan.callers.len() <= 3;
-    let has_short_names = plan.long_name_width() == 0
-        && plan.least_radius() <= width / 15
-        && plan.callers.iter().all(|it| clients::width(plan, it) <= width / 6);
-    let log_room = if plan.is_narrow() { width * 3 / 4 } else { width * 2 / 5 };
-    let has_short_entries = logs::width_for(plan, 1) <= log_room
-        && (others.is_empty() || plan.entries.width <= width / 5);
-    has_shape && has_short_names && has_short_entries
+/// The heights that the nodes need, and at which they look best.
+pub(super) struct Heights {
+    pub least: i32,
+    pub natural: i32,
 }
 
-/// The nodes that store values, and the others.
-fn by_role(plan: &Plan) -> (Vec<usize>, Vec<usize>) {
-    plan.members.iter().partition(|it| plan.has_log(**it))
-}
-
-pub(super) fn arrange(plan: &mut Plan) {
-    let font = plan.font;
-    let is_roomy = font == Type::LARGE;
-    let (storing, others) = by_role(plan);
-    let rows = storing.len().max(others.len()).max(1);
-
-    let height = tenths(plan.frame.height) - footer::height(plan);
-    plan.footer = Bounds { top: height, bottom: tenths(plan.frame.height), ..plan.footer };
-    let Regions { network, levels, logs, dock } = Regions::new(plan, height, storing.len());
-    plan.shared_dock = dock;
-
-    let share = if others.is_empty() { 38 } else { 32 };
-    plan.radius = (levels.pitch(rows) * share / 100).clamp(150, if is_roomy { 430 } else { 240 });
-    let mut value_room = font.size * 9 / 2;
-    if has_values_below(plan) {
-        plan.radius = plan.radius.min(190);
-        value_room = GAP;
+/// Places everything in the first of the ring's forms that is wide enough. Names rather leave their nodes than push the logs down.
+pub(super) fn arrange(plan: &mut Plan) -> Result<(), Obstacle> {
+    let (storing, others): (Vec<usize>, Vec<usize>) =
+        plan.members.iter().partition(|node| plan.has_log(**node));
+    if storing.len().max(others.len()) > RING_NODES_MAX {
+        return Err(Obstacle::TooManyNodes);
     }
-    if !plan.settings.has_fixed_ring {
-        plan.radius = plan.radius.max(plan.least_radius());
-        plan.height = needed_height(plan, storing.len(), rows);
-        value_room = plan.entries.width + 2 * GAP;
+    if plan.callers.len() > RING_CLIENTS_MAX {
+        return Err(Obstacle::TooManyClients);
+    }
+    if let Some(role) = others.first().and_then(|node| plan.scene.nodes[*node].part)
+        && plan.scene.picture != Picture::Ballots
+    {
+        return Err(Obstacle::Role(role.name));
     }
 
-    // The nodes on the right leave room for their roles, and those on the left for their values.
-    let margin = if is_roomy { (network.width() / 8).min(950) } else { 50 };
-    plan.has_logs_at_nodes = !others.is_empty() && !is_stacked(plan);
-    let right =
-        network.right - outer_radius(plan.radius) - if plan.has_logs_at_nodes { 0 } else { margin };
-    let client = client_area(plan, network, levels);
-    let indent = if rows > 3 && plan.is_narrow() { 28 } else { 45 };
-    let inner = client.middle().x.0 + (right - client.middle().x.0) * indent / 100;
-    let inner = inner.max(client.right + outer_radius(plan.radius));
-    for (rank, node) in storing.iter().enumerate() {
-        let across = if others.is_empty() { across(rank, storing.len()) } else { 100 };
-        let x = inner + (right - inner) * across / 100;
-        plan.places[*node] = Point::new(x, levels.row(rank, storing.len()));
-    }
-    for (rank, node) in others.iter().enumerate() {
-        let x = network.left + value_room + plan.radius + margin * 3 / 2;
-        plan.places[*node] = Point::new(x, levels.row(rank, others.len()));
-    }
-
-    if others.is_empty() {
-        let end = tenths(plan.frame.width) - GAP;
-        let heights = (1..rows).map(|row| levels.row(row, rows) - levels.pitch(rows) / 2);
-        plan.borders = heights.map(|y| (Point::new(client.right, y), Point::new(end, y))).collect();
-    }
-    place_clients(plan, client, levels);
-    plan.logs = storing.into_iter().zip(logs).collect();
-    divide_table(plan);
-    plan.room = Room::new(network);
-}
-
-/// True if the logs stand below the nodes.
-fn is_stacked(plan: &Plan) -> bool {
-    plan.is_narrow() && (!plan.settings.has_fixed_ring || plan.scene.picture != Picture::Ballots)
-}
-
-/// True if the proposers have no room for their values on their left.
-pub(super) fn has_values_below(plan: &Plan) -> bool {
-    plan.is_narrow() && !is_stacked(plan)
-}
-
-/// Divides the width of the rows among the logs and the variables.
-fn divide_table(plan: &mut Plan) {
-    let Some((_, table)) = plan.logs.first().copied() else { return };
-    let room = table.width() - plan.variables.iter().map(|it| it.width).sum::<i32>();
-    plan.grid = Grid::new(plan, room);
-
-    let is_ballots = plan.scene.picture == Picture::Ballots;
-    let width = match plan.grid {
-        _ if !logs::is_shown(plan) => 0,
-        Some(grid) => grid.width().max(plan.font.size * 10),
-        None if !plan.settings.has_fixed_ring => room,
-        None if is_ballots => plan.font.size * 8,
-        None => plan.font.size * 20,
-    };
-    let width = width.min(room);
-
-    // An acceptor promises before it accepts, so its variables come first.
-    let mut left = if is_ballots { table.left } else { table.left + width };
-    for column in &mut plan.variables {
-        column.left = left;
-        left += column.width;
-    }
-    let left = if is_ballots { left } else { table.left };
-    for (_, place) in &mut plan.logs {
-        *place = Bounds { left, right: left + width, ..*place };
-    }
-}
-
-fn needed_height(plan: &Plan, logs: usize, rows: usize) -> i32 {
-    let pitch = (plan.least_radius() * 12 / 5).max(600);
-    let network =
-        (pitch * count(rows)).max(if rows > 1 || plan.callers.len() > 1 { 2_700 } else { 1_500 });
-    let mut around = plan.font.size * 2 + footer::height(plan);
-    if plan.is_narrow() {
-        around += CARD_ROOM * (1 + i32::from(plan.shared_dock.is_some()));
-        around += STACKED_LOG * count(logs) * i32::from(logs::has_room(plan));
-    }
-    network + around
-}
-
-/// The column of the clients, with the height of one client's body.
-fn client_area(plan: &Plan, network: Bounds, levels: Bounds) -> Bounds {
-    let size = plan.font.size;
-    let corner = Point::new(network.left, 0);
-    if plan.settings.has_fixed_ring {
-        let side = 2 * (levels.height() / 11).clamp(size * 5 / 4, size * 2);
-        return Bounds::at(corner, side + 2 * size, side);
-    }
-    let is_kept = plan.settings.reserved.has(Part::Clients) && !plan.contents.clients.is_empty();
-    let is_unused = plan.callers.is_empty() && !is_kept;
-    let width = if is_unused { 0 } else { (tenths(plan.frame.width) / 6).max(size * 6) };
-    Bounds::at(corner, width, clients::height(plan))
-}
-
-/// Each client stands level with its node if it can, or else at the nearest free height.
-fn place_clients(plan: &mut Plan, area: Bounds, levels: Bounds) {
-    let fits_names = !plan.settings.has_fixed_ring;
-    let rows = if fits_names { 3 } else { plan.members.len().max(plan.callers.len()) };
-    let apart = levels.pitch(plan.callers.len().max(3)) - 10;
-    let mut placed: Vec<ClientPlace> = Vec::new();
-    for caller in &plan.callers {
-        let wanted = plan.places.get(caller.home).map_or(0, |it| it.y.0);
-        let heights = (0..rows).map(|row| levels.row(row, rows));
-        let free =
-            heights.filter(|y| placed.iter().all(|it| (it.body.middle().y.0 - y).abs() >= apart));
-        let at = Point::new(
-            area.middle().x.0,
-            free.min_by_key(|y| y.abs_diff(wanted)).unwrap_or(wanted),
-        );
-
-        let width = if fits_names { clients::width(plan, caller) } else { area.height() };
-        let body = Bounds::around(at, width, area.height());
-        let top = body.bottom + 20;
-        let status = if fits_names {
-            Bounds { top, bottom: top + 2 * plan.font.line(), ..area }
-        } else {
-            let width = plan.font.width(&caller.outcome);
-            Bounds::at(Point::new((at.x.0 - width / 2).max(0), top), width, plan.font.line())
-        };
-        placed.push(ClientPlace { body, status });
-    }
-    plan.clients = placed;
-}
-
-/// The division of the picture.
-struct Regions {
-    network: Bounds,
-    /// The part of the network over whose height the nodes are spread.
-    levels: Bounds,
-    logs: Vec<Bounds>,
-    /// The place of the cards, if there is none among the links.
-    dock: Option<Bounds>,
-}
-
-impl Regions {
-    fn new(plan: &Plan, height: i32, rows: usize) -> Regions {
-        let font = plan.font;
-        let width = tenths(plan.frame.width);
-        let heading = font.size * 2;
-        let margin = if font == Type::LARGE { 300 } else { 80 };
-        let names = plan.members.iter().map(|it| font.width(plan.name(*it)) + GAP);
-        let name = names.fold(font.size * 2, i32::max);
-        let log = |left: i32, middle: i32, height: i32| Bounds {
-            left,
-            top: middle - height / 2,
-            right: width - margin,
-            bottom: middle + height / 2,
-        };
-
-        let has_roles = rows < plan.members.len();
-        let dock_height = CARD_ROOM * i32::from(plan.is_narrow() && has_roles);
-        let dock = |top: i32| {
-            (dock_height > 0).then(|| Bounds::at(Point::new(20, top), width - 40, dock_height))
-        };
-
-        if is_stacked(plan) {
-            let top = height - STACKED_LOG * count(rows) * i32::from(logs::has_room(plan));
-            let network = Bounds {
-                left: 20,
-                top: 20,
-                right: width - 20,
-                bottom: top - heading - dock_height,
-            };
-            let middle = |row: usize| top + STACKED_LOG * count(row) + STACKED_LOG / 2;
-            let logs = (0..rows).map(|row| log(margin + name, middle(row), STACKED_LOG - 40));
-            let levels =
-                centered(network.top + CARD_ROOM / 2, network.bottom - CARD_ROOM / 3, rows);
-            return Regions { network, levels, logs: logs.collect(), dock: dock(network.bottom) };
+    for (is_stacked, has_names_outside) in
+        [(false, false), (false, true), (true, false), (true, true)]
+    {
+        (plan.is_stacked, plan.has_names_outside) = (is_stacked, has_names_outside);
+        let has_names = has_names_outside || !plan.needs_names_outside();
+        if has_names
+            && (is_stacked || may_have_table_beside(plan))
+            && place(plan, &storing, &others).is_some()
+        {
+            return Ok(());
         }
+    }
 
-        let keeps_log_room = plan.settings.reserved.has(Part::Logs) && plan.scene.has_log;
-        let log_width = match plan.settings.has_fixed_ring {
-            false if keeps_log_room && !has_roles => width * 2 / 5,
-            false => logs::width_for(plan, plan.entries.count).max(width / 6).min(width * 2 / 5),
-            true if !logs::has_room(plan) => 0,
-            true => (width * 2 / 5).max(1_740),
+    let name = plan.longest_name();
+    Err(if name.chars().count() > SHORT_NAME { Obstacle::Name(name) } else { Obstacle::TooNarrow })
+}
+
+/// The width of a table beside the nodes. The acceptors' values alone need little, and leave the rest to their links.
+fn table_width(plan: &Plan) -> i32 {
+    let usual = (tenths(plan.frame.width) * 2 / 5).max(TABLE_LEAST);
+    let has_columns = table::has_variables(plan) || plan.scene.shows(Part::Promises);
+    match plan.scene.picture {
+        _ if !table::is_needed(plan) => 0,
+        Picture::Ballots if !has_columns => {
+            logs::width_for(plan, 1).max(plan.font.size * 8).min(usual)
+        }
+        _ => usual,
+    }
+}
+
+/// True if a table beside the nodes would hold an entry. On a phone, only the values of acceptors are short enough.
+fn may_have_table_beside(plan: &Plan) -> bool {
+    let is_too_narrow = plan.is_narrow() && plan.scene.picture != Picture::Ballots;
+    !table::is_needed(plan) || (!is_too_narrow && logs::width_for(plan, 1) <= table_width(plan))
+}
+
+/// Places everything, unless the frame is too narrow for that. The plan then stays as it was.
+fn place(plan: &mut Plan, storing: &[usize], others: &[usize]) -> Option<()> {
+    let rows = storing.len();
+    let (width, size) = (tenths(plan.frame.width), plan.font.size);
+    let margin = if plan.is_narrow() { 60 } else { size };
+    let footer_top = tenths(plan.frame.height) - footer::height(plan);
+    let below = if plan.is_stacked { table::height_below(plan, rows) } else { 0 };
+    let beside = if plan.is_stacked { 0 } else { table_width(plan) };
+    let table_left = width - margin - beside;
+    let mut network =
+        Bounds { left: margin, top: 40, right: table_left, bottom: footer_top - below };
+
+    // The rows beside the nodes must have their titles above them.
+    let pitch = if beside > 0 { table::pitch(plan, beside) } else { 0 };
+    let mut table = Bounds {
+        left: table_left,
+        top: table::heading_height(plan) + GAP,
+        right: width - margin,
+        ..network
+    };
+    let is_polygon = plan.scene.picture != Picture::Ballots;
+    let heights = if is_polygon {
+        if beside > 0 {
+            network.right -= table::name_width(plan) + size;
+        }
+        let polygon = place_polygon(plan, network)?;
+        table = polygon.level_rows(table, pitch);
+        plan.has_logs_at_nodes = false;
+        polygon.heights
+    } else {
+        // Without a table, the two sides would stand at the far ends of a wide picture.
+        let spare = if beside == 0 { (network.width() - size * 44).max(0) / 2 } else { 0 };
+        network = Bounds {
+            left: network.left + spare,
+            right: network.right - spare - GAP / 2,
+            ..network
         };
-        let left = width - margin - log_width;
-        let height = height - dock_height;
-        // Without a table, the nodes stand in the middle.
-        let spare = if log_width == 0 { (width - font.size * 44).max(0) / 2 } else { 0 };
-        let right = left - spare - if has_roles { GAP } else { name };
-        let network = Bounds { left: margin + spare, top: 20, right, bottom: height - 20 };
-        let levels = centered(heading - GAP, height - GAP, rows);
-        let pitch = (levels.bottom - levels.top) / count(rows.max(1));
-        let tall = (font.box_height() + font.size).min(pitch - 60).max(font.size);
-        let logs = (0..rows).map(|row| log(left, levels.row(row, rows), tall));
-        Regions { network, levels, logs: logs.collect(), dock: dock(height) }
+        table = two_sides::levels(table, rows.max(others.len()));
+        two_sides::place(
+            plan,
+            storing,
+            others,
+            Bounds { top: table.top, bottom: table.bottom, ..network },
+        )?
+    };
+
+    if plan.is_stacked {
+        table::place_below(plan, storing, network.bottom);
+    } else {
+        table::place(plan, storing, table);
     }
+
+    let at_least = (table::heading_height(plan) + GAP + pitch * count(rows))
+        .max(clients::column_height(plan) * count(plan.callers.len()));
+    let rest = below + footer::height(plan) + network.top;
+    plan.height = heights.least.max(at_least) + rest;
+    plan.natural_height = heights.natural.max(at_least) + rest;
+    plan.footer = Bounds { top: footer_top, bottom: tenths(plan.frame.height), ..plan.footer };
+
+    let right = if beside > 0 && is_polygon {
+        table_left - table::name_width(plan)
+    } else {
+        table_left + margin * i32::from(beside == 0)
+    };
+    plan.room =
+        plan.room.part(Bounds { left: 20, top: 20, right: right - 20, bottom: network.bottom });
+    plan.network.right = right - 20;
+    Some(())
 }
 
-/// As much of the height between `top` and `bottom` as these rows need.
-fn centered(top: i32, bottom: i32, rows: usize) -> Bounds {
-    let spare = (bottom - top - PITCH * count(rows.max(3))).max(0);
-    Bounds { top: top + spare / 2, bottom: bottom - spare / 2, ..Bounds::default() }
+/// Centers the clients and the nodes together in the network.
+fn place_polygon(plan: &mut Plan, network: Bounds) -> Option<Polygon> {
+    let column = clients::column_width(plan);
+    let least_gap = if column > 0 { CLIENT_LINK_MIN } else { 0 };
+    let polygon =
+        Polygon::within(plan, Bounds { left: network.left + column + least_gap, ..network })?;
+
+    let spare = network.width() - column - polygon.width;
+    let gap = if column > 0 { (spare * 2 / 3).clamp(least_gap, CLIENT_LINK_MAX) } else { 0 };
+    let left = network.left + (spare - gap) / 2;
+    polygon::place(plan, &polygon, left + column + gap);
+    place_clients(plan, Bounds { left, right: left + column, ..network });
+    plan.network = Bounds { left: if column > 0 { left + column } else { 20 }, ..network };
+    Some(polygon)
 }
 
-/// How far right a node of a ring stands, in percent. Each node is level with its log.
-fn across(rank: usize, size: usize) -> i32 {
-    match size {
-        1 | 2 => 70,
-        5 => [45, 100, 0, 100, 45][rank],
-        _ => 100 * count((size - rank) % 2),
+/// The clients share a column. Each stands as nearly level with its node as the others allow, so that their lines seldom cross.
+fn place_clients(plan: &mut Plan, column: Bounds) {
+    let level = |index: usize| plan.places.get(plan.callers[index].home).map_or(0, |node| node.y.0);
+    let mut order = Vec::from_iter(0..plan.callers.len());
+    sort_by_number(&mut order, |index| level(*index).unsigned_abs().into());
+
+    let (pitch, body_height) = (clients::column_height(plan), clients::height(plan));
+    let mut places = vec![ClientPlace::default(); order.len()];
+    let mut free = column.top + GAP / 2;
+    for (rank, index) in order.iter().enumerate() {
+        let last_top = column.bottom - pitch * count(order.len() - rank);
+        let top = (level(*index) - body_height / 2).max(free).min(last_top);
+        free = top + pitch;
+
+        let middle = Point::new(column.middle().x.0, top + body_height / 2);
+        let body = Bounds::around(middle, clients::width(plan, &plan.callers[*index]), body_height);
+        places[*index] = ClientPlace {
+            body,
+            status: Bounds { top: body.bottom + 20, bottom: free - 10, ..column },
+        };
     }
+    plan.clients = places;
 }

@@ -28,13 +28,14 @@ impl Route {
         let distance = length(one.x.0 - other.x.0, one.y.0 - other.y.0);
         let pull = (100 + distance / 8).min(plan.swing) * 4 / 3;
         let are_neighbors = matches!(ranks, [Some(a), Some(b)] if a.abs_diff(b) == 1);
+        let has_gap = distance - ends[0].width() >= 3 * plan.font.size;
         Some(match plan.arrangement {
             Arrangement::Rows => {
                 let [start, end] = ends.map(|it| Point::new(it.left + 40, it.middle().y.0));
                 let out = |it: Point| Point::new(it.x.0 - pull, it.y.0);
                 Route([start, out(start), out(end), end])
             }
-            Arrangement::Columns if !are_neighbors => {
+            Arrangement::Columns if !(are_neighbors && has_gap) => {
                 let [(start, first), (end, second)] = [0, 1].map(|side| {
                     let (y, out) = match ranks[side] {
                         Some(_) => (ends[side].top + 40, -pull),

@@ -1,7 +1,7 @@
 //! Arranges the clients and the nodes one below the other, with each log beside its node and the links on the left.
 
 use super::plan::{Arrangement, ClientPlace, GAP, GroupPlace, Labels, Plan};
-use super::{clients, figures, groups, logs};
+use super::{clients, figures, groups, logs, table};
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, outer_radius, tenths};
 
@@ -13,6 +13,7 @@ pub(super) fn arrange(plan: &mut Plan, top: i32) -> i32 {
     let width = tenths(plan.frame.width);
     let margin = ((width - plan.font.size * 56) / 2).max(GAP);
     plan.arrangement = Arrangement::Rows;
+    plan.has_names_outside = plan.needs_names_outside();
     plan.radius = plan.least_radius();
     plan.swing = (width / 14).min(700);
     let left = margin + plan.swing;
@@ -50,7 +51,12 @@ pub(super) fn arrange(plan: &mut Plan, top: i32) -> i32 {
         }
         y += BETWEEN;
     }
-    y - BETWEEN
+
+    // Variables need a table with titles, so the logs then join them below the nodes.
+    if !table::has_variables(plan) {
+        return y - BETWEEN;
+    }
+    table::place_below(plan, &plan.members.clone(), y)
 }
 
 /// The places beside a node, which are the same in every row. They count from the top of the row's words.
@@ -83,7 +89,8 @@ impl Row {
         };
 
         let log_left = if is_log_beside { end + GAP } else { left };
-        let log_height = logs::row_height(plan, right - log_left);
+        let log_height =
+            if table::has_variables(plan) { 0 } else { logs::row_height(plan, right - log_left) };
         let log_top = if is_log_beside { (role.bottom - log_height) / 2 } else { role.bottom + 30 };
         let log = Bounds { left: log_left, top: log_top, right, bottom: log_top + log_height };
         let content = log.bottom.max(role.bottom) - log.top.min(0);
@@ -102,6 +109,8 @@ impl Row {
         let moved = |it: Bounds| Bounds { top: it.top + shift, bottom: it.bottom + shift, ..it };
         let badge = Some(moved(self.badge).middle());
         plan.labels[node] = Labels { name: moved(self.name), role: moved(self.role), badge };
-        plan.logs.push((node, moved(self.log)));
+        if !table::has_variables(plan) {
+            plan.logs.push((node, moved(self.log)));
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::figures;
 use super::plan::{GAP, Plan};
 use super::words::{Type, named};
-use crate::language::tr;
+use crate::language::{displayed, tr};
 use crate::protocol::command::written;
 use crate::protocol::profile::Picture;
 use crate::protocol::value::Value;
@@ -96,10 +96,27 @@ pub(super) fn has_promises(scene: &Scene) -> bool {
         && scene.shows(Part::Promises)
 }
 
+pub(super) fn width(columns: &[Column]) -> i32 {
+    columns.iter().map(|column| column.width).sum()
+}
+
 pub(super) fn columns(scene: &Scene, font: Type, is_narrow: bool) -> Vec<Column> {
+    columns_of(&scene.extras.settings.variables, scene, font, is_narrow)
+}
+
+/// The columns for these variables, in the author's words.
+pub(super) fn columns_of(
+    variables: &[String],
+    scene: &Scene,
+    font: Type,
+    is_narrow: bool,
+) -> Vec<Column> {
     let column = |title: String, text: &dyn Fn(&NodeScene) -> Option<String>| {
         let texts = Vec::from_iter(
-            scene.nodes.iter().map(|it| named(scene, text(it).as_deref().unwrap_or(EMPTY))),
+            scene
+                .nodes
+                .iter()
+                .map(|it| named(scene, &displayed(text(it).as_deref().unwrap_or(EMPTY)))),
         );
         let widest = texts.iter().map(|it| font.width(it)).fold(font.width(&title), i32::max);
         let padding = if is_narrow { GAP } else { 2 * GAP };
@@ -108,12 +125,12 @@ pub(super) fn columns(scene: &Scene, font: Type, is_narrow: bool) -> Vec<Column>
 
     let mut all = Vec::new();
     // Next to the acceptors, a phone has room for only one column.
-    if has_promises(scene) && (!is_narrow || scene.extras.settings.variables.is_empty()) {
+    if has_promises(scene) && (!is_narrow || variables.is_empty()) {
         all.push(column(tr!("Promised").to_string(), &|node| {
             figures::number(scene, node.latest_view()?.epoch)
         }));
     }
-    for source in scene.extras.settings.variables.iter().map(|it| Source::parse(it)) {
+    for source in variables.iter().map(|it| Source::parse(it)) {
         all.push(column(source.title(is_narrow), &|node| source.text(scene, node)));
     }
     all

@@ -10,6 +10,7 @@ use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::Scene;
+use crate::text::direction::directed;
 
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,7 +48,13 @@ impl Type {
 
     /// A text whose middle is level with `at`.
     pub fn text(self, class: &str, at: Point, anchor: Anchor, text: &str) -> Shape {
-        Shape::text(class, class, Point::new(at.x.0, at.y.0 + self.size * 36 / 100), anchor, text)
+        Shape::text(
+            class,
+            class,
+            Point::new(at.x.0, at.y.0 + self.size * 36 / 100),
+            anchor,
+            directed(text, text),
+        )
     }
 
     /// A text that is aligned in a place, and cut if it is wider.
@@ -63,6 +70,48 @@ impl Type {
             anchor,
             &self.bold().fit(text, place.width()),
         )
+    }
+
+    /// Wraps a name after its spaces, hyphens and dots, and anywhere else if that is not enough.
+    pub fn wrap_name(self, name: &str, room: i32) -> Vec<String> {
+        let mut lines: Vec<String> = Vec::new();
+        for piece in name.split_inclusive([' ', '-', '.', '_']) {
+            match lines.last_mut() {
+                Some(line) if self.width(format!("{line}{piece}").trim_end()) <= room => {
+                    *line += piece
+                }
+                _ if self.width(piece.trim_end()) <= room => lines.push(piece.to_string()),
+                _ => lines.extend(self.bold().wrap(piece, room)),
+            }
+        }
+        lines
+    }
+
+    /// A text in as many lines as a place holds, from its top. The last line is cut if that is not enough.
+    pub fn lines_within(
+        self,
+        class: &str,
+        place: Bounds,
+        anchor: Anchor,
+        text: &str,
+    ) -> Vec<Shape> {
+        let mut lines = self.wrap_name(text, place.width());
+        let last = usize::try_from(place.height() / self.line() - 1).unwrap_or(0);
+        if lines.len() > last + 1 {
+            let rest = lines.split_off(last).concat();
+            lines.push(rest);
+        }
+
+        let line = |(row, text): (i32, &String)| {
+            let top = place.top + row * self.line();
+            self.within(
+                class,
+                Bounds { top, bottom: top + self.line(), ..place },
+                anchor,
+                text.trim_end(),
+            )
+        };
+        (0..).zip(&lines).map(line).collect()
     }
 
     fn box_lines(self, text: &str, width: i32) -> Vec<String> {
@@ -115,6 +164,7 @@ impl Type {
 }
 
 /// A value with the classes of its box.
+#[derive(Clone)]
 pub(super) struct Boxed {
     pub class: String,
     pub text: String,
@@ -139,7 +189,7 @@ impl Boxed {
         };
         let command = name_of(scene, cell);
 
-        if !is_numbered(scene) || cell.number.is_empty() {
+        if !is_numbered(scene, Scene::shows) || cell.number.is_empty() {
             return Boxed { class, text: command };
         }
 
@@ -154,20 +204,23 @@ impl Boxed {
 
 /// True if entries begin with their numbers. A zxid or a proposal number is the entry's own, whereas a term is usually left
 /// to the color.
-pub(super) fn is_numbered(scene: &Scene) -> bool {
+pub(super) fn is_numbered(scene: &Scene, has: fn(&Scene, Part) -> bool) -> bool {
     let is_own = scene.extras.has_zxids || scene.picture == Picture::Ballots;
-    (scene.shows(Part::Terms) && is_own)
-        || (scene.shows(Part::Indexes) && scene.shows(Part::EntryTerms))
+    (has(scene, Part::Terms) && is_own)
+        || (has(scene, Part::Indexes) && has(scene, Part::EntryTerms))
 }
 
-/// The class of a term's color. Everything has one color unless the picture shows terms.
+/// The class of a term's color. Everything has one color in a picture that never shows terms. Gray stands for "no term yet",
+/// which means nothing to a reader before terms are numbered.
 pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
-    if scene.shows(Part::Terms) { scene.hue(epoch) } else { "t1".to_string() }
+    let has_color =
+        scene.shows(Part::TermColors) && (epoch.number > 0 || scene.reserves(Part::Terms));
+    if has_color { scene.hue(epoch) } else { "t1".to_string() }
 }
 
 /// An entry's command. A configuration's own label lists the voters by their short names, and leaves out the learners.
 pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
-    match cell.kind == CommandKind::Configuration && !scene.shows(Part::InternalEntries) {
+    match cell.kind == CommandKind::Configuration && !scene.shows(Part::NoOps) {
         true => tr!("config").to_string(),
         false => named(scene, &written(cell.name())),
     }
@@ -177,13 +230,24 @@ pub(super) fn named(scene: &Scene, text: &str) -> String {
     renamed(text, &scene.extras.settings.words)
 }
 
-/// The text, with the author's display names in place of whole words.
+/// The text, with the author's display names in place of whole words. A display name that is there already stays as it is,
+/// even if it contains such a word, as "Server A" does.
 pub fn renamed(text: &str, names: &[(String, String)]) -> String {
     let is_boundary = |letter: char| !letter.is_alphanumeric();
-    let rename = |piece: &str| {
+    let (mut done, mut rest) = (String::new(), text);
+    while let Some(piece) = rest.split_inclusive(is_boundary).next() {
         let word = piece.trim_end_matches(is_boundary);
-        let name = names.iter().find(|(own, _)| own == word);
-        name.map_or(word, |(_, name)| name).to_string() + &piece[word.len()..]
-    };
-    text.split_inclusive(is_boundary).map(rename).collect()
+        let begins_rest = |name: &str| {
+            rest.strip_prefix(name).is_some_and(|after| !after.starts_with(char::is_alphanumeric))
+        };
+        let present = names.iter().find(|(_, name)| name.len() > word.len() && begins_rest(name));
+        let (taken, written) = match (present, names.iter().find(|(own, _)| own == word)) {
+            (Some((_, name)), _) => (name.len(), name.as_str()),
+            (None, Some((_, name))) if !word.is_empty() => (word.len(), name.as_str()),
+            (None, _) => (piece.len(), piece),
+        };
+        done += written;
+        rest = &rest[taken..];
+    }
+    done
 }

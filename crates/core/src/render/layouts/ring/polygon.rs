@@ -142,7 +142,7 @@ fn places(Room { size, name, .. }: Room, area: Bounds, radius: i32) -> Vec<Point
 }
 
 /// A corner of the regular polygon of radius 1000 that stands on one of its sides.
-fn corner(index: usize, size: usize) -> (i32, i32) {
+pub(in crate::render::layouts) fn corner(index: usize, size: usize) -> (i32, i32) {
     if size == 1 {
         return (0, 0);
     }
