@@ -79,7 +79,7 @@ fn the_labs_and_the_parameters_of_their_links_are_listed() {
         name.chars().all(char::is_lowercase) && !problems.concat().contains("known parameter")
     };
     let parameters = parser.split('"').filter(is_known).chain(QUESTION_PARAMETERS);
-    assert_eq!(first_column(LAB, "### Links"), names(parameters.chain(["story"])));
+    assert_eq!(first_column(LAB, "### Links"), names(parameters.chain(["story", "picture"])));
 }
 
 /// The titles of the protocols that accept these statements about their last node.
@@ -136,7 +136,7 @@ fn the_blocks_of_a_lesson_and_their_words_are_listed() {
     assert_eq!(listed(LESSONS, "The diagrams are", "."), names(DIAGRAMS.iter().map(|it| it.name)));
 
     let counts = literals("crates/core/src/scenario/subject.rs", "fn parse(words", "\n}");
-    assert_eq!(first_column(LESSONS, "| `count` |"), counts);
+    assert_eq!(first_column("docs/pictures.md", "| `count` |"), counts);
 }
 
 #[test]
@@ -190,4 +190,10 @@ fn the_options_of_an_embed_are_listed() {
     let attributes = names(attributes.split("', '").chain(["step", "lang"]));
     assert_eq!(first_column(EMBEDDING, "| Attribute"), attributes);
     assert_eq!(passage(EMBEDDING, "sandbox=\"", "\""), passage(script, "sandbox = '", "'"));
+}
+
+#[test]
+fn the_parts_of_the_plain_picture_are_listed() {
+    let words = quorarium::scenario::picture_parts::Part::NAMED.iter().map(|(_, word)| word);
+    assert_eq!(first_column("docs/pictures.md", "## Parts"), names(words));
 }
