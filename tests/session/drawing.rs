@@ -31,7 +31,7 @@ fn each_error_names_its_line_and_an_accepted_form() {
         ("group New York A", "put a label with spaces in quotes"),
         (
             "picture plain with log",
-            "unknown part \"log\": use one of clients, roles, logs, terms, indexes, timers or heartbeats",
+            "unknown part \"log\": use one of clients, roles, logs, terms, indexes, timers, heartbeats",
         ),
         ("picture simple", "use plain, space-time, history or full"),
         ("timeout A\ngroup Paris A", "must come before the first action"),

@@ -360,7 +360,7 @@ impl Playable for LabLesson {
     fn refresh(&mut self) {
         // An overview keeps room for its picture, but the stage next to a column can be very small in an embed.
         let has_room = self.part.lesson.overview().is_some()
-            || plain::has_room_for_lesson(self.lab.drawing.size);
+            || plain::has_room_for_ring(self.lab.drawing.size);
         let (LiveLab { state, appearance, .. }, part) = (&mut self.lab, &mut self.part);
         // A presentation has a slide of its own for the answer.
         part.now.verdict.take_if(|_| state.view_options.is_presenting);

@@ -36,15 +36,17 @@ impl Player {
         let layout = self.lesson.layout();
         let asks = |picture: &Picture| {
             let counts = detail == Detail::Count
-                && picture.emphasis().is_ok_and(|it| it.names_count() || picture.count == "auto");
+                && picture
+                    .emphasis()
+                    .is_ok_and(|emphasis| emphasis.names_count() || picture.count == "auto");
             (counts && layout.is_some())
-                || picture.choices(WITH).iter().any(|it| it == detail.name())
+                || picture.choices(WITH).iter().any(|word| word == detail.name())
         };
 
         let earlier = self.lesson.parts[..self.part].iter().flat_map(|part| &part.blocks);
         let blocks = earlier.chain(&self.blocks()[..self.seen.len()]);
-        blocks.flat_map(Block::introduces).any(|it| it == detail)
-            || layout.is_some_and(|it| it.known.contains(&detail))
+        blocks.flat_map(Block::introduces).any(|introduced| introduced == detail)
+            || layout.is_some_and(|layout| layout.known.contains(&detail))
             || self.picture().is_some_and(asks)
     }
 
@@ -75,7 +77,8 @@ impl Player {
 
     /// The settings of this stop alone.
     fn plain_settings(&self, session: &Session) -> PlainSettings {
-        let choices = |kind| self.picture().map(|it| it.choices(kind)).unwrap_or_default();
+        let choices =
+            |kind| self.picture().map(|picture| picture.choices(kind)).unwrap_or_default();
         let mut parts = self.parts_before_hiding(session);
         let mut hidden_nodes = Vec::new();
         for word in choices(WITHOUT) {

@@ -110,8 +110,8 @@ pub fn why_rows(scene: &Scene, width: u32) -> Option<String> {
     Some(Plan::new(scene, Frame { width, height: 10_000 }).obstacle?.advice())
 }
 
-/// True if a frame holds a lesson's five nodes and their logs.
-pub fn has_room_for_lesson(frame: Frame) -> bool {
+/// True if a frame holds five nodes and their logs without much scaling.
+pub fn has_room_for_ring(frame: Frame) -> bool {
     frame.height >= if frame.width < plan::NARROW { 450 } else { 270 }
 }
 

@@ -88,15 +88,16 @@ impl Session {
 
     /// What the `picture` lines of the current branch say.
     pub(crate) fn pictures(&self) -> Vec<PictureChoice> {
-        let lines = self.annotations().into_iter().filter(|it| it.1 == AnnotationKind::Picture);
-        lines.flat_map(|it| PictureChoice::parse(it.2)).collect()
+        let lines =
+            self.annotations().into_iter().filter(|(_, kind, _)| *kind == AnnotationKind::Picture);
+        lines.flat_map(|(.., text)| PictureChoice::parse(text)).collect()
     }
 
     /// True if the author shows the clients' history at stops of its own, so that it need not stand below the cluster.
     #[doc(hidden)]
     pub fn has_history_stops(&self) -> bool {
         self.naming.viewers_choice != Some(PictureKind::Full)
-            && self.pictures().iter().any(|it| it.kind == PictureKind::History)
+            && self.pictures().iter().any(|picture| picture.kind == PictureKind::History)
     }
 
     /// Makes generated sentences use the author's display names, until the result is dropped.
@@ -108,7 +109,8 @@ impl Session {
         }
 
         // A list of nodes is recognized only if all of its names are known.
-        let unchanged = self.world().cluster().names().iter().map(|it| (it.clone(), it.clone()));
+        let unchanged =
+            self.world().cluster().names().iter().map(|name| (name.clone(), name.clone()));
         NameScope::enter(Some(self.naming.names.iter().cloned().chain(unchanged).collect()))
     }
 
@@ -120,7 +122,7 @@ impl Session {
     #[doc(hidden)]
     pub fn groups(&self) -> Vec<(String, NodeSet)> {
         let nodes = |names: &[String]| {
-            names.iter().filter_map(|it| self.world().cluster().node(it)).collect()
+            names.iter().filter_map(|name| self.world().cluster().node(name)).collect()
         };
         self.naming.groups.iter().map(|(label, names)| (label.clone(), nodes(names))).collect()
     }

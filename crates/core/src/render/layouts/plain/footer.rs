@@ -174,7 +174,7 @@ fn key(plan: &Plan) -> Vec<Shape> {
     if has_card
         || !scene.shows(Part::Key)
         || !scene.shows(Part::Logs)
-        || !boxes.any(|it| it.class.contains(" hol "))
+        || !boxes.any(|entry| entry.class.contains(" hol "))
     {
         return Vec::new();
     }

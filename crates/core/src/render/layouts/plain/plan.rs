@@ -265,7 +265,7 @@ impl<'a> Plan<'a> {
 
     /// The width of the widest name that stands outside its node.
     pub fn long_name_width(&self) -> i32 {
-        let long = self.seats.iter().filter(|it| self.has_long_name(**it));
+        let long = self.seats.iter().filter(|node| self.has_long_name(**node));
         long.map(|it| self.font.width(self.name(*it))).max().unwrap_or(0)
     }
 

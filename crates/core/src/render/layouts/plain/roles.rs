@@ -60,7 +60,7 @@ pub(super) fn describe(plan: &Plan, index: usize) -> String {
     if plan.scene.shows(Part::Logs) {
         let entries =
             Log::of(plan.scene, &plan.scene.nodes[index]).window(entries::LATEST, &|_| true);
-        words.extend(entries.into_iter().map(|it| it.text));
+        words.extend(entries.into_iter().map(|entry| entry.text));
     }
     words.join(", ")
 }
@@ -69,10 +69,11 @@ pub(super) fn describe(plan: &Plan, index: usize) -> String {
 fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     let scene = plan.scene;
     let node = &scene.nodes[index];
-    let stands_out = node.view.as_ref().is_none_or(|it| it.leads || it.glyph == Glyph::Diamond);
+    let stands_out =
+        node.view.as_ref().is_none_or(|view| view.leads || view.glyph == Glyph::Diamond);
 
     let is_replaced =
-        scene.nodes.iter().any(|it| it.leads() && node::epoch(it) > node::epoch(node));
+        scene.nodes.iter().any(|other| other.leads() && node::epoch(other) > node::epoch(node));
     let standing = node.latest_view().and_then(|view| view.standing);
     if node.up && node.paused {
         (tr!("paused"), true)
@@ -111,8 +112,9 @@ fn remark(plan: &Plan, index: usize) -> Option<String> {
         return Some(tr!("{key} locked", key = participant.key));
     }
 
-    let is_about_subject =
-        |it: &&Signatures| it.primary.is_some() && Some(it.number) == plan.scene.extras.index;
+    let is_about_subject = |signed: &&Signatures| {
+        signed.primary.is_some() && Some(signed.number) == plan.scene.extras.index
+    };
     let prepares = view.certificates.as_ref()?.iter().find(is_about_subject)?;
     if cell_at(&view.log, prepares.number)?.committed {
         return None;
@@ -172,10 +174,12 @@ fn inside(plan: &Plan, index: usize) -> Option<String> {
 fn beside(plan: &mut Plan, index: usize) -> Option<Shape> {
     let (name, class) = shown_role(plan, index, tenths(plan.frame.width) / 3)?;
     let name = name.as_str();
-    let is_repeated = plan.members.iter().any(|it| *it < index && role(plan, *it) == (name, false));
+    let is_repeated =
+        plan.members.iter().any(|other| *other < index && role(plan, *other) == (name, false));
+    let stands_out = |node: &usize| matches!(role(plan, *node), (_, true));
     let is_implied = match plan.scene.nodes[index].part {
         Some(_) => is_repeated,
-        None => !role(plan, index).1 && plan.members.iter().any(|it| role(plan, *it).1),
+        None => !stands_out(&index) && plan.members.iter().any(stands_out),
     };
     if is_implied && name != UNKNOWN_ROLE && remark(plan, index).is_none() && plan.members.len() > 3
     {
