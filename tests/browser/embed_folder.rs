@@ -177,7 +177,7 @@ fn a_plain_figure_takes_its_options_from_its_block_and_can_be_taken_over() {
             .await?;
         for index in 0..2 {
             enter(page, index).await?;
-            page.sees(".node.leader", "etcd-0").await?;
+            page.sees(".stage .role-label", "etcd-0").await?;
             let is_unscaled = "(it => it.viewBox.baseVal.height <= it.clientHeight)(document.querySelector('.stage svg'))";
             page.until("a stage as tall as its picture", is_unscaled).await?;
         }

@@ -5,6 +5,7 @@ use crate::web::lab::state::story::StoryTab;
 use quorarium_core::language::msg;
 use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::link::{Link, View};
+use quorarium_core::scenario::drawing::PictureKind;
 
 /// The error for a run that does not fit in a link.
 pub const TOO_LONG: &str =
@@ -28,7 +29,10 @@ pub struct Address {
 }
 
 /// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint, view, Story tab and question.
-type Moment = (String, u64, u64, u64, (View, Option<bool>), Option<StoryTab>, String);
+type Moment = (String, u64, u64, u64, Looks, Option<StoryTab>, String);
+
+/// The view, whether the clients' history is shown, and the reader's choice of picture.
+type Looks = (View, Option<bool>, Option<PictureKind>);
 
 impl Address {
     /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
@@ -70,8 +74,9 @@ impl LabState {
 
     fn moment(&self) -> Moment {
         let shown = &self.run.shown;
+        let options = &self.view_options;
         let (branch, view) =
-            (shown.branch().to_string(), (self.view_options.view, self.view_options.shows_history));
+            (shown.branch().to_string(), (options.view, options.shows_history, options.picture));
         let (story, question) = (self.view_options.story, self.ask.address.clone());
         (branch, self.run.step(), shown.last_step, shown.fingerprint, view, story, question)
     }
