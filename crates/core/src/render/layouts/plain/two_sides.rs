@@ -74,11 +74,13 @@ pub(super) fn place(
         }
     }
 
+    // Acceptors whose promises have a column wear no badges, and so can stand closer together.
+    let spacing = if plan.scene.shows(Part::Promises) { 22 } else { 24 };
     let height = |radius: i32| {
         let proposer = radius * 25 / 9 + words + 40;
         table::heading_height(plan)
             + GAP
-            + (radius * 12 / 5 * count(rows)).max(proposer * count(others.len()) + words)
+            + (radius * spacing / 10 * count(rows)).max(proposer * count(others.len()) + words)
     };
     Some(Heights { least: height(least), natural: height(least.max(size * 2)).max(2_900) })
 }
