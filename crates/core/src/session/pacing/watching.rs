@@ -39,6 +39,15 @@ const IDLE_MS_MAX: u64 = 2_000;
 /// The longest that the way to a story's next stop is shown, in real milliseconds, not counting holds.
 const STORY_MS_MAX: u64 = 20_000;
 
+/// How much of the end of a long way to a lesson's stop is shown, in real milliseconds, not counting holds.
+const ENDING_MS: u64 = 8_000;
+
+/// How much is shown before a key moment on such a way, which is enough for a request and its replies.
+const LEAD_UP_MS: u64 = 3_000;
+
+/// The most key moments that are shown from each end of such a way. Those in between repeat a pattern, as in a duel.
+const MOMENTS_AT_EACH_END: usize = 4;
+
 /// The end of an idle period that a story shows, which is enough for two heartbeats.
 const STORY_IDLE: Micros = Micros::from_millis(100);
 
@@ -135,6 +144,44 @@ pub fn skipped_in_story(session: &Session, from: u64) -> (Vec<Range<u64>>, u64) 
         }
     }
     (skipped, watched)
+}
+
+/// The stretches that a lesson fast-forwards on its way from a step to the current one. A short way is shown whole. Of a long way,
+/// the lesson shows its end, its faults and requests, and what leads to its key moments, because its text is about one of those.
+#[doc(hidden)]
+pub fn skipped_in_lesson(session: &Session, from: u64) -> Vec<Range<u64>> {
+    let last = session.position();
+    let records = Vec::from_iter(session.records().into_iter().flatten().take(last as usize));
+    let shown = timetable(records.iter().copied(), &[], 1);
+    let time_at = |step: u64| shown.get(step as usize).copied().unwrap_or_default();
+    if time_at(last).saturating_sub(time_at(from)) <= STORY_MS_MAX {
+        return Vec::new();
+    }
+
+    let lead_up = |step: u64, length: u64| {
+        let start = time_at(step).saturating_sub(length);
+        shown.partition_point(|at| *at <= start).saturating_sub(1) as u64..step
+    };
+    let mut moments = session.key_moments();
+    moments.retain(|step| (from + 1..=last).contains(step));
+    let is_at_an_end = |index: &usize| {
+        *index < MOMENTS_AT_EACH_END || moments.len() - index <= MOMENTS_AT_EACH_END
+    };
+    let moments = (0..moments.len()).filter(is_at_an_end).map(|index| moments[index]);
+    let mut kept = Vec::from_iter(moments.map(|step| lead_up(step, LEAD_UP_MS)));
+    kept.push(lead_up(last, ENDING_MS));
+
+    let mut skipped: Vec<Range<u64>> = Vec::new();
+    for (before, record) in (0..).zip(&records).skip(from as usize) {
+        if record.is_intervention() || kept.iter().any(|stretch| stretch.contains(&before)) {
+            continue;
+        }
+        match skipped.last_mut() {
+            Some(earlier) if earlier.end == before => earlier.end += 1,
+            _ => skipped.push(before..before + 1),
+        }
+    }
+    skipped
 }
 
 /// How long a story that plays by itself stays at a caption, in real milliseconds.
