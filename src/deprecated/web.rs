@@ -9,6 +9,7 @@ pub mod lab;
 pub mod lab_modules;
 pub mod pace;
 mod sharing;
+pub mod slides;
 pub mod story;
 #[cfg(target_arch = "wasm32")]
 mod tasks;

@@ -1,9 +1,7 @@
-//! The list of lessons, and the lesson page with its text next to a live cluster. This code is fetched on first use, and
-//! each lesson is a separate file.
+//! The list of lessons, and the player of a lesson. This code is fetched on first use, and each lesson is a separate file.
 
-mod article;
+mod bar;
 mod chapters;
-mod column;
 mod course;
 mod deck;
 mod ending;
@@ -11,12 +9,11 @@ mod experiment;
 mod figure;
 mod fleet;
 mod goals;
-mod guide;
 mod lesson;
+mod links;
 mod list;
-mod news;
+mod narrative;
 mod onward;
-mod overview;
 mod part;
 mod paths;
 mod prose;
@@ -61,11 +58,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!(
-    "learn.css",
-    "guide.css",
+    "lesson-frame.css",
+    "lesson-bar.css",
+    "lesson-text.css",
     "lesson-figure.css",
-    "lesson-flow.css",
-    "overview.css",
     "plain-stage.css",
     "course.css",
     "chapters.css",

@@ -3,7 +3,7 @@
 //! This module knows no page. The player's presenter fills its slides, and loads it when the reader first presents.
 
 pub mod font_size;
-pub mod slides;
+pub(crate) mod rounds;
 pub mod story;
 
 #[cfg(target_arch = "wasm32")]
@@ -23,6 +23,12 @@ pub(crate) mod slide;
 
 #[cfg(target_arch = "wasm32")]
 pub use crate::deprecated::web::present::*;
+
+/// The old slides of a lesson.
+#[deprecated(note = "presenter mode shows a lesson's own stops")]
+pub mod slides {
+    pub use crate::deprecated::web::slides::*;
+}
 
 /// The styles.
 pub const STYLE: &str = quorarium_core::live::style_sheets!("present.css");

@@ -36,14 +36,14 @@ const OURS: [(&str, &[(Milestone, Milestone)]); 3] = [
         ],
     ),
     (
-        "#/learn/raft-snapshots",
+        "#/learn/raft-overview",
         &[
             (("live lesson, first picture", IS_PICTURED), PICTURE),
             (("live lesson, usable", IS_RUNNING), CONTROLS),
         ],
     ),
     (
-        "learn/raft-snapshots/",
+        "learn/raft-overview/",
         &[(("static lesson, readable with its picture", IS_READABLE), PICTURE)],
     ),
 ];

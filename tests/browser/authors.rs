@@ -221,7 +221,7 @@ fn a_scorm_package_keeps_its_score_and_its_position() {
         host(page).await?;
         page.evaluate("cmi['cmi.core.lesson_location'] = 4; show('scorm/scorm.html#')").await?;
         enter(page, "iframe[src]").await?;
-        enter(page, ".story").await?;
+        enter(page, ".narrative").await?;
         let lesson = include_str!("../../lessons/0-agreement/01-why-agree.md");
         while page.find(By::Css(".goals")).await.is_err() {
             page.act("guide on").await?;
@@ -235,7 +235,7 @@ fn a_scorm_package_keeps_its_score_and_its_position() {
         {
             page.act(&format!("do {line}")).await?;
         }
-        page.sees(".goals", "Save solution").await?;
+        page.sees(".narrative", "Save solution").await?;
         page.enter_default_frame().await?;
         page.until("a score", "cmi['cmi.core.score.raw'] === '50'").await?;
         // The next visit earns it again from the state alone.
@@ -257,8 +257,8 @@ fn a_scorm_package_keeps_its_score_and_its_position() {
         enter(page, "iframe[src]").await?;
         page.evaluate("addEventListener('message', ({ data }) => { if (data.type === 'checkpoint') window.checkpoint = data })").await?;
         assert!(page.is_true("document.querySelector('#other-lesson').hidden").await?);
-        enter(page, ".story").await?;
-        page.press(".turn :is(.skip, [data-do='guide next'])").await?;
+        enter(page, ".narrative").await?;
+        page.act("guide next").await?;
         page.sees(".crumb", "Quorums").await?;
         page.evaluate("parent.postMessage({ type: 'checkpoint', lesson: 'quorums', part: 1 }, '*')").await?;
         page.enter_parent_frame().await?;
@@ -268,8 +268,8 @@ fn a_scorm_package_keeps_its_score_and_its_position() {
         page.screenshot("scorm-other-lesson").await?;
         page.find(By::Css("#other-lesson button")).await?.click().await?;
         page.until("no notice", "document.querySelector('#other-lesson').hidden").await?;
-        enter(page, ".story").await?;
-        page.sees(".top .count", "Part 6 of").await
+        enter(page, ".narrative").await?;
+        page.sees(".way", "Part 6 of").await
     });
 }
 

@@ -22,7 +22,7 @@ const FIRST_TABS_MAX: usize = 60;
 const STEPS_MAX: usize = 200;
 
 /// How the names of the buttons that lead on begin.
-const ONWARD: [&str; 6] = ["Continue", "Run and see", "Skip to the", "Hint", "Show me", "Next"];
+const ONWARD: [&str; 6] = ["Continue", "Run and see", "Skip", "Hint", "Show me", "Next"];
 
 /// A node of the accessibility tree.
 #[derive(Clone, Debug)]
@@ -121,7 +121,7 @@ async fn hears(page: &Page, any: &[&str]) -> WebDriverResult<()> {
 async fn press(page: &Page) -> WebDriverResult<()> {
     page.keys(Key::Enter + "").await?;
     let tree = tree(page).await?;
-    if tree[focus(&tree)].name.starts_with("Skip to the") {
+    if tree[focus(&tree)].name.starts_with("Skip") {
         // Unlike a second press, End does nothing if the run has just ended by itself.
         page.keys(Key::End + "").await?;
     }
@@ -160,7 +160,7 @@ async fn finish(page: &Page, title: &str) -> WebDriverResult<()> {
         let button = tab_to(page, TABS_MAX, Node::leads_on).await?;
         press(page).await?;
         match &*button.name {
-            "Show me" => hears(page, &["Goal reached", "Goals reached"]).await?,
+            "Show me" => hears(page, &["Goal reached"]).await?,
             "Hint" | "Next hint" => hears(page, &["Hint "]).await?,
             _ => {}
         }

@@ -74,11 +74,11 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
 
         page.open("#/learn/linearizability/1").await?;
         page.sees(BAND, "get x → 1").await?;
-        let says = "[...document.querySelectorAll('.stage, #alarm')].map(it => it.textContent).join()";
+        let says = "[...document.querySelectorAll('.stage, .warnings')].map(it => it.textContent).join()";
         assert!(page.is_true(&format!("!/stale|violated/.test({says})")).await?);
         page.press_labeled(".opt", "No, because").await?;
         page.lead_on("Run and see").await?;
-        page.sees("#alarm", "Linearizability was violated").await
+        page.sees(".warnings[role=status]", "Linearizability violated").await
     });
 }
 

@@ -4,18 +4,18 @@
 //! the picture are pressed. Where a solution changes a setting, heals all links at once, or sends a request to whoever leads or
 //! as a second client, the learner presses "Show me" instead.
 
-use quorarium::lesson::overview::Kind;
 use std::any::Any;
 use std::fs::{self, DirEntry};
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
+use quorarium::lesson::Lesson;
 use quorarium::lesson::collection::{File, assemble};
-use quorarium::lesson::player::{
-    Outcome, Pending, Player, ShownBlock, Simulation, perform, statements,
-};
-use quorarium::lesson::{Block, Lesson};
+use quorarium::lesson::passage::Kind;
+use quorarium::lesson::player::{Outcome, Player, ShownBlock, Simulation, perform, statements};
+use quorarium::lesson::prose::plain;
+use quorarium::lesson::reading::{Reading, Run};
 use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::Statement;
 use quorarium::session::Session;
@@ -142,7 +142,7 @@ impl UserAction {
 }
 
 /// Takes the steps that a statement waits for; their number, or none if it does not wait.
-fn steps(statement: &Statement, session: &mut Session) -> Option<usize> {
+fn steps(statement: &Statement, reading: &mut Reading, session: &mut Session) -> Option<usize> {
     let start = session.now();
     let waits = |session: &Session| match statement {
         Statement::RunUntil { condition, .. } => condition.holds(session.facts()) == Ok(false),
@@ -151,12 +151,18 @@ fn steps(statement: &Statement, session: &mut Session) -> Option<usize> {
     };
     let is_waiting = matches!(statement, Statement::Run(_) | Statement::RunUntil { .. });
     let mut taken = 0;
-    // Where all goals are reached, the next press would go on with the story.
-    let is_open = |session: &Session| session.goals_reached().contains(&false);
-    while taken < STEPS_MAX && is_open(session) && waits(session) && session.step() {
+    // Once no goal is open, the next press would go on with the story.
+    while taken < STEPS_MAX && reading.has_open_goal() && waits(session) && session.step() {
+        follow(reading, session);
         taken += 1;
     }
     is_waiting.then_some(taken)
+}
+
+/// Does what the page does after every action.
+fn follow(reading: &mut Reading, session: &mut dyn Simulation) {
+    reading.player.update_goals(session);
+    reading.catch_up(session);
 }
 
 /// The way in which a learner does everything.
@@ -169,92 +175,22 @@ pub enum Learner {
 impl Learner {
     /// Plays a part beside a player that does the same natively: the answers are those that the player computes.
     pub async fn play(self, page: &Page, lesson: &Rc<Lesson>, part: usize) -> WebDriverResult<()> {
-        if lesson.overview().is_some() && lesson.recalled_in(part).is_none() {
-            return self.play_stops(page, lesson, part).await;
-        }
         match lesson.has_fleet(part) {
             true => self.play_on::<FleetSession>(page, lesson, part).await,
             false => self.play_on::<Session>(page, lesson, part).await,
         }
     }
 
-    /// Goes to the last stop of an overview's part.
-    async fn play_stops(
+    async fn play_on<R: Run + Any>(
         self,
         page: &Page,
         lesson: &Rc<Lesson>,
         part: usize,
     ) -> WebDriverResult<()> {
-        page.sees("#part", &lesson.parts[part].title).await?;
-        let (mut player, mut session) = Player::enter(lesson.clone(), part).expect("a part");
-        let stops = lesson.parts[part].stops();
-        let mut is_by_hand = true;
-        for stop in &stops[..stops.len() - 1] {
-            player.advance_to(stop, &[], &mut session).expect("a stop");
-            if stop.kind != Kind::Goal {
-                self.press_on(page).await?;
-                continue;
-            }
+        let (player, mut session) = Player::enter_on::<R>(lesson.clone(), part).expect("a part");
+        let mut reading = Reading::new(player);
+        assert!(reading.go_to(0, &mut session).is_none());
 
-            for block in stop.block..stop.end {
-                is_by_hand =
-                    is_by_hand && self.reach_one(page, &player, block, &mut session).await?;
-            }
-            assert!(
-                is_by_hand || !BY_HAND.contains(&&*lesson.id),
-                "{}: not done by hand",
-                lesson.id
-            );
-            // The button gives the hints, and then shows the solution.
-            while !is_by_hand && page.count(".goals").await? > 0 {
-                self.press_on(page).await?;
-            }
-            page.until("the next stop", "!document.querySelector('.goals')").await?;
-        }
-        Ok(())
-    }
-
-    /// Follows the solution of one goal. Returns false if that cannot be done by hand.
-    async fn reach_one(
-        self,
-        page: &Page,
-        player: &Player,
-        block: usize,
-        session: &mut Session,
-    ) -> WebDriverResult<bool> {
-        let Block::Do(goal) = &player.lesson().parts[player.part()].blocks[block] else {
-            unreachable!()
-        };
-        Simulation::set_goals(session, vec![goal.check.parse().expect("a condition")]);
-        let is_reached = |session: &Session| session.goals_reached().contains(&true);
-        for line in self.press_buttons(page, player, block, &goal.solution, session).await? {
-            if is_reached(session) || !self.does(page, line, session, goal.delivers).await? {
-                break;
-            }
-        }
-        Ok(is_reached(session))
-    }
-
-    /// Presses an overview's button.
-    async fn press_on(self, page: &Page) -> WebDriverResult<()> {
-        match self {
-            Learner::Typing => {
-                page.tab_to(".lead-on").await?;
-                page.keys(Key::Enter + "").await?;
-            }
-            Learner::Tapping => page.tap(".lead-on", 1).await?,
-        }
-        page.settle().await
-    }
-
-    async fn play_on<S: Simulation + Any>(
-        self,
-        page: &Page,
-        lesson: &Rc<Lesson>,
-        part: usize,
-    ) -> WebDriverResult<()> {
-        let (mut player, mut session) =
-            Player::enter_on::<S>(lesson.clone(), part).expect("a part");
         let title = match lesson.recalled_in(part) {
             Some(_) => json!("Review question"),
             None => json!(lesson.parts[part].title),
@@ -267,61 +203,60 @@ impl Learner {
         );
         page.until(&format!("{title}"), &is_there).await?;
         page.settle().await?;
+
         // A wrong answer first: it is answered, and nothing is lost by it.
         let mut errs = true;
         loop {
-            match player.pending() {
-                Pending::Moves(_) => {
-                    self.go_on(page).await?;
-                    player.go_on(&mut session).expect("moves");
-                }
-                Pending::Question(block) => {
-                    player.go_on(&mut session).expect("a step");
-                    let ShownBlock::Question(question) = &player.seen()[block] else {
-                        unreachable!()
-                    };
-                    let Some(Outcome::Right(right)) = question.outcome else { panic!("no answer") };
-                    let choices = question.predict.choices.len();
-                    let chosen = if errs { (right + 1) % choices } else { right };
-                    self.answer(page, block, chosen, right).await?;
-                    errs = false;
-                    let is_text = |it: &ShownBlock| match it {
-                        ShownBlock::Plain(block) => !block.is_setting(),
-                        it => !matches!(it, ShownBlock::Moves(_)),
-                    };
-                    if player.seen()[block + 1..].iter().any(is_text) {
-                        self.go_on(page).await?;
+            if reading.has_open_goal() {
+                self.reach(page, &lesson.id, &mut reading, &mut session).await?;
+            } else if let Some(next) = reading.next() {
+                assert!(reading.go_to(next, &mut session).is_none());
+                match reading.passage().kind {
+                    Kind::Answer(block) => {
+                        self.answer(page, &reading.shown().seen()[block], std::mem::take(&mut errs))
+                            .await?
                     }
+                    _ => self.go_on(page).await?,
                 }
-                Pending::Goals => self.reach(page, &lesson.id, &mut player, &mut session).await?,
-                Pending::Nothing => break,
+            } else {
+                return Ok(());
             }
+
+            page.settle().await?;
+            let place = format!("passage {} of {}/{}", reading.at(), lesson.id, part + 1);
             let fingerprint = format!("{:016x}", session.fingerprint());
-            assert_eq!(
-                page.fingerprint().await?,
-                fingerprint,
-                "another state than the player's in part {part} of {}",
-                lesson.id
-            );
+            assert_eq!(page.fingerprint().await?, fingerprint, "another state at {place}");
+            if lesson.recalled_in(part).is_none() {
+                assert_eq!(
+                    page.count(".way [aria-current] .seen").await?,
+                    reading.at() + 1,
+                    "{place}"
+                );
+            }
         }
-        Ok(())
     }
 
+    /// Goes to the next passage. The button first scrolls through text that is out of view.
     async fn go_on(self, page: &Page) -> WebDriverResult<()> {
-        match self {
-            Learner::Typing => page.keys(".").await,
-            Learner::Tapping => page.tap("[data-do='guide on']", 1).await,
+        if self == Learner::Typing {
+            return page.keys(".").await;
+        }
+        loop {
+            let scrolls = page.scrolls_first().await?;
+            page.tap(".lead-on", 1).await?;
+            if !scrolls {
+                return Ok(());
+            }
         }
     }
 
-    /// Picks an answer and sees which is right.
-    async fn answer(
-        self,
-        page: &Page,
-        block: usize,
-        chosen: usize,
-        right: usize,
-    ) -> WebDriverResult<()> {
+    /// Picks an answer, and compares the feedback with that of the question that the player has answered.
+    async fn answer(self, page: &Page, answered: &ShownBlock, errs: bool) -> WebDriverResult<()> {
+        let ShownBlock::Question(question) = answered else { unreachable!() };
+        let Some(Outcome::Right(right)) = question.outcome else { panic!("no answer") };
+        let choices = &question.predict.choices;
+        let chosen = (right + usize::from(errs)) % choices.len();
+
         match self {
             Learner::Typing => page.keys((chosen + 1).to_string()).await?,
             Learner::Tapping => {
@@ -329,74 +264,66 @@ impl Learner {
                 page.tap(&choice, 1).await?;
             }
         }
-        assert_eq!(page.count(".ask.open .opt.on").await?, 1, "one choice is marked");
-        let answers = page.count(".ask:has(.right) .answer").await?;
-        assert_eq!(page.count(".ask .answer").await?, answers, "choosing reveals nothing");
+        page.until("one marked choice", "document.querySelectorAll('.opt.on').length === 1")
+            .await?;
+        assert_eq!(
+            page.count(".passage:last-child .feedback").await?,
+            0,
+            "choosing reveals nothing"
+        );
         self.go_on(page).await?;
-        let is_answered = format!(
-            "document.querySelector('#ask-{block}').closest('.ask').querySelector('.right')"
-        );
-        page.until("the answer", &is_answered).await?;
-        let place = format!(
-            "return [...document.querySelectorAll('#ask-{block} ~ ol > li')]
-                .findIndex(it => it.querySelector('.right'))"
-        );
-        let place: usize = page.evaluate(&place).await?.convert()?;
-        assert_eq!(place, right, "the answer of the page is that of the player");
-        let reasons = page.count(&format!("#ask-{block} ~ ol .answer")).await?;
-        let own = usize::from(chosen != right);
-        assert_eq!(reasons, 1 + own, "reasons for the right answer and for one's own");
+
+        page.sees(".correction", &plain(&choices[right].says)).await?;
+        page.sees(".feedback", &plain(&choices[chosen].why)).await?;
+        assert_eq!(page.count(".mistake").await?, usize::from(errs));
         Ok(())
     }
 
-    /// Reaches the open goals: by hand, and then by "Show me" what could not be reached so.
+    /// Reaches the goals that are shown: by hand, and then by "Show me" what could not be reached so.
     async fn reach(
         self,
         page: &Page,
         lesson: &str,
-        player: &mut Player,
+        reading: &mut Reading,
         session: &mut (impl Simulation + Any),
     ) -> WebDriverResult<()> {
-        let goals = |player: &Player| -> Vec<(usize, String)> {
-            let open = player.goals().filter(|(_, goal)| !goal.is_reached);
-            open.map(|(block, goal)| (block, goal.task.solution.clone())).collect()
+        let open = |reading: &Reading| {
+            reading
+                .shown()
+                .goals()
+                .find(|(_, goal)| !goal.is_reached)
+                .map(|(block, goal)| (block, goal.task.solution.clone()))
         };
-        for (block, solution) in goals(player) {
-            let lines = self.press_buttons(page, player, block, &solution, session).await?;
-            player.update_goals(session);
-            for line in lines {
-                // The goals of a fleet are reached by their buttons alone.
-                let Some(session) = (session as &mut dyn Any).downcast_mut::<Session>() else {
-                    break;
-                };
-                let is_open = player.pending() == Pending::Goals;
-                let delivers = player.delivers();
-                if !is_open || !self.does(page, line, session, delivers).await? {
-                    break;
-                }
-                player.update_goals(session);
-            }
+        let (block, solution) = open(reading).expect("a goal");
 
-            // The next goal's actions could put this one out of reach.
-            if !BY_HAND.contains(&lesson) && goals(player).iter().any(|(open, _)| *open == block) {
+        let lines = self.press_buttons(page, &reading.player, block, &solution, session).await?;
+        follow(reading, session);
+        for line in lines {
+            // The goals of a fleet are reached by their buttons alone.
+            let Some(session) = (session as &mut dyn Any).downcast_mut::<Session>() else { break };
+            if !reading.has_open_goal() || !self.does(page, line, reading, session).await? {
                 break;
             }
+            follow(reading, session);
         }
-        let left = goals(player);
-        let Some((last, _)) = left.last() else { return Ok(()) };
-        assert!(!BY_HAND.contains(&lesson), "{lesson}: not done by hand: {left:?}");
-        let show = format!(".goals [data-do=\"guide show {last}\"]");
+        if open(reading).is_none_or(|(still_open, _)| still_open != block) {
+            return Ok(());
+        }
+
+        assert!(!BY_HAND.contains(&lesson), "{lesson}: not done by hand: {solution}");
+        let show = format!(".goals [data-do=\"guide show {block}\"]");
         match self {
             Learner::Typing => {
                 page.keys("h").await?;
-                assert_eq!(page.count(".hint").await?, 1, "one hint");
+                page.until("a hint", "document.querySelector('.hint, .goals .astray')").await?;
                 page.tab_to(&show).await?;
                 page.keys(Key::Enter + "").await?;
             }
             Learner::Tapping => page.tap(&show, 1).await?,
         }
-        page.until("the goals", "!document.querySelector('.goals li:not(.done)')").await?;
-        player.show_solution(*last, session).expect("a solution");
+        page.sees("#caption", "Goal").await?;
+        reading.player.show_solution(block, session).expect("a solution");
+        reading.catch_up(session);
         Ok(())
     }
 
@@ -439,12 +366,13 @@ impl Learner {
         self,
         page: &Page,
         line: &str,
+        reading: &mut Reading,
         session: &mut Session,
-        delivers: bool,
     ) -> WebDriverResult<bool> {
+        let delivers = reading.player.delivers();
         // A line about several nodes or links is not a single press.
         let Ok(statement) = parse_statement(line) else { return Ok(false) };
-        if let Some(count) = steps(&statement, session) {
+        if let Some(count) = steps(&statement, reading, session) {
             match self {
                 Learner::Typing => page.keys(".".repeat(count)).await?,
                 Learner::Tapping => page.tap("[data-do=step]", count).await?,
@@ -521,8 +449,7 @@ impl Learner {
     pub async fn next(self, page: &Page) -> WebDriverResult<()> {
         match self {
             Learner::Typing => page.keys("n").await,
-            Learner::Tapping if page.count(".overview").await? > 0 => self.press_on(page).await,
-            Learner::Tapping => page.tap("[data-do='guide next']", 1).await,
+            Learner::Tapping => self.go_on(page).await,
         }
     }
 }

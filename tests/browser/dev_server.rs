@@ -120,7 +120,7 @@ const TEXT_EDITS: [(&str, &str, &str, &str); 6] = [
 
 /// The first sheet is linked from index.html, and the second is compiled into the program.
 const STYLE_EDITS: [(&str, &str); 2] =
-    [("static/lab.css", "\n.lab {"), ("static/learn.css", "\n.led {")];
+    [("static/lab.css", "\n.lab {"), ("static/lesson-frame.css", "\n.led {")];
 
 /// Waits for a condition while the page may be reloading, which aborts a script now and then.
 async fn after_reload(page: &Page, condition: &str) -> WebDriverResult<()> {

@@ -40,7 +40,7 @@ fn a_diagram_appears_without_moving_the_picture_and_follows_the_run_both_ways() 
         assert_eq!(page.evaluate(STAGE).await?.json(), before.json(), "the picture has moved");
         page.press("[data-do='guide on']").await?;
         shows(page, "wide", "A, from Candidate to Leader").await?;
-        page.keys(Key::Left + "").await?;
+        page.press(".go-back").await?;
         shows(page, "wide", "A, from Follower to Candidate").await?;
         page.viewport(390, 844).await?;
         shows(page, "narrow", "Candidate: A.").await?;

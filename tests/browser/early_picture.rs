@@ -16,14 +16,14 @@ const IS_SHOWN: &str = "document.querySelector('.early .node')";
 /// The windows of a laptop and of a phone, which has 390 pixels next to the scrollbar, and of a tablet and a desktop.
 const WINDOWS: [(u32, u32); 4] = [(1440, 900), (405, 844), (820, 1180), (1920, 950)];
 
-/// The headline and the lesson's text, and the boxes of the stage and of its nodes.
+/// The headline, and the boxes of the stage and of its nodes.
 async fn first_frame(page: &Page, root: &str) -> WebDriverResult<(Vec<String>, Vec<[f64; 4]>)> {
     page.settle().await?;
     let script = format!(
         "const all = selector => [...document.querySelectorAll(`{root} :is(${{selector}})`)];
         return [
-            all('.headline, .words > p, .ask').map(it => it.textContent),
-            all('.stage, .node .body').map(it => it.getBoundingClientRect()).map(it => [it.x, it.y, it.width, it.height]),
+            all('.headline').map(it => it.textContent),
+            all('.stagebox, .node .body').map(it => it.getBoundingClientRect()).map(it => [it.x, it.y, it.width, it.height]),
         ]"
     );
     page.evaluate(&script).await?.convert()
@@ -65,16 +65,20 @@ fn the_early_picture_is_the_first_frame_of_the_program() {
     browser.run(async |page| {
         for (width, height) in first_and(1, WINDOWS) {
             page.viewport(width, height).await?;
-            for address in ["#/lab/raft", "#/learn/raft-snapshots"] {
-                let [_, most] = movement(&gate, page, address).await?;
-                assert!(most <= 2.0, "{address} moves by {most} pixels at {width}");
+            let [_, most] = movement(&gate, page, "#/lab/raft").await?;
+            assert!(most <= 2.0, "the lab moves by {most} pixels at {width}");
+
+            // A lesson's still is scaled to its stage, so only that must stay.
+            for address in ["#/learn/raft-overview", "#/learn/raft-snapshots"] {
+                let [stage, _] = movement(&gate, page, address).await?;
+                assert!(stage <= 1.0, "the stage of {address} moves by {stage} pixels at {width}");
             }
         }
         // The layouts of some other stages bend between the sizes that are drawn, so only the stage itself must stay.
         page.viewport(WINDOWS[0].0, WINDOWS[0].1).await?;
         let labs = entries().map(|lab| format!("#/lab/{}", lab.name));
         let labs = labs.chain(READY_LABS.iter().map(|lab| format!("#/lab/{}", lab.name)));
-        let lessons = course().into_iter().filter(|it| !it.has_fleet(0) && !it.is_plain(0));
+        let lessons = course().into_iter().filter(|lesson| !lesson.has_fleet(0));
         let all: Vec<_> = labs.chain(lessons.map(|it| format!("#/learn/{}/1", it.id))).collect();
         for address in sample(2, all) {
             let [stage, _] = movement(&gate, page, &address).await?;

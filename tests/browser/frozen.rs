@@ -181,7 +181,7 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     let stop = "return document.querySelector('.stop-dots input')?.getAttribute('aria-valuetext')";
     let stop: Value = page.evaluate(stop).await?.convert()?;
     // A lesson's samples were taken without a timeline.
-    if page.count(".overview").await? == 0 {
+    if page.count(".led").await? == 0 {
         page.take_over().await?;
     }
     let mut seen: Value = page.evaluate(MOMENT).await?.convert()?;
@@ -378,10 +378,10 @@ fn compiled_lessons_of_both_formats_are_played() {
             page.open(&format!("#/learn?file={file}")).await?;
             page.press(".ask .opt").await?;
             page.lead_on("Run and see").await?;
-            page.sees(".opt.right", "The candidate becomes leader").await?;
+            page.sees(".correction", "The candidate becomes leader").await?;
             page.keys("n").await?;
             page.press("[data-do^='guide show']").await?;
-            page.query(By::Css(".goals li.done")).first().await?;
+            page.sees(".outcome", "Goal reached").await?;
         }
         page.assert_no_console_errors().await
     });
@@ -402,14 +402,14 @@ fn the_compiled_course_and_lessons_of_later_releases_are_played() {
         page.open("#/learn?course=frozen/course-e84b297b").await?;
         page.sees("h1", "Mine").await?;
         page.press("a.name").await?;
-        page.lead_on("Next: A small lesson").await?;
+        page.lead_on("Next").await?;
         page.sees(".crumb", "Lesson 2 of 2").await?;
 
         for release in ["e84b297b", "a0462045"] {
             page.open(&format!("#/learn?file=frozen/own-{release}.lesson")).await?;
             page.press(".ask .opt").await?;
             page.lead_on("Run and see").await?;
-            page.sees(".opt.right", "Yes").await?;
+            page.sees(".correction", "Yes").await?;
         }
 
         page.open("#/learn?file=frozen/own-3de75edd.lesson").await?;

@@ -89,7 +89,9 @@ fn no_text_is_clipped_and_only_untranslated_rows_are_english() {
             page.open("#/learn/why-agree/1").await?;
             for part in 1..=6 {
                 page.evaluate(&format!("location.hash = '#/learn/why-agree/{part}'")).await?;
-                page.query(By::Css(format!(".prog li:nth-child({part}) .now"))).first().await?;
+                page.query(By::Css(format!(".way li:nth-child({part}) [aria-current]")))
+                    .first()
+                    .await?;
                 page.act("guide on").await?;
                 collect_wrong_texts(page, tag, &format!("lesson-{part}"), &mut found).await?;
             }

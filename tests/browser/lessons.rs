@@ -118,7 +118,7 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         page.open("#/learn/raft-partitions/1").await?;
         page.keys("1").await?;
         page.keys(".").await?;
-        page.until("an answer", "document.querySelector('.ask .right')").await?;
+        page.until("an answer", "document.querySelector('.feedback')").await?;
         let before = page.fingerprint().await?;
         page.find(By::Css("[data-do='guide lab']")).await?.click().await?;
         page.until("the lab", "document.querySelector('.lab .acts-now')").await?;
@@ -126,7 +126,7 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         page.change("do crash C").await?;
         let changed = page.fingerprint().await?;
         page.find(By::Css("a.back")).await?.click().await?;
-        page.until("the lesson", "document.querySelector('.story .ask .right')").await?;
+        page.sees(".lead-on", "Back to the story").await?;
         assert_eq!(page.fingerprint().await?, changed, "what was done in the lab is lost");
         // Restarting restores the author's run, and asks again.
         page.keys("r").await?;
@@ -134,7 +134,7 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         let start = page.fingerprint().await?;
         page.keys("1.").await?;
         page.changed(&start, "an answer").await?;
-        page.press_button("Restart part").await?;
+        page.press(".go-back").await?;
         page.until("asked once more", "document.querySelector('.ask.open')").await?;
         assert_eq!(page.fingerprint().await?, start);
         page.assert_no_console_errors().await
@@ -152,8 +152,8 @@ fn an_answer_is_shown_when_its_step_was_seen() {
             const done = arguments[arguments.length - 1];
             const seen = [];
             const look = () => {
-                const step = Number(document.querySelector('.steps b').textContent.slice(5));
-                const answered = Boolean(document.querySelector('.ask .right'));
+                const step = Number(document.querySelector('main').dataset.step);
+                const answered = Boolean(document.querySelector('.feedback'));
                 seen.push([step, answered]);
                 answered ? done(seen) : requestAnimationFrame(look);
             };
@@ -171,7 +171,7 @@ fn an_answer_is_shown_when_its_step_was_seen() {
         page.act("guide on").await?;
         page.act("step").await?;
         assert!(
-            page.is_true("document.querySelector('.ask .right')").await?,
+            page.is_true("document.querySelector('.feedback')").await?,
             "a second press does not end the way"
         );
         page.assert_no_console_errors().await
@@ -207,7 +207,7 @@ fn every_lesson_opens_in_the_state_that_the_player_computes() {
                     "{what}"
                 );
                 assert!(
-                    !page.text(".story, .overview-caption").await?.contains(['{', '}']),
+                    !page.text(".narrative").await?.contains(['{', '}']),
                     "{what}: a value is not filled"
                 );
             }
@@ -248,10 +248,9 @@ fn lesson_pages_are_accessible_at_every_size() {
         }
         // Answered, with a rule opened, and in the dark.
         page.open("#/learn/raft-partitions/1").await?;
-        page.keys("1").await?;
-        page.keys(".").await?;
-        page.until("an answer", "document.querySelector('.ask .right')").await?;
-        page.find(By::Css(".story :is(.term, .of-rule)")).await?.click().await?;
+        page.keys("1..").await?;
+        page.until("an answer", "document.querySelector('.feedback')").await?;
+        page.find(By::Css(".narrative :is(.term, .of-rule)")).await?.click().await?;
         page.until("what was asked about", "document.querySelector('.opened')").await?;
         page.is_clean("lesson-answered").await?;
         page.press_in_menu("menu", "Toggle dark mode").await?;
@@ -280,7 +279,7 @@ fn a_third_party_lesson_opens_and_can_do_no_harm() {
         page.open("#/learn").await?;
         page.visit("#/learn?file=lessons%2Fflp.lesson&part=2").await?;
         page.until("the lesson", "document.querySelector('#part')").await?;
-        assert!(page.is_true("document.querySelector('.turn a[href*=\"file=\"]')").await?, "its parts lead out of it");
+        assert!(page.is_true("document.querySelector('.way a[href*=\"file=\"]')").await?, "its parts lead out of it");
         // Words that would be a script elsewhere, and addresses that would be one.
         let mut hostile = (*lesson("raft-snapshots")).clone();
         hostile.title = "<img src=x onerror='window.harm = 1'>".to_string();
@@ -294,7 +293,7 @@ fn a_third_party_lesson_opens_and_can_do_no_harm() {
         serve(page, "hostile.lesson", &hostile.to_bytes()).await?;
         page.visit("#/learn?file=hostile.lesson").await?;
         page.until("the lesson", "document.querySelector('#part')").await?;
-        assert!(!page.is_true("window.harm || document.querySelector('.story script, .led img, a[href^=javascript]')").await?);
+        assert!(!page.is_true("window.harm || document.querySelector('.narrative script, .led img, a[href^=javascript]')").await?);
         // A file that is no lesson, damaged, of another version, too large or elsewhere gives an error.
         let good = hostile.to_bytes();
         let mut other = good.clone();
@@ -333,11 +332,11 @@ fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn/where-3-ms-go/1").await?;
         let before = page.evaluate(STAGE).await?;
-        let headline = page.text(".authored .headline").await?;
+        let headline = page.text(".headline").await?;
         assert_eq!(page.count(".breakdown svg").await?, 0);
         page.press("[data-do='guide on']").await?;
         page.until("the breakdown", "document.querySelector('.breakdown svg')?.ariaLabel.endsWith('= 3 ms')").await?;
-        assert_ne!(page.text(".authored .headline").await?, headline);
+        assert_ne!(page.text(".headline").await?, headline);
         assert_eq!(page.evaluate(STAGE).await?.json(), before.json(), "the picture has moved");
 
         page.visit("#/learn/raft-reads/2").await?;
@@ -365,19 +364,17 @@ fn a_lesson_returns_to_its_own_run_and_its_slider_runs_each_value() {
         page.sees(".headline", "A leads in term 1.").await?;
         page.press(".stage [data-key=node-0] .body").await?;
         page.press_in_panel(".target button", "Crash").await?;
-        page.sees(".guide .astray", "You have changed the run").await?;
         page.keys(Key::Escape + "").await?;
+        page.lead_on("Back to the story").await?;
         page.press_labeled(".opt", "Only A").await?;
         page.lead_on("Run and see").await?;
-        page.sees(".guide .opt.other", "Incorrect").await?;
-        page.sees(".guide .opt.right", "Every node").await?;
-        assert!(!page.text(".words").await?.contains("How many"), "the text waits for Continue");
-        page.press(".stage [data-key=node-1] .body").await?;
-        page.press_in_panel(".target button", "Crash").await?;
-        page.keys(Key::Escape + "").await?;
+        page.sees(".mistake", "Incorrect").await?;
+        page.sees(".correction", "Every node").await?;
+        assert!(!page.text("#caption").await?.contains("How many"), "the text waits for Continue");
         page.lead_on("Continue").await?;
-        page.sees(".fresh + p", "How many").await?;
-        page.sees(".headline", "The cluster has 3 nodes.").await?;
+        page.sees(".passage:last-child", "How many").await?;
+        page.lead_on("Continue").await?;
+        page.sees(".lead", "The cluster has 3 nodes.").await?;
         let offered = "return [...document.querySelectorAll('.acts-now b')].filter(it => it.checkVisibility()).map(it => it.textContent)";
         assert_eq!(page.evaluate(offered).await?.convert::<Vec<String>>()?, ["Crash", "Heal"]);
 
@@ -386,7 +383,7 @@ fn a_lesson_returns_to_its_own_run_and_its_slider_runs_each_value() {
         page.give_focus(".vary input").await?;
         page.keys(Key::Left + "").await?;
         page.sees(".vary .result", "commitIndex is 3").await?;
-        page.sees(".headline", "Crashed followers: 1").await?;
+        page.sees(".ticks .on", "1").await?;
         page.is_clean("slider").await?;
         page.assert_no_console_errors().await
     });
@@ -398,8 +395,8 @@ fn in_a_goal_a_node_shows_its_state_and_play_says_why_nothing_runs() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn/mp-gaps/6").await?;
-        page.press(".dock .play").await?;
-        page.sees(".refusal", "trigger a timeout").await?;
+        page.press(".lesson-bar .play").await?;
+        page.sees(".refusal", "Timers are manual").await?;
 
         for address in ["#/learn/mp-gaps/6", "#/learn/paxos-keep-the-value/7"] {
             page.open(address).await?;
@@ -419,14 +416,14 @@ fn a_linked_phrase_wraps_like_text_and_opens_by_key() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/learn/mp-gaps/6").await?;
-        page.give_focus(".words .term").await?;
+        page.give_focus(".narrative .term").await?;
         page.keys(Key::Enter + "").await?;
         assert_eq!(page.count(".opened").await?, 1);
         page.keys(" ").await?;
         assert_eq!(page.count(".opened").await?, 0);
 
         // A box that moves to the next line as a whole has one rectangle, however long it is.
-        let lines = "const phrase = document.querySelector('.words .term');
+        let lines = "const phrase = document.querySelector('.narrative .term');
             phrase.textContent = 'a few words '.repeat(12);
             return phrase.getClientRects().length";
         assert!(page.evaluate(lines).await?.convert::<usize>()? > 1);
@@ -442,7 +439,7 @@ fn a_lesson_ends_with_its_practice_topic() {
         for family in sample(1, families()) {
             let last = lesson(family.lesson).own_parts();
             page.open(&format!("#/learn/{}/{last}", family.lesson)).await?;
-            while page.count(".keep, .points").await? == 0 {
+            while page.count(".points").await? == 0 {
                 page.lead_on("").await?;
                 page.keys(Key::End + "").await?;
             }

@@ -1,12 +1,12 @@
 // Looks at one stop of an overview, as its reader sees it.
 window.judgeStop = () => {
-  const page = document.querySelector(".overview");
+  const page = document.querySelector(".led");
   const isShown = (element) =>
     element.checkVisibility({ visibilityProperty: true }) &&
-    !element.closest(".top, .sr") &&
+    !element.closest(".top, .sr, .passage:not(:last-child)") &&
     getComputedStyle(element).clipPath === "none";
 
-  // A word has a letter or a digit, and markup does not split it.
+  // Only the latest passage is new. A word has a letter or a digit, and markup does not split it.
   const blocks = new Map();
   const walker = document.createTreeWalker(page, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
@@ -23,7 +23,7 @@ window.judgeStop = () => {
   const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
   const name = (element) => `"${element.textContent.trim().slice(0, 30)}"`;
   const width = document.documentElement.clientWidth;
-  for (const group of [".overview-caption :is(h1, h2, .line, .opt, .task, .hint, .points)", ".overview-bar :is(.btn, .play, .way)"]) {
+  for (const group of [".passage:last-child :is(h1:not(.sr), h2, .opt, .task, .hint, .points)", ".lesson-bar :is(.btn, .play, .way ol)"]) {
     const all = [...page.querySelectorAll(group)].filter(isShown);
     all.forEach((one, index) => {
       const isCut = box(one).left < 0 || box(one).right > width + 1 || one.scrollWidth > one.clientWidth + 1;
@@ -48,19 +48,18 @@ window.judgeStop = () => {
   });
 
   if (document.documentElement.scrollWidth > width) problems.push("the page scrolls sideways");
-  const heading = page.querySelector("#caption :is(h1, h2)");
-  const bar = page.querySelector(".overview-bar");
+  // A panel may scroll, and `one_button.js` judges that. A line never does in a large window.
   const isHint = page.querySelector(".hint");
-  if (!isHint && (box(heading).top < 0 || box(heading).bottom > Math.min(innerHeight, box(bar).top))) {
-    problems.push("the caption is out of view");
+  if (page.matches(".has-line") && !isHint) {
+    const text = box(page.querySelector(".passage:last-child"));
+    if (text.top < -1 || text.top + 20 > Math.min(innerHeight, box(page.querySelector(".lesson-bar")).top)) {
+      problems.push("the caption is out of view");
+    }
+    const hidden = document.documentElement.scrollHeight - innerHeight;
+    if (innerHeight >= 650 && innerWidth >= 900 && hidden > 1) problems.push(`the page scrolls by ${hidden} pixels`);
   }
 
-  const isLarge = innerHeight >= 650;
-  if (isLarge && !isHint && document.documentElement.scrollHeight > innerHeight + 1) {
-    problems.push(`the page scrolls by ${document.documentElement.scrollHeight - innerHeight} pixels`);
-  }
-
-  const extras = ".story, .timeline, .inv, .looks";
+  const extras = ".timeline, .inv, .looks";
   problems.push(...[...page.querySelectorAll(extras)].map((it) => `${it.classList} was never introduced`));
 
   return {
@@ -71,7 +70,7 @@ window.judgeStop = () => {
     picture: [...stage.querySelectorAll("svg *")]
       .map((it) => [...it.attributes].map((a) => `${a.name}=${a.value}`).sort().join(" ") + (it.childElementCount ? "" : it.textContent))
       .join("\n"),
-    is_ordinary: hasPicture && page.querySelector(".ask, .feedback, .goals, .vary") === null,
+    is_ordinary: hasPicture && page.querySelector(".passage:last-child :is(.ask, .feedback, .goals, .vary)") === null,
     is_helped: isHint !== null,
     has_movement: page.querySelector(".replay:not([aria-disabled], [hidden])") !== null,
     is_last: page.matches(".summing-up"),

@@ -19,7 +19,7 @@ const MEDIAN_MAX: usize = 60;
 
 const PRESSES_MAX: usize = 100;
 
-const CONTINUE: &str = ".overview .lead-on";
+const CONTINUE: &str = ".lead-on";
 
 /// The result of `overviews.js`.
 #[derive(Deserialize)]
@@ -51,7 +51,7 @@ impl Page {
     }
 
     async fn stop(&self) -> WebDriverResult<Stop> {
-        self.until("an overview", "document.querySelector('.overview .stage')").await?;
+        self.until("an overview", "document.querySelector('.led .stage')").await?;
         self.settle().await?;
         self.evaluate(include_str!("overviews.js")).await?;
         self.when_drawn("judgeStop()").await?.convert()
@@ -59,6 +59,9 @@ impl Page {
 
     /// Presses a button of the bar, and waits for another caption.
     async fn turn_to(&self, button: &str, from: &Stop) -> WebDriverResult<Stop> {
+        while button == CONTINUE && self.scrolls_first().await? {
+            self.press(button).await?;
+        }
         self.press(button).await?;
         let old = serde_json::json!(from.caption);
         let is_new = format!(
@@ -171,14 +174,14 @@ page.evaluate("const it = document.querySelector('.lead-on'); if (!document.quer
 page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
 page.sees(".mistake", "Once all three").await?;
         page.press_labeled(".feedback button", "Why?").await?;
-        page.sees(".further", "another node still has").await?;
+        page.sees(".unfolded", "another node still has").await?;
         assert_eq!(page.accessibility_violations().await?, [""; 0]);
 
         page.lead_on("Continue").await?;
         let stop = page.stop().await?;
-        let headline = page.text(".headline").await?;
+        let headline = page.text(".passage:last-child > :is(.headline, .lead)").await?;
         page.follow_here(".as-text").await?;
-        page.sees(".passage:target", &headline).await?;
+        page.sees(".passage:target", headline.trim()).await?;
         page.press_labeled(".passage:target a", "Watch this").await?;
         assert_same(&stop, &page.stop().await?, "reading the text");
         Ok(())
@@ -249,7 +252,7 @@ fn continue_on_the_start_page_restores_the_stop() {
                 }
                 if left_at.contains(&presses) {
                     page.press(".brand").await?;
-                    page.until("the start page", "!document.querySelector('.overview')").await?;
+                    page.until("the start page", "!document.querySelector('.led')").await?;
                     page.refresh().await?;
                     page.press_labeled("a", "Continue").await?;
                     assert_same(&stop, &page.stop().await?, "leaving");
@@ -297,7 +300,7 @@ fn the_last_goal_is_reached_with_the_buttons_of_the_bar() {
         page.press(CONTINUE).await?;
 
         page.press_labeled(".acts-now .btn", "Crash").await?;
-        page.press(".overview-bar .play").await?;
+        page.press(".lesson-bar .play").await?;
         page.sees("#caption[aria-live=polite]", "Goal reached").await?;
         assert!(page.is_true("document.activeElement.matches('.lead-on')").await?);
 
@@ -307,7 +310,7 @@ fn the_last_goal_is_reached_with_the_buttons_of_the_bar() {
             page.press(button).await?;
             page.settle().await?;
         }
-        page.sees(".line", "Goal reached").await?;
+        page.sees(".outcome", "Goal reached").await?;
         assert_eq!(page.fingerprint().await?, reached);
         Ok(())
     });

@@ -1,7 +1,8 @@
 //! Presenter mode: clickers, exploring, freezing, the window of notes, lessons before an audience, and what is legible.
 
 use quorarium::lesson::Block;
-use quorarium::lesson::prose::plain;
+use quorarium::lesson::course::is_core;
+use quorarium::lesson::prose::{Inline, plain};
 use quorarium::presets::{self, Preset};
 use thirtyfour::prelude::*;
 
@@ -33,7 +34,7 @@ const LEGIBLE: &str = "
         const range = document.createRange();
         range.selectNodeContents(node);
         const box = drawn ? element.getBoundingClientRect() : range.getBoundingClientRect();
-        const room = ((element.closest('.typed') ? null : element.closest('.words')) ?? drawn ?? document.body).getBoundingClientRect();
+        const room = ((element.closest('.typed') ? null : element.closest('.words, .passage:last-child')?.closest('.words, .narrative')) ?? drawn ?? document.body).getBoundingClientRect();
         if (box.left < room.left - 1 || box.right > room.right + 1 || box.top < room.top - 1 || box.bottom > room.bottom + 1)
             found.push(`${node.data} leaves its room`);
         if (room.right > innerWidth + 1 || room.bottom > innerHeight + 1) found.push(`${node.data} is off the screen`);
@@ -195,7 +196,7 @@ fn the_longest_questions_and_answers_are_not_clipped() {
             let (mut wrong, mut answers) = (Vec::new(), 0);
             for click in 0..30 {
                 page.is_legible(&format!("{id}/{part} {click}"), &mut wrong).await?;
-                answers += u32::from(page.is_true("document.querySelector('.said .right')").await?);
+                answers += u32::from(page.is_true("document.querySelector('.feedback')").await?);
                 page.keys(Key::PageDown + "").await?;
                 if !page
                     .is_true(&format!("location.hash.startsWith('#/learn/{id}/{part}')"))
@@ -344,16 +345,14 @@ fn in_a_lesson_the_answer_is_hidden_until_the_next_click() {
         let mut wrong = Vec::new();
         page.viewport(1920, 1080).await?;
         page.present("#/learn/raft-roles/2?present=1").await?;
-        assert_eq!(page.big().await?, "Counting the votes");
-        next().await?;
-        assert_eq!(page.big().await?, "When does A become the leader?");
-        assert_eq!(
-            page.evaluate("return document.querySelectorAll('.asks li').length")
-                .await?
-                .convert::<u64>()?,
-            3
-        );
-        assert!(!page.is_true("document.querySelector('.right')").await?, "the answer is hidden");
+        let heading = page.big().await?;
+        while page.count(".ask").await? == 0 {
+            next().await?;
+            page.settle().await?;
+        }
+        assert_eq!((page.big().await?, page.count(".ask li").await?), (heading.clone(), 3));
+        page.sees(".ask h2", "When does A become the leader?").await?;
+        assert_eq!(page.count(".right").await?, 0, "the answer is hidden");
         page.is_legible("a question", &mut wrong).await?;
         page.screenshot("present-question").await?;
         let asked = page.fingerprint().await?;
@@ -363,12 +362,12 @@ fn in_a_lesson_the_answer_is_hidden_until_the_next_click() {
         next().await?;
         page.keys(Key::Backspace + "").await?;
         assert_eq!(page.fingerprint().await?, asked);
-        assert_eq!(page.big().await?, "When does A become the leader?");
+        assert_eq!(page.big().await?, heading);
         for round in ["Vote", "Talk to a neighbor", "Vote again"] {
             assert_eq!((&*page.text(".round").await?, &page.fingerprint().await?), (round, &asked));
             next().await?;
         }
-        page.until("the answer", "document.querySelector('.right b')").await?;
+        page.until("the answer", "document.querySelector('.feedback .right')").await?;
         page.is_legible("an answer", &mut wrong).await?;
         page.screenshot("present-answer").await?;
         let answered = page.fingerprint().await?;
@@ -379,14 +378,59 @@ fn in_a_lesson_the_answer_is_hidden_until_the_next_click() {
         assert_eq!(page.fingerprint().await?, answered);
         let found = page.accessibility_violations().await?;
         assert!(found.is_empty(), "{found:#?}");
-        next().await?;
-        page.until("the next part", "location.hash.startsWith('#/learn/raft-roles/3')").await?;
-        page.until(
-            "its title",
-            "document.querySelector('.presenting .big')?.textContent === 'Heartbeats'",
-        )
-        .await?;
+        page.keys("n").await?;
+        let is_next = "location.hash.startsWith('#/learn/raft-roles/3') && document.querySelector('.presenting .big')";
+        page.until("the next part", is_next).await?;
         assert!(wrong.is_empty(), "{wrong:#?}");
         page.assert_no_console_errors().await
     });
+}
+
+#[test]
+fn a_remote_shows_every_caption_of_a_core_lesson() {
+    const CLICKS_MAX: usize = 100;
+    let Some(browser) = Browser::open() else { return };
+    let (mut shown, mut missing) = (0, Vec::new());
+
+    for lesson in sample(1, course().into_iter().filter(|lesson| is_core(&lesson.id))) {
+        for part in 0..lesson.own_parts() {
+            let address = format!("#/learn/{}/{}", lesson.id, part + 1);
+            let mut slides = String::new();
+            browser.run(async |page| {
+                page.viewport(1920, 1080).await?;
+                page.present(&format!("{address}?present=1")).await?;
+                for _ in 0..CLICKS_MAX {
+                    // Only the end of a long text is sure to be on the slide.
+                    let read = format!(
+                        "location.hash.startsWith('{address}?') && [...document.querySelectorAll(
+                        '.big, .passage:last-child')].map(element => element.textContent).join()"
+                    );
+                    let Some(text) =
+                        page.when_drawn(&read).await?.json().as_str().map(str::to_string)
+                    else {
+                        break;
+                    };
+                    slides += &text;
+                    page.keys(Key::PageDown + "").await?;
+                }
+                page.assert_no_console_errors().await
+            });
+
+            // Values are filled in, so only the fixed words can be compared.
+            let is_shown = |text: &[Inline]| {
+                text.iter().all(
+                    |inline| !matches!(inline, Inline::Words(words) if !slides.contains(words)),
+                )
+            };
+            for block in &lesson.parts[part].blocks {
+                match block {
+                    Block::Headline(text) if is_shown(text) => shown += 1,
+                    Block::Headline(text) => missing.push(format!("{address}: {}", plain(text))),
+                    _ => {}
+                }
+            }
+        }
+    }
+    println!("{shown} captions are shown");
+    assert!(shown > 0 && missing.is_empty(), "{missing:#?}");
 }

@@ -20,7 +20,6 @@ fn a_lesson_asks_about_earlier_ones_and_shows_what_they_explained() {
             let display = "getComputedStyle(it).display !== 'none'";
             format!("[...document.querySelectorAll('{selector}')].some(it => {display})")
         };
-        assert!(!page.is_true(&is_seen(".timeline")).await?, "a later lesson explains it");
         assert!(!page.is_true(&is_seen(".bdg")).await?, "terms are explained later");
         page.evaluate("localStorage.setItem('quorarium-progress', '1~why-agree.1')").await?;
         page.open("#/learn/quorums").await?;
@@ -30,12 +29,11 @@ fn a_lesson_asks_about_earlier_ones_and_shows_what_they_explained() {
             page.until(question, asks).await?;
             page.keys("1").await?;
             page.keys(".").await?;
-            page.until("its answer", "document.querySelector('.ask .right')").await?;
+            page.until("its answer", "document.querySelector('.feedback')").await?;
             page.keys("n").await?;
         }
         page.until("its first part", &first).await?;
         page.open("#/learn/raft-snapshots/1").await?;
-        assert!(page.is_true(&is_seen(".timeline")).await?);
         assert!(page.is_true(&is_seen(".bdg")).await?);
         page.assert_no_console_errors().await
     });

@@ -50,7 +50,7 @@ const LOOKS: &str = "
             ...names.map(name => style[name])].join(' | ');
     };
     document.activeElement.blur();
-    document.fonts.ready.then(() => done([...document.querySelectorAll('body, body :not(#news *)')].map(look)));";
+    document.fonts.ready.then(() => done([...document.querySelectorAll('body, body *')].map(look)));";
 
 /// Goes to another place without loading the page anew. Progress is forgotten, since the page shows it.
 const GO: &str = "

@@ -16,10 +16,13 @@ const CAPTION_FITS: &str = "document.querySelector('.claim .headline')?.getBound
     && [...document.querySelectorAll('.claim, .claim :is(.brief, .story-headline, .story-detail)')]
         .every(it => it.scrollHeight <= it.clientHeight + 2)";
 
+const HEADING_FITS: &str = "document.querySelector('.narrative .headline > span')?.offsetHeight
+    <= document.querySelector('.narrative .headline')?.offsetHeight";
+
 const BAR_COVERS_NOTHING: &str =
     "document.querySelector('.dock')?.getBoundingClientRect().top >= innerHeight";
 
-const TEXT_HAS_ROOM: &str = "document.querySelector('.story .pane')?.clientHeight > 100";
+const TEXT_HAS_ROOM: &str = "document.querySelector('.narrative')?.clientHeight > 100";
 
 const PICTURE_HAS_ROOM: &str = "document.querySelector('.stage')?.clientHeight > 200";
 
@@ -37,10 +40,10 @@ fn captions_fit_with_wider_text_spacing() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1280, 720).await?;
-        for address in [STORY, "#/learn/raft-snapshots/1"] {
+        for (address, fits) in [(STORY, CAPTION_FITS), ("#/learn/raft-snapshots/1", HEADING_FITS)] {
             page.open(address).await?;
             page.evaluate(WIDEN_SPACING).await?;
-            page.until(address, CAPTION_FITS).await?;
+            page.until(address, fits).await?;
             page.until(address, PICTURE_HAS_ROOM).await?;
         }
         Ok(())

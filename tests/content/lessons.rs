@@ -13,6 +13,7 @@ mod overviews;
 mod paths;
 mod pictures;
 mod playing;
+mod reading;
 mod resuming;
 mod setbacks;
 mod solutions;

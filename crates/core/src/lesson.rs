@@ -25,11 +25,15 @@ mod layout;
 mod markdown;
 #[doc(hidden)]
 pub mod overview;
+#[doc(hidden)]
+pub mod passage;
 pub mod path;
 mod picture;
 pub mod player;
 pub mod progress;
 pub mod prose;
+#[doc(hidden)]
+pub mod reading;
 mod slider;
 pub mod solution;
 
@@ -258,7 +262,7 @@ pub enum Block {
     Do(Do),
     /// One script run by several protocols, by its name.
     Compare(String),
-    /// The text of an experiment, whose plot is shown in the prose.
+    /// The text of an experiment, whose plot takes the place of the cluster.
     Experiment(String),
     /// A note for the teacher.
     Note(Vec<Prose>),
@@ -272,7 +276,7 @@ pub enum Block {
     Picture(Picture),
     /// Code for the learner to fix or write, with its tests.
     Exercise(Box<Exercise>),
-    /// The headline above the picture, for as long as the run stays in the state in which the reader comes to this block.
+    /// The heading of a stop, or the lead-in of a later passage in it.
     Headline(Text),
     /// The only buttons that the part offers below the picture.
     Controls(Vec<Control>),
@@ -280,7 +284,7 @@ pub enum Block {
     Slider(Slider),
     /// From here on, the diagram with this name follows the run.
     Diagram(String),
-    /// In the first part, it makes the lesson an overview, which is shown one caption at a time.
+    /// In the first part, it makes the lesson an overview, whose text is a series of captions.
     Overview(Overview),
     /// In the first part, the settings of a lesson that shows only what its text is about.
     Layout(Layout),

@@ -6,7 +6,7 @@
  * @typedef {object} Picture
  * @property {string[]} recalls The lessons whose readers get a review question before the first part.
  * @property {string} style
- * @property {string} html The page with an empty stage.
+ * @property {string} html The page. A lesson has its still in it, and none of the properties below.
  * @property {number[]} widths
  * @property {number[]} heights
  * @property {string[][]} stages The contents of the stage, by width and then by height.
@@ -100,7 +100,7 @@ const earlyPicture = (() => {
     let drawn = "";
     const redraw = () => {
       const size = `${stage.clientWidth} ${stage.clientHeight}`;
-      if (size !== drawn) draw(stage, picture);
+      if (picture.stages && size !== drawn) draw(stage, picture);
       drawn = size;
     };
     redraw();

@@ -21,8 +21,8 @@ pub fn lesson_header(title: &str) -> String {
     header(&format!("<p class=\"crumb\"><b>{}</b></p>", escaped(title)))
 }
 
-/// The headline, an empty stage and the caption. `authored` is the headline that a lesson sets.
-pub fn stagebox(state: &LabState, has_console: bool, authored: Option<&str>) -> String {
+/// The headline, an empty stage and the caption.
+pub fn stagebox(state: &LabState, has_console: bool) -> String {
     let (run, scene) = (&state.run, &state.run.shown.scene);
     let brief = match run.explanation_at(scene.step) {
         Some(told) => format!("<b>{}</b> {}", escaped(&told.says), escaped(&told.why)),
@@ -43,15 +43,14 @@ pub fn stagebox(state: &LabState, has_console: bool, authored: Option<&str>) -> 
     }
     let note = run.caption().map(|it| format!("<p class=\"remark\">{}</p>", escaped(it)));
     let brief = format!("<p class=\"brief\">{brief}</p>");
-    let (class, below) = match authored {
-        Some(_) => ("claim authored", String::new()),
-        None if run.session().stops().is_empty() => ("claim", brief),
-        None => (
+    let (class, below) = match run.session().stops().is_empty() {
+        true => ("claim", brief),
+        false => (
             "claim noted",
             format!("{brief}<div class=\"scenario-note\">{}</div>", note.unwrap_or_default()),
         ),
     };
-    let headline = authored.unwrap_or(&scene.headline);
+    let headline = &scene.headline;
     format!(
         "<div class=\"stagebox\"><div class=\"{class}\"><p class=\"headline\" data-length=\"{}\">{}</p>{below}</div>{stage}</div>",
         headline::length(headline),
@@ -69,7 +68,6 @@ fn service_data(state: &LabState) -> String {
 }
 
 /// The bottom bar without its controls. It has its final height, so that the stage does not move.
-pub fn dock(has_actions: bool) -> String {
-    let actions = if has_actions { "<div class=\"acts-now\"></div>" } else { "" };
-    format!("<div class=\"dock lab-bar\"><p>{LOADING}</p>{actions}</div>")
+pub fn dock() -> String {
+    format!("<div class=\"dock lab-bar\"><p>{LOADING}</p><div class=\"acts-now\"></div></div>")
 }

@@ -1,15 +1,12 @@
-//! The stage of an early picture. Its layout depends on the window, so it is drawn in several sizes, and the page interpolates
+//! The stage of a lab's early picture. Its layout depends on the window, so it is drawn in several sizes, and the page interpolates
 //! between them.
 
 use quorarium::web::lab::state::LabState;
 use quorarium_core::render::description::{Assembled, Description};
 use quorarium_core::render::layout::Beside;
-use quorarium_core::render::selection::{self, Mark};
 use quorarium_core::render::stage::{self, Seen, StageParams};
-use quorarium_core::render::target::Target;
-use quorarium_core::render::{Form, Frame, Shape, quorum, svg};
+use quorarium_core::render::{Form, Frame, Shape, svg};
 use quorarium_core::session::scene::Scene;
-use quorarium_core::session::why::Quorum;
 use quorarium_core::text::escaped;
 
 /// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes
@@ -20,44 +17,25 @@ pub struct Grid {
     pub heights: &'static [u32],
 }
 
-/// How a lab or a lesson shows its state.
-#[derive(Default)]
-pub struct View {
-    pub beside: Beside,
-    pub description: Description,
-    /// The targets that the open question or goal is about.
-    pub focus: Vec<Target>,
-    pub quorums: Vec<Quorum>,
-    pub has_console: bool,
-}
+/// The contents of the `svg` element, by width and then by height. A phone has its console below the stage, and not beside it.
+pub fn draw(state: &LabState, grid: &Grid, is_beside_console: bool) -> Vec<Vec<String>> {
+    let shown = &state.run.shown;
+    let assemble =
+        |scene: &Scene| Description::default().assemble(state.run.session(), scene.clone());
+    let Assembled { scene, painter, .. } = assemble(&shown.scene);
+    let before = shown.before.as_deref().map(|before| assemble(before).scene);
+    let stage = if is_beside_console { stage::beside_console(&scene) } else { painter.stage };
 
-impl View {
-    /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage.
-    pub fn draw(&self, state: &LabState, grid: &Grid, is_phone: bool) -> Vec<Vec<String>> {
-        let shown = &state.run.shown;
-        let assemble =
-            |scene: &Scene| self.description.assemble(state.run.session(), scene.clone());
-        let Assembled { scene, painter, .. } = assemble(&shown.scene);
-        let before = shown.before.as_deref().map(|before| assemble(before).scene);
-        let stage = if self.has_console && !is_phone {
-            stage::beside_console(&scene)
-        } else {
-            painter.stage
-        };
-        let (beside, clock) = (self.beside, state.on_stage().1);
-        let draw = |frame| {
-            let layout = (stage.layout)(&scene, frame, beside);
-            let mut shapes = quorum::shapes(&scene, &self.quorums, &layout);
-            let seen = Seen { selected: None, before: before.as_ref() };
-            let params = StageParams { frame, clock, selected: None, beside };
-            shapes.extend(stage.picture(&scene, seen, params));
-            selection::mark(&mut shapes, &self.focus, Mark::Focus);
-            shapes.into_iter().filter_map(Shape::inert).map(|shape| element(&shape)).collect()
-        };
-        let column =
-            |&width| grid.heights.iter().map(|&height| draw(Frame { width, height })).collect();
-        grid.widths.iter().map(column).collect()
-    }
+    let draw = |frame| {
+        let seen = Seen { selected: None, before: before.as_ref() };
+        let (clock, beside) = (state.on_stage().1, Beside::default());
+        let shapes =
+            stage.picture(&scene, seen, StageParams { frame, clock, selected: None, beside });
+        shapes.into_iter().filter_map(Shape::inert).map(|shape| element(&shape)).collect()
+    };
+    let column =
+        |&width| grid.heights.iter().map(|&height| draw(Frame { width, height })).collect();
+    grid.widths.iter().map(column).collect()
 }
 
 /// Attributes that have their default value, and would only add to the download.

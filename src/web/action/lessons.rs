@@ -5,17 +5,19 @@ use super::commands::commands;
 commands! {
     /// The commands of a lesson's text. Blocks and answers are given by their index.
     pub enum LessonCommand: "guide" {
-        /// Shows the text after an answer, or else performs the lesson's next actions or the step that answers its question.
+        /// Scrolls to text that is out of view, or else shows the next passage.
         Continue = "on",
         Back = "back",
         NextPart = "next",
         Restart = "restart",
-        /// Repeats the movement that leads to an overview's stop.
+        /// Repeats the movement that leads to the present stop.
         Replay = "replay",
-        /// Leaves an overview's story, to act on its cluster.
+        /// Leaves the story, to act on its cluster.
         TakeOver = "take-over",
-        /// Opens or closes the further text of a stop.
-        More = "more",
+        /// Opens or closes the further text of the passage that begins with this block.
+        More(block: usize) = "more",
+        /// Reports that the end of the text has come into view.
+        Scrolled = "scrolled",
         Choose(answer: usize) = "choose",
         Hint(block: usize) = "hint",
         ShowSolution(block: usize) = "show",

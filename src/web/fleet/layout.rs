@@ -31,10 +31,9 @@ impl FleetPage {
         let (headline, why) = moment.claim();
         html! {
             <>
-                { self.story.clone() }
                 <div class="floor" ref={&self.floor.node}>
                     <div>
-                        <@{if self.story.is_some() { "h2" } else { "h1" }} class="says">{ headline }</@>
+                        if !self.is_in_lesson { <h1 class="says">{ headline }</h1> }
                         <p class="because">{ why }</p>
                         if let Some((name, at)) = self.departure.as_ref().filter(|_| moment.has_left_scenario()) {
                             <p class="departure">
@@ -51,14 +50,14 @@ impl FleetPage {
         }
     }
 
-    /// The picture for a slide or an embed.
-    pub(super) fn picture(&self) -> Html {
+    /// The picture for a slide or an embed, with a lesson's `text` beside it.
+    pub fn picture(&self, text: Html) -> Html {
         let Some(moment) = self.moment() else {
             return html! { <div class="fleet">{ self.placeholder() }</div> };
         };
         html! {
             <div class="fleet">
-                { self.story.clone() }
+                { text }
                 <div class="floor" ref={&self.floor.node}>{ self.stage(&moment) }</div>
                 { self.curve(&moment) }
                 if self.selected.is_some() { <aside class="panel">{ self.range(&moment) }</aside> }
@@ -145,7 +144,7 @@ impl FleetPage {
                     else if let Some(reached) = self.clock.reached { { tr!("only {speed} (no steps skipped)", speed = times(reached)) } }
                 </span>
                 <span class="grow" />
-                if self.story.is_none() && self.view == View::Stores {
+                if !self.is_in_lesson && self.view == View::Stores {
                     <button type="button" class="btn quiet" aria-pressed={self.shows_heartbeats.to_string()} data-do={Command::Heartbeats}>{ tr!("Heartbeats") }</button>
                 }
                 { button("btn quiet wide", if self.clock.shows_whole { tr!("Show 16 s") } else { tr!("Show whole run") }, Command::WholeRun) }

@@ -37,9 +37,9 @@ pub struct FleetPage {
     pub(super) wording: Option<String>,
     /// A run that is being simulated without being drawn. The current one stays on the screen until that is done.
     pub(super) loading: Option<(FleetSession, Purpose)>,
-    /// The text of the lesson that is played on this page, if there is one.
-    pub story: Option<Html>,
-    /// The range that this text is about, whose replicas are marked.
+    /// True if a lesson is played on this page.
+    pub(super) is_in_lesson: bool,
+    /// The range that its text is about, whose replicas are marked.
     pub story_range: Option<RangeId>,
     /// The built-in scenario that is shown, as long as the reader has not acted on it.
     pub(super) preset: Option<String>,
@@ -75,7 +75,7 @@ impl FleetPage {
             session: None,
             wording: None,
             loading: None,
-            story: None,
+            is_in_lesson: false,
             story_range: None,
             preset: None,
             departure: None,
@@ -109,7 +109,7 @@ impl FleetPage {
 
     /// The page of a lesson's run.
     pub fn for_lesson(remote: &Remote, session: FleetSession) -> FleetPage {
-        let mut page = FleetPage { story: Some(Html::default()), ..FleetPage::new(remote) };
+        let mut page = FleetPage { is_in_lesson: true, ..FleetPage::new(remote) };
         page.show(session);
         page
     }
@@ -185,7 +185,7 @@ impl FleetPage {
 
 impl Playable for FleetPage {
     fn class(&self) -> String {
-        format!("app lab fleet{}", if self.story.is_some() { " led" } else { "" })
+        "app lab fleet".to_string()
     }
 
     fn view(&self) -> Html {
@@ -193,7 +193,7 @@ impl Playable for FleetPage {
     }
 
     fn figure(&self) -> Html {
-        self.picture()
+        self.picture(Html::default())
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
@@ -236,7 +236,7 @@ impl Playable for FleetPage {
     }
 
     fn snapshot(&self) -> Option<Snapshot> {
-        self.story.is_none().then(|| self.wanted()).flatten().map(Wanted::snapshot)
+        (!self.is_in_lesson).then(|| self.wanted()).flatten().map(Wanted::snapshot)
     }
 
     fn unfinished(&self) -> Option<Query> {
@@ -248,7 +248,7 @@ impl Playable for FleetPage {
     }
 
     fn script(&self) -> Option<String> {
-        self.moment().filter(|_| self.story.is_none()).map(|it| self.text_until(it.session, it.at))
+        self.moment().filter(|_| !self.is_in_lesson).map(|it| self.text_until(it.session, it.at))
     }
 
     fn stills(&self) -> Option<Stills> {
@@ -287,7 +287,7 @@ impl Playable for FleetPage {
     }
 
     fn layout(&self) -> Layout {
-        if self.story.is_some() { Layout::Whole } else { Layout::Figure }
+        if self.is_in_lesson { Layout::Whole } else { Layout::Figure }
     }
 
     fn is_busy(&self) -> bool {

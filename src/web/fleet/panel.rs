@@ -36,7 +36,7 @@ fn on_scale(speed: f64) -> u32 {
 impl FleetPage {
     pub(super) fn panel(&self, moment: &Moment) -> Html {
         let settings = match self.view {
-            _ if self.story.is_some() => None,
+            _ if self.is_in_lesson => None,
             View::Stores => self.shows_heartbeats.then(|| self.speedometer(moment)),
             _ => Some(controls(moment.session.fleet())),
         };

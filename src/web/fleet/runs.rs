@@ -285,7 +285,7 @@ impl FleetPage {
 
     fn go_to_lab(&self, lab: Session) {
         // A lesson or an embed stays where it is.
-        let opens_beside = self.story.is_some() || self.handle.page.mode != Mode::Alone;
+        let opens_beside = self.is_in_lesson || self.handle.page.mode != Mode::Alone;
         let (handle, go) = (
             self.handle.clone(),
             if self.is_reopening { location::replace } else { location::visit },

@@ -203,9 +203,8 @@ impl LiveLab {
         state.inquiry.help = if allows_actions { self.help } else { self.help.min(Help::Reasons) };
 
         let options = &state.view_options;
-        let is_authored = state.reader.is_reading() || self.appearance.headline.is_some();
         let has_caption_line =
-            !is_authored && !options.is_presenting && options.view != View::Tables;
+            !state.reader.is_reading() && !options.is_presenting && options.view != View::Tables;
         state.inquiry.stalls = if has_caption_line { self.stalls } else { Stalls::Never };
 
         let is_asked =

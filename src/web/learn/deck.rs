@@ -1,32 +1,37 @@
-//! The slides of a lesson's part: its title, its stops, its questions and its goals.
+//! Presents a lesson. Its slides are the reader's own stops, and a question also has rounds of voting.
 
-use super::figure::Figure;
 use super::lesson::LabLesson;
+use super::narrative::Medium;
 use super::part::LessonPart;
-use crate::web::action::{Commands, LessonCommand, UiAction};
+use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::live::deck::{self, Extras, Stride};
-use crate::web::lab::state::LabState;
 use crate::web::player::presenter::{self, Deck, NewPresenter, present};
 use crate::web::player::{Playable, find};
 use crate::web::present::command::Command;
-use crate::web::present::font_size::{fit, fit_choices};
 use crate::web::present::notes::NotesUpdate;
-use crate::web::present::slide::words;
-use crate::web::present::slides::{Click, Round, Slide, Slides};
-use crate::web::present::visit_presenting;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::present::rounds::Round;
 use quorarium_core::language::{is_translating, tr};
 use quorarium_core::lesson::Block;
-use quorarium_core::lesson::player::{Outcome, Pending, Question, ShownBlock};
+use quorarium_core::lesson::passage::{Kind, Passage};
+use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::prose::{Prose, plain};
-use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
-lazy!(CODE: NewPresenter, present_after_learn, "", |remote| present(remote, Box::new(LessonDeck(None))));
+lazy!(CODE: NewPresenter, present_after_learn, style_sheets!("lesson-slide.css"), |remote| {
+    present(remote, Box::new(LessonDeck::default()))
+});
 
-/// The slides that have been shown, once there are any.
-struct LessonDeck(Option<Slides>);
+/// How much the picture is enlarged on a 1920 by 1080 slide. It shares the slide with the text, and keeps about the size that
+/// it is laid out for on a laptop.
+const ZOOM: f64 = 1.7;
+
+#[derive(Default)]
+struct LessonDeck {
+    /// The round of the open question, if that is beyond the first.
+    later_round: Option<Round>,
+}
 
 impl Deck for LessonDeck {
     fn slide(
@@ -36,22 +41,38 @@ impl Deck for LessonDeck {
         is_frozen: bool,
     ) -> Option<presenter::Slide> {
         let lesson: &LabLesson = find(page)?;
-        let (part, state) = (&lesson.part, &lesson.lab.state);
-        let slides = self.0.get_or_insert_with(|| Slides::new(state.run.place()));
-        let is_at_stop = slides.mark().step == state.run.step()
-            && state.run.bookmark.is_none()
-            && !state.playback.is_replaying();
-        let slide = is_at_stop.then(|| slides.page());
+        let (part, run) = (&lesson.part, lesson.run_state());
+        self.later_round.take_if(|_| part.open_question().is_none());
+
+        let title = part.stop_title(&run);
+        let is_summary = part.reading.passage().kind == Kind::Summary;
         let extras = Extras {
-            words: slide
-                .and_then(|it| part.slide_words(it, state))
-                .unwrap_or_else(|| deck::step_words(state)),
-            status: html! { if let Some(Slide::Ask(_, round)) = slide { <p class="round">{ round.says() }</p> } },
-            figure: lesson.figure(Figure::below_stage),
-            offers: part.goal_buttons(),
+            class: classes!(
+                "of-lesson",
+                is_summary.then_some("summing-up"),
+                part.has_long_setup().then_some("dense"),
+                lesson.picture_classes()
+            ),
+            words: match is_on_detour(lesson) {
+                true => deck::step_words(&lesson.lab.state),
+                false => {
+                    html! { <div class="said"><h1 class={classes!("big", title.size())}>{ title.html.clone() }</h1></div> }
+                }
+            },
+            status: Some(html! {
+                <>
+                    if let Some(round) = self.round(part) { <p class="round">{ round.says() }</p> }
+                    { lesson.warnings() }
+                </>
+            }),
+            text: part.narrative(&run, Medium::Slide, Html::default()),
+            in_place_of_picture: lesson.plot(),
+            figure: lesson.figure_on_stage(),
+            is_asking: part.is_asking(),
             ..Extras::default()
         };
-        Some(deck::slide(&lesson.lab, extras, part.speaker_notes(state, slides, is_frozen)))
+        let notes = NotesUpdate { caption: title.words, ..self.notes(lesson, is_frozen) };
+        Some(deck::slide(&lesson.lab, extras, notes))
     }
 
     fn run(
@@ -61,228 +82,119 @@ impl Deck for LessonDeck {
         is_frozen: bool,
     ) -> Result<(), String> {
         let Some(lesson) = find::<LabLesson>(page) else { return Ok(()) };
-        if let Some((is_forward, stride)) = deck::run_on_lab(&mut lesson.lab.state, &command) {
-            self.turn(lesson, is_forward, stride, is_frozen);
-        } else if let Command::Choose(answer) = command {
-            lesson.run(LessonCommand::Choose(answer));
+        match (deck::run_on_lab(&mut lesson.lab.state, &command), command) {
+            (Some((true, stride)), _) => self.go_on(lesson, stride, is_frozen),
+            (Some((false, _)), _) => self.go_back(lesson, is_frozen),
+            (None, Command::Choose(answer)) => lesson.run(LessonCommand::Choose(answer)),
+            (None, _) => {}
         }
         Ok(())
     }
 
     fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
         let Some(lesson) = find::<LabLesson>(page) else { return Ok(()) };
-        let (command, state) = (LessonCommand::of(&action), &lesson.lab.state);
-        let waits =
-            lesson.part.waits() && state.run.bookmark.is_none() && !state.playback.is_playing;
-        match (command, action) {
-            (Some(LessonCommand::NextPart), _) => visit_presenting(&lesson.part.next().0),
-            (Some(LessonCommand::Restart), _) | (_, UiAction::Reset) => {
-                self.0 = None;
-                lesson.run(LessonCommand::Restart);
+        let waits = !lesson.is_exploring()
+            && lesson.part.reading.next().is_some()
+            && !lesson.is_replaying();
+        match action {
+            UiAction::StepBy(1) | UiAction::TogglePlay if waits => {
+                self.go_on(lesson, Stride::Step, false);
+                Ok(())
             }
-            (Some(command), _) => lesson.run(command),
-            (_, UiAction::StepBy(1) | UiAction::TogglePlay) if waits => {
-                self.turn(lesson, true, Stride::Step, false)
-            }
-            (_, action) => return deck::apply(page, action),
+            action => deck::apply(page, action),
         }
-        Ok(())
     }
 
     fn fit(&self, page: &mut dyn Playable) {
-        deck::fit(page);
+        deck::fit(page, ZOOM);
     }
 }
 
 impl LessonDeck {
-    /// Goes to the next or the previous slide.
-    fn turn(&mut self, lesson: &mut LabLesson, is_forward: bool, stride: Stride, is_frozen: bool) {
-        let state = &mut lesson.lab.state;
-        if state.playback.is_replaying() {
-            // A click during a replay ends it at once.
-            state.playback.end_replay(&mut state.run);
-            if is_forward {
-                return;
-            }
-        }
-        let here = state.run.place();
-        let slides = self.0.get_or_insert_with(|| Slides::new(here.clone()));
-        if is_forward && slides.is_last() && lesson.part.waits() {
-            go(state, slides.mark());
-        }
-        let pending = lesson.part.now.player.pending();
-        match if is_forward {
-            slides.next(pending, stride != Stride::Step)
-        } else {
-            slides.previous()
-        } {
-            Click::Turn => {}
-            Click::To(bookmark) => go(state, &bookmark),
-            Click::GoOn => {
-                lesson.run(LessonCommand::Continue);
-                let run = &lesson.lab.state.run;
-                slides.arrive(Bookmark { step: run.session().last_step(), ..run.place() });
-            }
+    fn round(&self, part: &LessonPart) -> Option<Round> {
+        part.open_question().map(|_| self.later_round.unwrap_or(Round::Vote))
+    }
+
+    /// The next click. A room that agrees needs no second vote, so a step goes straight to the answer.
+    fn go_on(&mut self, lesson: &mut LabLesson, stride: Stride, is_frozen: bool) {
+        let reading = &lesson.part.reading;
+        let round =
+            self.round(&lesson.part).and_then(Round::next).filter(|_| stride != Stride::Step);
+        match reading.open_goal() {
+            _ if round.is_some() => self.later_round = round,
+            // A remote has no other way to what follows a goal.
+            Some(block) if !lesson.is_replaying() => lesson.run(LessonCommand::ShowSolution(block)),
             // Leaving this part would lose the frozen picture.
-            Click::Leave if is_frozen => {}
-            Click::Leave => {
-                lesson.part.neighbor(is_forward).iter().for_each(|it| visit_presenting(it))
-            }
-        }
-    }
-}
-
-fn go(state: &mut LabState, bookmark: &Bookmark) {
-    let here = state.run.place();
-    if here.branch != bookmark.branch {
-        state.apply(UiAction::go_to(bookmark));
-    } else if here.step != bookmark.step {
-        state.apply(UiAction::Seek(bookmark.step));
-    }
-}
-
-impl LessonPart {
-    fn part_title(&self) -> &str {
-        self.lesson.parts.get(self.at).map_or("", |part| &part.title)
-    }
-
-    /// The lesson's title, and this part's position in it.
-    fn subtitle(&self) -> String {
-        let place = if is_translating() { self.place() } else { self.place().to_ascii_lowercase() };
-        format!("{}, {place}", self.lesson.title)
-    }
-
-    fn goal_texts(&self) -> String {
-        Vec::from_iter(self.now.player.goals().map(|(_, goal)| plain(&goal.task.goal))).join(" ")
-    }
-
-    /// The question in a block that the reader has reached.
-    fn question_in(&self, block: usize) -> Option<&Question> {
-        match self.now.player.seen().get(block)? {
-            ShownBlock::Question(question) => Some(question),
-            _ => None,
+            None if is_frozen && reading.next().is_none() => {}
+            _ => lesson.go_on(),
         }
     }
 
-    /// The words of a slide, unless it only shows a step.
-    fn slide_words(&self, slide: Slide, state: &LabState) -> Option<Html> {
-        let lang = self.lesson.lang.clone();
-        match slide {
-            Slide::Title => Some(words(self.part_title(), &self.subtitle(), "")),
-            Slide::Goals => Some(words(tr!("Try it yourself."), &self.goal_texts(), "")),
-            Slide::Ask(block, _) => Some(question(self.question_in(block)?, lang)),
-            Slide::Answer(block) => {
-                let at_answer = self.now.player.up_to_answer(block);
-                let headline = at_answer.headline(state.run.shown.fingerprint);
-                answer(
-                    self.question_in(block)?,
-                    headline.unwrap_or(&state.run.shown.scene.headline),
-                    lang,
-                )
-            }
-            Slide::Moves => {
-                Some(words(self.now.player.headline(state.run.shown.fingerprint)?, "", ""))
-            }
+    fn go_back(&mut self, lesson: &mut LabLesson, is_frozen: bool) {
+        if self.later_round.take().is_none() && !(is_frozen && lesson.part.reading.at() == 0) {
+            lesson.go_back();
+            // The room has voted on this question already.
+            self.later_round = lesson.part.open_question().map(|_| Round::VoteAgain);
         }
     }
 
-    fn goal_buttons(&self) -> Html {
-        let buttons = self.now.player.goals().flat_map(|(block, goal)| {
-            goal.task.buttons.iter().enumerate().map(move |(index, (label, _))| {
-                html! { <button type="button" class="btn" data-do={LessonCommand::Press(block, index)}>{ label }</button> }
-            })
-        });
-        let buttons: Vec<Html> = buttons.collect();
-        html! { if !buttons.is_empty() { <p class="goal-buttons">{ buttons }</p> } }
-    }
-
-    fn speaker_notes(&self, state: &LabState, slides: &Slides, is_frozen: bool) -> NotesUpdate {
-        let blocks = self.lesson.parts.get(self.at).map_or(&[][..], |part| &part.blocks);
-        let notes = blocks.iter().flat_map(|block| match block {
+    fn notes(&self, lesson: &LabLesson, is_frozen: bool) -> NotesUpdate {
+        let (part, state) = (&lesson.part, &lesson.lab.state);
+        let seen = part.reading.shown().seen();
+        let left_off = |passage: &Passage| {
+            let blocks = passage.blocks().filter(|block| part.is_for_notes(*block, passage));
+            Vec::from_iter(blocks.flat_map(|block| match seen.get(block) {
+                Some(ShownBlock::Plain(Block::Prose(prose))) => prose.texts(),
+                Some(ShownBlock::Plain(Block::Shows(details))) => {
+                    details.iter().map(|(_, says)| says).collect()
+                }
+                _ => Vec::new(),
+            }))
+        };
+        let own = part.lesson.parts[part.at].blocks.iter().flat_map(|block| match block {
             Block::Note(notes) => &notes[..],
             _ => &[],
         });
-        let mut asked = (0..blocks.len()).filter(|block| slides.round(*block).is_some());
-        let ahead = match state.run.bookmark {
-            Some(_) => deck::next_step(state),
-            None => self.next_slide(slides, is_frozen),
+        let texts = part.reading.stop().iter().flat_map(left_off).chain(own.flat_map(Prose::texts));
+
+        let place = if is_translating() { part.place() } else { part.place().to_ascii_lowercase() };
+        let ahead = match lesson.is_exploring() {
+            true => deck::next_step(state),
+            false => self.next_click(part, is_frozen),
         };
         NotesUpdate {
-            title: self.part_title().to_string(),
-            part: self.subtitle(),
-            notes: notes.flat_map(Prose::texts).map(plain).collect(),
-            question: asked
-                .find_map(|block| self.question_in(block))
-                .map(|it| (plain(&it.predict.ask), choices(it))),
+            title: part.title().to_string(),
+            part: format!("{}, {place}", part.lesson.title),
+            notes: texts.map(plain).collect(),
+            question: part.open_question().map(|(_, question)| {
+                let choices = question.predict.choices.iter().map(|choice| plain(&choice.says));
+                (plain(&question.predict.ask), choices.collect())
+            }),
             ..deck::notes(state, ahead)
         }
     }
 
     /// Describes what the next click will do.
-    fn next_slide(&self, slides: &Slides, is_frozen: bool) -> String {
-        match self.now.player.pending() {
-            _ if !slides.is_last() => {
-                tr!("The next click goes to a slide that you have already shown.").to_string()
-            }
-            Pending::Question(block) if let Some(round) = slides.round(block) => round
+    fn next_click(&self, part: &LessonPart, is_frozen: bool) -> String {
+        let reading = &part.reading;
+        if let Some(round) = self.round(part) {
+            return round
                 .next()
                 .map_or(tr!("The next click reveals the answer."), Round::says)
-                .to_string(),
-            Pending::Question(block) => {
-                self.question_in(block).map(|it| plain(&it.predict.ask)).unwrap_or_default()
-            }
-            Pending::Moves(_) => tr!("The run continues.").to_string(),
-            Pending::Goals if slides.page() != Slide::Goals => self.goal_texts(),
-            _ if is_frozen => {
-                tr!("The next part starts after you unfreeze the picture.").to_string()
-            }
-            Pending::Goals | Pending::Nothing => tr!("Next: {title}", title = self.next().1),
+                .into();
+        }
+
+        match reading.next() {
+            Some(next) if reading.passages()[next].opens_stop => tr!("The run continues.").into(),
+            Some(_) => tr!("The next click adds to the text.").into(),
+            None if reading.has_open_goal() => tr!("The next click shows a solution.").into(),
+            None if is_frozen => tr!("The next part starts after you unfreeze the picture.").into(),
+            None => tr!("Next: {title}", title = part.next().1),
         }
     }
 }
 
-fn choices(question: &Question) -> Vec<String> {
-    question.predict.choices.iter().map(|choice| plain(&choice.says)).collect()
-}
-
-fn letters(text: &str) -> usize {
-    text.chars().count()
-}
-
-/// A question, while its answer is hidden. `lang` is the language of the lesson.
-fn question(asked: &Question, lang: String) -> Html {
-    let (ask, choices) = (plain(&asked.predict.ask), choices(asked));
-    let size = fit_choices(letters(&ask), &Vec::from_iter(choices.iter().map(|it| letters(it))));
-    let choice = |(index, says): (usize, &String)| {
-        let is_chosen = asked.chosen == Some(index);
-        html! {
-            <li class={is_chosen.then_some("on")}>
-                <span class="number">{ index + 1 }</span>
-                <span>{ says }if is_chosen { <span class="sr">{ tr!(" (selected)") }</span> }</span>
-            </li>
-        }
-    };
-    html! {
-        <div class={format!("said asks fit-{size}")} {lang}>
-            <h1 class="big">{ ask }</h1>
-            <ol>{ for choices.iter().enumerate().map(choice) }</ol>
-        </div>
-    }
-}
-
-/// The headline above the correct answer, if the run has shown one to be correct.
-fn answer(asked: &Question, headline: &str, lang: String) -> Option<Html> {
-    let Some(Outcome::Right(index)) = asked.outcome else { return None };
-    let choice = asked.predict.choices.get(index)?;
-    let (answer, why) = (plain(&choice.says), plain(&choice.why));
-    let size = fit(letters(headline), letters(&answer) + letters(&why) + 8);
-    Some(html! {
-        <div class={format!("said fit-{size}")}>
-            <h1 class="big">{ headline }</h1>
-            <p class="why right" {lang}>
-                <span class="sign">{ icon(icon::TICK) }</span><span class="sr">{ tr!("Correct answer: ") }</span>
-                <b>{ format!("{}. {}:", index + 1, answer.trim_end_matches('.')) }</b>{ " " }{ why }
-            </p>
-        </div>
-    })
+/// True if the author's words no longer describe the picture. A goal is meant to be tried, so it keeps its heading.
+fn is_on_detour(lesson: &LabLesson) -> bool {
+    lesson.is_exploring() && !lesson.part.reading.has_open_goal()
 }

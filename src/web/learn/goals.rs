@@ -1,59 +1,55 @@
 //! Draws the goals of a part, with their buttons, their hints, and the ways out of an attempt that has gone wrong.
 
-use super::article::RunState;
-use super::part::LessonPart;
-use crate::web::action::{LessonCommand, UiAction};
+use super::part::{LessonPart, RunState};
+use crate::web::action::LessonCommand;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
+use quorarium_core::lesson::passage::Passage;
 use quorarium_core::lesson::player::{Goal, Setback};
 use quorarium_core::lesson::prose::filled;
 use yew::prelude::*;
 
-/// The icon of Show me.
-pub(super) const EYE: &str =
-    "M3 12s3.500-6 9-6 9 6 9 6-3.500 6-9 6-9-6-9-6zM12 9.500a2.500 2.500 0 1 0 .1 0z";
 /// The icon of a hint.
-pub(super) const BULB: &str =
+const BULB: &str =
     "M9.500 17.500c0-2-3-3.500-3-7.300a5.500 5.500 0 1 1 11 0c0 3.800-3 5.300-3 7.300zM10 20.500h4";
 
 impl LessonPart {
-    pub(super) fn goals(&self, state: &RunState, act: &Callback<UiAction>) -> Html {
-        let goals: Vec<(usize, &Goal)> = self.now.drawn.goals().collect();
-        let open = goals.iter().position(|(_, goal)| !goal.is_reached);
-        let title = match (goals.len(), open) {
-            (1, Some(_)) => tr!("Your goal").to_string(),
-            (all, Some(open)) => tr!("Goal {number} of {all}", number = open + 1, all),
-            (1, None) => tr!("Goal reached").to_string(),
-            (_, None) => tr!("Goals reached").to_string(),
+    /// The goals of a passage. They are numbered among all goals of the part.
+    pub(super) fn goals(&self, passage: &Passage, state: &RunState) -> Html {
+        let (shown, all) = (self.reading.shown(), self.lesson.parts[self.at].goals());
+        let open = shown.goals().enumerate().find(|(_, (_, goal))| !goal.is_reached);
+        let title = match open {
+            Some(_) if all == 1 => tr!("Your goal").to_string(),
+            Some((index, _)) => tr!("Goal {number} of {all}", number = index + 1, all),
+            None => tr!("Goal reached").to_string(),
         };
-        let goal = |(place, (at, goal)): (usize, &(usize, &Goal))| {
+
+        let goal = |(block, goal): (usize, &Goal)| {
             let class = match goal.is_reached {
                 true => Some("done"),
-                false => (open == Some(place)).then_some("now"),
+                false => open.filter(|(_, (first, _))| *first == block).map(|_| "now"),
             };
-            html! { <li {class}>{ self.task(*at, goal, state, act) }{ self.help(*at, goal, act) }</li> }
+            html! { <li {class}>{ self.task(block, goal, state) }{ self.help(block, goal) }</li> }
         };
+        let goals = shown.goals().filter(|(block, _)| passage.blocks().contains(block));
         html! {
             <section class="goals" aria-labelledby="goals">
                 <h2 id="goals">{ title }</h2>
-                <ul>{ for goals.iter().enumerate().map(goal) }</ul>
-                if open.is_none() && goals.iter().any(|(_, goal)| goal.was_shown) {
-                    <p class="dim">{ tr!("That was one way to reach the goal. Step back to review the solution, or restart this part and try to reach the goal yourself.") }</p>
-                }
-                { self.save_button() }
+                <ul>{ for goals.map(goal) }</ul>
+                if !self.reading.follows_goal() { { self.save_button() } }
             </section>
         }
     }
 
     pub(super) fn save_button(&self) -> Html {
         html! {
-            if self.now.solution.1.is_some() {
+            if self.reading.solution().is_some() {
                 <button type="button" class="btn quiet" data-do={LessonCommand::SaveSolution} title={tr!("Save your actions to a file that you can hand in")}>{ tr!("Save solution") }</button>
             }
         }
     }
 
-    fn task(&self, at: usize, goal: &Goal, state: &RunState, act: &Callback<UiAction>) -> Html {
+    fn task(&self, at: usize, goal: &Goal, state: &RunState) -> Html {
         let button = |(place, (says, moves)): (usize, &(String, String))| {
             html! {
                 <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={LessonCommand::Press(at, place)}>{ self.own(says) }</button>
@@ -64,7 +60,7 @@ impl LessonPart {
                 <div class="task">
                     <span class="gk">if goal.is_reached { { icon(icon::TICK) } }</span>
                     <span>
-                        { self.text(at, &goal.task.goal, act) }
+                        { self.text(at, &goal.task.goal) }
                         <span class="sr">{ if goal.is_reached { tr!(" (reached)") } else { tr!(" (not reached yet)") } }</span>
                         if !goal.is_reached {
                             { " " }<button type="button" class="show-me" data-do={LessonCommand::ShowSolution(at)}>{ tr!("Show me") }</button>
@@ -75,33 +71,33 @@ impl LessonPart {
                     <div class="tries">{ for goal.task.buttons.iter().enumerate().map(button) }</div>
                 }
                 if !goal.task.reading.is_empty() {
-                    <p class="tried" role="status">{ self.text(at, &filled(&goal.task.reading, state.facts, &mut Vec::new()), act) }</p>
+                    <p class="tried" role="status">{ self.text(at, &filled(&goal.task.reading, state.facts, &mut Vec::new())) }</p>
                 }
             </>
         }
     }
 
     /// Draws what has gone wrong, and the latest hint unless the attempt has to start again.
-    fn help(&self, at: usize, goal: &Goal, act: &Callback<UiAction>) -> Html {
-        let drawn = &self.now.drawn;
+    fn help(&self, at: usize, goal: &Goal) -> Html {
+        let drawn = self.reading.shown();
         let hint = goal.task.hints[..goal.hints].last().filter(|_| !goal.is_reached);
         // The live region is there before its words, because screen readers ignore what a new region holds.
         html! {
             <div role="status">
                 if let Some(setback) = drawn.setback().filter(|it| it.block == at) {
-                    { self.setback(setback, act) }
+                    { self.setback(setback) }
                 }
                 if let Some(hint) = hint.filter(|_| !drawn.is_stuck()) {
                     <p class="hint">
                         <b>{ icon(BULB) }{ tr!("Hint {hint} of {all}", hint = goal.hints, all = goal.task.hints.len()) }</b>
-                        { " " }{ self.text(at, hint, act) }
+                        { " " }{ self.text(at, hint) }
                     </p>
                 }
             </div>
         }
     }
 
-    fn setback(&self, setback: &Setback, act: &Callback<UiAction>) -> Html {
+    fn setback(&self, setback: &Setback) -> Html {
         let verdict = match (setback.is_lost, setback.reason.is_empty()) {
             (true, true) => tr!("You can no longer reach this goal. "),
             (true, false) => tr!("You can no longer reach this goal:"),
@@ -114,7 +110,7 @@ impl LessonPart {
 
         html! {
             <p class="astray">
-                <b>{ verdict }</b>{ " " }{ self.text(setback.block, &setback.reason, act) }
+                <b>{ verdict }</b>{ " " }{ self.text(setback.block, &setback.reason) }
                 { for setback.repair.iter().map(|it| button(LessonCommand::Repair, &it.label)) }
                 { for setback.rewind.iter().map(|it| button(LessonCommand::Rewind, &it.label)) }
             </p>

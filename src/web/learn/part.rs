@@ -1,303 +1,227 @@
-//! Tracks the reader's progress through a part of a lesson, whichever page it is played on.
+//! A part of a lesson on the page, whichever kind of cluster it is played on. The core's `Reading` has the reader's place in it.
 
 use super::score::{self, Grader};
-use super::sight;
+use super::sight::{Sight, Wanted};
 use super::{order, storage};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
-use crate::web::player::page::Page;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::lesson::player::{Pending, PlayError, Player, ShownBlock, Simulation};
+use crate::web::player::Remote;
+use crate::web::player::page::{Destination, Page};
+use crate::web::present::visit_presenting;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::lesson::player::{Pending, Player, Simulation};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::prose::LinkTarget;
+use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
-use quorarium_core::lesson::{Detail, Lesson, Place};
-use quorarium_core::link::Query;
-use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
+use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_core::protocol::options::{OptionSpec, OptionValue};
+use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::session::plain_contents::NodeMark;
 use std::rc::Rc;
+use yew::Callback;
+
+pub const CONTINUE: &str = ".lead-on";
+const BACK: &str = ".go-back";
+
+/// What a part is handed when the reader goes back into it from the next one.
+struct GoingBack;
 
 /// A part of a lesson, being played.
 pub struct LessonPart {
     pub(super) page: Page,
     pub(super) lesson: Rc<Lesson>,
     pub(super) source: LessonSource,
-    /// The grader for this part's kind of simulation.
-    grade: Grader,
     pub(super) at: usize,
     /// The indexes of the parts, in the order that this reader sees them.
-    order: Vec<usize>,
-    pub(super) now: ReaderState,
-}
-
-/// The reader's position in the part.
-pub(super) struct ReaderState {
-    /// The player, which may be ahead of [`ReaderState::drawn`].
-    pub player: Player,
-    /// The player's state as currently displayed.
-    pub drawn: Player,
+    pub(super) order: Vec<usize>,
+    pub(super) reading: Reading,
+    /// True if the text is a line above the picture.
+    pub(super) has_line: bool,
+    /// True if the reader has come back from the next part.
+    is_going_back: bool,
     /// The index of the block with an open explanation, and the link target that it explains.
-    pub opened: Option<(usize, LinkTarget)>,
-    /// The reason why the last action failed.
-    pub problem: String,
-    /// The block of the question that has just been answered. The text after it waits for the next click.
-    pub verdict: Option<usize>,
-    /// The number of blocks that are displayed at most, in an overview.
-    pub limit: Option<usize>,
-    /// The block of the last question whose choices the button has looked for.
-    scrolled_to: Option<usize>,
-    /// The first block of the text that appeared last.
-    pub fresh: usize,
-    /// The number of times that text has appeared.
-    pub revision: usize,
-    /// The CSS selector of something that has just opened, to scroll to after the next render.
-    new: Option<&'static str>,
-    /// The number of goals reached, and the solution file with the actions that reached them.
-    pub solution: (usize, Option<String>),
-    /// The progress in all lessons.
-    pub progress: Progress,
+    pub(super) opened: Option<(usize, LinkTarget)>,
+    /// The first block of the passage whose further text is open.
+    pub(super) unfolded: Option<usize>,
+    pub(super) sight: Sight,
+    pub(super) act: Callback<UiAction>,
+    /// The grader for this part's kind of simulation.
+    grade: Grader,
+    progress: Progress,
+    was_replaying: bool,
+    /// The button that gets the focus after the next render.
+    pub(super) to_focus: Option<&'static str>,
 }
 
-impl ReaderState {
-    pub fn new(player: Player) -> ReaderState {
-        ReaderState {
-            drawn: player.clone(),
-            player,
-            opened: None,
-            problem: String::new(),
-            verdict: None,
-            limit: None,
-            scrolled_to: None,
-            fresh: 0,
-            revision: 0,
-            new: None,
-            solution: (0, None),
-            progress: storage::load_progress(),
-        }
-    }
-
-    /// The position and the text of the run, for [`ReaderState::resume`].
-    pub fn record(&self, run: &dyn Simulation, text: &str) -> Query {
-        let mut record = self.player.record(run);
-        record.push("run", text);
-        self.verdict.iter().for_each(|block| record.push("verdict", &block.to_string()));
-        self.solution.1.iter().for_each(|text| record.push("solution", text));
-
-        record
-    }
-
-    /// Returns to a recorded position, and gives the run that `open` makes from its text, which
-    /// has to replace the part's new `session`. Returns `None` if the record does not fit the part.
-    pub fn resume<S: Simulation>(
-        &mut self,
-        record: &Query,
-        session: &mut S,
-        open: fn(&str) -> Option<S>,
-    ) -> Option<S> {
-        let migrated = self.player.migrate(record, open);
-        let record = migrated.as_ref().unwrap_or(record);
-        let mut run = open(&record.parsed::<String>("run")?)?;
-        run.add_names(self.player.lesson().names());
-        self.player.resume(record, session, &mut run).then_some(())?;
-
-        let reached = self.player.goals().filter(|(_, goal)| goal.is_reached).count();
-        self.solution = (reached, record.parsed("solution"));
-        self.verdict = record.parsed("verdict");
-        Some(run)
-    }
-
-    /// True if something to read or to do is waiting behind the answer that is shown.
-    fn has_more_after_verdict(&self) -> bool {
-        let is_content = |block: &ShownBlock| match block {
-            ShownBlock::Plain(block) => !block.is_setting(),
-            block => !matches!(block, ShownBlock::Moves(_)),
-        };
-        self.verdict.is_some_and(|at| self.player.seen().iter().skip(at + 1).any(is_content))
-    }
-
-    /// Scrolls to a question that the reader may not have seen, and returns true if its answer has to wait for the next press.
-    pub fn shows_question_first(&mut self) -> bool {
-        let Pending::Question(block) = self.drawn.pending() else { return false };
-        let is_chosen =
-            matches!(&self.drawn.seen()[block], ShownBlock::Question(it) if it.chosen.is_some());
-        !is_chosen && self.scrolled_to.replace(block) != Some(block) && sight::show_choices()
-    }
-
-    /// Ends the wait at an answer, or else performs the next step of the script. Returns false if there is neither.
-    fn go_on(&mut self, session: &mut dyn Simulation) -> bool {
-        let (has_more, pending) = (self.has_more_after_verdict(), self.player.pending());
-        if !has_more && matches!(pending, Pending::Goals | Pending::Nothing) {
-            return false;
-        }
-        self.verdict = None;
-        // The text describes the author's run, whatever the reader has tried in the meantime.
-        let mut done = self.player.return_to_stop(session);
-        if !has_more {
-            done = done.and_then(|()| self.player.go_on(session));
-            if let Pending::Question(block) = pending {
-                self.verdict = Some(block);
-            }
-        }
-        self.report(done);
-        true
-    }
-
-    pub fn report(&mut self, outcome: Result<(), PlayError>) {
-        self.problem = outcome.err().map(|it| it.error.message).unwrap_or_default();
-    }
+/// The state of the run that the lesson's text depends on.
+pub struct RunState<'a> {
+    pub facts: &'a dyn Facts,
+    pub options: Vec<(&'static OptionSpec, OptionValue)>,
+    /// The generated headline.
+    pub headline: String,
+    pub marks: &'a [NodeMark],
+    pub is_replaying: bool,
+    /// True while the clock runs, in playback or in a replay.
+    pub is_running: bool,
+    /// True if the present stop has a movement that Replay can repeat.
+    pub has_movement: bool,
 }
 
 impl LessonPart {
     pub(super) fn new(
-        page: &Page,
+        remote: &Remote,
         source: LessonSource,
-        player: Player,
+        reading: Reading,
         grade: Grader,
     ) -> LessonPart {
-        let (lesson, at) = (player.lesson().clone(), player.part());
-        let (order, now) = (order(&lesson), ReaderState::new(player));
-        LessonPart { page: page.clone(), lesson, source, grade, at, order, now }
-    }
+        let (page, act) = (remote.page.clone(), remote.dispatch());
+        let (lesson, at) = (reading.player.lesson().clone(), reading.player.part());
+        let here = Destination::Lesson(page.lesson_address(&source, at));
+        let is_going_back = page.take_over::<GoingBack>(&here).is_some();
 
-    /// The address of this part.
-    pub fn address(&self) -> String {
-        self.address_of(self.at)
-    }
-
-    /// The address of a part of the same lesson.
-    pub(super) fn address_of(&self, part: usize) -> String {
-        self.page.lesson_address(&self.source, part)
-    }
-
-    /// The address of this part outside of the embed, if there is one.
-    pub(super) fn address_outside(&self) -> Option<String> {
-        self.page.embedding().map(|_| self.page.along(self.source.address(self.at)))
-    }
-
-    /// The address of the next or the previous part.
-    pub(super) fn neighbor(&self, is_forward: bool) -> Option<String> {
-        if is_forward {
-            return Some(self.next().0);
-        }
-        self.before().map(|part| self.address_of(part))
-    }
-
-    /// The part before this one.
-    pub(super) fn before(&self) -> Option<usize> {
-        let here = self.order.iter().position(|part| *part == self.at)?;
-        self.order.get(here.checked_sub(1)?).copied()
-    }
-
-    /// True if the next step is the lesson's own.
-    pub(super) fn waits(&self) -> bool {
-        matches!(self.now.player.pending(), Pending::Moves(_) | Pending::Question(_))
-            || self.now.has_more_after_verdict()
-    }
-
-    /// The address and title of what comes next: the next part, the next lesson, the path's ending, or the list of lessons.
-    pub(super) fn next(&self) -> (String, String) {
-        let here = self.order.iter().position(|part| *part == self.at);
-        let next = self.order.get(here.map_or(0, |here| here + 1)).copied();
-        if let Some((part, page)) = next.and_then(|at| Some((at, self.lesson.parts.get(at)?))) {
-            // A review question's title is hidden, because it names the earlier lesson and would give away the topic.
-            let title = match self.lesson.recalled_in(part) {
-                Some(_) => tr!("a review question"),
-                None => &page.title,
-            };
-            return (self.address_of(part), title.to_string());
-        }
-        let next = self.place_in_course().and_then(|place| place.next);
-        match next.as_ref().and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
-            // An embed does not know the reader's earlier progress, so it skips the review questions.
-            Some((_, title, source)) if self.address_outside().is_some() => {
-                (self.page.lesson_address(&source, 0), lookup(title).to_string())
-            }
-            Some((id, title, _)) => (self.address_of_lesson(id), lookup(title).to_string()),
-            None if self.page.path.is_some() => (
-                format!("{}&{ENDING}=1", self.address_of_list()),
-                tr!("the end of the path").to_string(),
-            ),
-            None => (self.address_of_list(), tr!("all lessons").to_string()),
+        // An embed must not take the focus from the page around it.
+        let may_focus = page.embedding().is_none() || browser::is_document_focused();
+        LessonPart {
+            order: order(&lesson),
+            has_line: lesson.has_line(at),
+            sight: Sight::new(act.clone()),
+            to_focus: may_focus.then_some(if is_going_back { BACK } else { CONTINUE }),
+            progress: storage::load_progress(),
+            was_replaying: false,
+            opened: None,
+            unfolded: None,
+            page,
+            lesson,
+            source,
+            at,
+            reading,
+            is_going_back,
+            act,
+            grade,
         }
     }
 
-    /// The address of the reader's path, or else of the course's list of lessons.
-    pub(super) fn address_of_list(&self) -> String {
-        self.page.along(self.source.in_course(None))
+    /// True if the part opens at its end, because Back has led here. A part that the reader has not done opens at its start
+    /// instead, so that it gives away no answers and does not count as completed.
+    pub(super) fn opens_at_end(&self) -> bool {
+        let is_review = self.lesson.recalled_in(self.at).is_some();
+        self.is_going_back && (is_review || self.progress.has(&self.lesson.id, self.at))
     }
 
-    /// The address of another lesson. It keeps the reader on their path if the path includes that lesson.
-    pub(super) fn address_of_lesson(&self, id: &str) -> String {
-        let path = self.page.path.as_ref().filter(|it| it.lessons.iter().any(|it| it.id == id));
-        along(self.source.in_course(Some(id)), path.map(|it| &*it.id))
-    }
-
-    /// The lesson's position on the reader's path, or else in its course.
-    pub(super) fn place_in_course(&self) -> Option<Place> {
-        let Some(path) = &self.page.path else { return self.lesson.place.clone() };
-        let number = path.lessons.iter().position(|it| it.id == self.lesson.id)? + 1;
-        let next = path.lessons.get(number).map(|it| (it.id.clone(), it.title.clone()));
-        Some(Place { number, of: path.lessons.len(), next })
-    }
-
-    /// The position in the lesson, such as "Part 2 of 5".
-    pub(super) fn place(&self) -> String {
-        match self.lesson.recalled_in(self.at) {
-            Some(_) => tr!("Review").to_string(),
-            None => tr!("Part {part} of {all}", part = self.at + 1, all = self.lesson.own_parts()),
-        }
+    /// The classes of the page that choose its layout.
+    pub(super) fn class(&self) -> String {
+        let layout = if self.has_line { "has-line" } else { "has-panel" };
+        let mode = match self.reading.passage().kind {
+            _ if self.reading.has_taken_over() => " acting taken-over",
+            _ if self.reading.is_acting() => " acting",
+            Kind::Summary => " summing-up",
+            _ => "",
+        };
+        format!("app lab led {layout}{mode}")
     }
 
     /// True if this part hides a detail because a later part introduces it.
     pub(super) fn hides(&self, detail: Detail) -> bool {
-        self.lesson.parts.get(self.at).is_some_and(|part| part.hides.contains(&detail))
+        self.lesson.parts[self.at].hides.contains(&detail)
     }
 
-    /// Runs a command that means the same on every page. If the run has changed, this returns the position from which to replay
-    /// it: a step, or a time in Multi-Raft.
+    /// True if a number or a label in the picture could give away an answer.
+    pub(super) fn is_asking(&self) -> bool {
+        // An overview's captions choose their own pictures, and may show what the next question hides.
+        let has_captions = self.lesson.overview().is_some();
+        let player = if has_captions { self.reading.shown() } else { &self.reading.player };
+        matches!(player.pending(), Pending::Question(_)) && !self.reading.has_taken_over()
+    }
+
+    /// True while the run plays toward an answer, whose feedback waits for the end of that movement.
+    pub(super) fn awaits_feedback(&self, is_replaying: bool) -> bool {
+        is_replaying && matches!(self.reading.passage().kind, Kind::Answer(_))
+    }
+
+    /// True if the main button scrolls to text that the reader has not seen yet, instead of going on.
+    pub(super) fn scrolls_first(&self, is_replaying: bool) -> bool {
+        self.sight.is_unread()
+            && !self.reading.has_taken_over()
+            && !self.awaits_result(is_replaying)
+    }
+
+    /// True while the run plays toward an answer or a goal. A click then only ends the movement, so that its result is not skipped.
+    pub(super) fn awaits_result(&self, is_replaying: bool) -> bool {
+        self.awaits_feedback(is_replaying) || (is_replaying && self.reading.has_open_goal())
+    }
+
+    /// Brings the feedback into view once its movement has ended.
+    pub(super) fn follow_replay(&mut self, is_replaying: bool) {
+        let was_replaying = std::mem::replace(&mut self.was_replaying, is_replaying);
+        if self.awaits_feedback(was_replaying) && !is_replaying {
+            self.sight.renew(Wanted::Passage);
+        }
+    }
+
+    /// Follows a change of the passage. `has_moved` is true if the picture is what the reader should look at first.
+    pub(super) fn turned(&mut self, has_moved: bool) {
+        (self.opened, self.unfolded) = (None, None);
+        self.sight.renew(if has_moved { Wanted::Picture } else { Wanted::Passage });
+    }
+
+    /// Goes to the next or the previous part.
+    pub(super) fn leave(&self, is_forward: bool, is_presenting: bool) {
+        let Some(address) = self.neighbor(is_forward) else { return };
+        if !is_forward {
+            self.page.hand_over(Destination::Lesson(address.clone()), GoingBack);
+        }
+        if is_presenting { visit_presenting(&address) } else { location::visit(&address) }
+    }
+
+    /// Runs a command that means the same on every kind of cluster. If the run has changed, this returns the position from which
+    /// to replay it: a step, or a time in Multi-Raft.
     pub(super) fn command(
         &mut self,
         command: LessonCommand,
         session: &mut dyn Simulation,
     ) -> Option<u64> {
-        let now = &mut self.now;
+        let reading = &mut self.reading;
         match command {
-            LessonCommand::Continue if now.shows_question_first() => {}
-            LessonCommand::Continue => {
-                let from = now.player.stop();
-                return now.go_on(session).then_some(from);
-            }
             LessonCommand::Retry => {
-                let done = now.player.try_again(session);
-                now.report(done);
-                return Some(now.player.stop());
+                let done = reading.player.try_again(session);
+                reading.report(done);
+                return Some(reading.player.stop());
             }
             LessonCommand::Rewind => {
-                let done = now.player.rewind(session);
-                now.report(done);
+                let done = reading.player.rewind(session);
+                reading.report(done);
                 return Some(session.point().at.step);
             }
             LessonCommand::ShowSolution(block) => {
-                let done = now.player.show_solution(block, session);
-                now.report(done);
-                return now.player.goals_from();
+                let done = reading.player.show_solution(block, session);
+                reading.report(done);
+                self.sight.want(Wanted::Picture);
+                return reading.player.goals_from();
             }
-            // The next question has not been shown yet.
-            LessonCommand::Choose(_) | LessonCommand::Hint(_) if now.verdict.is_some() => {}
-            LessonCommand::Choose(answer) => now.player.choose(answer),
+            LessonCommand::Choose(answer) => {
+                reading.choose(answer);
+                self.sight.mark_as_read();
+            }
             LessonCommand::Hint(block) => {
-                now.player.hint(block);
-                now.new = Some(".goals .hint");
+                reading.player.hint(block);
+                self.sight.want(Wanted::Element(".goals .hint"));
             }
             LessonCommand::Explain(block, target) => {
                 let wanted = LinkTarget::parse(&target).map(|target| (block, target));
-                now.opened = if now.opened == wanted { None } else { wanted };
-                now.new = Some(".story .opened");
+                self.opened = if self.opened == wanted { None } else { wanted };
+                self.sight.want(Wanted::Element(".narrative [role=note]"));
+            }
+            LessonCommand::More(block) => {
+                self.unfolded = Some(block).filter(|block| self.unfolded != Some(*block));
+                self.sight.want(Wanted::Element(".unfolded"));
             }
             LessonCommand::SaveSolution => self.save_solution(),
-            LessonCommand::NextPart => location::visit(&self.next().0),
-            LessonCommand::Back => self.neighbor(false).iter().for_each(|it| location::visit(it)),
+            LessonCommand::NextPart => self.leave(true, false),
             _ => {}
         }
         None
@@ -306,15 +230,14 @@ impl LessonPart {
     /// Grades the solution before saving it, so that a student finds out now if it will not count, rather than from the
     /// lecturer's results.
     fn save_solution(&mut self) {
-        let now = &mut self.now;
-        let text = now.solution.1.clone().unwrap_or_default();
-        now.problem = match Solution::read(&text)
+        let text = self.reading.solution().unwrap_or_default().to_string();
+        self.reading.problem = match Solution::read(&text)
             .and_then(|it| (self.grade)(&it, self.lesson.clone()))
         {
             Ok(reached) if reached.contains(&true) => {
                 files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
                 match reached.iter().filter(|it| **it).count() {
-                    counted if counted >= now.solution.0 => return,
+                    counted if counted >= self.reading.solved() => return,
                     counted => tr!("The saved file covers only {counted} of {all} goals, because you reached the others on a different branch. Reach all the goals on one branch, and then save again", counted, all = reached.len()),
                 }
             }
@@ -326,63 +249,58 @@ impl LessonPart {
     }
 
     pub fn key_action(&self, key: &Key) -> Option<UiAction> {
-        let now = &self.now;
-        let goal = now.player.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
+        let is_free = !key.shift && key.on.is_none() && !key.on_slider;
         let command = match key.name {
-            "1" | "2" | "3" | "4" => match now.player.seen().last() {
-                Some(ShownBlock::Question(question)) if question.outcome.is_none() => {
-                    LessonCommand::Choose(key.name.parse::<usize>().ok()? - 1)
-                }
-                _ => return None,
-            },
+            "1" | "2" | "3" | "4" if self.open_question().is_some() => {
+                LessonCommand::Choose(key.name.parse::<usize>().ok()? - 1)
+            }
             "n" | "N" => LessonCommand::NextPart,
-            "h" | "H" => LessonCommand::Hint(goal?),
+            "h" | "H" => LessonCommand::Hint(self.reading.open_goal()?),
             "r" | "R" => LessonCommand::Restart,
-            "PageDown" if self.waits() => LessonCommand::Continue,
-            "PageDown" => LessonCommand::NextPart,
+            "ArrowRight" if is_free && self.sight.is_unread() && !self.reading.is_acting() => {
+                LessonCommand::Continue
+            }
+            "PageDown" => LessonCommand::Continue,
             "PageUp" => LessonCommand::Back,
             _ => return None,
         };
         Some(command.into())
     }
 
-    /// Updates the displayed text to match the player, and records the part if it is complete.
+    /// Updates the text to match the player, and records the part if it is complete.
     pub(super) fn catch_up(&mut self, session: &dyn Simulation) {
-        let now = &mut self.now;
-        let reached = now.player.goals().filter(|(_, goal)| goal.is_reached).count();
-        if reached != now.solution.0 {
-            now.solution = (reached, now.player.solution(session).filter(|_| reached > 0));
-            now.solution.1.iter().for_each(|text| score::hand_in(text, self.grade));
+        let reading = &mut self.reading;
+        let (at, solved) = (reading.at(), reading.solved());
+        let had_setback = reading.shown().setback().is_some();
+        reading.catch_up(session);
+
+        if let Some(text) = reading.solution().filter(|_| reading.solved() != solved) {
+            score::hand_in(text, self.grade);
         }
-        // A reader who reaches a goal has found out what to do without its text.
-        now.verdict.take_if(|_| reached > 0);
-        let drawn = match now.verdict {
-            Some(block) => now.player.up_to_answer(block),
-            None => now.player.up_to(now.limit.unwrap_or(usize::MAX)),
-        };
-        if drawn.setback().is_some() && now.drawn.setback().is_none() {
-            now.new = Some(".goals .astray");
+        if reading.shown().setback().is_some() && !had_setback {
+            self.sight.want(Wanted::Element(".goals .astray"));
         }
-        let shown = now.drawn.seen().len();
-        let fresh = match now.drawn.goals().next() {
-            // The goals move from the card into the text.
-            Some((first, _)) => (drawn.pending() != now.drawn.pending()).then_some(first),
-            None => (now.verdict.is_none() && drawn.seen().len() > shown).then_some(shown),
-        };
-        if let Some(fresh) = fresh {
-            (now.fresh, now.revision) = (fresh, now.revision + 1);
+        if reading.at() != at {
+            self.turned(false);
+            self.to_focus = browser::is_document_focused().then_some(CONTINUE);
         }
-        now.drawn = drawn;
+
         let is_own = self.lesson.recalled_in(self.at).is_none();
-        if is_own && now.drawn.is_done() && now.progress.add(&self.lesson.id, self.at) {
-            storage::save_progress(&now.progress);
+        if is_own && self.reading.is_done() && self.progress.add(&self.lesson.id, self.at) {
+            storage::save_progress(&self.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
             score::report(&self.lesson.id);
         }
     }
 
     pub fn after_render(&mut self) {
-        self.now.new.take().into_iter().for_each(browser::scroll_to);
+        self.to_focus.take().into_iter().for_each(browser::focus);
+
+        // The choice or the button that had the focus may be gone.
+        if self.sight.is_wanted() && browser::is_document_focused() && browser::has_lost_focus() {
+            browser::focus(CONTINUE);
+        }
+        self.sight.follow();
     }
 }
 

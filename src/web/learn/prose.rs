@@ -14,20 +14,22 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 impl LessonPart {
-    pub(super) fn prose(&self, at: usize, prose: &Prose, act: &Callback<UiAction>) -> Html {
+    pub(super) fn prose(&self, at: usize, prose: &Prose) -> Html {
         match prose {
-            Prose::Paragraph(text) => html! { <p>{ self.text(at, text, act) }</p> },
+            Prose::Paragraph(text) => html! { <p>{ self.text(at, text) }</p> },
             Prose::Verbatim(lines) => html! { <pre class="mono">{ lines }</pre> },
             Prose::List(is_numbered, items) => {
-                let item = |item: &Vec<Prose>| {
-                    let inside = item.iter().map(|prose| match (prose, item.len()) {
-                        (Prose::Paragraph(text), 1) => self.text(at, text, act),
-                        _ => self.prose(at, prose, act),
-                    });
-                    html! { <li>{ for inside }</li> }
-                };
-                html! { <@{if *is_numbered { "ol" } else { "ul" }}>{ for items.iter().map(item) }</@> }
+                let items = items.iter().map(|item| html! { <li>{ self.item(at, item) }</li> });
+                html! { <@{if *is_numbered { "ol" } else { "ul" }}>{ for items }</@> }
             }
+        }
+    }
+
+    /// The contents of an item of a list.
+    pub(super) fn item(&self, at: usize, item: &[Prose]) -> Html {
+        match item {
+            [Prose::Paragraph(text)] => self.text(at, text),
+            _ => item.iter().map(|prose| self.prose(at, prose)).collect(),
         }
     }
 
@@ -36,16 +38,16 @@ impl LessonPart {
         authored(&self.lesson.lang, words.into())
     }
 
-    pub(super) fn text(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
-        authored(&self.lesson.lang, self.inlines(at, text, act))
+    pub(super) fn text(&self, at: usize, text: &Text) -> Html {
+        authored(&self.lesson.lang, self.inlines(at, text))
     }
 
-    fn inlines(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
-        text.iter().map(|part| self.inline(at, part, act)).collect()
+    fn inlines(&self, at: usize, text: &Text) -> Html {
+        text.iter().map(|part| self.inline(at, part)).collect()
     }
 
-    fn inline(&self, at: usize, part: &Inline, act: &Callback<UiAction>) -> Html {
-        let inside = |text: &Text| self.inlines(at, text, act);
+    fn inline(&self, at: usize, part: &Inline) -> Html {
+        let inside = |text: &Text| self.inlines(at, text);
         match part {
             Inline::Words(words) => html! { words },
             Inline::Value(value) => {
@@ -57,7 +59,7 @@ impl LessonPart {
             Inline::Link(text, LinkTarget::Look(name)) => {
                 let look = |name: &str| {
                     let action = UiAction::from(LessonCommand::Highlight(name.to_string()));
-                    let act = act.clone();
+                    let act = self.act.clone();
                     move || act.emit(action.clone())
                 };
                 let (on, off) = (look(name), look(""));
@@ -75,7 +77,6 @@ impl LessonPart {
                 let (class, kind) =
                     if is_rule { ("phrase of-rule", "rule") } else { ("phrase term", "term") };
                 let is_open = self
-                    .now
                     .opened
                     .as_ref()
                     .is_some_and(|(block, known)| *block == at && known == target);
@@ -103,7 +104,7 @@ impl LessonPart {
 
     /// The explanation that the reader opened in a block: a rule, or a glossary term.
     pub(super) fn opened(&self, at: usize) -> Html {
-        let Some((_, target)) = self.now.opened.as_ref().filter(|(block, _)| *block == at) else {
+        let Some((_, target)) = self.opened.as_ref().filter(|(block, _)| *block == at) else {
             return Html::default();
         };
         let (title, says, lines): (String, &str, &[&str]) = match target {

@@ -1,65 +1,82 @@
-//! Draws a question: its choices, and then which one was right and why.
+//! Draws a question with its choices, and then the feedback on the reader's choice.
 
 use super::part::LessonPart;
-use crate::web::action::{LessonCommand, UiAction};
+use crate::web::action::LessonCommand;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
-use quorarium_core::lesson::player::{Outcome, Question};
+use quorarium_core::lesson::Choice;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};
 use yew::prelude::*;
 
 impl LessonPart {
-    pub(super) fn question(
-        &self,
-        at: usize,
-        question: &Question,
-        is_moving: bool,
-        act: &Callback<UiAction>,
-    ) -> Html {
-        let name = format!("answer-{at}");
-        let is_open = question.outcome.is_none();
-        let choice = |(place, choice): (usize, &quorarium_core::lesson::Choice)| {
-            let is_chosen = question.chosen == Some(place);
-            let is_right = question.outcome == Some(Outcome::Right(place));
-            let is_wrong =
-                is_chosen && !is_right && matches!(question.outcome, Some(Outcome::Right(_)));
-            let class = match (is_open, is_chosen, is_right) {
-                (true, true, _) => "opt on",
-                (false, _, true) => "opt right",
-                (false, true, false) => "opt on other",
-                _ => "opt",
-            };
+    /// The question in a block that the reader has come to.
+    pub(super) fn question_in(&self, block: usize) -> Option<&Question> {
+        match self.reading.shown().seen().get(block)? {
+            ShownBlock::Question(question) => Some(question),
+            _ => None,
+        }
+    }
+
+    /// The question that waits for the reader, with its block.
+    pub(super) fn open_question(&self) -> Option<(usize, &Question)> {
+        match self.reading.passage().kind {
+            Kind::Question(block) => Some((block, self.question_in(block)?)),
+            _ => None,
+        }
+    }
+
+    pub(super) fn question(&self, block: usize, question: &Question) -> Html {
+        let choice = |(index, choice): (usize, &Choice)| {
+            let is_chosen = question.chosen == Some(index);
             html! {
                 <li>
-                    <label {class}>
-                        if is_right {
-                            <span class="sign">{ icon(icon::TICK) }</span>
-                        } else if is_wrong {
-                            <span class="sign">{ icon(icon::CROSS) }</span>
-                        } else {
-                            <input type="radio" name={name.clone()} checked={is_chosen} disabled={!is_open || is_moving}
-                                aria-keyshortcuts={(place + 1).to_string()} data-do={LessonCommand::Choose(place)} />
-                        }
-                        <span>{ self.text(at, &choice.says, act) }</span>
-                        if is_right { <b class="judgment">{ if is_chosen { tr!("Correct") } else { tr!("Right answer") } }</b> }
-                        if is_wrong { <b class="judgment">{ tr!("Incorrect") }</b> }
-                        if is_open { <kbd aria-hidden="true">{ place + 1 }</kbd> }
+                    <label class={classes!("opt", is_chosen.then_some("on"))}>
+                        <input type="radio" name={format!("answer-{block}")} checked={is_chosen}
+                            aria-keyshortcuts={(index + 1).to_string()} data-do={LessonCommand::Choose(index)} />
+                        <span>{ self.text(block, &choice.says) }</span>
                     </label>
-                    if !is_open && (is_right || is_chosen) {
-                        <p class="answer">{ self.text(at, &choice.why, act) }</p>
-                    }
                 </li>
             }
         };
         html! {
-            <section class={if is_open { "ask open" } else { "ask" }} aria-labelledby={format!("ask-{at}")}>
-                <h2 id={format!("ask-{at}")}>{ self.text(at, &question.predict.ask, act) }</h2>
+            <section class="ask open" aria-labelledby={format!("ask-{block}")}>
+                <h2 id={format!("ask-{block}")}>{ self.text(block, &question.predict.ask) }</h2>
                 <ol>{ for question.predict.choices.iter().enumerate().map(choice) }</ol>
-                if question.outcome == Some(Outcome::Astray) {
-                    <p class="astray" role="status">
-                        { tr!("You changed the run, so none of these answers applies. Restart this part to see the answer.") }
-                    </p>
-                }
             </section>
+        }
+    }
+
+    /// The right answer with its reason. After a wrong choice, the reason against that one has the most weight.
+    pub(super) fn feedback(&self, block: usize, question: &Question) -> Html {
+        let Some(Outcome::Right(index)) = question.outcome else {
+            return html! {
+                <p class="astray">{ tr!("You changed the run, so none of these answers applies. Restart this part to see the answer.") }</p>
+            };
+        };
+        let (choices, text) = (&question.predict.choices, |words| self.text(block, words));
+        let is_correct = question.chosen == Some(index);
+        let verdict = if is_correct { tr!("Correct") } else { tr!("Right answer") };
+        let right = html! {
+            <><b class="judged right">{ icon(icon::TICK) }{ verdict }{ ":" }</b>{ " " }{ text(&choices[index].says) }</>
+        };
+        let reason = text(&choices[index].why);
+
+        match question.chosen.filter(|_| !is_correct).and_then(|chosen| choices.get(chosen)) {
+            Some(wrong) => html! {
+                <div class="feedback">
+                    <p class="mistake">
+                        <b class="judged">{ icon(icon::CROSS) }<span class="sr">{ tr!("Incorrect") }{ ". " }</span>{ tr!("You chose:") }</b>
+                        { " " }{ text(&wrong.says) }
+                    </p>
+                    <p class="weighty">{ text(&wrong.why) }</p>
+                    <p class="correction">{ right }{ " " }{ self.more_button(block, tr!("Why?")) }</p>
+                    if self.unfolded == Some(block) { <p class="unfolded">{ reason }</p> }
+                </div>
+            },
+            None => html! {
+                <div class="feedback"><p class="weighty correction">{ right }</p><p>{ reason }</p></div>
+            },
         }
     }
 }

@@ -1,135 +1,174 @@
-//! Scrolls a lesson's column. The style sheet decides what scrolls: the column's pane in a large window, and otherwise the page.
+//! Keeps a lesson's new text in view. The style sheet decides what scrolls: the panel in a large window, and otherwise the page.
 //!
 //! Nothing here uses `scrollIntoView`, which would also scroll the page around an embed.
 
+use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser;
+use gloo_events::{EventListener, EventListenerOptions};
+use std::cell::Cell;
+use std::rc::Rc;
 use web_sys::Element;
-use yew::NodeRef;
+use yew::Callback;
 
 /// The number of pixels that may be hidden at the end of the text, because they hold only its margin.
-const MARGIN: f64 = 16.0;
+const MARGIN: f64 = 8.0;
 /// The number of pixels that stay in view when the text scrolls by a page.
-const OVERLAP: f64 = 64.0;
+const OVERLAP: f64 = 48.0;
 
-/// The elements of the column.
-#[derive(Default)]
+/// What the reader should see after the next render.
+#[derive(Clone, Copy)]
+pub enum Wanted {
+    /// The top of the page, which has just been opened.
+    Top,
+    /// The picture, and the start of its text.
+    Picture,
+    /// The latest passage.
+    Passage,
+    /// The first element of a selector.
+    Element(&'static str),
+}
+
 pub struct Sight {
-    pub pane: NodeRef,
-    pub words: NodeRef,
-    pub card: NodeRef,
-    pub bar: NodeRef,
+    wanted: Option<Wanted>,
+    /// True if the text has changed since it was last measured.
+    is_new: bool,
+    /// True until the end of the text has been in view.
+    is_unread: Rc<Cell<bool>>,
+    _scrolling: EventListener,
+}
+
+impl Sight {
+    pub fn new(act: Callback<UiAction>) -> Sight {
+        let is_unread = Rc::new(Cell::new(false));
+        let known = is_unread.clone();
+        // A scroll event does not bubble, so the panel's has to be captured.
+        let options = EventListenerOptions::run_in_capture_phase();
+        let follow = move |_: &web_sys::Event| {
+            if known.get() && hidden_below() <= MARGIN {
+                act.emit(LessonCommand::Scrolled.into());
+            }
+        };
+        let _scrolling =
+            EventListener::new_with_options(&gloo_utils::window(), "scroll", options, follow);
+        Sight { wanted: Some(Wanted::Top), is_new: true, is_unread, _scrolling }
+    }
+
+    /// A page that has just been opened shows its top, unless the reader returns to text that is further down.
+    pub fn want(&mut self, wanted: Wanted) {
+        if !matches!((self.wanted, wanted), (Some(Wanted::Top), Wanted::Picture)) {
+            self.wanted = Some(wanted);
+        }
+    }
+
+    pub fn is_wanted(&self) -> bool {
+        !matches!(self.wanted, None | Some(Wanted::Top))
+    }
+
+    /// Follows a change of the text, which the reader then has to read to its end.
+    pub fn renew(&mut self, wanted: Wanted) {
+        self.is_new = true;
+        self.want(wanted);
+    }
+
+    /// True if the end of the text has not been in view yet.
+    pub fn is_unread(&self) -> bool {
+        self.is_unread.get()
+    }
+
+    pub fn mark_as_read(&self) {
+        self.is_unread.set(false);
+    }
+
+    /// Returns true if [`Sight::is_unread`] has changed.
+    pub fn measure(&mut self) -> bool {
+        if self.wanted.is_some() {
+            return false;
+        }
+        let is_unread =
+            (std::mem::take(&mut self.is_new) || self.is_unread()) && hidden_below() > MARGIN;
+        self.is_unread.replace(is_unread) != is_unread
+    }
+
+    /// Scrolls toward the end of an unread text. Returns false if there is none, or if it cannot be brought any closer.
+    pub fn turn_page(&self) -> bool {
+        let (hidden, Span { top, bottom }) = (hidden_below(), visible());
+        if self.is_unread() {
+            scroll_by((hidden + MARGIN).clamp(0.0, (bottom - top - OVERLAP).max(OVERLAP)));
+        }
+
+        let has_scrolled = hidden_below() < hidden - 1.0;
+        if !has_scrolled {
+            self.mark_as_read();
+        }
+        has_scrolled
+    }
+
+    /// Scrolls to what is wanted.
+    pub fn follow(&mut self) {
+        match self.wanted.take() {
+            Some(Wanted::Top) => gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0),
+            Some(Wanted::Picture) => {
+                panel().iter().for_each(|panel| panel.set_scroll_top(0));
+                browser::scroll_page_to(&[".narrative", ".led > .scene"]);
+            }
+            Some(Wanted::Passage) => {
+                show(".passage:last-child .present, .passage:last-child:not(:has(.present))")
+            }
+            Some(Wanted::Element(selector)) => show(selector),
+            None => {}
+        }
+    }
 }
 
 /// An upper and a lower edge, in pixels from the top of the window.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Span {
     top: f64,
     bottom: f64,
 }
 
 impl Span {
-    /// The edges of an element, if it takes up any room.
-    fn of(element: &Element) -> Option<Span> {
+    fn of(element: &Element) -> Span {
         let bounds = element.get_bounding_client_rect();
-        (bounds.width() > 0.0).then(|| Span { top: bounds.top(), bottom: bounds.bottom() })
+        Span { top: bounds.top(), bottom: bounds.bottom() }
     }
 
-    fn of_node(node: &NodeRef) -> Option<Span> {
-        Span::of(&node.cast()?)
+    fn find(selector: &str) -> Option<Span> {
+        browser::find(selector).as_ref().map(Span::of)
     }
 }
 
-/// Brings the choices of the open question into view. Returns false if they are in view already.
-pub fn show_choices() -> bool {
-    let span = |selector| Span::of(&browser::find(selector)?);
-    let (Some(question), Some(last)) = (span(".ask.open"), span(".ask.open li:last-child")) else {
-        return false;
-    };
-    let pane = browser::find(".story .pane");
-    let visible = visible(pane.as_ref(), span(".story .turn, .overview-bar"));
-
-    let hidden = if last.top < visible.top {
-        question.top - visible.top
-    } else {
-        (last.bottom - visible.bottom).max(0.0)
-    };
-    scroll(pane, hidden);
-    hidden.abs() > 2.0
+/// The text's panel, if that scrolls by itself.
+fn panel() -> Option<Element> {
+    let panel = browser::find(".led > .narrative")?;
+    let style = gloo_utils::window().get_computed_style(&panel).ok()??;
+    (style.get_property_value("overflow-y").ok()? == "auto").then_some(panel)
 }
 
-/// The pane, or else the window above the bar.
-fn visible(pane: Option<&Element>, bar: Option<Span>) -> Span {
-    pane.and_then(Span::of).unwrap_or_else(|| {
+/// The panel, or else the window above the bar.
+fn visible() -> Span {
+    panel().as_ref().map(Span::of).unwrap_or_else(|| {
         let height = f64::from(gloo_utils::document_element().client_height());
-        let bar = bar.filter(|bar| (bar.bottom - height).abs() < 1.0);
+        let bar = Span::find(".lesson-bar").filter(|bar| (bar.bottom - height).abs() < 2.0);
         Span { top: 0.0, bottom: bar.map_or(height, |bar| bar.top) }
     })
 }
 
-fn scroll(pane: Option<Element>, pixels: f64) {
-    match pane.filter(|pane| Span::of(pane).is_some()) {
-        Some(pane) => pane.scroll_by_with_x_and_y(0.0, pixels),
-        None => gloo_utils::window().scroll_by_with_x_and_y(0.0, pixels),
-    }
+/// How many pixels of the text are below the visible area.
+fn hidden_below() -> f64 {
+    Span::find(".led #caption").map_or(0.0, |text| text.bottom - visible().bottom)
 }
 
-impl Sight {
-    /// Shows the first line that is new, and as much as possible of what follows it.
-    pub fn show_new_text(&self) {
-        let first = match browser::find(".story .fresh") {
-            Some(mark) => mark.next_element_sibling().and(Span::of(&mark)),
-            None => Span::of_node(&self.words),
-        };
-        let Some(first) = first else { return self.show_card() };
+/// Scrolls as little as shows an element. Of one that is too tall, this shows the top.
+fn show(selector: &str) {
+    let (Some(element), visible) = (Span::find(selector), visible()) else { return };
+    let below = (element.bottom + MARGIN - visible.bottom).max(0.0);
+    scroll_by(below.min(element.top - visible.top));
+}
 
-        let last = Span::of_node(&self.card).or_else(|| self.picture());
-        let bottom = last.map_or(0.0, |it| it.bottom).max(self.end());
-        self.show(Span { top: first.top, bottom });
-    }
-
-    pub fn show_card(&self) {
-        Span::of_node(&self.card).into_iter().for_each(|card| self.show(card));
-    }
-
-    pub fn show_picture(&self) {
-        self.picture().into_iter().for_each(|picture| self.show(picture));
-    }
-
-    /// True if the end of the text or of the card is below the visible area.
-    pub fn has_more_below(&self) -> bool {
-        self.end() > self.visible().bottom + MARGIN
-    }
-
-    pub fn turn_page(&self) {
-        let Span { top, bottom } = self.visible();
-        self.scroll_by((self.end() - bottom).min(bottom - top - OVERLAP));
-    }
-
-    /// The picture, if it scrolls along with the text.
-    fn picture(&self) -> Option<Span> {
-        if Span::of_node(&self.pane).is_some() {
-            return None;
-        }
-        Span::of(&browser::find(".led > :is(.stagebox, .viewbox, .floor)")?)
-    }
-
-    /// The lower edge of the card, or else of the text.
-    fn end(&self) -> f64 {
-        Span::of_node(&self.card).or_else(|| Span::of_node(&self.words)).unwrap_or_default().bottom
-    }
-
-    fn visible(&self) -> Span {
-        visible(self.pane.cast().as_ref(), Span::of_node(&self.bar))
-    }
-
-    /// Scrolls as little as shows a span. Of a span that is too tall, this shows the top.
-    fn show(&self, span: Span) {
-        let visible = self.visible();
-        let hidden_below = (span.bottom - visible.bottom).max(0.0);
-        self.scroll_by(hidden_below.min(span.top - visible.top));
-    }
-
-    fn scroll_by(&self, pixels: f64) {
-        scroll(self.pane.cast(), pixels);
+fn scroll_by(pixels: f64) {
+    match panel() {
+        Some(panel) => panel.scroll_by_with_x_and_y(0.0, pixels),
+        None => gloo_utils::window().scroll_by_with_x_and_y(0.0, pixels),
     }
 }

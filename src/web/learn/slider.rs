@@ -1,15 +1,15 @@
 //! Draws a part's slider, and the result of the value that it is set to.
 
 use super::part::LessonPart;
-use crate::web::action::{LessonCommand, UiAction};
+use crate::web::action::LessonCommand;
 use quorarium_core::language::tr;
 use yew::prelude::*;
 
 impl LessonPart {
     /// The slider's first position stands for the run before any value, and the values follow it.
-    pub(super) fn slider(&self, act: &Callback<UiAction>) -> Html {
-        let Some((at, slider)) = self.now.drawn.slider() else { return Html::default() };
-        let slid = self.now.drawn.slid();
+    pub(super) fn slider(&self) -> Html {
+        let Some((at, slider)) = self.reading.shown().slider() else { return Html::default() };
+        let slid = self.reading.shown().slid();
         let position = slid.map_or(0, |(index, _)| index + 1);
         let labels: Vec<&str> =
             [tr!("Start")].into_iter().chain(slider.values.iter().map(|it| &*it.label)).collect();
@@ -25,7 +25,7 @@ impl LessonPart {
                 <div class="ticks" aria-hidden="true">{ for labels.iter().enumerate().map(tick) }</div>
                 <p class="result" role="status">
                     { match slid {
-                        Some((_, reading)) => self.text(at, reading, act),
+                        Some((_, reading)) => self.text(at, reading),
                         None => html! { <span class="dim">{ tr!("Move the slider to run the cluster with each value.") }</span> },
                     } }
                 </p>

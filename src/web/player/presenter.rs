@@ -139,7 +139,7 @@ impl Deck for FigureDeck {
             None => tr!("The next click shows the next slide."),
         };
         let layout = Layout {
-            class: "",
+            class: Classes::new(),
             words: words(&headline, &why, &cite),
             status: html! { <>if title != headline { <p>{ &title }</p> }<p>{ &clock }</p></> },
             address: self.address.clone(),

@@ -23,6 +23,7 @@ pub fn fit(sentence: usize, reason: usize) -> usize {
 }
 
 /// The same for a question whose answers stand below it in two columns.
+#[deprecated(note = "a question now stands beside the picture, in one size")]
 pub fn fit_choices(ask: usize, choices: &[usize]) -> usize {
     let height = |(large, small): &(u32, u32)| {
         let (large, small) = (large * 7 / 10, *small);
@@ -55,6 +56,7 @@ mod tests {
     }
 
     #[test]
+    #[allow(deprecated)]
     fn more_choices_never_get_a_larger_size() {
         assert!(fit_choices(60, &[20, 20]) <= fit_choices(60, &[90, 90, 90, 90]));
     }

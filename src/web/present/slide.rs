@@ -14,7 +14,7 @@ const STEPS_DRAWN: u64 = 160;
 /// The parts of a slide.
 pub struct Layout {
     /// Further classes of the slide.
-    pub class: &'static str,
+    pub class: Classes,
     pub words: Html,
     /// The position in the run and other short facts, at the top right.
     pub status: Html,

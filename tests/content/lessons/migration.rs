@@ -1,42 +1,16 @@
 //! Work that a reader left unfinished in a released lesson continues in today's lesson.
 
-use super::resuming::open;
 use super::{COURSE, gather, source};
 use crate::support::program::folder;
 use flate2::read::GzDecoder;
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::player::{Pending, Player, ShownBlock};
+use quorarium::lesson::reading::Run;
 use quorarium::lesson::{Block, Lesson};
+use quorarium::session::Session;
 use quorarium::session::fleet::FleetSession;
-use quorarium::session::{Session, Simulation};
 use std::fs::File;
 use std::rc::Rc;
-
-/// A simulation that can be stored as text, as the page does.
-trait Stored: Simulation + Sized {
-    fn to_text(&self) -> String;
-    fn from_text(text: &str) -> Option<Self>;
-}
-
-impl Stored for Session {
-    fn to_text(&self) -> String {
-        self.to_whole_scenario()
-    }
-
-    fn from_text(text: &str) -> Option<Self> {
-        open(text)
-    }
-}
-
-impl Stored for FleetSession {
-    fn to_text(&self) -> String {
-        self.to_scenario(self.fleet().now())
-    }
-
-    fn from_text(text: &str) -> Option<Self> {
-        FleetSession::run(text, None).ok()
-    }
-}
 
 /// Two versions of a lesson.
 struct Rewrite {
@@ -48,7 +22,7 @@ struct Rewrite {
 
 impl Rewrite {
     /// Plays an old part, with a choice at one of its questions, and returns what a migration loses at each stop.
-    fn losses<S: Stored>(&self, part: usize, question: Option<usize>) -> Vec<String> {
+    fn losses<S: Run>(&self, part: usize, question: Option<usize>) -> Vec<String> {
         let (mut player, mut run) = Player::enter_on::<S>(self.old.clone(), part).unwrap();
         let mut losses = Vec::new();
         loop {
@@ -69,7 +43,7 @@ impl Rewrite {
         }
     }
 
-    fn loss<S: Stored>(&self, player: &Player, run: &S) -> Option<String> {
+    fn loss<S: Run>(&self, player: &Player, run: &S) -> Option<String> {
         let mut record = player.record(run);
         record.take(&|it| it.raw() == "none" && !self.lists_skipped);
         let place = format!("{}/{} at {record}", self.old.id, player.part() + 1);

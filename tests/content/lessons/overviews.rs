@@ -4,8 +4,8 @@ use super::{COURSE, OTHER, file, listed, source};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::compile::read;
 use quorarium::lesson::course::is_core;
-use quorarium::lesson::overview::{Kind, Stop};
-use quorarium::lesson::player::{Player, ShownBlock};
+use quorarium::lesson::overview::Kind;
+use quorarium::lesson::player::Player;
 use quorarium::lesson::prose::plain;
 use quorarium::lesson::{Detail, Lesson};
 use std::rc::Rc;
@@ -19,37 +19,12 @@ fn own() -> Rc<Lesson> {
 }
 
 #[test]
-fn each_headline_is_a_stop_and_a_question_has_two() {
-    let kinds: Vec<Kind> = own().parts[0].stops().iter().map(|it| it.kind).collect();
+fn each_headline_has_a_number_for_links_and_a_question_has_two() {
+    let kinds: Vec<Kind> = own().parts[0].numbered_stops().iter().map(|it| it.kind).collect();
     assert_eq!(
         kinds,
         [Kind::Caption, Kind::Caption, Kind::Question, Kind::Answer, Kind::Caption, Kind::Summary]
     );
-}
-
-#[test]
-fn a_part_is_done_only_at_its_last_stop() {
-    let lesson = own();
-    let (mut player, mut session) = Player::enter(lesson.clone(), 0).unwrap();
-    let is_done = |stop: &Stop| {
-        player.advance_to(stop, &[], &mut session).unwrap();
-        player.up_to(stop.end).is_done()
-    };
-    let done: Vec<bool> = lesson.parts[0].stops().iter().map(is_done).collect();
-    assert_eq!(done, [false, false, false, false, false, true]);
-}
-
-#[test]
-fn playing_the_script_again_keeps_the_answer_of_the_reader() {
-    let lesson = own();
-    let stops = lesson.parts[0].stops();
-    let question = stops[2].block;
-    for stop in &stops[2..] {
-        let (mut player, mut session) = Player::enter(lesson.clone(), 0).unwrap();
-        player.advance_to(stop, &[(question, 1)], &mut session).unwrap();
-        let ShownBlock::Question(asked) = &player.seen()[question] else { panic!("no question") };
-        assert_eq!((asked.chosen, asked.outcome.is_none()), (Some(1), stop.kind == Kind::Question));
-    }
 }
 
 #[test]
@@ -98,14 +73,14 @@ fn the_core_lessons_are_stops_with_short_captions() {
         }
 
         let parts = &lesson.parts[..lesson.own_parts()];
-        let count: usize = parts.iter().map(|part| part.stops().len()).sum();
+        let count: usize = parts.iter().map(|part| part.numbered_stops().len()).sum();
         assert!(
             count <= 30 || !lesson.id.ends_with("-overview"),
             "{} has {count} stops",
             lesson.id
         );
         for part in parts {
-            for stop in part.stops().iter().filter(|it| it.kind == Kind::Caption) {
+            for stop in part.numbered_stops().iter().filter(|it| it.kind == Kind::Caption) {
                 let texts =
                     part.blocks[stop.block..stop.end].iter().flat_map(super::wording::texts);
                 let caption = Vec::from_iter(texts.take(2).map(plain)).join(" ");
@@ -118,7 +93,7 @@ fn the_core_lessons_are_stops_with_short_captions() {
 #[test]
 fn a_stop_after_a_goal_waits_for_that_goal_and_write_continues_the_story() {
     let lesson = Rc::new(source(PLAIN).lesson);
-    let stops = lesson.parts[0].stops();
+    let stops = lesson.parts[0].numbered_stops();
     let (mut player, mut session) = Player::enter(lesson, 0).unwrap();
     let reached = |player: &Player| {
         Vec::from_iter(stops.iter().filter(|it| player.has_reached(it)).map(|it| it.kind))

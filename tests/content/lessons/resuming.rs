@@ -89,7 +89,7 @@ fn a_record_is_ignored_once_the_script_has_changed() {
     assert!(player.has_begun() && !changed.has_begun());
 }
 
-pub(super) fn open(text: &str) -> Option<Session> {
+fn open(text: &str) -> Option<Session> {
     Some(open_scenario(text).ok()?.session)
 }
 

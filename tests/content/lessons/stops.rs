@@ -23,7 +23,7 @@ fn a_headline_lasts_as_long_as_the_state_that_it_describes() {
     let Pending::Question(question) = player.pending() else { panic!("no question") };
     player.go_on(&mut session).unwrap();
     let answered = session.fingerprint();
-    assert_eq!(player.up_to_answer(question).headline(answered), Some("Every node has the entry."));
+    assert_eq!(player.up_to(question + 2).headline(answered), Some("Every node has the entry."));
     assert_eq!(player.headline(answered), Some("The cluster has 3 nodes."));
     assert_eq!(player.headline(start), Some("A leads in term 1."));
     perform(&mut session, "crash B").unwrap();

@@ -6,7 +6,7 @@ use crate::support::program::{folder, quorarium};
 use crate::support::scenarios::{open, open_inline};
 use quorarium::handout::images::{Images, Look};
 use quorarium::lesson::compile;
-use quorarium::lesson::player::Player;
+use quorarium::lesson::player::{Pending, Player};
 use quorarium::presets;
 use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::render::{mermaid, still};
@@ -19,9 +19,10 @@ const TWO_SITES: &str = include_str!("../../data/two-sites.md");
 /// The last stop before the goal of a lesson's part.
 fn at_end(text: &str, part: usize) -> (Player, Session) {
     let lesson = Rc::new(compile::read(text).unwrap().lesson);
-    let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
-    let last = *lesson.parts[part].stops().last().unwrap();
-    player.advance_to(&last, &[], &mut session).unwrap();
+    let (mut player, mut session) = Player::enter(lesson, part).unwrap();
+    while !matches!(player.pending(), Pending::Goals | Pending::Nothing) {
+        player.go_on(&mut session).unwrap();
+    }
     (player, session)
 }
 

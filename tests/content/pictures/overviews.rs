@@ -5,7 +5,7 @@ use super::meaning::misleading;
 use crate::content::lessons::COURSE;
 use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
-use quorarium::lesson::player::{Player, perform};
+use quorarium::lesson::player::{Pending, Player, perform};
 use quorarium::render::layout::Beside;
 use quorarium::render::target::Target;
 use quorarium::render::{Frame, Shape};
@@ -52,9 +52,11 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u
         let lesson = Rc::new(source.lesson.clone());
         for part in 0..lesson.own_parts() {
             let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
-            for (index, stop) in lesson.parts[part].stops().iter().enumerate() {
+            for (index, stop) in lesson.parts[part].numbered_stops().iter().enumerate() {
                 let from = session.position();
-                player.advance_to(stop, &[], &mut session).unwrap();
+                while !player.has_reached(stop) && player.pending() != Pending::Goals {
+                    player.go_on(&mut session).unwrap();
+                }
                 if !player.has_reached(stop) {
                     break;
                 }

@@ -217,7 +217,7 @@ fn play(
     loop {
         // Several stops can share a pause of the script, each with its own picture.
         if player.lesson().layout().is_some() && player.lesson().overview().is_some() {
-            let stops = player.lesson().parts[player.part()].stops();
+            let stops = player.lesson().parts[player.part()].numbered_stops();
             for stop in stops.iter().filter(|it| it.end > looked && player.has_reached(it)) {
                 pictures.observe(&player.up_to(stop.end), session);
             }

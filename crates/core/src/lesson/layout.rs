@@ -1,4 +1,4 @@
-//! The settings of a lesson that shows only what its text is about, whether in stops or next to a column.
+//! The settings of a lesson that shows only what its text is about.
 
 use super::{Block, Detail, Lesson};
 use crate::render::layouts::plain::renamed;
@@ -16,7 +16,7 @@ pub struct Layout {
     pub known: Vec<Detail>,
     /// The commands that Write sends once the reader has taken over, in order.
     pub writes: Vec<String>,
-    /// The numbers of the parts that have the plain picture next to their column.
+    /// The numbers of the parts that have the plain picture, in a lesson that is no overview.
     pub plain: Vec<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! A lesson that is shown one caption at a time, and the stops into which its parts divide.
+//! A lesson whose text is a series of short captions, and the numbers by which links name the places in a part.
 
 use super::{Block, Lesson, Part};
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ pub struct Overview {
     pub names: Vec<(String, String)>,
 }
 
-/// A place at which an overview waits for the reader.
+/// A place in a part that `?stop=` can name. Released links fix this numbering, so it does not follow the player's passages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stop {
@@ -22,7 +22,7 @@ pub struct Stop {
     pub end: usize,
 }
 
-/// What a stop shows above the picture.
+/// What such a place shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Kind {
@@ -37,7 +37,7 @@ pub enum Kind {
 }
 
 impl Lesson {
-    /// Its settings, if it is shown one caption at a time. Its review questions have the usual layout anyway.
+    /// Its settings, if its text is a series of captions. They do not apply to its review questions.
     pub fn overview(&self) -> Option<&Overview> {
         self.parts.first()?.blocks.iter().find_map(|block| match block {
             Block::Overview(overview) => Some(overview),
@@ -47,9 +47,9 @@ impl Lesson {
 }
 
 impl Part {
-    /// Its stops in an overview, in order.
+    /// The places that `?stop=` can name, in order.
     #[doc(hidden)]
-    pub fn stops(&self) -> Vec<Stop> {
+    pub fn numbered_stops(&self) -> Vec<Stop> {
         let mut stops = Vec::new();
         for (index, block) in self.blocks.iter().enumerate() {
             let stop = |kind, belongs: fn(&Block) -> bool| {

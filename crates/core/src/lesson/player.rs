@@ -8,7 +8,7 @@ mod description;
 mod detours;
 mod migration;
 mod named;
-mod overview;
+mod place;
 mod resuming;
 mod rewind;
 mod script;
@@ -201,7 +201,7 @@ impl Player {
         &self.wrong
     }
 
-    fn blocks(&self) -> &[Block] {
+    pub(super) fn blocks(&self) -> &[Block] {
         self.lesson.parts.get(self.part).map_or(&[], |part| &part.blocks)
     }
 
@@ -240,14 +240,6 @@ impl Player {
     /// True if everything in the part was done: its questions answered and its goals reached.
     pub fn is_done(&self) -> bool {
         self.pending() == Pending::Nothing && self.seen.len() == self.blocks().len()
-    }
-
-    /// The player as it would be if it stopped after the answer to the question in this block, before any further text.
-    #[doc(hidden)]
-    pub fn up_to_answer(&self, block: usize) -> Player {
-        let is_setting = |it: &&ShownBlock| matches!(it, ShownBlock::Plain(it) if it.is_setting());
-        let end = block + 1 + self.seen.iter().skip(block + 1).take_while(is_setting).count();
-        self.up_to(end)
     }
 
     /// The player as it would be if it showed only this many blocks.

@@ -163,7 +163,8 @@ impl Body<'_> {
 
         let mut live = self.live(part);
         if lesson.overview().is_some()
-            && let Some(stop) = lesson.parts[part].stops().iter().position(|it| at < it.end)
+            && let Some(stop) =
+                lesson.parts[part].numbered_stops().iter().position(|it| at < it.end)
         {
             live += &format!("?stop={}", stop + 1);
         }

@@ -49,33 +49,60 @@ pub trait Drawn: Simulation {
     fn picture(&self, player: &Player) -> Picture;
 }
 
-impl Drawn for Session {
-    fn picture(&self, player: &Player) -> Picture {
-        let _names = self.use_display_names();
-        let hides = &player.lesson().parts[player.part()].hides;
-        let description = player.description(self).of_cluster();
+/// The cluster as a lesson shows it.
+#[non_exhaustive]
+pub struct Still {
+    /// An `svg` element for each of the two sizes.
+    pub sizes: [String; 2],
+    pub scene: Scene,
+    /// What it shows, in words.
+    pub label: String,
+    is_plain: bool,
+}
+
+impl Still {
+    pub fn of(session: &Session, player: &Player) -> Still {
+        let _names = session.use_display_names();
+        let description = player.description(session).of_cluster();
         let (emphasis, is_plain) = (&description.emphasis, description.is_plain());
-        let picture = description.assemble(self, self.scene());
+        let picture = description.assemble(session, session.scene());
         let (scene, stage) = (&picture.scene, picture.painter.stage);
-        let before = self.previous_scene().map(|before| description.assemble(self, before).scene);
-        let quorums = if player.outlines_quorums() { self.quorums() } else { Vec::new() };
-        let sizes = if is_plain { PLAIN_SIZES } else { SIZES }.map(|(size, frame)| {
-            let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
-            let beside = if hides_count { Beside::Logs } else { Beside::All };
+
+        let before =
+            session.previous_scene().map(|before| description.assemble(session, before).scene);
+        let quorums = if player.outlines_quorums() { session.quorums() } else { Vec::new() };
+        let hides = &player.lesson().parts[player.part()].hides;
+        let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
+        let beside = if hides_count { Beside::Logs } else { Beside::All };
+        let sizes = if is_plain { PLAIN_SIZES } else { SIZES }.map(|(_, frame)| {
             let mut shapes = quorum::shapes(scene, &quorums, &(stage.layout)(scene, frame, beside));
             shapes.extend(picture.shapes(frame, beside, before.as_ref()));
             let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
-            format!("<div class=\"{size}\">{}</div>", svg::document(&shapes, frame, ""))
+            svg::document(&shapes, frame, "")
         });
+
+        let title = stage::title(scene, session.protocol_title());
+        let label = format!("{title}. {}", picture.words());
+        Still { sizes, scene: picture.scene, label, is_plain }
+    }
+}
+
+impl Drawn for Session {
+    fn picture(&self, player: &Player) -> Picture {
+        let _names = self.use_display_names();
+        let Still { sizes, ref scene, label, is_plain } = Still::of(self, player);
+        let sizes = SIZES.iter().zip(sizes);
+        let sizes = sizes.map(|((size, _), svg)| format!("<div class=\"{size}\">{svg}</div>"));
+
+        let hides = &player.lesson().parts[player.part()].hides;
         let hidden = hides.iter().filter(|_| !is_plain);
         let hidden: String = hidden.map(|it| format!(" no-{}", it.name())).collect();
         let classes = format!("{}{hidden}", self.protocol());
         let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
-        let label = format!("{}. {}", stage::title(scene, self.protocol_title()), picture.words());
         Picture::Inline(format!(
             "<figure><div class=\"stage {classes}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}{}{}</figure>",
             escaped(&label),
-            sizes.concat(),
+            sizes.collect::<String>(),
             history(self, player).unwrap_or_default(),
             breakdown(self, player)
                 .or_else(|| diagram(self, scene, player, &classes))

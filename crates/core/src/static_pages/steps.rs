@@ -53,7 +53,7 @@ fn play_cluster<S: Drawn>(
 fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
     let mut starts = Vec::new();
     let mut sharing = STOPS_MAX;
-    let stops = player.lesson().parts[player.part()].stops();
+    let stops = player.lesson().parts[player.part()].numbered_stops();
     for stop in stops.iter().filter(|it| !matches!(it.kind, Kind::Answer | Kind::Summary)) {
         while !player.has_reached(stop) && player.follow_script(session)? {}
         let shown = player.up_to(stop.end);

@@ -24,6 +24,7 @@ use crate::web::present::visit_presenting;
 use quorarium_core::link::route::Route;
 use quorarium_core::presets;
 use quorarium_core::render::target::Target;
+use yew::classes;
 
 /// How much the picture is enlarged on a 1920 by 1080 slide, so that the text of a log entry is 32 pixels high, and no
 /// text is smaller than 24.
@@ -52,6 +53,8 @@ impl Deck for LabDeck {
                 ..Extras::default()
             },
             false => Extras {
+                class: classes!("has-story", place.hides_counts().then_some("no-tally")),
+                is_asking: place.hides_counts(),
                 words: story_words(state, &place),
                 story: Some(&place),
                 ..Extras::default()
@@ -85,7 +88,7 @@ impl Deck for LabDeck {
     }
 
     fn fit(&self, page: &mut dyn Playable) {
-        fit(page);
+        fit(page, ZOOM);
     }
 }
 
@@ -127,9 +130,9 @@ impl Stride {
     }
 }
 
-/// Enlarges the lab's picture for the slide.
-pub fn fit(page: &mut dyn Playable) {
-    find::<LiveLab>(page).into_iter().for_each(|lab| lab.slide_zoom = ZOOM * unit());
+/// Enlarges the lab's picture for the slide. `zoom` is the factor on a slide of 1920 by 1080.
+pub fn fit(page: &mut dyn Playable, zoom: f64) {
+    find::<LiveLab>(page).into_iter().for_each(|lab| lab.slide_zoom = zoom * unit());
 }
 
 /// Performs an action, which may mean something else on a detour.

@@ -38,21 +38,22 @@ impl LabParts<'_> {
         self.lab.handle.dispatch()
     }
 
-    /// Draws the bottom bar: the playback controls and the status, and optionally the timeline and the actions. A story has its own.
-    pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
+    /// Draws the bottom bar: the playback controls, the timeline, the status and the actions. A story has its own.
+    pub fn dock(&self) -> Html {
         let (state, playback) = (self.state, &self.state.playback);
         let controls = || self.lab.reader().map(|it| (it.controls)(state)).unwrap_or_default();
         if state.reader.is_reading() {
             return html! { <footer class="dock story-bar">{ controls() }</footer> };
         }
-        let rest = || html! { <>{ status(state) }if has_acts { { acts(state, !self.lab.has_story) } }{ controls() }</> };
+        let rest =
+            || html! { <>{ status(state) }{ acts(state, !self.lab.has_story) }{ controls() }</> };
         let play = play_button("play", playback.is_running(), playback.hold());
-        // A lesson has its own way forward.
+        // An exercise has no key moments to jump to.
         let jumps = if self.lab.has_story { Jumps::ToKeyMoment } else { Jumps::None };
         html! {
             <footer class="dock lab-bar">
                 { transport(play, jumps, &Speeds::usual(playback.speed()), Html::default()) }
-                if has_timeline { { self.timeline() } }
+                { self.timeline() }
                 { self.in_turn(Part::Transport, rest) }
             </footer>
         }
@@ -138,14 +139,6 @@ impl LabParts<'_> {
         self.in_turn(Part::Words, || {
             if let Some(reader) = self.lab.reader().filter(|_| state.reader.is_reading()) {
                 return (reader.words)(state);
-            }
-            if let Some(headline) = &self.lab.appearance.headline {
-                return html! {
-                    <div class="claim authored">
-                        <p class="headline" data-length={headline::length(headline).to_string()}>{ with_marks(headline, &state.node_marks) }</p>
-                        { words::rules_off_badge(state) }
-                    </div>
-                };
             }
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.
             let has_notes = !state.reader.is_on() && state.view_options.shown_story().is_none()

@@ -378,6 +378,12 @@ impl Playback {
         self.replay_except(watching::skipped_in_story(run.session(), from).0, run, from);
     }
 
+    /// Replays the way to a lesson's stop, including the events that its text may be about.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn replay_lesson(&mut self, run: &mut LabRun, from: u64) {
+        self.replay_except(watching::skipped_in_lesson(run.session(), from), run, from);
+    }
+
     fn replay_except(&mut self, skipped: Vec<Range<u64>>, run: &mut LabRun, from: u64) {
         let last = run.session().position();
         run.forget_after(0);

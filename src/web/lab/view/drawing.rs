@@ -34,8 +34,6 @@ pub struct Appearance {
     /// The page's own picture, in place of that one.
     pub picture: Option<Description>,
     pub highlights: Highlights,
-    /// An author's words, which take the place of the generated headline and of the description of the step.
-    pub headline: Option<String>,
     /// How much of the clients' history is drawn, if it is shown.
     pub history: Reveals,
 }

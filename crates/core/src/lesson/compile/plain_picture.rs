@@ -72,7 +72,7 @@ impl Reader<'_> {
     pub(super) fn check_variables_are_named(&mut self, blocks: &[Block], lines: &[BlockLines]) {
         let part = Part { title: String::new(), blocks: blocks.to_vec(), hides: Vec::new() };
         let mut named = Vec::new();
-        for stop in part.stops().iter().filter(|it| it.kind != Kind::Summary) {
+        for stop in part.numbered_stops().iter().filter(|it| it.kind != Kind::Summary) {
             let picture =
                 blocks[..stop.end].iter().zip(lines).rfind(|it| matches!(it.0, Block::Picture(_)));
             let Some((Block::Picture(picture), line)) = picture else { continue };

@@ -104,6 +104,7 @@ impl Player {
             hidden_nodes,
             people: self.lesson.people(),
             words: self.lesson.names().to_vec(),
+            cited_entries: Vec::new(),
         }
     }
 
@@ -170,15 +171,10 @@ impl Player {
         };
         reserved.absent = session.world().cluster().names().to_vec();
 
-        let has_stops = self.lesson.overview().is_some();
-        let mut stops =
-            self.lesson.parts[self.part].stops().into_iter().filter(|_| has_stops).peekable();
+        let mut passages = self.lesson.passages(self.part).into_iter().peekable();
         loop {
-            while let Some(stop) = stops.next_if(|stop| player.has_reached(stop)) {
-                player.up_to(stop.end).reserve(&mut reserved, &session);
-            }
-            if !has_stops {
-                player.reserve(&mut reserved, &session);
+            while let Some(passage) = passages.next_if(|passage| player.has_come_to(passage)) {
+                player.up_to(passage.end).reserve(&mut reserved, &session);
             }
             if !player.follow_script(&mut session).unwrap_or(false) {
                 break;

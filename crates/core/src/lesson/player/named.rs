@@ -9,13 +9,7 @@ use crate::session::showing::plain_settings::field_names;
 impl Player {
     /// The blocks about the present state of the run.
     fn since_last_move(&self) -> &[ShownBlock] {
-        let has_moved = |block: &ShownBlock| match block {
-            ShownBlock::Moves(is_done) => *is_done,
-            ShownBlock::Question(question) => question.outcome.is_some(),
-            ShownBlock::Goal(goal) => goal.is_reached,
-            ShownBlock::Plain(_) => false,
-        };
-        &self.seen[self.seen.iter().rposition(has_moved).map_or(0, |at| at + 1)..]
+        &self.seen[self.seen.iter().rposition(ShownBlock::has_moved).map_or(0, |at| at + 1)..]
     }
 
     /// The first message that a `look:` link names in those blocks.

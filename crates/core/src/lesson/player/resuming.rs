@@ -131,7 +131,7 @@ impl Player {
     }
 
     /// Identifies the statements and the goals that the part depends on, whatever its language.
-    pub(super) fn script_digest(&self) -> u64 {
+    pub(in crate::lesson) fn script_digest(&self) -> u64 {
         let first = self.lesson.set_up_of(self.part).unwrap_or(self.part);
         let blocks = self.lesson.parts[first..=self.part].iter().flat_map(|part| &part.blocks);
         let lines = blocks.map(|block| match block {

@@ -96,30 +96,31 @@ impl Player {
         Some(&headline.words)
     }
 
-    /// The classes with which the style sheets hide what the part does not show at this point.
+    /// The classes with which the style sheets hide the details that a later part introduces.
     #[doc(hidden)]
     pub fn classes(&self) -> String {
-        let part = &self.lesson.parts[self.part];
+        let hides = &self.lesson.parts[self.part].hides;
         // The plain picture leaves out its own details.
-        let is_own =
-            |it: &Detail| self.lesson.is_plain(self.part) && Detail::IN_OVERVIEW.contains(it);
-        let details = Detail::ALL.into_iter().filter(|it| part.hides.contains(it) && !is_own(it));
-        let is_left_out = |it: &Control| part.controls().is_some_and(|all| !all.contains(it));
-        let controls = Control::ALL.into_iter().filter(is_left_out).map(Control::name);
-        let mut classes: String =
-            details.map(Detail::name).chain(controls).map(|name| format!(" no-{name}")).collect();
-        let offers = |it: &ShownBlock| {
-            matches!(it, ShownBlock::Goal(_) | ShownBlock::Plain(Block::Controls(_)))
+        let is_own = |detail: &Detail| {
+            self.lesson.is_plain(self.part) && Detail::IN_OVERVIEW.contains(detail)
         };
-        let is_acting = self.seen.iter().any(offers);
-        classes.extend(is_acting.then_some(" acting"));
+        let hidden = hides.iter().filter(|detail| !is_own(detail));
+        hidden.map(|detail| format!(" no-{}", detail.name())).collect()
+    }
 
-        // The timeline and the invariants come with free play, or with the sentence that explains them.
-        let mut introduced = part.blocks.iter().flat_map(Block::introduces);
-        let explains = introduced.any(|it| matches!(it, Detail::Timeline | Detail::Invariants));
-        classes.extend(
-            (self.lesson.layout().is_some() && !is_acting && !explains).then_some(" guided"),
-        );
-        classes
+    /// The buttons that the author offers at this place for acting on the cluster.
+    #[doc(hidden)]
+    pub fn controls(&self) -> &[Control] {
+        let offers = |block: &ShownBlock| {
+            matches!(block, ShownBlock::Goal(_) | ShownBlock::Plain(Block::Controls(_)))
+        };
+        match self.lesson.parts[self.part].controls() {
+            _ if !self.seen.iter().any(offers) => &[],
+            // An overview without settings may have been written for a release that offered every button.
+            _ if self.lesson.has_captions(self.part) && self.lesson.layout().is_none() => {
+                &Control::ALL
+            }
+            chosen => chosen.unwrap_or_default(),
+        }
     }
 }

@@ -29,6 +29,18 @@ pub enum ShownBlock {
     Goal(Goal),
 }
 
+impl ShownBlock {
+    /// True if the run has moved in this block.
+    pub(super) fn has_moved(&self) -> bool {
+        match self {
+            ShownBlock::Moves(is_done) => *is_done,
+            ShownBlock::Question(question) => question.outcome.is_some(),
+            ShownBlock::Goal(goal) => goal.is_reached,
+            ShownBlock::Plain(_) => false,
+        }
+    }
+}
+
 /// A question and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {

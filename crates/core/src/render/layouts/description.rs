@@ -7,12 +7,13 @@ use super::plain;
 use super::stage::{self, Painter, Seen, StageParams};
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::layout::Beside;
+use crate::render::parts::target::Target;
 use crate::render::{Frame, Shape};
 use crate::scenario::drawing::PictureKind;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::subject::Subject;
 use crate::session::Session;
-use crate::session::showing::plain_settings::PlainSettings;
+use crate::session::showing::plain_settings::{CitedEntry, PlainSettings};
 use crate::session::showing::scene::Scene;
 
 /// What a reader needs in order to see what an action does, and what will happen next.
@@ -95,6 +96,17 @@ impl Description {
     pub fn of_cluster(self) -> Description {
         let kind = if self.is_plain() { PictureKind::Plain } else { PictureKind::Full };
         Description { kind, ..self }
+    }
+
+    /// Highlights the entries among these targets. The plain picture's entries are no targets of their own, so it has to be told.
+    pub fn cite(&mut self, targets: &[Target]) {
+        let entries = targets.iter().filter_map(|target| match *target {
+            Target::Cell(node, index) => Some(CitedEntry { node, index }),
+            _ => None,
+        });
+        if let Some(Plain { settings, .. }) = &mut self.plain {
+            settings.cited_entries = entries.collect();
+        }
     }
 
     /// The picture for a reader who has taken over. Nothing that the author chose for one stop remains.

@@ -110,11 +110,6 @@ pub fn why_rows(scene: &Scene, width: u32) -> Option<String> {
     Some(Plan::new(scene, Frame { width, height: 10_000 }).obstacle?.advice())
 }
 
-/// True if a frame holds five nodes and their logs without much scaling.
-pub fn has_room_for_ring(frame: Frame) -> bool {
-    frame.height >= if frame.width < plan::NARROW { 450 } else { 270 }
-}
-
 fn describe(scene: &Scene) -> String {
     let plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
     let nodes = plan.members.iter().map(|node| roles::describe(&plan, *node));

@@ -28,6 +28,15 @@ pub struct PlainSettings {
     pub(crate) people: Vec<String>,
     /// Words of the run, each with the word that is displayed in its place.
     pub(crate) words: Vec<(String, String)>,
+    /// The entries that the text points at.
+    pub(crate) cited_entries: Vec<CitedEntry>,
+}
+
+/// An entry in the log of one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct CitedEntry {
+    pub node: usize,
+    pub index: u64,
 }
 
 /// The words of a text that could only be the names of fields, such as `prevLogIndex`. A word such as "term" is ordinary English too.

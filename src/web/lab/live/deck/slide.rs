@@ -23,15 +23,20 @@ use yew::prelude::*;
 /// What a deck puts on a lab's slide.
 #[derive(Default)]
 pub struct Extras<'a> {
+    /// Further classes of the slide.
+    pub class: Classes,
     pub words: Html,
     /// The position in the story, if the run is one.
     pub story: Option<&'a Place<'a>>,
-    /// The first of the short facts at the top right.
-    pub status: Html,
-    /// A diagram below the picture.
+    /// The short facts at the top right, in place of the lab's own.
+    pub status: Option<Html>,
+    /// The text beside the picture.
+    pub text: Html,
+    pub in_place_of_picture: Option<Html>,
+    /// A diagram that goes with the picture.
     pub figure: Html,
-    /// The buttons below that.
-    pub offers: Html,
+    /// True if the counts could give away the answer to a question.
+    pub is_asking: bool,
     /// True if the slide also says what else happens during the current step.
     pub is_stepping: bool,
 }
@@ -40,21 +45,20 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
     let (state, parts) = (&lab.state, lab.parts());
     let (step, last) = (state.run.step(), state.run.shown.last_step);
     let meanwhile = state.run.explanation_at(step).and_then(|told| told.meanwhile.as_ref());
-    let is_asking = extras.story.is_some_and(Place::hides_counts);
+    let is_asking = extras.is_asking;
     let layout = Layout {
-        class: match extras.story {
-            Some(_) if is_asking => "has-story no-tally",
-            Some(_) => "has-story",
-            None => "",
-        },
+        class: extras.class,
         words: extras.words,
         status: html! {
             <>
-                { extras.status }
-                if extras.story.is_none() { <p>{ tr!("Step {step} of {last}", step, last) }</p> }
-                // A story says in its own words that all is well, and a question may ask whether it is.
-                if !is_asking { { invariants(state, extras.story) } }
-                { rules_off_badge(state) }
+                if let Some(status) = extras.status {
+                    { status }
+                } else {
+                    if extras.story.is_none() { <p>{ tr!("Step {step} of {last}", step, last) }</p> }
+                    // A story says in its own words that all is well, and a question may ask whether it is.
+                    if !is_asking { { invariants(state, extras.story) } }
+                    { rules_off_badge(state) }
+                }
                 if let Some((name, address)) = origin(state) { { back_link(name, presenting(&address), None) } }
             </>
         },
@@ -62,8 +66,12 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
         picture: html! {
             <>
                 { lab.on_slide.clone() }
-                <section class="stagebox" aria-label={tr!("Cluster")}>{ parts.picture() }{ extras.figure }</section>
-                { extras.offers }
+                { extras.text }
+                if let Some(other) = extras.in_place_of_picture {
+                    { other }
+                } else {
+                    <section class="stagebox" aria-label={tr!("Cluster")}>{ parts.picture() }{ extras.figure }</section>
+                }
                 if let Some(meanwhile) = meanwhile.filter(|_| extras.is_stepping) { <p class="meanwhile">{ meanwhile }</p> }
                 { parts.notices() }
                 { parts.panel() }

@@ -96,6 +96,7 @@ pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s Lo
 /// The entries of one node that the picture may show.
 pub(super) struct Log<'s> {
     scene: &'s Scene,
+    node: &'s NodeScene,
     cells: Vec<&'s LogCell>,
     /// The number of earlier entries that a snapshot has replaced, or that the scene leaves out.
     missing: usize,
@@ -133,7 +134,7 @@ impl<'s> Log<'s> {
         let mut holders = scene.count.iter().flat_map(|count| count.in_all_groups().iter());
         let is_counted = holders.any(|holder| scene.nodes[holder.index()].name == node.name);
         let counted = subject.filter(|_| is_counted);
-        Log { scene, cells, missing, end, counted, unapplied: unapplied(scene, node) }
+        Log { scene, node, cells, missing, end, counted, unapplied: unapplied(scene, node) }
     }
 
     fn boxed(&self, cell: &LogCell) -> Boxed {
@@ -141,6 +142,7 @@ impl<'s> Log<'s> {
         if is_log(self.scene) && self.scene.shows(Part::Indexes) {
             entry.text = format!("{}: {}", cell.index, entry.text);
         }
+        entry.cite(self.scene, self.node, cell.index);
         if self.counted == Some(cell.index) {
             entry.class += COUNTED;
         }

@@ -80,7 +80,8 @@ impl Grid {
     pub fn entries(self, plan: &Plan, node: &NodeScene) -> Vec<Shape> {
         let font = plan.font;
         let entry = |(index, left): (u64, i32)| {
-            let entry = boxed(plan, cell(node, index)?);
+            let mut entry = boxed(plan, cell(node, index)?);
+            entry.cite(plan.scene, node, index);
             Some(font.boxed_in(format!("entry{index}"), Point::new(left, 0), &entry, self.cell))
         };
         self.places().filter_map(entry).collect()

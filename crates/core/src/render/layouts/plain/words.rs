@@ -9,7 +9,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::Scene;
+use crate::session::showing::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
 
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
@@ -174,6 +174,15 @@ impl Boxed {
     pub fn plain(scene: &Scene, text: &str) -> Boxed {
         let class = format!("cell plain {}", hue(scene, Epoch::default()));
         Boxed { class, text: named(scene, text) }
+    }
+
+    /// Highlights this entry of a node's log, if the text points at it.
+    pub fn cite(&mut self, scene: &Scene, node: &NodeScene, index: u64) {
+        let is_cited = scene.extras.settings.cited_entries.iter().any(|entry| {
+            let owner = scene.nodes.get(entry.node);
+            entry.index == index && owner.is_some_and(|owner| owner.name == node.name)
+        });
+        self.class.extend(is_cited.then_some(" cited"));
     }
 
     /// An entry, which looks the same in a log and on a card.

@@ -1,4 +1,4 @@
-//! The end of an overview's movement. No step happens in it, but the messages in flight travel on to where the stop shows them.
+//! The end of a plain picture's movement. No step happens in it, but the messages in flight travel on to where the stop shows them.
 
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::scene::Scene;

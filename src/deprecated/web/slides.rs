@@ -1,6 +1,6 @@
-//! The slides of a part of a lesson, through which the clicker goes forward and back.
+//! The slides of a part of a lesson, as presenter mode kept them before it showed the reader's own stops.
 
-use quorarium_core::language::tr;
+pub use crate::web::present::rounds::Round;
 use quorarium_core::lesson::player::Pending;
 use quorarium_core::session::bookmark::Bookmark;
 
@@ -17,33 +17,6 @@ pub enum Slide {
     Answer(usize),
     /// The goals.
     Goals,
-}
-
-/// What the audience does while a question stands: Mazur's peer instruction.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Round {
-    /// Each decides alone.
-    Vote,
-    /// Neighbours try to convince each other.
-    Talk,
-    /// Each decides once more.
-    VoteAgain,
-}
-
-impl Round {
-    /// The words on the screen.
-    pub fn says(self) -> &'static str {
-        match self {
-            Round::Vote => tr!("Vote"),
-            Round::Talk => tr!("Talk to a neighbor"),
-            Round::VoteAgain => tr!("Vote again"),
-        }
-    }
-
-    /// The round after this one.
-    pub fn next(self) -> Option<Round> {
-        [Round::Talk, Round::VoteAgain].get(self as usize).copied()
-    }
 }
 
 /// The effect of a click.

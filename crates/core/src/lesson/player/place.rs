@@ -1,0 +1,66 @@
+//! Compares how far the script has come with the places in a part's text.
+
+use super::{Pending, Player, ShownBlock};
+use crate::lesson::overview::{self, Stop};
+use crate::lesson::passage::{Kind, Passage};
+use crate::protocol::command::Operation;
+use crate::session::{Session, Simulation};
+use crate::sim::action::Action;
+
+impl Player {
+    /// True if the script has come as far as this stop.
+    #[doc(hidden)]
+    pub fn has_reached(&self, stop: &Stop) -> bool {
+        let is_open =
+            stop.kind == overview::Kind::Answer && self.pending() == Pending::Question(stop.block);
+        let follows_open_goal =
+            self.goals().any(|(block, goal)| block < stop.block && !goal.is_reached);
+        stop.block < self.seen.len() && !is_open && !follows_open_goal
+    }
+
+    /// True if the script has come as far as this passage.
+    pub(in crate::lesson) fn has_come_to(&self, passage: &Passage) -> bool {
+        let waits = match self.pending() {
+            Pending::Moves(block) => block < passage.end,
+            Pending::Question(block) => {
+                block < passage.end && passage.kind != Kind::Question(block)
+            }
+            Pending::Goals => {
+                self.goals().any(|(block, goal)| block < passage.start && !goal.is_reached)
+            }
+            Pending::Nothing => false,
+        };
+        passage.end <= self.seen.len() && !waits
+    }
+
+    /// True if the run has moved on from the state that this passage describes.
+    pub(in crate::lesson) fn has_passed(&self, passage: &Passage) -> bool {
+        let later = match passage.kind {
+            Kind::Question(block) => block,
+            _ => passage.end,
+        };
+        self.seen.iter().skip(later).any(ShownBlock::has_moved)
+    }
+
+    /// True if the run is exactly where the script has left it.
+    pub(in crate::lesson) fn is_at_stop(&self, session: &dyn Simulation) -> bool {
+        session.point() == self.stop
+    }
+
+    /// The first of the author's further writes that no client has sent yet.
+    #[doc(hidden)]
+    pub fn next_write(&self, session: &Session) -> Option<String> {
+        let is_sent = |command: &str| {
+            let wanted = command.parse::<Operation>().ok();
+            let mut actions = session.history().branches().iter().flat_map(|it| it.actions());
+            actions.any(|(_, it)| matches!(it, Action::Request { operation, .. } if Some(operation) == wanted.as_ref()))
+        };
+        self.lesson.layout()?.writes.iter().find(|it| !is_sent(it)).cloned()
+    }
+
+    /// The words of the headline in this block, once the reader has come to it.
+    #[doc(hidden)]
+    pub fn headline_of(&self, block: usize) -> Option<&str> {
+        Some(&self.headlines.iter().find(|it| it.block == block)?.words)
+    }
+}

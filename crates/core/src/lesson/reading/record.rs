@@ -1,0 +1,180 @@
+//! Records the reader's place, and returns there later, even if the lesson has been rewritten since.
+//!
+//! A record names its passage by a digest of the words. Its index counts only while the script is the same, as after a change
+//! of language. If both fail, the state of the run decides.
+
+use super::{Answer, Reading, Run};
+use crate::lesson::Block;
+use crate::lesson::passage::{Kind, Passage};
+use crate::lesson::player::{Player, ShownBlock};
+use crate::lesson::prose::{Prose, Text, plain};
+use crate::link::Query;
+use crate::protocol::digest::Digest;
+
+impl Reading {
+    /// What [`Reading::resume`] needs. It is empty as long as the reader has done nothing.
+    pub fn record(&self, run: &impl Run) -> Query {
+        let has_begun =
+            self.player.has_begun() || self.player.has_strayed(run) || !self.answers.is_empty();
+        let mut record = match &self.attempt {
+            Some(attempt) => attempt.clone(),
+            None if has_begun => self.record_run(run),
+            None if self.at == 0 && !self.has_taken_over => return Query::default(),
+            None => Query::default(),
+        };
+
+        record.push("passage", &self.digest(&self.passage()).to_string());
+        record.push("index", &self.at.to_string());
+        for Answer { block, choice } in &self.answers {
+            record.push("answer", &format!("{block} {choice}"));
+        }
+        record.push("taken-over", &(self.has_taken_over && self.attempt.is_none()).to_string());
+        record
+    }
+
+    /// Returns to the place in a record of any release. Returns `None`, and changes nothing, if the record has no place.
+    #[must_use]
+    pub fn resume<R: Run>(&mut self, record: &Query) -> Option<R> {
+        let has_passage = ["passage", "caption"].iter().any(|name| record.get(name).is_some());
+        if !has_passage && record.get("run").is_none() {
+            return None;
+        }
+
+        let is_same_script = record.parsed("script") == Some(self.player.script_digest());
+        let migrated = self.player.migrate(record, R::from_text);
+        let record = migrated.as_ref().unwrap_or(record);
+        let saved_run = self.take_up::<R>(record);
+        let has_saved_run = saved_run.is_some();
+        let mut run = saved_run.or_else(|| self.enter())?;
+        self.answers = self.answers_in(record, is_same_script);
+
+        let has_come_to = |passage: &Passage| self.player.has_come_to(passage);
+        self.at = self.passages.iter().rposition(has_come_to).unwrap_or_default();
+        let has_strayed = self.player.has_strayed(&run);
+        let named = self.named_in(record, is_same_script);
+        let index = named.unwrap_or_else(|| self.guess(record, has_passage, has_strayed));
+
+        // A column had no Take over, and its reader could act anywhere.
+        let has_taken_over =
+            record.parsed("taken-over").unwrap_or(has_strayed && !self.is_own_run(index));
+        if has_taken_over && index <= self.at {
+            (self.at, self.has_taken_over) = (index, true);
+            self.show();
+            return Some(run);
+        }
+
+        // Where that is quick, the script is played again, so that the stop has its movement.
+        if has_saved_run && R::CAN_GO_BACK && !self.is_own_run(index) {
+            self.put_aside_attempt(&run);
+            (run, self.at) = (self.enter()?, 0);
+        }
+        self.go_to(index, &mut run).or(Some(run))
+    }
+
+    /// Keeps the reader's own run, before another one replaces it.
+    pub(super) fn put_aside_attempt(&mut self, run: &impl Run) {
+        let has_tried = self.player.has_strayed(run)
+            || self.player.goals().any(|(_, goal)| goal.is_reached || goal.hints > 0);
+        if self.has_own_run() && has_tried {
+            self.attempt = Some(self.record_run(run));
+        }
+    }
+
+    /// Takes the player and the run from a record, if that fits the script.
+    pub(super) fn take_up<R: Run>(&mut self, record: &Query) -> Option<R> {
+        let lesson = self.player.lesson().clone();
+        let mut run = R::from_text(&record.parsed::<String>("run")?)?;
+        run.add_names(lesson.names());
+        let (mut player, mut script) = Player::enter_on::<R>(lesson, self.player.part()).ok()?;
+        player.resume(record, &mut script, &mut run).then_some(())?;
+
+        self.solved = player.goals().filter(|(_, goal)| goal.is_reached).count();
+        (self.player, self.solution) = (player, record.parsed("solution"));
+        Some(run)
+    }
+
+    fn record_run(&self, run: &impl Run) -> Query {
+        let mut record = self.player.record(run);
+        record.push("run", &run.to_text());
+        self.solution.iter().for_each(|text| record.push("solution", text));
+        record
+    }
+
+    /// The reader's choices. Those ahead of the run are known only by their blocks, which a rewrite moves.
+    fn answers_in(&self, record: &Query, is_same_script: bool) -> Vec<Answer> {
+        let listed = record.values("answer").into_iter().filter(|_| is_same_script);
+        let listed = listed.filter_map(|text| {
+            let (block, choice) = text.split_once(' ')?;
+            Some(Answer { block: block.parse().ok()?, choice: choice.parse().ok()? })
+        });
+        let played = self.player.seen().iter().enumerate().filter_map(|(block, seen)| match seen {
+            ShownBlock::Question(question) => Some(Answer { block, choice: question.chosen? }),
+            _ => None,
+        });
+
+        let mut answers: Vec<Answer> = Vec::new();
+        for answer in listed.chain(played) {
+            if answers.iter().all(|known| known.block != answer.block) {
+                answers.push(answer);
+            }
+        }
+        answers
+    }
+
+    /// The passage that a record names, if it can still be found.
+    fn named_in(&self, record: &Query, is_same_script: bool) -> Option<usize> {
+        let (words, index) = (record.parsed::<u64>("passage"), record.parsed::<usize>("index"));
+        let has_words = |at: &usize| words == Some(self.digest(&self.passages[*at]));
+        let by_words = (0..self.passages.len()).filter(has_words);
+        let by_words = by_words.min_by_key(|at| at.abs_diff(index.unwrap_or(self.at)));
+
+        // A record without a script is from the first state of its part, and must not lead beyond that.
+        let caption = record.parsed::<usize>("caption").map(|at| self.linked(at.saturating_add(1)));
+        let by_number = index.or(caption).map(|at| at.min(self.passages.len() - 1));
+        by_words.or(match record.get("script") {
+            Some(_) => by_number.filter(|_| is_same_script),
+            None => by_number.map(|at| at.min(self.at)),
+        })
+    }
+
+    /// The passage that goes with the state of the run. A column showed all of that state's text at once, except for what
+    /// followed an answer. Any other reader returns to the start of the stop, so that they miss nothing.
+    fn guess(&self, record: &Query, has_passage: bool, has_strayed: bool) -> usize {
+        let answer = record.parsed("verdict").map(Kind::Answer);
+        match self.passages.iter().position(|passage| Some(passage.kind) == answer) {
+            Some(index) => index,
+            None if has_strayed => self.at,
+            None if has_passage || !self.player.has_begun() => self.stop_start(),
+            None => self.at,
+        }
+    }
+
+    /// Identifies a passage by the first words that its author wrote for it.
+    fn digest(&self, passage: &Passage) -> u64 {
+        let blocks = self.player.blocks();
+        let words = match passage.kind {
+            Kind::Item { list, item }
+                if let Block::Prose(Prose::List(_, items)) = &blocks[list] =>
+            {
+                items.get(item).and_then(|item| item.first()?.texts().first().copied())
+            }
+            _ => blocks[passage.blocks()].iter().find_map(first_words),
+        };
+
+        // An answer has the words of its question.
+        let is_answer = matches!(passage.kind, Kind::Answer(_));
+        Digest::of(format!("{is_answer} {}", words.map(plain).unwrap_or_default()).as_str())
+    }
+}
+
+fn first_words(block: &Block) -> Option<&Text> {
+    match block {
+        Block::Headline(text) => Some(text),
+        Block::Prose(prose) => prose.texts().first().copied(),
+        Block::Shows(shown) => shown.first().map(|(_, says)| says),
+        Block::Predict(predict) => Some(&predict.ask),
+        Block::Do(task) => Some(&task.goal),
+        Block::Remember(points) => points.first(),
+        _ => None,
+    }
+}

@@ -1,0 +1,97 @@
+//! Decides how the text of a stop is arranged: its heading, what waits behind More, and what an argument points at.
+
+use super::Reading;
+use crate::lesson::Block;
+use crate::lesson::passage::{Kind, Passage};
+use crate::lesson::prose::{LinkTarget, Prose, resolve_target, targets};
+use crate::render::parts::target::Target;
+use crate::session::Session;
+
+/// The most characters of a heading in large type.
+const SHORT: usize = 58;
+
+/// Where the heading of a stop comes from. The numbers are those of blocks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Heading {
+    Headline(usize),
+    /// The question that this stop answers.
+    Question(usize),
+    /// The title of the part, because the generated headline could give away an answer.
+    Title,
+    Generated,
+    Summary,
+}
+
+impl Heading {
+    /// True if a heading with these words is too long for large type.
+    pub fn is_wordy(words: &str) -> bool {
+        words.chars().count() > SHORT
+    }
+}
+
+impl Reading {
+    /// The heading of the present stop. It stays while text is added.
+    pub fn heading(&self) -> Heading {
+        let (start, blocks) = (self.stop_start(), self.player.blocks());
+        let first = self.passages[start];
+        let headline = first.blocks().find(|block| matches!(blocks[*block], Block::Headline(_)));
+
+        let rest = self.passages[start + 1..].iter().take_while(|passage| !passage.opens_stop);
+        let asks = rest.chain([&first]).any(|passage| matches!(passage.kind, Kind::Question(_)));
+        match (headline, first.kind) {
+            (_, Kind::Summary) => Heading::Summary,
+            (Some(block), _) => Heading::Headline(block),
+            (None, Kind::Answer(block)) => Heading::Question(block),
+            _ if asks => Heading::Title,
+            _ => Heading::Generated,
+        }
+    }
+
+    /// The paragraphs of a passage that wait behind More, which are those after the first one below a caption.
+    pub fn folded(&self, passage: &Passage) -> Vec<usize> {
+        let (lesson, blocks) = (self.player.lesson(), self.player.blocks());
+        let has_caption = passage.blocks().any(|block| matches!(blocks[block], Block::Headline(_)));
+        // An overview without settings may have been written for a release that had no More.
+        if !has_caption || !lesson.has_captions(self.player.part()) || lesson.layout().is_none() {
+            return Vec::new();
+        }
+
+        let is_paragraph = |block: &usize| {
+            use Prose::{Paragraph, Verbatim};
+            matches!(blocks[*block], Block::Prose(Paragraph(_) | Verbatim(_)) | Block::Shows(_))
+        };
+        passage.blocks().filter(is_paragraph).skip(1).collect()
+    }
+
+    /// The text of the experiment whose plot is on the stage. Anything that needs the cluster brings that back.
+    pub fn plot(&self) -> Option<&str> {
+        let is_text = |kind: &Kind| matches!(kind, Kind::Text | Kind::Item { .. });
+        let latest = self.stop().iter().map(|passage| passage.kind).rfind(|kind| !is_text(kind));
+        match latest.filter(|_| !self.has_taken_over)? {
+            Kind::Plot(block) if let Block::Experiment(text) = &self.player.blocks()[block] => {
+                Some(text)
+            }
+            _ => None,
+        }
+    }
+
+    /// Everything that the `look:` links of an argument's present step point at.
+    pub fn pointed_at(&self, session: &Session) -> Vec<Target> {
+        let Kind::Item { list, item } = self.passage().kind else { return Vec::new() };
+        let Block::Prose(Prose::List(_, items)) = &self.player.blocks()[list] else {
+            return Vec::new();
+        };
+
+        let mut links = Vec::new();
+        let texts = items.get(item).into_iter().flatten().flat_map(Prose::texts);
+        texts.for_each(|text| targets(text, &mut links));
+
+        let scene = session.scene();
+        let resolve = |link: &LinkTarget| match link {
+            LinkTarget::Look(target) => resolve_target(target, &scene),
+            _ => None,
+        };
+        links.into_iter().filter_map(resolve).collect()
+    }
+}

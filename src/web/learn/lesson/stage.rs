@@ -1,0 +1,184 @@
+//! What a lesson's stage shows at the reader's place: the picture, a figure or a plot, and the warnings above them.
+
+use super::LabLesson;
+use crate::web::lab::live::LiveLab;
+use crate::web::lab::state::inquiry::Help;
+use crate::web::lab::state::stall_line::Stalls;
+use crate::web::lab::view::authored::is_history;
+use crate::web::lab::view::client_history::Reveals;
+use crate::web::learn::experiment::experiment;
+use crate::web::learn::figure::Figure;
+use quorarium_core::language::tr;
+use quorarium_core::lesson::Detail;
+use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::link::View;
+use quorarium_core::render::target::Target;
+use quorarium_core::session::consequences::rules_off_label;
+use yew::prelude::*;
+
+impl LabLesson {
+    /// True if a figure lasts for one caption, and takes the place of the logs.
+    pub(super) fn has_captions(&self) -> bool {
+        self.part.lesson.overview().is_some() && self.part.lesson.is_plain(self.part.at)
+    }
+
+    /// The classes with which the style sheets hide parts of the picture.
+    pub fn picture_classes(&self) -> String {
+        let asking = if self.part.is_asking() { " asking" } else { "" };
+        let protocol = self.lab.state.run.session().protocol();
+        format!("{protocol}{}{asking}", self.part.reading.shown().classes())
+    }
+
+    /// Draws the part's figure for one of its places, if it has one.
+    pub(super) fn figure(&self, place: fn(&Figure, &Player) -> Html) -> Html {
+        let shown = self.part.reading.shown();
+        self.figure.as_ref().map(|figure| place(figure, shown)).unwrap_or_default()
+    }
+
+    /// Draws the part's figure for the stage.
+    pub fn figure_on_stage(&self) -> Html {
+        match self.has_captions() {
+            true if self.part.reading.has_taken_over() => Html::default(),
+            true => self.figure(Figure::in_text),
+            false => self.figure(Figure::below_stage),
+        }
+    }
+
+    /// Draws the plot that takes the place of the cluster, if there is one.
+    pub fn plot(&self) -> Option<Html> {
+        self.part.reading.plot().map(experiment)
+    }
+
+    pub(super) fn scene(&self) -> Html {
+        let (state, parts) = (&self.lab.state, self.lab.parts());
+        html! {
+            <div class="scene">
+                if let Some(plot) = self.plot() {
+                    { plot }
+                } else if state.view_options.view == View::Stage {
+                    <section class="stagebox" aria-label={tr!("Cluster")}>
+                        { parts.picture() }
+                        { self.figure_on_stage() }
+                        <p class="refusal" aria-hidden="true">{ self.response() }</p>
+                    </section>
+                } else {
+                    { parts.chosen_view() }
+                }
+                <div class="warnings" role="status">{ self.warnings() }</div>
+                { parts.panel() }
+            </div>
+        }
+    }
+
+    /// Why the reader's last action was rejected, or else why the cluster makes no progress, unless a goal says that already.
+    fn response(&self) -> &str {
+        let state = &self.lab.state;
+        let stall =
+            state.run.stall_line.shown().filter(|_| self.part.reading.shown().setback().is_none());
+        match stall {
+            Some(stall) if state.refusal.is_empty() => &stall.cause,
+            _ => &state.refusal,
+        }
+    }
+
+    /// Draws the labels of a rule that is off, and of violated invariants. A question keeps the first, because it is a premise.
+    pub fn warnings(&self) -> Html {
+        let (shown, is_asking) = (&self.lab.state.run.shown, self.part.is_asking());
+        let consequences = &shown.scene.consequences;
+        let setup = match is_asking {
+            true => rules_off_label(&consequences.rules_off),
+            false => consequences.warning(),
+        };
+
+        // The plain picture names a violation itself.
+        let picture = &self.lab.drawing.chosen;
+        let names_violations = !picture.is_plain()
+            && !is_asking
+            && !picture.emphasis.hides_violations
+            && !self.part.hides(Detail::Invariants);
+        let broken =
+            shown.invariants.iter().filter(|line| names_violations && line.broken.is_some());
+        let broken = Vec::from_iter(broken.map(|line| line.name));
+
+        html! {
+            <>
+                if let Some(setup) = setup { <p class="rule-off">{ setup }</p> }
+                if !broken.is_empty() {
+                    <p class="rule-off violated">{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
+                }
+            </>
+        }
+    }
+
+    /// Tells the lab what to draw.
+    pub(super) fn choose_picture(&mut self) {
+        (self.lab.help, self.lab.appearance.history) = (self.help(), self.reveals());
+        self.lab.stalls =
+            if self.part.reading.is_acting() { Stalls::AfterPlay } else { Stalls::Never };
+        let LiveLab { state, appearance, .. } = &mut self.lab;
+        let (reading, session) = (&self.part.reading, state.run.session());
+        let (shown, is_replaying) = (reading.shown(), state.playback.is_replaying());
+
+        let mut pointed_at = Vec::from_iter(self.looked_at);
+        if !is_replaying && !reading.has_taken_over() {
+            pointed_at.extend(reading.pointed_at(session));
+        }
+        let mut picture = shown.description(session);
+        picture.cite(&pointed_at);
+        picture.emphasis.hides_violations |= reading.player.emphasis().hides_violations;
+        if reading.has_taken_over() {
+            picture = picture.for_acting();
+        } else if is_replaying {
+            picture.show_messages();
+        }
+
+        appearance.highlights.lit = pointed_at.into_iter().map(in_picture).collect();
+        appearance.highlights.focus = if is_replaying { Vec::new() } else { shown.focus(session) };
+        if !is_replaying {
+            state.asked_for = shown.asked_for().or_else(|| shown.next_write(session));
+        }
+
+        let has_history_stops = session.has_history_stops();
+        state.view_options.is_at_history =
+            has_history_stops.then(|| is_history(picture.kind, state));
+        state.view_options.shows_quorums = shown.outlines_quorums();
+        if std::mem::replace(&mut self.authors_view, shown.view()) != shown.view() {
+            state.view_options.view = shown.view();
+        }
+        state.playback.hides_captions = matches!(reading.player.pending(), Pending::Question(_));
+        appearance.picture = Some(picture);
+        self.figure.iter_mut().for_each(|figure| figure.update(state));
+    }
+
+    /// A reason could answer a question. A remedy could solve a goal or leave the script.
+    fn help(&self) -> Help {
+        match self.part.reading.player.pending() {
+            _ if self.part.reading.has_taken_over() => Help::Remedies,
+            Pending::Question(_) => Help::Nothing,
+            _ => Help::Reasons,
+        }
+    }
+
+    /// How much of the clients' history the reader may see. A question hides the verdict from the steps that lead to it until
+    /// its feedback.
+    fn reveals(&self) -> Reveals {
+        let (part, shown) = (&self.part, self.part.reading.shown());
+        if part.lesson.parts[part.at].shows_history() && !shown.shows_history() {
+            Reveals::Nothing
+        } else if part.is_asking() && shown.picture().is_some_and(|picture| picture.offers_dots()) {
+            Reveals::Exercise
+        } else if part.is_asking() || part.awaits_feedback(self.is_replaying()) {
+            Reveals::Bars
+        } else {
+            Reveals::Verdict
+        }
+    }
+}
+
+/// The picture does not show variables, so their node is highlighted instead.
+fn in_picture(target: Target) -> Target {
+    match target {
+        Target::Variable(node, _) => Target::Node(node),
+        other => other,
+    }
+}

@@ -1,0 +1,210 @@
+//! Where a part stands in its lesson and its course, and the links that lead away from it.
+
+use super::part::LessonPart;
+use crate::web::action::LessonCommand;
+use crate::web::browser::location;
+use crate::web::player::header::{Toolbar, labeled};
+use crate::web::widgets::icon;
+use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::lesson::Place;
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::overview::anchor;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
+use quorarium_core::practice::topics::taught_in;
+use quorarium_core::reference_pages::ReferencePage;
+use yew::prelude::*;
+
+const LINES: &str = "M5 6h14M5 10h14M5 14h14M5 18h8";
+
+impl LessonPart {
+    /// The address of this part.
+    pub fn address(&self) -> String {
+        self.address_of(self.at)
+    }
+
+    /// The address of a part of the same lesson.
+    pub(super) fn address_of(&self, part: usize) -> String {
+        self.page.lesson_address(&self.source, part)
+    }
+
+    /// The address of this part outside of the embed, if there is one.
+    pub(super) fn address_outside(&self) -> Option<String> {
+        self.page.embedding().map(|_| self.page.along(self.source.address(self.at)))
+    }
+
+    /// The address of the next or the previous part.
+    pub(super) fn neighbor(&self, is_forward: bool) -> Option<String> {
+        if is_forward {
+            return Some(self.next().0);
+        }
+        self.before().map(|part| self.address_of(part))
+    }
+
+    /// The part before this one.
+    pub(super) fn before(&self) -> Option<usize> {
+        let here = self.order.iter().position(|part| *part == self.at)?;
+        self.order.get(here.checked_sub(1)?).copied()
+    }
+
+    /// The address and title of what comes next: the next part, the next lesson, the path's ending, or the list of lessons.
+    pub(super) fn next(&self) -> (String, String) {
+        let here = self.order.iter().position(|part| *part == self.at);
+        let next = self.order.get(here.map_or(0, |here| here + 1)).copied();
+        if let Some((part, page)) = next.and_then(|at| Some((at, self.lesson.parts.get(at)?))) {
+            // A review question's title is hidden, because it names the earlier lesson and would give away the topic.
+            let title = match self.lesson.recalled_in(part) {
+                Some(_) => tr!("a review question"),
+                None => &page.title,
+            };
+            return (self.address_of(part), title.to_string());
+        }
+        let next = self.place_in_course().and_then(|place| place.next);
+        match next.as_ref().and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
+            // An embed does not know the reader's earlier progress, so it skips the review questions.
+            Some((_, title, source)) if self.address_outside().is_some() => {
+                (self.page.lesson_address(&source, 0), lookup(title).to_string())
+            }
+            Some((id, title, _)) => (self.address_of_lesson(id), lookup(title).to_string()),
+            None if self.page.path.is_some() => (
+                format!("{}&{ENDING}=1", self.address_of_list()),
+                tr!("the end of the path").to_string(),
+            ),
+            None => (self.address_of_list(), tr!("all lessons").to_string()),
+        }
+    }
+
+    /// The address of the reader's path, or else of the course's list of lessons.
+    pub(super) fn address_of_list(&self) -> String {
+        self.page.along(self.source.in_course(None))
+    }
+
+    /// The address of another lesson. It keeps the reader on their path if the path includes that lesson.
+    pub(super) fn address_of_lesson(&self, id: &str) -> String {
+        let path = self.page.path.as_ref().filter(|it| it.lessons.iter().any(|it| it.id == id));
+        along(self.source.in_course(Some(id)), path.map(|it| &*it.id))
+    }
+
+    /// The lesson's position on the reader's path, or else in its course.
+    pub(super) fn place_in_course(&self) -> Option<Place> {
+        let Some(path) = &self.page.path else { return self.lesson.place.clone() };
+        let number = path.lessons.iter().position(|it| it.id == self.lesson.id)? + 1;
+        let next = path.lessons.get(number).map(|it| (it.id.clone(), it.title.clone()));
+        Some(Place { number, of: path.lessons.len(), next })
+    }
+
+    /// The position in the lesson, such as "Part 2 of 5".
+    pub(super) fn place(&self) -> String {
+        match self.lesson.recalled_in(self.at) {
+            Some(_) => tr!("Review").to_string(),
+            None => tr!("Part {part} of {all}", part = self.at + 1, all = self.lesson.own_parts()),
+        }
+    }
+
+    /// The part's title. That of a review question is hidden, because it names the earlier lesson and would give away the topic.
+    pub(super) fn title(&self) -> &str {
+        match self.lesson.recalled_in(self.at) {
+            Some(_) => tr!("Review question"),
+            None => &self.lesson.parts[self.at].title,
+        }
+    }
+
+    /// The lesson's part of the header. `open` is the label of the button that opens the run on its own page.
+    pub(super) fn toolbar(&self, views: Html, open: &'static str) -> Toolbar {
+        let open = match self.address_outside() {
+            Some(address) => html! { <a class="btn" href={address}>{ tr!("Open") }</a> },
+            None => labeled("btn", icon::STAGE, open, &String::from(LessonCommand::OpenInLab)),
+        };
+        Toolbar { title: self.crumb(), center: views, tools: open }
+    }
+
+    /// The lesson's title, and its place on the reader's path or in its course.
+    fn crumb(&self) -> Html {
+        let place = self.place_in_course().filter(|_| self.source.sibling("").is_some());
+        html! {
+            <p class="crumb">
+                <a class="dim place" href={self.address_of_list()}>
+                    { match place {
+                        Some(place) => tr!("Lesson {number} of {of}", number = place.number, of = place.of),
+                        None => tr!("Lessons").to_string(),
+                    } }
+                </a>
+                <b>{ self.own(&self.lesson.title) }</b>
+            </p>
+        }
+    }
+
+    /// Draws the link to this place on the lesson's static page, if there is one. The lesson stays open in its own tab.
+    pub(super) fn as_text(&self) -> Html {
+        let is_built_in =
+            matches!(&self.source, LessonSource::Ours(id) if lessons().any(|it| it.id == id));
+        let has_pages = location::has_manual() || !location::has_folder();
+        if !is_built_in
+            || !has_pages
+            || self.page.embedding().is_some()
+            || self.at >= self.lesson.own_parts()
+        {
+            return Html::default();
+        }
+
+        let language = if self.lesson.lang == ENGLISH {
+            String::new()
+        } else {
+            format!("{}/", self.lesson.lang)
+        };
+        let href = format!("./learn/{}/{language}#{}", self.lesson.id, self.anchor());
+        let label = tr!("Read as text");
+        html! {
+            <a class="btn quiet as-text" {href} target="_blank" title={label} aria-label={label} data-back={tr!("Back")}>
+                { icon::icon(LINES) }<span>{ label }</span>
+            </a>
+        }
+    }
+
+    /// Draws the link that ends a review question, and leads to the lesson that it was about.
+    pub(super) fn reviewed_lesson(&self) -> Html {
+        let lesson = self.lesson.recalled_in(self.at).filter(|_| self.reading.is_done());
+        let Some((lesson, part)) = lesson.zip(self.lesson.parts.get(self.at)) else {
+            return Html::default();
+        };
+
+        let address = self.source.sibling(lesson).map(|it| it.address(0));
+        html! { <p class="dim">{ tr!("From ") }<a class="web" href={address}>{ &part.title }</a></p> }
+    }
+
+    /// The id of the present passage on the lesson's static page.
+    fn anchor(&self) -> String {
+        let passage = self.reading.passage();
+        let stops = self.lesson.parts[self.at].numbered_stops();
+        let stop = stops.iter().find(|stop| passage.blocks().contains(&stop.block));
+        match stop.filter(|_| self.lesson.overview().is_some()) {
+            _ if passage.kind == Kind::Summary => "summary-1".to_string(),
+            Some(stop) => anchor(self.at, stop.block),
+            None => format!("part-{}", self.at + 1),
+        }
+    }
+
+    /// Draws the links from the summary of a built-in lesson to its reference page and its practice topics.
+    pub(super) fn see_also(&self) -> Html {
+        html! { if matches!(self.source, LessonSource::Ours(_)) { { self.reference() }{ self.practice() } } }
+    }
+
+    /// Draws the link to the reference page for the lesson's protocol.
+    fn reference(&self) -> Html {
+        let Some(page) = ReferencePage::after_lesson(&self.lesson.id) else {
+            return Html::default();
+        };
+        html! {
+            <p class="see-also"><a class="web" href={page.address()}>{ lookup(page.title) }</a>{ ": " }{ lookup(page.description) }</p>
+        }
+    }
+
+    /// Draws the links to the practice topics that the lesson teaches. They leave an embed in place.
+    fn practice(&self) -> Html {
+        let target = self.page.embedding().map(|_| "_blank");
+        let link = |(address, title): (String, &'static str)| {
+            html! { <p class="see-also">{ tr!("Practice") }{ ": " }<a class="web" href={address} {target}>{ lookup(title) }</a></p> }
+        };
+        taught_in(&self.lesson.id).map(link).collect()
+    }
+}

@@ -1,0 +1,252 @@
+//! Draws the text of a stop: its heading, and each passage that the reader has come to.
+//!
+//! Every passage keeps its element while the stop lasts, so the live region gives a screen reader only what a click has added.
+
+use super::part::{LessonPart, RunState};
+use crate::web::action::LessonCommand;
+use crate::web::lab::view::named_nodes::with_marks;
+use crate::web::language::authored;
+use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::passage::{Kind, Passage};
+use quorarium_core::lesson::player::ShownBlock;
+use quorarium_core::lesson::prose::{Prose, Text, plain};
+use quorarium_core::lesson::reading::Heading;
+use yew::prelude::*;
+
+/// The most words of a paragraph that an audience can read from a slide.
+const WORDS_ON_SLIDE: usize = 35;
+
+/// Where the text is shown.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Medium {
+    Page,
+    /// A slide has the heading in a place of its own, and leaves long or folded paragraphs to the speaker notes.
+    Slide,
+    /// The same without notes, and therefore with all of the text.
+    SlideWithoutNotes,
+}
+
+/// The words of a heading.
+pub struct Title {
+    pub words: String,
+    pub html: Html,
+}
+
+impl Title {
+    /// The class that makes a long heading smaller.
+    pub fn size(&self) -> Option<&'static str> {
+        Heading::is_wordy(&self.words).then_some("wordy")
+    }
+}
+
+impl LessonPart {
+    /// `figure` follows the text, in windows that have no room for it on the stage.
+    pub(super) fn narrative(&self, run: &RunState, medium: Medium, figure: Html) -> Html {
+        let reading = &self.reading;
+        let first = reading.stop_start();
+        let passage = |(index, passage): (usize, &Passage)| {
+            let heading = (index == first && medium == Medium::Page).then(|| self.heading(run));
+            html! { <div key={index} class="passage">{ heading.unwrap_or_default() }{ self.passage(passage, run, medium) }</div> }
+        };
+        // The later items of an argument are drawn by its first one.
+        let passages = (first..).zip(reading.stop());
+        let passages =
+            passages.filter(|(_, passage)| !matches!(passage.kind, Kind::Item { item: 1.., .. }));
+
+        let text = match reading.has_taken_over() {
+            true => html! {
+                <div key="taken-over" class="passage">
+                    if medium == Medium::Page { { self.heading(run) } }
+                    <p>{ tr!("You control the cluster now. Use the buttons, and then click Play.") }</p>
+                </div>
+            },
+            false => passages.map(passage).collect(),
+        };
+        html! {
+            <section class="narrative" aria-labelledby="part" tabindex={(!self.has_line && medium == Medium::Page).then_some("0")}>
+                <div id="caption" aria-live="polite">{ text }</div>
+                { self.reviewed_lesson() }
+                if !reading.problem.is_empty() { <p class="astray" role="status">{ &reading.problem }</p> }
+                { figure }
+            </section>
+        }
+    }
+
+    /// The heading of the present stop.
+    pub(super) fn stop_title(&self, run: &RunState) -> Title {
+        let shown = self.reading.shown();
+        let marked =
+            |words: &str| Title { html: with_marks(words, run.marks), words: words.into() };
+        let own = |title: Title| Title { html: authored(&self.lesson.lang, title.html), ..title };
+
+        let heading = match (self.reading.heading(), self.reading.passage().kind) {
+            _ if self.reading.has_taken_over() => Heading::Generated,
+            // The author's headline would give away the answer that the run is about to show.
+            (_, Kind::Answer(block)) if run.is_replaying => Heading::Question(block),
+            (heading, _) => heading,
+        };
+        match heading {
+            Heading::Headline(block) => own(marked(shown.headline_of(block).unwrap_or_default())),
+            Heading::Question(block) if let Some(question) = self.question_in(block) => {
+                own(marked(&plain(&question.predict.ask)))
+            }
+            Heading::Generated => marked(&self.lesson.with_names(&run.headline)),
+            Heading::Summary => marked(tr!("Summary")),
+            _ => Title { words: self.title().to_string(), html: self.title().into() },
+        }
+    }
+
+    fn heading(&self, run: &RunState) -> Html {
+        let (reading, title) = (&self.reading, self.stop_title(run));
+        let is_generated = reading.has_taken_over() || reading.heading() == Heading::Generated;
+        // Above a line, a question is its own heading.
+        let is_spare = self.has_line
+            && reading.stop()[0].kind != Kind::Text
+            && (reading.heading() == Heading::Title || reading.has_open_goal())
+            && !reading.has_taken_over();
+
+        // The generated headlines of a running cluster change too often to be read aloud.
+        let live = (is_generated && run.is_running).then_some("off");
+        html! { <h1 class={classes!("headline", title.size(), is_spare.then_some("sr"))} aria-live={live}><span>{ title.html }</span></h1> }
+    }
+
+    fn passage(&self, passage: &Passage, run: &RunState, medium: Medium) -> Html {
+        if self.awaits_feedback(run.is_replaying) {
+            return Html::default();
+        }
+
+        let folded = self.reading.folded(passage);
+        let block = |block: usize| {
+            html! { <key={block}>{ self.block(block, passage, run) }{ self.opened(block) }</> }
+        };
+        let is_in_view = |block: &usize| match medium {
+            Medium::Page => !folded.contains(block),
+            Medium::Slide => !self.is_for_notes(*block, passage),
+            Medium::SlideWithoutNotes => true,
+        };
+        let is_outcome = passage.opens_stop && self.reading.follows_goal();
+        let has_more = medium == Medium::Page && !folded.is_empty();
+        html! {
+            <>
+                if is_outcome { { self.goal_reached() } }
+                <>{ for passage.blocks().filter(is_in_view).map(block) }</>
+                if has_more { { self.more_button(passage.start, tr!("More")) } }
+                if has_more && self.unfolded == Some(passage.start) {
+                    <div class="unfolded">{ for folded.iter().copied().map(block) }</div>
+                }
+            </>
+        }
+    }
+
+    /// True if a block is left off the slide. The last paragraph above a question or a goal stays, because it has the premises.
+    pub(super) fn is_for_notes(&self, block: usize, passage: &Passage) -> bool {
+        self.reading.folded(passage).contains(&block)
+            || (self.is_long(block) && self.setup(passage) != Some(block))
+    }
+
+    /// True if the slide has such a long paragraph, and needs smaller type.
+    pub(super) fn has_long_setup(&self) -> bool {
+        self.setup(&self.reading.passage()).is_some_and(|block| self.is_long(block))
+    }
+
+    fn setup(&self, passage: &Passage) -> Option<usize> {
+        let has_task = matches!(passage.kind, Kind::Question(_) | Kind::Goals);
+        passage.blocks().rfind(|block| has_task && self.paragraph(*block).is_some())
+    }
+
+    fn is_long(&self, block: usize) -> bool {
+        let words = self.paragraph(block).map(|text| plain(text).split_whitespace().count());
+        words > Some(WORDS_ON_SLIDE)
+    }
+
+    fn paragraph(&self, block: usize) -> Option<&Text> {
+        match self.reading.shown().seen().get(block)? {
+            ShownBlock::Plain(Block::Prose(Prose::Paragraph(text))) => Some(text),
+            _ => None,
+        }
+    }
+
+    fn block(&self, block: usize, passage: &Passage, run: &RunState) -> Html {
+        let shown = self.reading.shown();
+        let text = |text: &Text| self.text(block, text);
+        let plain = match shown.seen().get(block) {
+            Some(ShownBlock::Plain(plain)) => plain,
+            Some(ShownBlock::Question(question)) if passage.kind == Kind::Answer(block) => {
+                return self.feedback(block, question);
+            }
+            Some(ShownBlock::Question(question)) => return self.question(block, question),
+            Some(ShownBlock::Goal(_)) if block + 1 == passage.end => {
+                return self.goals(passage, run);
+            }
+            _ => return Html::default(),
+        };
+
+        match plain {
+            Block::Headline(_) if self.reading.heading() != Heading::Headline(block) => {
+                let words = with_marks(shown.headline_of(block).unwrap_or_default(), run.marks);
+                html! { <b class="lead">{ authored(&self.lesson.lang, words) }{ " " }</b> }
+            }
+            Block::Prose(Prose::List(true, items)) => self.argument(block, items),
+            Block::Prose(prose) => self.prose(block, prose),
+            Block::Shows(details) => html! {
+                <p>{ for details.iter().map(|(_, says)| html! { <>{ text(says) }{ " " }</> }) }</p>
+            },
+            Block::Compare(name) => compare(name),
+            Block::Slider(_) => self.slider(),
+            Block::Remember(points) => html! {
+                <>
+                    <ol class="points">{ for points.iter().map(|point| html! { <li>{ text(point) }</li> }) }</ol>
+                    { self.see_also() }
+                </>
+            },
+            _ => Html::default(),
+        }
+    }
+
+    /// A numbered list, as far as the reader has come. The later numbers show how long the argument is.
+    fn argument(&self, block: usize, items: &[Vec<Prose>]) -> Html {
+        let present = match self.reading.passage().kind {
+            Kind::Item { list, item } if list == block => item,
+            _ => items.len(),
+        };
+        let item = |(index, item): (usize, &Vec<Prose>)| match index <= present {
+            true => {
+                html! { <li key={index} class={(index == present).then_some("present")}>{ self.item(block, item) }</li> }
+            }
+            false => {
+                html! { <li key={format!("later {index}")} aria-hidden="true" class="to-come" /> }
+            }
+        };
+        html! { <ol class="argument">{ for items.iter().enumerate().map(item) }</ol> }
+    }
+
+    pub(super) fn more_button(&self, block: usize, label: &'static str) -> Html {
+        let is_open = self.unfolded == Some(block);
+        html! {
+            <button type="button" class="btn unfold" aria-expanded={is_open.to_string()} data-do={LessonCommand::More(block)}>{ label }</button>
+        }
+    }
+
+    fn goal_reached(&self) -> Html {
+        html! {
+            <p class="outcome"><b class="judged right">{ icon(icon::TICK) }{ tr!("Goal reached") }</b>{ " " }{ self.save_button() }</p>
+        }
+    }
+}
+
+/// A comparison, and the link to it.
+fn compare(name: &str) -> Html {
+    let asks = quorarium_core::compare::find_comparison(name).map(|known| known.asks());
+    let (question, about) = asks.map_or((tr!("Protocol comparison"), ""), |(question, about)| {
+        (lookup(question), lookup(about))
+    });
+    html! {
+        <aside class="opened beside">
+            <b>{ question }</b>
+            <p>{ about }</p>
+            <p><a class="btn" href={format!("#/compare/{name}")}>{ tr!("Open the comparison") }</a></p>
+        </aside>
+    }
+}

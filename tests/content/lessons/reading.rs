@@ -1,0 +1,384 @@
+//! A reader goes through a part passage by passage, and returns to the same place by Back, by a link or from a record.
+
+use super::{COURSE, gather, source};
+use crate::support::program::folder;
+use flate2::read::GzDecoder;
+use quorarium::lesson::collection::assemble;
+use quorarium::lesson::passage::{Kind, Passage};
+use quorarium::lesson::player::{Player, ShownBlock, perform};
+use quorarium::lesson::prose::Prose;
+use quorarium::lesson::reading::{Heading, Reading, Run};
+use quorarium::lesson::{Block, Lesson, overview};
+use quorarium::link::Query;
+use quorarium::render::target::Target;
+use quorarium::session::fleet::FleetSession;
+use quorarium::session::{Session, watching};
+use std::fs::{self, File};
+use std::rc::Rc;
+
+const ARGUMENT: &str = include_str!("../../data/lessons/argument.md");
+
+/// A reading together with its run, as a page holds them.
+struct Reader<R> {
+    reading: Reading,
+    run: R,
+}
+
+impl<R: Run> Reader<R> {
+    fn open(lesson: &Rc<Lesson>, part: usize) -> Reader<R> {
+        let (player, run) = Player::enter_on(lesson.clone(), part).unwrap();
+        let mut reader = Reader { reading: Reading::new(player), run };
+        reader.go_to(0);
+        reader
+    }
+
+    fn go_to(&mut self, index: usize) {
+        if let Some(run) = self.reading.go_to(index, &mut self.run) {
+            self.run = run;
+        }
+        assert_eq!(self.reading.problem, "");
+    }
+
+    /// Presses the main button, which is Show me at a goal. Returns false at the end of the part.
+    fn go_on(&mut self) -> bool {
+        let open = self.reading.shown().goals().filter(|(_, goal)| !goal.is_reached).last();
+        if let Some(block) = open.map(|(block, _)| block) {
+            self.reading.player.show_solution(block, &mut self.run).unwrap();
+            self.reading.catch_up(&self.run);
+            assert!(self.reading.follows_goal());
+            return true;
+        }
+        self.reading.next().map(|next| self.go_to(next)).is_some()
+    }
+
+    fn go_until(&mut self, is_wanted: impl Fn(Kind) -> bool) {
+        while !is_wanted(self.reading.passage().kind) {
+            assert!(self.go_on());
+        }
+    }
+
+    /// The passage, the state and the words on the screen.
+    fn screen(&self) -> (usize, u64, Vec<ShownBlock>) {
+        let mut seen = self.reading.shown().seen().to_vec();
+        seen.retain(|block| !matches!(block, ShownBlock::Goal(_)));
+        (self.reading.at(), self.run.fingerprint(), seen)
+    }
+
+    fn reopened_in(&self, lesson: &Rc<Lesson>) -> Reader<R> {
+        let record = self.reading.record(&self.run).to_string();
+        Reader::resumed(lesson, self.reading.player.part(), &record)
+    }
+
+    fn resumed(lesson: &Rc<Lesson>, part: usize, record: &str) -> Reader<R> {
+        let mut reader = Reader::open(lesson, part);
+        reader.run = reader.reading.resume(&Query::parse(record)).expect("a place");
+        reader
+    }
+}
+
+fn lesson(text: &str) -> Rc<Lesson> {
+    Rc::new(source(text).lesson)
+}
+
+fn built_in() -> impl Iterator<Item = Rc<Lesson>> {
+    COURSE.lessons.iter().map(|(_, source)| Rc::new(source.lesson.clone()))
+}
+
+fn built_in_named(id: &str) -> Rc<Lesson> {
+    built_in().find(|lesson| lesson.id == id).unwrap()
+}
+
+fn frozen() -> Vec<Rc<Lesson>> {
+    let folders = ["tests/data/frozen", "tests/data/frozen/course-e84b297b"];
+    let files = folders.into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());
+    let paths = files.map(|file| file.unwrap().path());
+    let compiled = paths.filter(|path| path.extension().is_some_and(|ending| ending == "lesson"));
+    compiled.map(|path| Rc::new(Lesson::from_bytes(&fs::read(path).unwrap()).unwrap())).collect()
+}
+
+fn played_parts(lesson: &Lesson) -> impl Iterator<Item = usize> {
+    (0..lesson.parts.len()).filter(|part| lesson.parts[*part].exercise().is_none())
+}
+
+/// The blocks that a passage shows for the first time.
+fn introduced(passage: &Passage) -> std::ops::Range<usize> {
+    match passage.kind {
+        Kind::Item { item: 1.., .. } => passage.end.min(passage.start + 1)..passage.end,
+        Kind::Answer(question) => question + 1..passage.end,
+        _ => passage.blocks(),
+    }
+}
+
+/// Reads a part to its end, and checks Back after every Continue.
+fn read_through<R: Run>(lesson: &Rc<Lesson>, part: usize) {
+    let (mut reader, place) =
+        (Reader::<R>::open(lesson, part), format!("{}/{}", lesson.id, part + 1));
+    let mut shown = Vec::new();
+    loop {
+        let passage = reader.reading.passage();
+        assert_eq!(reader.reading.shown().seen().len(), passage.end, "{place}");
+        let is_last = reader.reading.at() + 1 == reader.reading.passages().len();
+        assert_eq!(reader.reading.is_done(), is_last, "{place}");
+        shown.extend(introduced(&passage));
+
+        let (before, is_at_goal) = (reader.screen(), reader.reading.has_open_goal());
+        if !reader.go_on() {
+            break;
+        }
+        let after = reader.screen();
+        assert_eq!(after.0, before.0 + 1, "{place}");
+        assert!(
+            reader.reading.passage().opens_stop || after.1 == before.1,
+            "{place} moves within a stop"
+        );
+        if R::CAN_GO_BACK && !is_at_goal {
+            reader.go_to(reader.reading.previous::<R>().unwrap());
+            assert!(reader.screen() == before, "Back in {place}, at passage {}", after.0);
+            reader.go_on();
+            assert!(reader.screen() == after, "Continue in {place}, to passage {}", after.0);
+        }
+    }
+    assert!(shown.into_iter().eq(0..lesson.parts[part].blocks.len()), "{place}");
+}
+
+fn read_all(lessons: impl IntoIterator<Item = Rc<Lesson>>) {
+    for lesson in lessons {
+        for part in played_parts(&lesson) {
+            match lesson.has_fleet(part) {
+                true => read_through::<FleetSession>(&lesson, part),
+                false => read_through::<Session>(&lesson, part),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_frozen_lesson_shows_each_block_once_and_back_undoes_continue() {
+    assert!(frozen().len() >= 13);
+    read_all(frozen().into_iter().chain([lesson(ARGUMENT)]));
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn a_built_in_lesson_shows_each_block_once_and_back_undoes_continue() {
+    read_all(built_in());
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn the_passages_of_a_released_lesson_have_each_block_once() {
+    let root = folder("released-passages");
+    let archive = File::open("tests/data/frozen/lessons-a0462045.tar.gz").unwrap();
+    tar::Archive::new(GzDecoder::new(archive)).unpack(&root).unwrap();
+    let mut files = Vec::new();
+    gather(&root, &mut files);
+
+    let released = assemble(&files).lessons;
+    assert!(released.len() >= 59);
+    for lesson in released.iter().map(|(_, source)| &source.lesson) {
+        for part in played_parts(lesson) {
+            let blocks = lesson.passages(part).iter().flat_map(introduced).collect::<Vec<_>>();
+            assert!(blocks.into_iter().eq(0..lesson.parts[part].blocks.len()), "{}", lesson.id);
+        }
+    }
+}
+
+#[test]
+fn only_the_three_overviews_have_a_line() {
+    let with_line = built_in().filter(|lesson| lesson.has_line(0));
+    let ids = Vec::from_iter(with_line.map(|lesson| lesson.id.clone()));
+    assert_eq!(ids, ["paxos-overview", "raft-overview", "zab-overview"]);
+    assert!(!lesson(ARGUMENT).has_line(0));
+}
+
+#[test]
+fn a_question_keeps_all_text_since_the_last_movement() {
+    for lesson in built_in() {
+        for part in played_parts(&lesson) {
+            let (blocks, passages) = (&lesson.parts[part].blocks, lesson.passages(part));
+            for stop in passages.chunk_by(|_, next| !next.opens_stop) {
+                let Kind::Question(question) = stop[stop.len() - 1].kind else { continue };
+                let moves = |block: &Block| matches!(block, Block::Scenario(_) | Block::Predict(_));
+                let premises = blocks[..question].iter().rposition(moves).map_or(0, |at| at + 1);
+                assert!(stop[0].start <= premises, "{}/{}", lesson.id, part + 1);
+            }
+        }
+    }
+}
+
+#[test]
+fn an_argument_builds_up_below_one_heading_and_points_at_its_links() {
+    let mut reader = Reader::<Session>::open(&lesson(ARGUMENT), 0);
+    let (heading, state) = (reader.reading.heading(), reader.run.fingerprint());
+    assert!(matches!(heading, Heading::Headline(_)));
+    assert_eq!(reader.reading.folded(&reader.reading.passage()).len(), 1);
+
+    let mut pointed_at = Vec::new();
+    for _ in 0..4 {
+        reader.go_on();
+        assert_eq!((reader.reading.heading(), reader.run.fingerprint()), (heading, state));
+        assert_eq!(reader.reading.folded(&reader.reading.passage()), [0; 0]);
+        pointed_at.push(reader.reading.pointed_at(&reader.run));
+    }
+    let second = vec![Target::Node(1), Target::Cell(1, 1), Target::Cell(2, 1)];
+    assert_eq!(pointed_at, [vec![Target::Cell(0, 1)], second, vec![], vec![]]);
+    assert!(matches!(reader.reading.passage().kind, Kind::Question(_)));
+    assert_eq!(reader.reading.stop().len(), 5);
+}
+
+#[test]
+fn a_slider_comes_before_the_summary_and_brings_the_cluster_back_after_a_plot() {
+    let kinds = |id: &str, part: usize| {
+        Vec::from_iter(built_in_named(id).passages(part).iter().map(|passage| passage.kind))
+    };
+    assert_eq!(kinds("raft-split-vote", 6), [Kind::Slider, Kind::Text, Kind::Summary]);
+
+    let mut reader = Reader::<Session>::open(&built_in_named("where-3-ms-go"), 1);
+    assert_eq!(reader.reading.plot(), None);
+    reader.go_until(|kind| matches!(kind, Kind::Plot(_)));
+    assert!(reader.reading.plot().is_some_and(|text| text.contains("vary")));
+    reader.go_on();
+    assert_eq!((reader.reading.passage().kind, reader.reading.plot()), (Kind::Slider, None));
+}
+
+#[test]
+fn a_released_link_opens_the_passage_with_its_block() {
+    for lesson in built_in().filter(|lesson| lesson.overview().is_some()) {
+        for part in 0..lesson.own_parts() {
+            let reading = Reading::new(Player::enter(lesson.clone(), part).unwrap().0);
+            for (number, stop) in (1..).zip(lesson.parts[part].numbered_stops()) {
+                let passage = reading.passages()[reading.linked(number)];
+                assert!(passage.blocks().contains(&stop.block), "{}/{}", lesson.id, part + 1);
+                let is_answer = matches!(passage.kind, Kind::Answer(_));
+                assert_eq!(is_answer, stop.kind == overview::Kind::Answer);
+            }
+        }
+    }
+}
+
+#[test]
+fn looking_back_keeps_the_answer_and_the_attempt_even_across_a_reload() {
+    let lesson = lesson(ARGUMENT);
+    let mut reader = Reader::<Session>::open(&lesson, 0);
+    reader.go_until(|kind| matches!(kind, Kind::Question(_)));
+    reader.reading.choose(1);
+    reader.go_until(|kind| kind == Kind::Goals);
+    perform(&mut reader.run, "crash C").unwrap();
+    let (goal, attempt) = (reader.reading.at(), reader.screen());
+
+    reader.go_to(1);
+    assert_ne!(reader.run.fingerprint(), attempt.1);
+    let mut reader = reader.reopened_in(&lesson);
+    assert_eq!(reader.reading.at(), 1);
+
+    reader.go_to(goal);
+    assert!(reader.screen() == attempt);
+    let is_chosen = |block: &ShownBlock| matches!(block, ShownBlock::Question(asked) if asked.chosen == Some(1));
+    assert!(attempt.2.iter().any(is_chosen));
+}
+
+#[test]
+fn an_answer_ahead_of_the_run_is_recorded_and_an_untouched_part_is_not() {
+    let lesson = built_in_named("raft-overview");
+    let mut reader = Reader::<Session>::open(&lesson, 2);
+    assert_eq!(reader.reading.record(&reader.run), Query::default());
+    reader.go_until(|kind| matches!(kind, Kind::Question(_)));
+    reader.reading.choose(2);
+    let (question, chosen) = (reader.reading.at(), reader.screen());
+
+    reader.go_to(0);
+    let mut reader = reader.reopened_in(&lesson);
+    reader.go_to(question);
+    assert!(reader.screen() == chosen);
+}
+
+#[test]
+fn a_reader_who_has_taken_over_returns_to_the_state_of_the_text() {
+    let lesson = lesson(ARGUMENT);
+    let mut reader = Reader::<Session>::open(&lesson, 0);
+    reader.go_on();
+    let before = reader.screen();
+    perform(&mut reader.run, "crash B").unwrap();
+    reader.reading.follow_action();
+
+    let mut reopened = reader.reopened_in(&lesson);
+    assert!(reopened.reading.has_taken_over() && reopened.screen() == reader.screen());
+    reopened.run = reopened.reading.return_to_story(&mut reopened.run).unwrap();
+    assert!(!reopened.reading.has_taken_over() && reopened.screen() == before);
+}
+
+#[test]
+fn a_record_finds_its_words_after_a_rewrite_and_its_place_after_a_translation() {
+    let old = lesson(ARGUMENT);
+    let longer = ARGUMENT
+        .replace("```headline\nEvery", "```headline\nA new opening.\n```\n```headline\nEvery");
+    let translated =
+        ARGUMENT.replace("But [one", "Aber [one").replace("is the new", "ist der neue");
+
+    let mut reader = Reader::<Session>::open(&old, 0);
+    while reader.go_on() {
+        for (text, shift) in [(ARGUMENT, 0), (&longer, 1), (&translated, 0)] {
+            let reopened = reader.reopened_in(&lesson(text));
+            let place = (reopened.reading.at(), reopened.run.fingerprint());
+            assert_eq!(place, (reader.reading.at() + shift, reader.run.fingerprint()));
+        }
+    }
+}
+
+#[test]
+fn the_number_in_a_released_record_counts_only_while_the_script_is_the_same() {
+    let old = lesson(ARGUMENT);
+    let mut reader = Reader::<Session>::open(&old, 0);
+    reader.go_until(|kind| matches!(kind, Kind::Answer(_)));
+    let mut record = reader.reading.record(&reader.run);
+    record.take(&|parameter| ["passage", "index"].contains(&parameter.name()));
+    let record = format!("{record}&caption=2");
+
+    let openings = "```headline\nA new opening.\n```\n".repeat(2);
+    let longer = ARGUMENT.replace("```headline\nEvery", &format!("{openings}```headline\nEvery"));
+    for lesson in [old, lesson(&longer)] {
+        let reopened = Reader::<Session>::resumed(&lesson, 0, &record);
+        assert!(matches!(reopened.reading.passage().kind, Kind::Answer(_)));
+    }
+}
+
+#[test]
+fn a_frozen_record_opens_at_its_passage() {
+    let record = include_str!("../../data/frozen/passage-record-format1.txt");
+    let reader = Reader::<Session>::resumed(&lesson(ARGUMENT), 0, record.trim());
+    let Kind::Item { list, item } = reader.reading.passage().kind else { panic!("no argument") };
+    assert!(matches!(
+        &reader.reading.player.lesson().parts[0].blocks[list],
+        Block::Prose(Prose::List(..))
+    ));
+    assert_eq!(item, 1);
+}
+
+#[test]
+fn the_way_to_the_answer_of_figure_8_shows_every_election() {
+    let mut reader = Reader::<Session>::open(&built_in_named("raft-figure-8"), 1);
+    reader.go_until(|kind| matches!(kind, Kind::Answer(_)));
+    let (session, from) = (&reader.run, reader.reading.origin().unwrap().position);
+
+    let moments = Vec::from_iter(session.key_moments().into_iter().filter(|step| *step > from));
+    let ending = watching::start_of_last(8_000, session, from);
+    assert!(moments[0] <= ending, "the last eight seconds have the election too");
+    let skipped = watching::skipped_in_lesson(session, from);
+    for step in moments {
+        assert!(
+            !skipped.iter().any(|stretch| stretch.contains(&(step - 1))),
+            "step {step} is skipped"
+        );
+    }
+}
+
+#[test]
+fn a_long_way_skips_its_idle_middle_but_not_the_election_at_its_start() {
+    let text = "cluster raft 3\nrun until leader != none\nrun 30s\nrequest x=1\nsettle";
+    let session = crate::support::scenarios::open(text);
+    let skipped = watching::skipped_in_lesson(&session, 0);
+    let is_skipped = |step: u64| skipped.iter().any(|stretch| stretch.contains(&(step - 1)));
+
+    assert!(is_skipped(session.position() / 2));
+    assert!(session.key_moments().len() >= 2 && !session.key_moments().into_iter().any(is_skipped));
+}
