@@ -95,6 +95,16 @@ fn a_new_lesson_holds_and_overwrites_nothing() {
 }
 
 #[test]
+fn the_manual_opens_with_the_lesson_that_new_lesson_writes() {
+    let path = folder("shown").join("my-lesson.md");
+    assert_eq!(quorarium(&["new-lesson", &path.to_string_lossy()]).0, Some(0));
+    assert_eq!(quorarium(&["check", "--strict", &path.to_string_lossy()]).0, Some(0));
+
+    let manual = fs::read_to_string("docs/lessons.md").unwrap();
+    assert!(manual.contains(&fs::read_to_string(path).unwrap()));
+}
+
+#[test]
 fn a_new_lesson_passes_under_any_reasonable_name() {
     for (typed, created) in
         [("My Lesson.md", "My Lesson.md"), ("mine", "mine.md"), ("2_Votes.MD", "2_Votes.MD")]
