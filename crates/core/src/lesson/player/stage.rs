@@ -96,7 +96,7 @@ impl Player {
         Some(&headline.words)
     }
 
-    /// The classes with which the style sheets hide the details that a later part introduces.
+    /// The classes with which the style sheets hide what the part does not show at this point.
     #[doc(hidden)]
     pub fn classes(&self) -> String {
         let hides = &self.lesson.parts[self.part].hides;
@@ -105,7 +105,12 @@ impl Player {
             self.lesson.is_plain(self.part) && Detail::IN_OVERVIEW.contains(detail)
         };
         let hidden = hides.iter().filter(|detail| !is_own(detail));
-        hidden.map(|detail| format!(" no-{}", detail.name())).collect()
+        let mut classes = String::from_iter(hidden.map(|detail| format!(" no-{}", detail.name())));
+
+        // With a `column` block, the key and the leader's pointers wait until the reader acts.
+        let is_guided = self.lesson.layout().is_some() && self.lesson.overview().is_none();
+        classes.extend((is_guided && self.goals.is_empty()).then_some(" guided"));
+        classes
     }
 
     /// The buttons that the author offers at this place for acting on the cluster.
