@@ -81,15 +81,19 @@ impl LessonPart {
 
     /// The address of another lesson. It keeps the reader on their path if the path includes that lesson.
     pub(super) fn address_of_lesson(&self, id: &str) -> String {
-        let path = self.page.path.as_ref().filter(|it| it.lessons.iter().any(|it| it.id == id));
-        along(self.source.in_course(Some(id)), path.map(|it| &*it.id))
+        let path = self
+            .page
+            .path
+            .as_ref()
+            .filter(|path| path.lessons.iter().any(|lesson| lesson.id == id));
+        along(self.source.in_course(Some(id)), path.map(|path| &*path.id))
     }
 
     /// The lesson's position on the reader's path, or else in its course.
     pub(super) fn place_in_course(&self) -> Option<Place> {
         let Some(path) = &self.page.path else { return self.lesson.place.clone() };
-        let number = path.lessons.iter().position(|it| it.id == self.lesson.id)? + 1;
-        let next = path.lessons.get(number).map(|it| (it.id.clone(), it.title.clone()));
+        let number = path.lessons.iter().position(|lesson| lesson.id == self.lesson.id)? + 1;
+        let next = path.lessons.get(number).map(|next| (next.id.clone(), next.title.clone()));
         Some(Place { number, of: path.lessons.len(), next })
     }
 
@@ -136,8 +140,7 @@ impl LessonPart {
 
     /// Draws the link to this place on the lesson's static page, if there is one. The lesson stays open in its own tab.
     pub(super) fn as_text(&self) -> Html {
-        let is_built_in =
-            matches!(&self.source, LessonSource::Ours(id) if lessons().any(|it| it.id == id));
+        let is_built_in = matches!(&self.source, LessonSource::Ours(id) if lessons().any(|lesson| lesson.id == id));
         let has_pages = location::has_manual() || !location::has_folder();
         if !is_built_in
             || !has_pages
@@ -168,7 +171,7 @@ impl LessonPart {
             return Html::default();
         };
 
-        let address = self.source.sibling(lesson).map(|it| it.address(0));
+        let address = self.source.sibling(lesson).map(|source| source.address(0));
         html! { <p class="dim">{ tr!("From ") }<a class="web" href={address}>{ &part.title }</a></p> }
     }
 

@@ -232,11 +232,11 @@ impl LessonPart {
     fn save_solution(&mut self) {
         let text = self.reading.solution().unwrap_or_default().to_string();
         self.reading.problem = match Solution::read(&text)
-            .and_then(|it| (self.grade)(&it, self.lesson.clone()))
+            .and_then(|solution| (self.grade)(&solution, self.lesson.clone()))
         {
             Ok(reached) if reached.contains(&true) => {
                 files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
-                match reached.iter().filter(|it| **it).count() {
+                match reached.iter().filter(|is_reached| **is_reached).count() {
                     counted if counted >= self.reading.solved() => return,
                     counted => tr!("The saved file covers only {counted} of {all} goals, because you reached the others on a different branch. Reach all the goals on one branch, and then save again", counted, all = reached.len()),
                 }
