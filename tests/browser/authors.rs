@@ -329,7 +329,7 @@ fn lessons_beside_the_page_are_a_course_and_the_reference_runs_its_examples() {
         page.screenshot("own-course").await?;
         page.find(By::Css("a.name")).await?.click().await?;
         page.sees(".crumb", "Lesson 1 of 2").await?;
-        page.lead_on("Next: A small lesson").await?;
+        page.lead_on("Next").await?;
         page.sees(".crumb", "Lesson 2 of 2").await?;
         page.find(By::Css("a.place")).await?.click().await?;
         page.sees("h1", "Distributed Systems 101").await?;

@@ -111,8 +111,8 @@ fn a_page_that_the_language_does_not_cover_is_english_and_says_so() {
         assert!(page.is_true("document.documentElement.lang === 'en'").await?);
         for (address, tag, words) in [
             ("#/lab/raft", "de", "Teilen"),
-            ("#/learn/raft-snapshots/1", "en", "Part 1"),
-            ("#/learn/why-agree/1", "de", "Teil 1"),
+            ("#/learn/raft-snapshots/1", "en", "Open in lab"),
+            ("#/learn/why-agree/1", "de", "Ins Labor"),
             ("#/learn", "en", "Learn"),
             ("#/", "de", "Lernen"),
             ("#/compare/lost-leader", "en", "Share"),

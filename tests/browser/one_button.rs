@@ -82,15 +82,19 @@ impl Page {
             let when = format!("after {} presses", walk.presses);
             walk.problems.extend(seen.problems.iter().map(|problem| format!("{when}, {problem}")));
             walk.middles.extend(seen.middle);
-            walk.questions.extend((seen.is_asking && !seen.scrolls).then_some(seen.text));
-            walk.presses += usize::from(!seen.scrolls);
 
             self.press(BUTTON).await?;
             self.settle().await?;
-            if self.evaluate("return location.hash").await?.json() != &address {
-                return Ok(walk);
+            let has_left = self.evaluate("return location.hash").await?.json() != &address;
+            let next = if has_left { None } else { Some(judge().await?) };
+
+            // Where the button follows the text, the way to it has already scrolled through that.
+            if !seen.scrolls || next.as_ref().is_none_or(|next| next.text != seen.text) {
+                walk.presses += 1;
+                walk.questions.extend(seen.is_asking.then_some(seen.text));
             }
-            seen = judge().await?;
+            let Some(next) = next else { return Ok(walk) };
+            seen = next;
         }
         panic!("{address} does not end")
     }

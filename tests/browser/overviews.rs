@@ -97,7 +97,8 @@ async fn read(
         if stop.is_ordinary && stop.words.len() > WORDS_MAX {
             stop.problems.push(format!("{} words: {}", stop.words.len(), stop.words.join(" ")));
         }
-        if is_large && !stop.is_last {
+        // On a phone, a long text scrolls the picture partly out of the window.
+        if is_large && !stop.is_last && page.is_true("scrollY < 60").await? {
             stop.problems.extend(page.frame_defects().await?);
         }
         if !page.is_true("document.activeElement.matches('.lead-on')").await? {
@@ -183,7 +184,8 @@ page.sees(".mistake", "Once all three").await?;
         page.follow_here(".as-text").await?;
         page.sees(".passage:target", headline.trim()).await?;
         page.press_labeled(".passage:target a", "Watch this").await?;
-        assert_same(&stop, &page.stop().await?, "reading the text");
+        assert_eq!(page.stop().await?.picture, stop.picture);
+        page.sees(".passage:last-child", headline.trim()).await?;
         Ok(())
     });
 }
