@@ -21,7 +21,7 @@ const LAB: f64 = 630.0;
 const EMBED: f64 = 820.0;
 const PLAIN_FIGURE: f64 = 860.0;
 const SERVICE_LAB: f64 = 800.0;
-const LESSON: f64 = 1015.0;
+const LESSON: f64 = 995.0;
 const WRITE_A_NODE: f64 = 1195.0;
 const FONTS: f64 = 60.0;
 
