@@ -177,7 +177,7 @@ impl Playable for LabPage {
                 { parts.chosen_view() }
                 { self.panel() }
                 { self.history_dialog() }
-                { parts.dock() }
+                { parts.dock(true, true) }
             </>
         }
     }

@@ -34,7 +34,7 @@ impl Desk {
                     <div role="status">{ self.about_run() }</div>
                     <div class="step-list" ref={list} tabindex="0" role="group" aria-label={tr!("Steps")}>{ steps(state, self.is_lab_outdated()) }</div>
                 </div>
-                { parts.dock() }
+                { parts.dock(true, true) }
             </div>
         }
     }

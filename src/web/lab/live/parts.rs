@@ -38,22 +38,21 @@ impl LabParts<'_> {
         self.lab.handle.dispatch()
     }
 
-    /// Draws the bottom bar: the playback controls, the timeline, the status and the actions. A story has its own.
-    pub fn dock(&self) -> Html {
+    /// Draws the bottom bar: the playback controls and the status, and optionally the timeline and the actions. A story has its own.
+    pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
         let (state, playback) = (self.state, &self.state.playback);
         let controls = || self.lab.reader().map(|it| (it.controls)(state)).unwrap_or_default();
         if state.reader.is_reading() {
             return html! { <footer class="dock story-bar">{ controls() }</footer> };
         }
-        let rest =
-            || html! { <>{ status(state) }{ acts(state, !self.lab.has_story) }{ controls() }</> };
+        let rest = || html! { <>{ status(state) }if has_acts { { acts(state, !self.lab.has_story) } }{ controls() }</> };
         let play = play_button("play", playback.is_running(), playback.hold());
         // An exercise has no key moments to jump to.
         let jumps = if self.lab.has_story { Jumps::ToKeyMoment } else { Jumps::None };
         html! {
             <footer class="dock lab-bar">
                 { transport(play, jumps, &Speeds::usual(playback.speed()), Html::default()) }
-                { self.timeline() }
+                if has_timeline { { self.timeline() } }
                 { self.in_turn(Part::Transport, rest) }
             </footer>
         }
