@@ -4,6 +4,7 @@
 mod chunks;
 #[cfg(target_arch = "wasm32")]
 pub mod compare;
+mod drag;
 #[cfg(target_arch = "wasm32")]
 pub mod lab;
 pub mod lab_modules;
@@ -46,6 +47,7 @@ pub mod root {
     /// The lab's drag gestures.
     #[deprecated(note = "the lab handles its own gestures")]
     pub mod drag {
+        pub use crate::deprecated::web::drag::inside;
         pub use crate::web::lab::view::drag::*;
     }
 

@@ -29,7 +29,6 @@ pub const KEYS: &[(&str, &str)] = &[
     ),
     ("D X L U", msg!("on the selected message: deliver, drop, delay, duplicate")),
     ("L", msg!("on the selected node: select one of its links")),
-    ("Shift", msg!("hold it and drag a loop around nodes to partition them from the others")),
     ("B Shift+B", msg!("create a branch at this step, or switch to the next branch")),
     ("V", msg!("switch between the Cluster, Space-time and Tables views")),
     ("1 … 4", msg!("in a lesson: choose an answer to a question")),

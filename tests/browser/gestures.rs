@@ -1,4 +1,4 @@
-//! Gestures on the stage beside pressing buttons: a slider, a form, a line around nodes, a capsule that is dragged.
+//! Gestures on the stage beside pressing buttons: a slider, a form, a stroke across links, a capsule that is dragged.
 
 use thirtyfour::prelude::*;
 
@@ -106,50 +106,70 @@ fn a_held_message_stays_through_a_skip_until_it_is_released() {
 
 #[test]
 fn drawing_a_line_around_nodes_partitions_them() {
-    draw_a_loop(true);
-}
-
-#[test]
-fn the_partition_menu_offers_a_loop_without_shift() {
-    draw_a_loop(false);
-}
-
-fn draw_a_loop(has_shift: bool) {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let before = page.fingerprint().await?;
         let (place, name) = page.node_of(lab.role).await?;
         let (x, y) = page.middle(&format!(".stage [data-key=node-{place}] .body")).await?;
+
         // The line starts below the node, because the top node can be at the stage's edge.
-        let corners = [(-70, 52), (-70, -48), (70, -48), (70, 52), (-70, 52)];
-        let (first_x, first_y) = corners[0];
-        let mut chain = page.action_chain().move_to(x + first_x, y + first_y);
-        if has_shift {
-            // Shift would extend the selection from this click.
-            page.press(".headline").await?;
-            chain = chain.key_down(Key::Shift);
-        } else {
-            page.press_labeled(".dock button", "Partition").await?;
-            page.press_labeled(".sheet button", "draw a loop").await?;
-        }
-        chain = chain.click_and_hold();
-        for (by_x, by_y) in corners {
+        let mut chain = page.action_chain().move_to(x - 70, y + 52).click_and_hold();
+        for (by_x, by_y) in [(-70, -48), (70, -48), (70, 52), (-70, 52)] {
             chain = chain.move_to(x + by_x, y + by_y);
         }
-        chain.release().key_up(Key::Shift).perform().await?;
+        chain.perform().await?;
+        page.sees(".stroke-tag", &format!("Release to cut off {name}")).await?;
+        page.action_chain().release().perform().await?;
         page.changed(&before, "a line").await?;
         assert!(page.is_true("getSelection().isCollapsed").await?);
+
         let told = page.told().await?;
-        assert!(
-            page.is_true("document.querySelector('.stage .barrier') !== null").await?,
-            "{told}"
-        );
         let mut others = page.names().await?;
         others.remove(place);
         let others = quorarium::wording::and_list(others);
         assert!(told.contains(&format!("{name} can no longer reach {others}.")), "{told}");
-        Ok(())
+
+        let on_wall = "const wall = document.querySelector('.stage .barrier');
+            const at = wall.getPointAtLength(40).matrixTransform(wall.getScreenCTM());
+            return [at.x, at.y + 6].map(Math.round)";
+        let (x, y): (i64, i64) = page.evaluate(on_wall).await?.convert()?;
+        page.action_chain().move_to(x, y).click().perform().await?;
+        page.until("no wall", "!document.querySelector('.stage .barrier')").await
+    });
+}
+
+#[test]
+fn a_stroke_cuts_one_link_unless_it_is_canceled_and_a_click_heals_it() {
+    in_raft_lab(async |page, lab| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.lab_of(lab.name, "open node-0").await?;
+        let before = page.fingerprint().await?;
+        let (x, y) = page.middle(".stage [data-key=link-2-3] .lk").await?;
+        let cross = async || {
+            let chain = page.action_chain().move_to(x, y + 20).click_and_hold();
+            chain.move_to(x, y - 12).perform().await?;
+            page.sees(".stroke-tag", "Release to cut the link between C and D").await
+        };
+
+        cross().await?;
+        page.keys(Key::Escape + "").await?;
+        page.until("no stroke", "!document.querySelector('.stroke')").await?;
+        page.action_chain().release().perform().await?;
+        page.settle().await?;
+        assert_eq!(page.fingerprint().await?, before);
+        assert_eq!(page.count(".panel").await?, 1, "Escape only cancels the stroke");
+
+        cross().await?;
+        page.action_chain().release().perform().await?;
+        page.until("a cut", "document.querySelectorAll('.stage .hand').length === 1").await?;
+
+        page.act("close").await?;
+        let (x, y) = page.middle(".stage .hand").await?;
+        page.action_chain().move_to(x, y).click().perform().await?;
+        page.until("no cut", "!document.querySelector('.stage .hand')").await?;
+        assert_eq!(page.count(".panel").await?, 0, "a click that heals opens no inspector");
+        page.assert_no_console_errors().await
     });
 }
 

@@ -9,8 +9,12 @@ use crate::page::Page;
 impl Page {
     /// Puts a finger on the middle of a selector's first element, moves it to the right, and lifts it.
     pub async fn finger(&self, on: &str, by: i64) -> WebDriverResult<()> {
-        let (x, y) = self.middle(on).await?;
-        let way = (1..=4).map(|part| to(x + by * part / 4, y));
+        self.swipe(self.middle(on).await?, (by, 0)).await
+    }
+
+    /// Puts a finger on a point of the window, moves it to the right and downward, and lifts it.
+    pub async fn swipe(&self, (x, y): (i64, i64), by: (i64, i64)) -> WebDriverResult<()> {
+        let way = (1..=4).map(|part| to(x + by.0 * part / 4, y + by.1 * part / 4));
         self.touch([vec![to(x, y), down()], way.collect(), vec![wait(), up()]].concat()).await
     }
 

@@ -49,6 +49,8 @@ pub struct LiveLab {
     pub pauses_at_consequences: bool,
     /// True if a service's console is open from the start.
     pub shows_console: bool,
+    /// True if a stroke cuts links and a click heals them, unless faults are disabled.
+    pub(crate) allows_strokes: bool,
     /// The most that an answer may give away.
     pub(crate) help: Help,
     pub(crate) stalls: Stalls,
@@ -66,7 +68,7 @@ pub struct LiveLab {
     stage_watch: Option<SizeWatch>,
     focus: Focus,
     pointer: Pointer,
-    _listeners: [EventListener; 6],
+    _listeners: [EventListener; 7],
 }
 
 impl LiveLab {
@@ -82,19 +84,28 @@ impl LiveLab {
                 }
             })
         };
+        let for_escape = handle.clone();
+        let cancel_stroke = move |event: &Event| {
+            if pointer::claims_escape(event) {
+                let event = event.clone();
+                for_escape.update_if(move |lab| lab.take_pointer(&event));
+            }
+        };
         LiveLab {
             _listeners: [
+                browser::on(&gloo_utils::window(), "keydown", cancel_stroke),
                 listen("keydown", LiveLab::take_typing),
                 listen("input", LiveLab::take_typing),
                 listen("pointerdown", LiveLab::take_pointer),
                 listen("pointermove", LiveLab::take_pointer),
                 listen("pointerup", LiveLab::take_pointer),
-                browser::on(&gloo_utils::window(), "mousedown", pointer::keep_selection),
+                listen("pointercancel", LiveLab::take_pointer),
             ],
             state,
             appearance: Appearance::default(),
             pauses_at_consequences: false,
             shows_console: embedding.is_some_and(|it| it.options.shows_console()),
+            allows_strokes: true,
             help: Help::Reasons,
             stalls: Stalls::Never,
             on_slide: Html::default(),
@@ -123,6 +134,14 @@ impl LiveLab {
     /// True if an action is only the click with which the browser ends a drag.
     pub fn ends_drag(&mut self, action: &UiAction) -> bool {
         matches!(action, UiAction::Press(_)) && self.pointer.takes_click()
+    }
+
+    /// True if the reader may cut and heal links in the picture that is on the stage.
+    fn can_cut(&self) -> bool {
+        let options = &self.state.view_options;
+        let shows_cluster = options.view == View::Stage && !self.drawing.is_history;
+        let has_faults = self.handle.page.embedding().is_none_or(|embed| embed.options.has_faults);
+        self.allows_strokes && shows_cluster && has_faults && !self.state.is_recording()
     }
 
     fn zoom(&self) -> f64 {
@@ -409,6 +428,7 @@ impl Playable for LiveLab {
             self.drawing.choose(picture, &mut self.state);
         }
         self.explain();
+        self.pointer.can_cut = self.can_cut();
         let (state, handle) = (&mut self.state, &self.handle);
         state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
         if !self.has_ticked {

@@ -2,6 +2,8 @@
 
 pub(crate) mod drag;
 pub mod headline;
+#[cfg(any(target_arch = "wasm32", test))]
+mod stroke;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod acts;
@@ -11,6 +13,8 @@ pub(crate) mod authored;
 pub(crate) mod client_history;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod console;
+#[cfg(target_arch = "wasm32")]
+mod cutting;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod dialogs;
 #[cfg(target_arch = "wasm32")]

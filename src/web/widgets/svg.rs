@@ -52,8 +52,10 @@ fn element(shape: &Shape) -> VTag {
     for (name, value) in svg::attributes(shape) {
         tag.add_attribute(name, value);
     }
-    // Keys with a dash are those of targets; all others only tell the parts of a group apart.
-    if shape.key.contains('-') {
+    // A key is an action, or a target if it has a dash. All others only tell the parts of a group apart.
+    if shape.key.starts_with("do ") {
+        tag.add_attribute("data-do", shape.key.clone());
+    } else if shape.key.contains('-') {
         tag.add_attribute("data-key", shape.key.clone());
     }
     match &shape.form {

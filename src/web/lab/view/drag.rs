@@ -1,5 +1,5 @@
 //! The geometry of drag gestures. Dragging a message along its path delays or delivers it, and dragging it off the path
-//! drops it. Drawing a line around nodes creates a partition.
+//! drops it.
 
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::Point;
@@ -42,25 +42,6 @@ pub fn capsule(by: Point, from: Point, to: Point, travels: Micros) -> Dragged {
     }
 }
 
-/// Returns whether each point lies inside the closed line, using the even-odd rule.
-pub fn inside(line: &[Point], places: &[Point]) -> Vec<bool> {
-    let crosses = |place: &Point| {
-        let edges = line.iter().zip(line.iter().cycle().skip(1));
-        edges.filter(|(a, b)| is_left_of_edge(*place, **a, **b)).count() % 2 == 1
-    };
-    places.iter().map(crosses).collect()
-}
-
-/// True if a ray cast to the right from the point crosses the edge.
-fn is_left_of_edge(place: Point, a: Point, b: Point) -> bool {
-    if (a.y.0 > place.y.0) == (b.y.0 > place.y.0) {
-        return false;
-    }
-    let (rise, run) = (i64::from(b.y.0 - a.y.0), i64::from(b.x.0 - a.x.0));
-    let x = i64::from(a.x.0) + i64::from(place.y.0 - a.y.0) * run / rise;
-    i64::from(place.x.0) < x
-}
-
 /// Converts a freehand line to SVG path data.
 pub fn path(line: &[Point]) -> String {
     let points: Vec<String> = line.iter().map(Point::to_string).collect();
@@ -80,13 +61,5 @@ mod tests {
         assert_eq!(drag(0, 700), Dragged::Drop);
         assert_eq!(drag(-900, -700), Dragged::Drop);
         assert_eq!(drag(30, 30), Dragged::Nothing);
-    }
-
-    #[test]
-    fn a_line_around_two_places_holds_these_two() {
-        let line = [(0, 0), (100, 0), (100, 100), (0, 100)].map(|(x, y)| Point::new(x, y));
-        let places = [(50, 50), (99, 1), (150, 50), (-1, 50)].map(|(x, y)| Point::new(x, y));
-        assert_eq!(inside(&line, &places), [true, true, false, false]);
-        assert_eq!(inside(&[], &places), [false; 4]);
     }
 }

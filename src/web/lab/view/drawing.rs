@@ -261,7 +261,7 @@ impl Drawing {
         let other =
             options.selected.filter(|it| matches!(it, Target::Link(..) | Target::Client(_)));
         selection::mark(&mut shapes, other.as_slice(), Mark::Selected);
-        pointer.show(&mut shapes);
+        pointer.show(&mut shapes, self, state);
         partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);
         shapes.splice(0..0, self.views.quorums.iter().cloned());

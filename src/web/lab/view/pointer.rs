@@ -1,18 +1,22 @@
-//! Handles pointer gestures: dragging a message, drawing a loop around nodes, and swiping.
+//! Handles pointer gestures: dragging a message, drawing a stroke across links, and swiping.
 
+use super::cutting;
 use super::drag::{self, Dragged};
 use super::drawing::Drawing;
-use crate::web::action::{Sheet, UiAction};
-use crate::web::dom_events;
+use super::stroke::Cut;
+use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
+use crate::web::{browser, dom_events};
 use quorarium_core::render::target::Target;
-use quorarium_core::render::{Form, Point, Shape};
-use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium_core::render::{Point, Shape};
+use quorarium_core::session::scene::{MessageEnd, MessageScene, Scene};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, MouseEvent, PointerEvent};
+use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 
 #[derive(Default)]
 pub struct Pointer {
+    /// True if a stroke cuts links, and a click heals them.
+    pub can_cut: bool,
     drag: Option<Drag>,
     touch: Option<Touch>,
     /// Set when a drag ends, so that the click event that the browser sends next is ignored.
@@ -21,7 +25,7 @@ pub struct Pointer {
 
 /// A drag in progress, and the path that the pointer has taken.
 struct Drag {
-    /// The message being dragged, or `None` if the pointer is drawing a line.
+    /// The message being dragged, or `None` if the pointer is drawing a stroke.
     message: Option<u64>,
     line: Vec<Point>,
 }
@@ -32,6 +36,9 @@ struct Touch(i32, i32);
 
 /// The minimum horizontal length and the maximum vertical drift of a swipe, in pixels.
 const SWIPE: i32 = 40;
+
+/// A shorter stroke, in tenths of a pixel, is a tap on a link by a finger that slipped.
+const STROKE_LEAST: i32 = 160;
 
 impl Touch {
     fn begin(pointer: &PointerEvent) -> Option<Touch> {
@@ -63,14 +70,15 @@ impl Drag {
     fn is_press(&self) -> bool {
         let Some(first) = self.line.first() else { return true };
         let far = |at: &Point| (at.x.0 - first.x.0).abs().max((at.y.0 - first.y.0).abs());
-        self.line.iter().all(|at| far(at) < drag::LEAST)
+        let least = if self.message.is_some() { drag::LEAST } else { STROKE_LEAST };
+        self.line.iter().all(|at| far(at) < least)
     }
 
-    /// Moves the dragged message with the pointer, or draws the line.
-    fn show(&self, shapes: &mut Vec<Shape>) {
+    /// Moves the dragged message with the pointer, or previews the stroke.
+    fn show(&self, shapes: &mut Vec<Shape>, drawing: &Drawing, state: &LabState) {
         let Some(number) = self.message else {
-            let form = Form::Path { data: drag::path(&self.line) };
-            return shapes.push(Shape::new("lasso", "lasso", Point::default(), form));
+            let (cut, scene) = (self.cut(shapes, state), &state.run.shown.scene);
+            return cutting::preview(shapes, &self.line, cut, scene, drawing.frame);
         };
         let key = Target::Message(number).to_string();
         if let Some(shape) = shapes.iter_mut().find(|shape| shape.key == key) {
@@ -95,11 +103,20 @@ impl Pointer {
         self.drag.as_ref().is_some_and(|drag| !drag.is_press())
     }
 
-    /// Shows what is being dragged.
-    pub fn show(&self, shapes: &mut Vec<Shape>) {
-        if let Some(drag) = &self.drag {
-            drag.show(shapes);
+    /// Shows what is being dragged, and what a click would heal.
+    pub fn show(&self, shapes: &mut Vec<Shape>, drawing: &Drawing, state: &LabState) {
+        if let Some(drag) = self.drag.as_ref().filter(|drag| !drag.is_press()) {
+            drag.show(shapes, drawing, state);
         }
+        if self.can_cut {
+            cutting::offer_healing(shapes, &drawing.beside, &state.run.shown.scene);
+        }
+    }
+
+    /// Abandons the gesture in progress.
+    fn cancel(&mut self) -> Pointed {
+        self.touch = None;
+        if self.drag.take().is_some() { Pointed::Moved } else { Pointed::Nothing }
     }
 
     /// True if the current click only marks the end of a drag and should be ignored.
@@ -107,7 +124,7 @@ impl Pointer {
         std::mem::take(&mut self.ignores_click)
     }
 
-    /// Handles a pointer down, move or up event. The drawing is magnified by `zoom`.
+    /// Handles an event of the pointer, or Escape. The drawing is magnified by `zoom`.
     pub fn point(
         &mut self,
         event: &Event,
@@ -115,27 +132,34 @@ impl Pointer {
         zoom: f64,
         state: &LabState,
     ) -> Pointed {
-        let scene = &state.run.shown.scene;
-        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return Pointed::Nothing };
+        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return self.cancel() };
         match event.type_().as_str() {
+            // The browser takes a touch away in order to scroll, and a second finger means that the reader is zooming.
+            kind if kind == "pointercancel" || !pointer.is_primary() => self.cancel(),
             "pointerdown" => {
                 self.ignores_click = false;
-                let is_loop =
-                    pointer.shift_key() || state.view_options.sheet == Some(Sheet::Partition);
-                self.drag = begin(pointer, drawing, zoom, is_loop);
+                self.drag = begin(pointer, drawing, zoom, self.can_cut);
                 self.touch = Touch::begin(pointer);
                 Pointed::Nothing
             }
             "pointermove" => {
                 let Some(drag) = &mut self.drag else { return Pointed::Nothing };
                 drag.line.extend(place(pointer, drawing, zoom));
-                if drag.is_press() { Pointed::Nothing } else { Pointed::Moved }
+                if drag.is_press() {
+                    return Pointed::Nothing;
+                }
+
+                // The click that ends the drag then goes to the stage, and not to whatever lies under the pointer.
+                if let Some(stage) = drawing.stage.cast::<Element>() {
+                    let _ = stage.set_pointer_capture(pointer.pointer_id());
+                }
+                Pointed::Moved
             }
             _ => {
                 let (drag, touch) = (self.drag.take(), self.touch.take());
                 let dragged = drag.as_ref().filter(|drag| !drag.is_press());
                 let action = match dragged {
-                    Some(drag) => drag.statement(drawing, scene).map(UiAction::Statement),
+                    Some(drag) => drag.statement(drawing, state).map(UiAction::Statement),
                     None => touch.and_then(|touch| touch.end(pointer)),
                 };
                 self.ignores_click = dragged.is_some() || action.is_some();
@@ -158,16 +182,20 @@ pub fn hovered(event: &Event, before: Option<u64>) -> Option<u64> {
     }
 }
 
-/// Keeps a press in the picture with Shift from extending the page's selection, which no style prevents.
-pub fn keep_selection(event: &Event) {
-    let Some(target) = dom_events::element(event.target()) else { return };
-    let has_shift = event.dyn_ref().is_some_and(MouseEvent::shift_key);
-    if has_shift && target.closest(".stage").is_ok_and(|found| found.is_some()) {
+/// True if this key is Escape during a stroke. The key then does nothing else, such as closing a panel.
+pub fn claims_escape(event: &Event) -> bool {
+    let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape");
+    let is_claimed = is_escape && browser::find(".stage .stroke").is_some();
+    if is_claimed {
         event.prevent_default();
     }
+    is_claimed
 }
 
-fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64, is_loop: bool) -> Option<Drag> {
+/// The things on the stage on which no stroke starts.
+const NO_STROKE: &str = "[data-key^=node-], .drop-message, button, a, [role=dialog]";
+
+fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64, can_cut: bool) -> Option<Drag> {
     let stage = drawing.stage.cast::<Element>()?;
     let target = dom_events::element(pointer.target())?;
     if pointer.button() != 0 || !stage.contains(Some(&target)) {
@@ -175,8 +203,8 @@ fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64, is_loop: bool) ->
     }
     let pressed = dom_events::key_of(pointer.target()).and_then(|key| key.parse().ok());
     let message = match pressed {
-        _ if is_loop => None,
         Some(Target::Message(number)) => Some(number),
+        _ if can_cut && target.closest(NO_STROKE).ok()?.is_none() => None,
         _ => return None,
     };
     Some(Drag { message, line: vec![place(pointer, drawing, zoom)?] })
@@ -192,10 +220,11 @@ fn place(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Point> 
 
 impl Drag {
     /// Converts the drag to a scenario statement.
-    fn statement(&self, drawing: &Drawing, scene: &Scene) -> Option<String> {
+    fn statement(&self, drawing: &Drawing, state: &LabState) -> Option<String> {
+        let scene = &state.run.shown.scene;
         match self.message {
             Some(number) => self.of_message(number, drawing, scene),
-            None => self.partition(drawing, scene),
+            None => Some(self.cut(&drawing.shapes, state)?.statement(scene)),
         }
     }
 
@@ -221,19 +250,8 @@ impl Drag {
         }
     }
 
-    /// Converts a line around nodes to a `partition` statement. Returns `None` if all nodes are on the same side.
-    fn partition(&self, drawing: &Drawing, scene: &Scene) -> Option<String> {
-        // A service's picture leaves out the clients that are not in use.
-        let drawn = |(place, node)| Some((node, drawing.place(Target::Node(place))?));
-        let (nodes, places): (Vec<&NodeScene>, Vec<Point>) =
-            scene.nodes.iter().enumerate().filter_map(drawn).unzip();
-        let is_in = drag::inside(&self.line, &places);
-        let group = |wanted: bool| {
-            let named = nodes.iter().zip(&is_in).filter(|(_, is_in)| **is_in == wanted);
-            named.map(|(node, _)| node.name.as_str()).collect::<Vec<_>>().join(" ")
-        };
-        let (inside, outside) = (group(true), group(false));
-        let parts = !inside.is_empty() && !outside.is_empty();
-        parts.then(|| format!("partition {inside} | {outside}"))
+    /// What the stroke cuts in a picture.
+    fn cut(&self, shapes: &[Shape], state: &LabState) -> Option<Cut> {
+        Cut::of(&self.line, shapes, &state.run.shown.scene, state.run.session().world().cluster())
     }
 }

@@ -296,9 +296,7 @@ pub static ACTIONS: &[Action] = &[
     },
     Action {
         title: msg!("Partition the network"),
-        how: msg!(
-            "Click Partition in the bottom bar, or hold Shift and drag a loop around some nodes."
-        ),
+        how: msg!("Click Partition in the bottom bar, or drag across the links in the picture."),
         phrases: "split the network, split the cluster, create a partition, make a partition, simulate a network partition, \
             partition the cluster, separate nodes, break the network",
         does: "sheet partition",

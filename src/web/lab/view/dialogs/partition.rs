@@ -28,7 +28,7 @@ pub fn partition(state: &LabState) -> Html {
         <>
             <div class="offers">{ for offers.into_iter().map(offer) }</div>
             <button type="button" class="btn offer" aria-expanded={chosen.is_some().to_string()} data-do="choose">
-                { tr!("Choose nodes or draw a loop…") }
+                { tr!("Choose nodes…") }
             </button>
             { chosen.map_or_else(|| links(state), |chosen| chooser(scene, chosen)) }
         </>
@@ -50,7 +50,7 @@ fn links(state: &LabState) -> Html {
                 <option selected=true disabled=true>{ tr!("Cut one link") }</option>
                 { for whole.map(choice) }
             </select>
-            <p class="dim">{ tr!("You can also click a link in the picture.") }</p>
+            <p class="dim">{ tr!("You can also drag across links in the picture.") }</p>
         </>
     }
 }
@@ -70,7 +70,6 @@ fn chooser(scene: &Scene, chosen: NodeSet) -> Html {
     html! {
         <>
             <p class="mid">{ tr!("Select the nodes for one side, here or in the picture.") }</p>
-            <p class="mid">{ tr!("Or draw a loop around them in the picture.") }</p>
             <div class="ways" role="group" aria-label={tr!("Nodes on one side")}>
                 { for choosable(scene).iter().map(|node| html! {
                     <button

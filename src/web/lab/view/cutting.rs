@@ -1,0 +1,106 @@
+//! Adds to a picture what cutting and healing by hand need: the preview of a stroke, and the places where a click heals.
+
+use super::drag;
+use super::stroke::Cut;
+use quorarium_core::language::{displayed, tr};
+use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::render::target::Target;
+use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
+use quorarium_core::session::scene::Scene;
+
+/// The height of the tag, the width of an average letter on it, and its distance from the pointer, which a finger covers.
+const TAG_HEIGHT: Length = px(32);
+const LETTER: Length = px(8);
+const TAG_DISTANCE: Length = px(56);
+
+/// The distance from the top of the tag to the baseline of its words.
+const BASELINE: Length = px(21);
+
+/// Draws a stroke, marks the links that it will cut, and says so in a tag.
+pub fn preview(
+    shapes: &mut Vec<Shape>,
+    stroke: &[Point],
+    cut: Option<Cut>,
+    scene: &Scene,
+    frame: Frame,
+) {
+    for class in ["stroke stroke-glow", "stroke"] {
+        let form = Form::Path { data: drag::path(stroke) };
+        shapes.push(Shape::new(class, class, Point::default(), form));
+    }
+    let (Some(cut), Some(pointer)) = (cut, stroke.last()) else { return };
+
+    let is_in = |nodes: NodeSet, place: usize| nodes.iter().any(|node| node.index() == place);
+    let joins = |one, other| is_in(cut.side, one) && is_in(cut.rest, other);
+    for shape in shapes.iter_mut() {
+        if let Ok(Target::Link(from, to)) = shape.key.parse()
+            && (joins(from, to) || joins(to, from))
+        {
+            shape.class.push_str(" severed");
+        }
+    }
+
+    let names = |nodes: NodeSet| {
+        Vec::from_iter(nodes.iter().map(|node| displayed(&scene.nodes[node.index()].name)))
+            .join(", ")
+    };
+    let (side, rest) = (names(cut.side), names(cut.rest));
+    let words = match cut.is_partition {
+        true => tr!("Release to cut off {side}", side),
+        false => tr!("Release to cut the link between {side} and {rest}", side, rest),
+    };
+    shapes.push(tag(words, *pointer, frame));
+}
+
+/// Draws words above the pointer, or below it at the top of the picture.
+fn tag(words: String, pointer: Point, frame: Frame) -> Shape {
+    let width = LETTER.0 * words.chars().count() as i32 + TAG_HEIGHT.0;
+    let left = (pointer.x.0 - width / 2).min(px(frame.width as i32).0 - width).max(0);
+    let above = pointer.y.0 - TAG_DISTANCE.0 - TAG_HEIGHT.0 / 2;
+    let top = if above < 0 { above + 2 * TAG_DISTANCE.0 } else { above };
+
+    let corner = Length(TAG_HEIGHT.0 / 2);
+    let pill = Form::Rect { width: Length(width), height: TAG_HEIGHT, corner };
+    let parts = vec![
+        Shape::new("pill", "", Point::default(), pill),
+        Shape::text("words", "", Point::new(width / 2, BASELINE.0), Anchor::Middle, words),
+    ];
+    Shape::new("outcome", "stroke-tag", Point::new(left, top), Form::Group { parts })
+}
+
+/// Makes a click on a cut link or on a wall heal it. A wall may be among the shapes `beside` the nodes.
+pub fn offer_healing(shapes: &mut Vec<Shape>, beside: &[Shape], scene: &Scene) {
+    if scene.cuts.is_empty() {
+        return;
+    }
+    let button = |statement: &str, class: &str, parts: Vec<Shape>| {
+        Shape::new(format!("do {statement}"), class, Point::default(), Form::Group { parts })
+    };
+
+    // The link keeps its own key, so that the keyboard and a right click still open its inspector.
+    for shape in shapes.iter_mut() {
+        if let (Ok(Target::Link(from, to)), Form::Group { parts }) =
+            (shape.key.parse(), &mut shape.form)
+            && (scene.cuts.contains(&(from, to)) || scene.cuts.contains(&(to, from)))
+        {
+            let statement = format!("heal {}-{}", scene.nodes[from].name, scene.nodes[to].name);
+            *parts = vec![button(&statement, "heals", std::mem::take(parts))];
+        }
+    }
+
+    let mut walls = Vec::new();
+    copy_walls(shapes, &mut walls);
+    copy_walls(beside, &mut walls);
+    shapes.insert(0, button("heal", "heals walls", walls));
+}
+
+/// Copies each wall, for the style sheet to make it wide enough to hit. The thin walls between logs would cover entries.
+fn copy_walls(shapes: &[Shape], walls: &mut Vec<Shape>) {
+    for Shape { class, at, form, .. } in shapes {
+        if let Form::Group { parts } = form {
+            copy_walls(parts, walls);
+        } else if matches!(class.as_str(), "barrier" | "barrier bent") {
+            walls.push(Shape::new(walls.len().to_string(), "", *at, form.clone()));
+        }
+    }
+}
