@@ -72,6 +72,8 @@ pub mod diagnostic;
 pub mod drawing;
 pub mod evaluate;
 pub(crate) mod grammar;
+#[doc(hidden)]
+pub mod invitation;
 mod notation;
 pub mod number;
 pub mod parse;

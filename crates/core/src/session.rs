@@ -31,6 +31,8 @@ pub use past::{bookmark, causal_past, command_outcome, cost};
 pub use past::{client_history, leadership, stops, story_order};
 pub use reporting::{json, runner};
 pub use resolving::facts;
+#[doc(hidden)]
+pub use resolving::moves;
 pub use running::{advance, explore, fleet};
 #[doc(hidden)]
 pub use running::{branch_name, capacity};

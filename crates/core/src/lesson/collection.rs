@@ -439,9 +439,8 @@ fn script(part: &Part) -> Vec<&str> {
     let mut all = Vec::new();
     for block in &part.blocks {
         match block {
-            Block::Scenario(text) | Block::Compare(text) | Block::Diagram(text) => {
-                all.push(&**text)
-            }
+            Block::Scenario(text) => all.push(super::player::without_invitation(text)),
+            Block::Compare(text) | Block::Diagram(text) => all.push(&**text),
             Block::Predict(predict) => {
                 // The order of the choices depends on the question's wording, so they are compared in sorted order.
                 let mut holds: Vec<&str> = predict.choices.iter().map(|it| &*it.holds).collect();

@@ -4,6 +4,7 @@ mod blocks;
 #[doc(hidden)]
 pub mod exercise;
 mod goal;
+mod invitation;
 mod lint;
 mod order;
 mod overview;

@@ -19,6 +19,7 @@ mod view;
 
 #[doc(hidden)]
 pub use rewind::{ReaderAction, Rewind, actions_since};
+pub(super) use script::without_invitation;
 pub use script::{perform, statements};
 #[doc(hidden)]
 pub use setback::{Repair, Setback};

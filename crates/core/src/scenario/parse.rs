@@ -4,6 +4,7 @@ pub use crate::deprecated::scenario::parse::*;
 
 use super::drawing::Naming;
 use super::grammar;
+use super::invitation::{self, Invitation};
 use super::pasted;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
@@ -96,17 +97,20 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
         let message = format!("only the first {ERRORS_MAX} of {bad_lines} errors are shown");
         errors.push(Diagnostic::at(0, message));
     }
-    errors.extend(drawing_without_cluster(&scenario));
+    errors.extend(without_cluster(&scenario));
+    if errors.is_empty() {
+        errors.extend(invitation::misplaced(&scenario));
+    }
     if errors.is_empty() { Ok(scenario) } else { Err(errors) }
 }
 
-/// The error for a `picture`, `name` or `group` in a scenario whose page has its own pictures.
-fn drawing_without_cluster(scenario: &Scenario) -> Option<Diagnostic> {
+/// The error for a `picture`, `name`, `group` or `invite` in a scenario whose page has its own pictures.
+fn without_cluster(scenario: &Scenario) -> Option<Diagnostic> {
     if !scenario.is_fleet() && !scenario.is_comparison() && !scenario.is_experiment() {
         return None;
     }
     scenario.statements().find_map(|(line, statement)| match statement {
-        Statement::Annotation(kind, _) if kind.is_drawing() => {
+        Statement::Annotation(kind, _) if kind.is_drawing() || *kind == AnnotationKind::Invite => {
             let word = kind.word();
             let message = format!("`{word}` needs a single cluster, such as `cluster raft 3`: remove this line from a comparison, an experiment or Multi-Raft");
             Some(Diagnostic::of_line(line, message))
@@ -192,13 +196,17 @@ fn as_spelled(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
         return Err(Diagnostic::invalid(message));
     }
     // An annotation takes the rest of its line as it is, including any `#`.
-    if let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) {
+    if let Some(kind) = AnnotationKind::named(&word) {
         if kind == AnnotationKind::Detour && !rest.is_empty() && !rest.starts_with('#') {
             return Err(Diagnostic::invalid(
                 "`detour` takes no words: write it on a line of its own, below `branch NAME at STEP`",
             ));
         }
-        if rest.is_empty() && !matches!(kind, AnnotationKind::Explain | AnnotationKind::Detour) {
+        if kind == AnnotationKind::Invite {
+            Invitation::parse(rest)?;
+        } else if rest.is_empty()
+            && !matches!(kind, AnnotationKind::Explain | AnnotationKind::Detour)
+        {
             return Err(Diagnostic::invalid(format!("expected text after `{word}`")));
         }
         if kind == AnnotationKind::About {

@@ -4,6 +4,8 @@ pub(crate) mod divergence;
 pub(super) mod excerpt;
 pub mod facts;
 pub(super) mod lie;
+#[doc(hidden)]
+pub mod moves;
 pub(super) mod recovery;
 pub(super) mod resolve;
 pub(super) mod tell;

@@ -152,12 +152,10 @@ impl Reader<'_> {
                     self.proof_read(&prose, line);
                     (Block::Prose(prose), line)
                 }
-                RawBlock::Fence(word, text) => {
-                    match self.fence(&word, &text, line, blocks.is_empty()) {
-                        Some(block) => block,
-                        None => continue,
-                    }
-                }
+                RawBlock::Fence(word, text) => match self.fence(&word, &text, line, &blocks) {
+                    Some(block) => block,
+                    None => continue,
+                },
             };
             if let Some(message) = misplaced(&block, &blocks) {
                 self.complain(line, message);
@@ -176,17 +174,17 @@ impl Reader<'_> {
         (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: None })
     }
 
-    /// A fenced block, and the line before its statements.
+    /// A fenced block that follows the blocks `above` it, and the line before its statements.
     pub(super) fn fence(
         &mut self,
         word: &str,
         text: &str,
         line: u32,
-        is_first: bool,
+        above: &[Block],
     ) -> Option<(Block, u32)> {
         match word {
             "scenario" => {
-                self.scenario(text, line, is_first);
+                self.scenario(text, line, above);
                 Some((Block::Scenario(text.to_string()), line))
             }
             "predict" => self.toml(text, line).map(|read| self.predict(read, text, line)),
@@ -276,11 +274,12 @@ impl Reader<'_> {
         Block::Remember(lines)
     }
 
-    fn scenario(&mut self, text: &str, line: u32, is_first: bool) {
+    fn scenario(&mut self, text: &str, line: u32, above: &[Block]) {
+        self.check_invitations(text, line, above);
         if !has_cluster(text) {
-            return self.moves(text, line);
+            return self.check_statements(text, line);
         }
-        if !is_first {
+        if !above.is_empty() {
             self.complain(line, "a cluster can be set up only at the start of a part: start a new part, or remove the cluster line");
         }
         (self.cluster, self.protocol, self.chosen_picture) = (None, None, None);
@@ -307,7 +306,13 @@ impl Reader<'_> {
         scenario.statements().for_each(|(at, statement)| self.check_words(statement, line + at));
     }
 
+    /// Checks the statements of a question, a goal or a slider.
     pub(super) fn moves(&mut self, text: &str, before: u32) {
+        self.check_invitations(text, before, &[]);
+        self.check_statements(text, before);
+    }
+
+    fn check_statements(&mut self, text: &str, before: u32) {
         if statements(text).next().is_none() {
             self.complain(before + 1, "this block has no statements");
         }

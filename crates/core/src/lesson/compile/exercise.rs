@@ -127,7 +127,7 @@ impl Reader<'_> {
             }
             Some(word) => pieces.0.push((word, fence)),
             None if ORDINARY.contains(&word) => {
-                return self.fence(word, &fence.text, fence.line, false).map(|(block, _)| block);
+                return self.fence(word, &fence.text, fence.line, &[]).map(|(block, _)| block);
             }
             None if ["js", "javascript"].contains(&word) => {
                 return Some(Block::Prose(Prose::Verbatim(fence.text)));

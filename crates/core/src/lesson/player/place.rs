@@ -1,9 +1,14 @@
 //! Compares how far the script has come with the places in a part's text.
 
-use super::{Pending, Player, ShownBlock};
+use super::{Pending, Player, ShownBlock, statements};
+use crate::lesson::Block;
 use crate::lesson::overview::{self, Stop};
 use crate::lesson::passage::{Kind, Passage};
 use crate::protocol::command::Operation;
+use crate::scenario::invitation::Invitation;
+use crate::scenario::parse::parse_statement;
+use crate::scenario::statement::Statement;
+use crate::session::moves::InvitedMove;
 use crate::session::{Session, Simulation};
 use crate::sim::action::Action;
 
@@ -56,6 +61,38 @@ impl Player {
             actions.any(|(_, it)| matches!(it, Action::Request { operation, .. } if Some(operation) == wanted.as_ref()))
         };
         self.lesson.layout()?.writes.iter().find(|it| !is_sent(it)).cloned()
+    }
+
+    /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one.
+    #[doc(hidden)]
+    pub fn next_value(&self, session: &Session) -> Option<String> {
+        let blocks = self.lesson.parts.iter().flat_map(|part| &part.blocks);
+        let scripts = blocks.filter_map(|block| match block {
+            Block::Scenario(text) => Some(statements(text)),
+            _ => None,
+        });
+        let values =
+            Vec::from_iter(scripts.flatten().filter_map(|(_, line)| match parse_statement(line) {
+                Ok(Statement::Propose { value, .. }) => Some(value.text),
+                _ => None,
+            }));
+
+        let is_new = |wanted: &&String| {
+            let mut actions =
+                session.history().branches().iter().flat_map(|branch| branch.actions());
+            !actions.any(|(_, action)| matches!(action, Action::Propose { value, .. } if value.to_string() == **wanted))
+        };
+        values.iter().find(is_new).or(values.last()).cloned()
+    }
+
+    /// The move with which the waiting script begins, if its author hands that to the reader.
+    pub(in crate::lesson) fn invited_move(&self, session: &Session) -> Option<InvitedMove> {
+        let Pending::Moves(block) = self.pending() else { return None };
+        let Block::Scenario(text) = &self.blocks()[block] else { return None };
+
+        let mut lines = statements(text).map(|(_, line)| parse_statement(line).ok());
+        let invitation = Invitation::of(&lines.next()??)?;
+        InvitedMove::new(invitation, &lines.next()??, session)
     }
 
     /// The words of the headline in this block, once the reader has come to it.

@@ -135,7 +135,7 @@ impl Player {
         let first = self.lesson.set_up_of(self.part).unwrap_or(self.part);
         let blocks = self.lesson.parts[first..=self.part].iter().flat_map(|part| &part.blocks);
         let lines = blocks.map(|block| match block {
-            Block::Scenario(text) => text.as_str(),
+            Block::Scenario(text) => super::without_invitation(text),
             Block::Predict(predict) => &predict.until,
             Block::Do(task) => &task.check,
             _ => "",

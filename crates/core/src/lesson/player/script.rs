@@ -4,6 +4,7 @@ use super::super::{Block, Lesson};
 use super::view::PlayError;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::invitation;
 use crate::scenario::parse::{parse, parse_line};
 use crate::session::Simulation;
 use crate::session::opening::setup;
@@ -30,7 +31,8 @@ pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayErro
 /// Performs statements, one per line. A block that sets up a cluster must go through `set_up` instead.
 pub fn perform(session: &mut dyn Simulation, text: &str) -> Result<(), Diagnostic> {
     let mut all = Vec::new();
-    for (line, text) in statements(text) {
+    // An invitation belongs to the lesson's text, which a run does not take along into the lab.
+    for (line, text) in statements(text).filter(|(_, line)| !invitation::is_line(line)) {
         let read = parse_line(text).map_err(|error| error.on_line(line))?;
         all.extend(read.into_iter().map(|statement| (line, statement)));
     }
@@ -56,4 +58,12 @@ pub fn said(conditions: &[&str], session: &dyn Simulation) -> String {
     let read = conditions.iter().filter_map(|text| text.parse::<Condition>().ok());
     let said: Vec<String> = read.map(|it| it.explain(session.facts())).collect();
     format!(" ({})", said.join("; "))
+}
+
+/// A scenario block without the invitation that it begins with, whose label a translation may change.
+pub(in crate::lesson) fn without_invitation(text: &str) -> &str {
+    match statements(text).next().filter(|(_, line)| invitation::is_line(line)) {
+        Some((number, _)) => text.splitn(number as usize + 1, '\n').last().unwrap_or_default(),
+        None => text,
+    }
 }

@@ -3,6 +3,7 @@
 //! The text alone does not say at which step a line stands, so a [`Script`] runs the scenario and records where each
 //! statement ended.
 
+mod invitations;
 mod removal;
 
 use crate::protocol::time::Micros;
@@ -177,7 +178,13 @@ impl Script {
             let stays = before.is_none_or(|before| before.at == it.at);
             let arrives = before.is_some_and(|before| before.at.step != step);
             let is_switch = matches!(it.statement, Statement::Switch { .. });
-            it.at.step == step && (stays || arrives) && !is_switch && self.shares(it.branch, it.at)
+            // An invitation has to stay directly above its action.
+            let is_invitation = it.statement.annotation(AnnotationKind::Invite).is_some();
+            it.at.step == step
+                && (stays || arrives)
+                && !is_switch
+                && !is_invitation
+                && self.shares(it.branch, it.at)
         };
         let (_, anchor) = self.performed.iter().enumerate().rfind(is_anchor)?;
         Some((anchor.line + 1..anchor.line + 1, vec![note.to_string()]))

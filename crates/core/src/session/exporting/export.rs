@@ -17,7 +17,7 @@ use crate::scenario::word::{Mode, Switch, Word};
 use crate::session::resolving::resolve;
 use crate::sim::action::{Action, oracle_recipients};
 use crate::sim::event::EventKind;
-use crate::sim::history::{Annotation, History, HistoryPoint, NOBODY};
+use crate::sim::history::{Annotation, AnnotationKind, History, HistoryPoint, NOBODY};
 use crate::sim::local::Local;
 use crate::text::normalize;
 use std::fmt::Write;
@@ -279,8 +279,12 @@ impl<'e> Exporter<'e> {
         loop {
             let actions = cursor.moves(history);
             let action = branch.actions().get(cursor.acts).filter(|_| actions < end.actions);
-            let annotation =
-                branch.remarks().get(cursor.remarks).filter(|annotation| annotation.at <= end);
+            // An invitation is valid only directly above its action, so it waits for that.
+            let is_due = |annotation: &&Annotation| {
+                annotation.at < end
+                    || (annotation.at == end && annotation.kind != AnnotationKind::Invite)
+            };
+            let annotation = branch.remarks().get(cursor.remarks).filter(is_due);
             match (action, annotation) {
                 (Some((at, action)), annotation)
                     if annotation.is_none_or(|it| HistoryPoint { step: *at, actions } < it.at) =>

@@ -1,5 +1,6 @@
 //! The stops of a story. Each `note` or `question` is a stop, and the lines up to the next one belong to it.
 
+use crate::scenario::invitation::Invitation;
 use crate::session::Session;
 use crate::sim::history::AnnotationKind;
 
@@ -74,6 +75,18 @@ impl Session {
     #[doc(hidden)]
     pub fn stops(&self) -> Vec<Stop<&str>> {
         self.stops_of(self.context.history.current())
+    }
+
+    /// The invitation below a caption of [`Session::story`], which is compared by identity.
+    #[doc(hidden)]
+    pub fn invitation_below(&self, caption: &str) -> Option<Invitation> {
+        (0..self.history().branches().len()).find_map(|branch| {
+            let lines = self.annotations_of(branch).into_iter();
+            let below = lines.skip_while(|(.., text)| !std::ptr::eq(*text, caption)).skip(1);
+            let mut own = below.take_while(|(_, kind, _)| !kind.is_caption());
+            let (.., words) = own.find(|(_, kind, _)| *kind == AnnotationKind::Invite)?;
+            Invitation::parse(words).ok()
+        })
     }
 
     pub(super) fn stops_of(&self, branch: usize) -> Vec<Stop<&str>> {

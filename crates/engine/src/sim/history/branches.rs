@@ -49,10 +49,12 @@ pub enum AnnotationKind {
     Group,
     /// Marks its branch as a detour, after which the story returns to the branch that it left.
     Detour,
+    /// Hands the next action to the reader.
+    Invite,
 }
 
 impl AnnotationKind {
-    /// All of them.
+    /// All of them except [`Self::Invite`], because the length of a released array cannot change.
     pub const ALL: [Self; 12] = [
         Self::Title,
         Self::Note,
@@ -72,8 +74,14 @@ impl AnnotationKind {
     pub fn word(self) -> &'static str {
         [
             "title", "note", "aside", "lesson", "question", "reveal", "explain", "about",
-            "picture", "name", "group", "detour",
+            "picture", "name", "group", "detour", "invite",
         ][self as usize]
+    }
+
+    /// The kind that has this word.
+    #[doc(hidden)]
+    pub fn named(word: &str) -> Option<Self> {
+        Self::ALL.into_iter().chain([Self::Invite]).find(|kind| kind.word() == word)
     }
 
     /// True if it says how the cluster is drawn.

@@ -34,7 +34,9 @@ impl Script {
                     heir = is_below_removed.then_some(line);
                     (is_below_removed, is_below_kept) = (false, true);
                 }
-                AnnotationKind::About | AnnotationKind::Explain if is_below_removed => {
+                AnnotationKind::About | AnnotationKind::Explain | AnnotationKind::Invite
+                    if is_below_removed =>
+                {
                     removed.push(line)
                 }
                 AnnotationKind::Detour if heir.is_none() => {
