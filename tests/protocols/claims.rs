@@ -16,6 +16,7 @@ mod runs;
 mod simulator;
 mod texts;
 mod two_phase_commit;
+mod what_ifs;
 mod zab;
 mod zookeeper;
 

@@ -18,6 +18,7 @@ use quorarium::sim::event::Event;
 use quorarium::sim::swarm::{self, SwarmOptions};
 use quorarium::sim::world::World;
 use std::fs;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The number of events in a random run.
@@ -31,10 +32,14 @@ fn is_about(scenario: &str, protocol: &str) -> bool {
     Session::open(&parse(scenario).unwrap()).unwrap().protocol() == protocol
 }
 
-/// Shows each step up to `last`, with the worlds before and after it.
-fn visit(session: &Session, last: u64, mut see: impl FnMut(&World, &World, &Event)) {
+/// Shows each of these steps, with the worlds before and after it.
+pub fn visit(
+    session: &Session,
+    steps: RangeInclusive<u64>,
+    mut see: impl FnMut(&World, &World, &Event),
+) {
     let mut before: Option<World> = None;
-    session.history().visit(1, last, &mut |world, event| {
+    session.history().visit(*steps.start(), *steps.end(), &mut |world, event| {
         before.iter().zip(&event).for_each(|(before, event)| see(before, world, event));
         before = Some(world.clone());
     });
@@ -43,7 +48,7 @@ fn visit(session: &Session, last: u64, mut see: impl FnMut(&World, &World, &Even
 fn check_session(session: &Session, run: &str, findings: &mut Findings) {
     let mut checker = Checker::new(findings, run);
     let last = session.last_step().min(sweep::scaled(STEPS).into());
-    visit(session, last, |before, world, event| {
+    visit(session, 1..=last, |before, world, event| {
         checker.step(before, world, event);
         if event.step == last {
             checker.check_promises(world);
@@ -201,7 +206,7 @@ pub fn faults_of(text: &Text, scenario: &str) -> String {
     let mut checker = Checker::new(&mut findings, "");
 
     let last = session.last_step();
-    visit(&session, last, |before, world, event| {
+    visit(&session, 1..=last, |before, world, event| {
         let texts = if event.step == last { std::slice::from_ref(text) } else { &[] };
         checker.texts(before, world, event, texts);
     });
@@ -220,7 +225,7 @@ fn no_run_says_what_its_scenario_rules_out() {
         findings.assert_none_false();
 
         let mut said = Vec::new();
-        visit(&session, session.last_step(), |_, world, event| {
+        visit(&session, 1..=session.last_step(), |_, world, event| {
             said.extend(texts::of_step(world, event).into_iter().map(|it| it.words));
         });
         assert!(!said.is_empty(), "{}", file.display());

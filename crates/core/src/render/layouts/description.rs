@@ -109,8 +109,28 @@ impl Description {
         }
     }
 
-    /// The picture for a reader who has taken over. Nothing that the author chose for one stop remains.
-    pub fn for_acting(mut self) -> Description {
+    /// The picture for a reader who has the lab's controls.
+    pub fn for_acting(self) -> Description {
+        self.off_script(FOR_ACTING)
+    }
+
+    /// The picture of a what-if, which has no part that the reader has not been taught.
+    pub fn for_what_if(self) -> Description {
+        self.off_script(Parts::BASIC.and(Parts::of(&[Part::Answers])))
+    }
+
+    /// True if the picture has a part. The full picture has all of them.
+    pub fn shows(&self, part: Part) -> bool {
+        self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))
+    }
+
+    /// True if the picture numbers the terms, ballots or epochs.
+    pub fn names_terms(&self) -> bool {
+        self.shows(Part::Terms) && self.emphasis.hidden_badges.is_empty()
+    }
+
+    /// Adds some parts, and removes all that the author chose for one stop.
+    fn off_script(mut self, added: Parts) -> Description {
         if self.kind == PictureKind::History {
             self = self.of_cluster();
         }
@@ -118,7 +138,7 @@ impl Description {
             let is_on_slide = self.emphasis.is_on_slide;
             self.emphasis = Emphasis::default();
             self.emphasis.is_on_slide = is_on_slide;
-            settings.parts = settings.parts.and(FOR_ACTING);
+            settings.parts = settings.parts.and(added);
             settings.parts.set(Part::Count, false);
             settings.reserved.absent.clear();
             settings.variables.clear();

@@ -10,6 +10,7 @@ mod client;
 mod fate;
 mod fix;
 mod journeys;
+mod probe;
 mod remedy;
 mod retries;
 mod roll_call;
@@ -17,12 +18,15 @@ mod staging;
 mod stall;
 mod trial;
 mod wait;
+mod what_if;
 
 pub use fate::{Fate, Mark};
 pub use remedy::Remedy;
 pub use roll_call::{RollCall, Row};
 pub use stall::{Stall, StallWatch};
 pub use wait::Wait;
+#[doc(hidden)]
+pub use what_if::{Ending, WhatIf};
 
 use crate::language::tr;
 use crate::protocol::cluster::ClientId;

@@ -12,6 +12,7 @@ impl Session {
         let mut statements = Vec::new();
         statements.extend(world.network_manual().then(|| "network auto".to_string()));
         statements.extend(world.timers_manual().then(|| "timers auto".to_string()));
+        statements.extend(world.held_messages().map(|held| format!("release #{}", held.number)));
 
         if let Some(option) = oracle_option(world) {
             statements.extend(last_choice(world));

@@ -318,7 +318,7 @@ fn ranked_rounds(world: &World, focus: Focus) -> Vec<Round> {
     rounds
 }
 
-fn has_leaders(world: &World) -> bool {
+pub(super) fn has_leaders(world: &World) -> bool {
     world.protocol().profile().leadership().has_leader
 }
 
@@ -327,7 +327,7 @@ pub(super) fn lacks_leader(world: &World) -> bool {
 }
 
 /// The latest leader, if it can exchange messages with a quorum that has not moved past it.
-fn working_leader(world: &World) -> Option<NodeId> {
+pub(super) fn working_leader(world: &World) -> Option<NodeId> {
     let leader = world.leader().filter(|it| world.host(*it).is_awake())?;
     let epoch = |node| world.status(node).map(|it| it.epoch);
     let followers =
