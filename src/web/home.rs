@@ -44,6 +44,7 @@ impl StartCluster {
     fn open(remote: &Remote) -> Result<StartCluster, String> {
         let mut state = start_cluster::open()?;
         state.view_options.can_present = false;
+        state.hands_on.has_bubbles = true;
         state.playback.reduced_motion = browser::prefers_reduced_motion();
         let should_play = !state.playback.reduced_motion && files::stored(PLAYBACK) != PAUSED;
 

@@ -12,8 +12,6 @@ commands! {
         Restart = "restart",
         /// Repeats the movement that leads to the present stop.
         Replay = "replay",
-        /// Leaves the story, to act on its cluster.
-        TakeOver = "take-over",
         /// Opens or closes the further text of the passage that begins with this block.
         More(block: usize) = "more",
         /// Reports that the end of the text has come into view.

@@ -1,6 +1,7 @@
 //! A lab's state, together with what draws it and what turns the pointer and the keys into actions.
 
 pub(crate) mod deck;
+mod hands_on;
 pub(crate) mod links;
 pub(super) mod parts;
 
@@ -16,6 +17,7 @@ use super::view::pointer::{self, Pointed, Pointer};
 use super::view::reader;
 use super::view::rule_source::{self, Sources};
 use super::view::scrolling::Scrolling;
+use super::view::tags::Tag;
 use super::view::turns::Part;
 use super::view::{client_history, dialogs, run_views};
 use crate::web::action::{Panel, Sheet, UiAction};
@@ -54,6 +56,8 @@ pub struct LiveLab {
     /// The most that an answer may give away.
     pub(crate) help: Help,
     pub(crate) stalls: Stalls,
+    /// The page's own tags on the picture.
+    pub(crate) tags: Vec<Tag>,
     /// What a slide shows next to the picture.
     pub on_slide: Html,
     /// The factor by which a slide enlarges the stage.
@@ -108,6 +112,7 @@ impl LiveLab {
             allows_strokes: true,
             help: Help::Reasons,
             stalls: Stalls::Never,
+            tags: Vec::new(),
             on_slide: Html::default(),
             slide_zoom: 1.0,
             has_story: false,
@@ -140,8 +145,11 @@ impl LiveLab {
     fn can_cut(&self) -> bool {
         let options = &self.state.view_options;
         let shows_cluster = options.view == View::Stage && !self.drawing.is_history;
-        let has_faults = self.handle.page.embedding().is_none_or(|embed| embed.options.has_faults);
-        self.allows_strokes && shows_cluster && has_faults && !self.state.is_recording()
+        self.allows_strokes && shows_cluster && self.allows_faults() && !self.state.is_recording()
+    }
+
+    fn allows_faults(&self) -> bool {
+        self.handle.page.embedding().is_none_or(|embed| embed.options.has_faults)
     }
 
     fn zoom(&self) -> f64 {
@@ -168,7 +176,7 @@ impl LiveLab {
             self.zoom() * self.drawing.scale(),
             &self.state,
         ) {
-            Pointed::Nothing => return false,
+            Pointed::Nothing => return self.dismiss_bubble(event),
             Pointed::Moved => {}
             Pointed::Action(action) => self.handle.dispatch().emit(action),
         }
@@ -217,8 +225,8 @@ impl LiveLab {
 
     /// Updates the answers as far as the page allows them, and downloads the panels' code once that is needed.
     fn explain(&mut self) {
+        let allows_actions = self.allows_faults();
         let state = &mut self.state;
-        let allows_actions = self.handle.page.embedding().is_none_or(|it| it.options.has_faults);
         state.inquiry.help = if allows_actions { self.help } else { self.help.min(Help::Reasons) };
 
         let options = &state.view_options;
@@ -397,7 +405,13 @@ impl Playable for LiveLab {
     }
 
     fn is_busy(&self) -> bool {
-        self.state.sharing.is_opening || !self.state.waiting.is_empty()
+        self.state.sharing.is_opening
+            || !self.state.waiting.is_empty()
+            || self.state.hands_on.awaits_outcome()
+    }
+
+    fn expect_hosts_action(&mut self) {
+        self.state.hands_on.is_from_host = true;
     }
 
     fn is_moving(&self) -> bool {
@@ -427,6 +441,7 @@ impl Playable for LiveLab {
         if let Some(picture) = picture {
             self.drawing.choose(picture, &mut self.state);
         }
+        self.follow_hands();
         self.explain();
         self.pointer.can_cut = self.can_cut();
         let (state, handle) = (&mut self.state, &self.handle);
@@ -477,8 +492,9 @@ impl Playable for LiveLab {
         if self.drawing.turns.is_due(Part::Panel) {
             self.scrolling.follow(state, &self.drawing.views.reasons);
         }
-        self.focus.lead(state);
         console::code(&self.handle).iter().for_each(|console| (console.after_render)(state));
+        self.pin();
+        self.focus.lead(&self.state);
     }
 
     fn measure(&mut self) -> bool {

@@ -13,6 +13,9 @@ mod captions;
 pub(super) mod console;
 pub mod explained;
 mod first_clicks;
+// Natively, only tests act outside a lab.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod hands_on;
 pub mod input;
 // Natively, no page limits the answers or draws them.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -41,6 +44,7 @@ use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use ask::Ask;
 use console::Console;
+use hands_on::{Deed, HandsOn};
 use inquiry::{Inquiry, Topic};
 use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
@@ -53,6 +57,7 @@ use quorarium_core::render::target::Target;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::capacity::full_notice;
+use quorarium_core::session::moves::Move;
 use quorarium_core::session::reader::{self as parser, READER};
 use quorarium_core::session::scene::Scene;
 use quorarium_core::session::{Session, trust};
@@ -83,6 +88,7 @@ pub struct LabState {
     pub story: Story,
     /// The position in the run's story.
     pub(crate) reader: Reader,
+    pub(crate) hands_on: HandsOn,
     /// The reason why the last action was rejected.
     pub refusal: String,
     /// The command or the value that a lesson asks for.
@@ -148,6 +154,7 @@ impl LabState {
             sharing: Sharing::default(),
             story: Story::default(),
             reader: Reader::default(),
+            hands_on: HandsOn::default(),
             refusal: String::new(),
             asked_for: None,
             #[cfg(target_arch = "wasm32")]
@@ -224,6 +231,7 @@ impl LabState {
         }
         crash::note_step(self.run.session().position() + 1);
         self.refusal.clear();
+        self.hands_on.bubble = self.bubble();
         let Some(action) = input::resolve(self, action) else { return };
         if !self.interrupt_replay(&action) {
             return;
@@ -419,7 +427,7 @@ impl LabState {
         crash::note(Notes { scenario, action: statement.to_string() });
         let position = run.session().position();
         // At an earlier step, an action starts a branch anyway.
-        let would_extend_story = self.reader.has_taken_over()
+        let would_extend_story = self.reader.has_left()
             && run.departure.is_none()
             && position == run.session().last_step();
         let is_detour = (self.view_options.is_presenting || would_extend_story)
@@ -432,8 +440,11 @@ impl LabState {
         if position == run.session().last_step() && waited > Micros::ZERO {
             let _ = run.session_mut().perform(&Statement::Run(waited));
         }
+        let deed = changes(statement).then(|| Deed(Move::of(statement, run.session().world())));
         match run.session_mut().perform(statement) {
             Ok(()) => {
+                self.hands_on.deed = deed;
+                self.view_options.selected.take_if(|target| self.hands_on.bubble == Some(*target));
                 run.forget_after(position);
                 self.sharing.address.forget_moment();
                 // The sheet closes so that the reader can watch the result.
@@ -496,6 +507,7 @@ impl LabState {
         self.view_options.forget_targets();
         self.view_options.is_at_history = None;
         self.reader = Reader::default();
+        self.hands_on.end_what_if();
         self.console.forget_run();
         self.ask.is_stale = true;
         self.view_options.is_exploring &= !self.run.session().world().has_code();

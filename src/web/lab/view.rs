@@ -10,6 +10,8 @@ pub(crate) mod acts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod authored;
 #[cfg(target_arch = "wasm32")]
+pub(super) mod bubble;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod client_history;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod console;
@@ -26,6 +28,8 @@ pub(super) mod inspector;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod named_nodes;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod pinning;
+#[cfg(target_arch = "wasm32")]
 pub(super) mod pointer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod reader;
@@ -39,6 +43,8 @@ pub(crate) mod run_views;
 pub(crate) mod scrolling;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod status;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod tags;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod timeline;
 #[cfg(target_arch = "wasm32")]

@@ -2,19 +2,18 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
+use crate::web::lab::view::tags::icon_of;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::lesson::passage::Kind;
 use yew::prelude::*;
 
 impl LessonPart {
-    /// `controls` act on the cluster, and take the place of Replay and Read as text. Without `can_take_over`, the page has
-    /// playback controls of its own.
-    pub(super) fn bar(&self, run: &RunState, controls: Option<Html>, can_take_over: bool) -> Html {
+    /// `controls` act on the cluster, and take the place of Replay and Read as text.
+    pub(super) fn bar(&self, run: &RunState, controls: Option<Html>, offers_lab: bool) -> Html {
         let reading = &self.reading;
-        let is_first = reading.at() == 0 && self.before().is_none();
-        let can_take_over =
-            can_take_over && !reading.is_acting() && reading.passage().kind != Kind::Summary;
+        let is_first = reading.at() == 0 && self.before().is_none() && !reading.is_in_what_if();
+        let offers_lab = offers_lab && reading.passage().kind != Kind::Summary;
 
         // The buttons stay in place and clickable at every stop, so that they keep the focus.
         html! {
@@ -23,7 +22,7 @@ impl LessonPart {
                     { icon(icon::LEFT) }<span>{ tr!("Back") }</span>
                 </button>
                 { self.main_button(run) }
-                <button type="button" class="btn quiet replay" hidden={reading.is_acting()} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
+                <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || reading.has_open_goal()} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
                     { icon(icon::RESET) }<span>{ tr!("Replay") }</span>
                 </button>
                 <button type="button" class="btn quiet restart" hidden={!reading.has_open_goal()} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
@@ -31,8 +30,8 @@ impl LessonPart {
                 </button>
                 { self.progress() }
                 if controls.is_none() { { self.as_text() } }
-                <button type="button" class="btn take-over" hidden={!can_take_over} data-do={LessonCommand::TakeOver}>
-                    { icon(icon::POINTER) }<span>{ tr!("Take over") }</span>
+                <button type="button" class="btn quiet to-lab" hidden={!offers_lab} data-do={LessonCommand::OpenInLab}>
+                    { icon(icon::STAGE) }<span>{ tr!("Open in lab") }</span>
                 </button>
                 if let Some(controls) = controls { <div class="cluster-controls">{ controls }</div> }
             </nav>
@@ -46,9 +45,11 @@ impl LessonPart {
             reading.at() + 1 == reading.passages().len() && self.at + 1 == self.lesson.own_parts();
         let scrolls = self.scrolls_first(run.is_replaying);
 
+        let invited = run.invited.filter(|_| !scrolls && !self.awaits_result(run.is_replaying));
         let (label, command) = match reading.passage().kind {
             _ if scrolls => (tr!("Continue"), LessonCommand::Continue),
-            _ if reading.has_taken_over() => (tr!("Back to the story"), LessonCommand::Continue),
+            _ if let Some(invited) = invited => (&*invited.label, LessonCommand::Continue),
+            _ if reading.is_in_what_if() => (tr!("Back to the story"), LessonCommand::Continue),
             _ if reading.has_open_goal() && run.is_replaying => {
                 (tr!("Skip to the result"), LessonCommand::Continue)
             }
@@ -58,10 +59,13 @@ impl LessonPart {
             _ if is_end => (tr!("Next"), LessonCommand::NextPart),
             _ => (tr!("Continue"), LessonCommand::Continue),
         };
+        let leading_icon = invited
+            .map(|invited| icon_of(&invited.action))
+            .or(reading.is_in_what_if().then_some(icon::RETURN));
         html! {
-            <button type="button" class={classes!("btn", "lead-on", (!reading.is_acting()).then_some("pri"), scrolls.then_some("scrolls"))}
+            <button type="button" class={classes!("btn", "lead-on", (!reading.has_open_goal()).then_some("pri"), scrolls.then_some("scrolls"))}
                 data-do={command} aria-describedby="caption" title={is_end.then(|| tr!("Next: {title}", title = self.next().1))}>
-                <b>{ label }</b>if scrolls || !reading.is_acting() { { icon(icon::RIGHT) } }
+                { leading_icon.map(icon) }<b>{ label }</b>if scrolls || (!reading.is_acting() && invited.is_none()) { { icon(icon::RIGHT) } }
             </button>
         }
     }

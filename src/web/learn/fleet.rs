@@ -147,6 +147,8 @@ impl FleetLesson {
             marks: &[],
             is_replaying: clock.is_replaying(),
             is_running: clock.is_running(),
+            invited: None,
+            what_if: None,
             has_movement: origin.is_some_and(|origin| origin.position < session.fleet().now().0),
         })
     }

@@ -16,7 +16,6 @@ use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::acts::acts;
-use crate::web::lab::view::status::status;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
@@ -127,15 +126,18 @@ impl LabLesson {
             marks: &state.node_marks,
             is_replaying: self.is_replaying(),
             is_running: state.playback.is_running(),
-            has_movement: self.has_movement && !reading.player.has_strayed(session),
+            has_movement: state.hands_on.has_what_if()
+                || (self.has_movement && !reading.player.has_strayed(session)),
+            invited: state.hands_on.invited.as_ref(),
+            what_if: state.what_if_words(),
         }
     }
 
-    /// The buttons that the reader may use here. Take over offers all of them.
+    /// The buttons that the reader may use here.
     fn offered(&self) -> &[Control] {
         let reading = &self.part.reading;
         let is_over = reading.follows_goal() && reading.player.pending() != Pending::Goals;
-        match reading.has_taken_over() {
+        match reading.is_in_what_if() {
             true => &Control::ALL,
             false if is_over || reading.is_done() && reading.solved() > 0 => &[],
             false => reading.shown().controls(),
@@ -145,6 +147,11 @@ impl LabLesson {
     /// The controls of the cluster, if the reader is meant to use any.
     fn cluster_controls(&self) -> Option<Html> {
         let (state, is_acting) = (&self.lab.state, self.part.reading.is_acting());
+        // A what-if plays by itself. An embed has no lab to go to, so it also allows free play.
+        if state.what_if_words().is_some() && self.part.page.embedding().is_none() {
+            return None;
+        }
+
         let has_acts = !self.offered().is_empty();
         (is_acting || has_acts).then(|| html! {
             <>
@@ -171,14 +178,21 @@ impl Playable for LabLesson {
         let (part, state, parts) = (&self.part, &self.lab.state, self.lab.parts());
         let run = self.run_state();
         let figure = html! { if !self.has_captions() && part.reading.plot().is_none() { { self.figure(Figure::in_text) } } };
+        let controls = self.cluster_controls();
+
+        // The controls of the cluster leave no room in the bar.
+        let is_in_bar = controls.is_none() && part.page.embedding().is_none();
+        let mut toolbar = part.toolbar(Html::default(), tr!("Open in lab"));
+        if is_in_bar {
+            toolbar.tools = Html::default();
+        }
         html! {
             <>
-                { header(Some(part.toolbar(Html::default(), tr!("Open in lab"))), state.view_options.sheet) }
+                { header(Some(toolbar), state.view_options.sheet) }
                 { parts.notices() }
                 { part.narrative(&run, Medium::Page, figure) }
-                { part.bar(&run, self.cluster_controls(), true) }
+                { part.bar(&run, controls, is_in_bar) }
                 { self.scene() }
-                if part.reading.has_taken_over() { <footer class="dock lab-bar">{ parts.timeline() }{ status(state) }</footer> }
             </>
         }
     }
@@ -186,7 +200,9 @@ impl Playable for LabLesson {
     fn root(&self) -> Root {
         // The text announces itself, so the lab speaks only of what the reader does to the cluster.
         let root = self.lab.root();
-        let is_narrated = self.part.reading.is_acting() || self.lab.state.run.bookmark.is_some();
+        let state = &self.lab.state;
+        let is_narrated = (self.part.reading.is_acting() || state.run.bookmark.is_some())
+            && state.what_if_words().is_none();
         Root {
             announcements: if is_narrated { root.announcements.clone() } else { Html::default() },
             ..root
@@ -251,6 +267,7 @@ impl Playable for LabLesson {
             self.follow_run();
         }
         self.part.follow_replay(self.is_replaying());
+        self.offer_moves();
         self.choose_picture();
         self.lab.refresh();
     }

@@ -55,13 +55,8 @@ impl LessonPart {
         let passages =
             passages.filter(|(_, passage)| !matches!(passage.kind, Kind::Item { item: 1.., .. }));
 
-        let text = match reading.has_taken_over() {
-            true => html! {
-                <div key="taken-over" class="passage">
-                    if medium == Medium::Page { { self.heading(run) } }
-                    <p>{ tr!("You control the cluster now. Use the buttons, and then click Play.") }</p>
-                </div>
-            },
+        let text = match reading.is_in_what_if() {
+            true => self.what_if(run, medium),
             false => passages.map(passage).collect(),
         };
         html! {
@@ -74,6 +69,21 @@ impl LessonPart {
         }
     }
 
+    /// Screen readers get only the outcome, which is a new element in the live region.
+    fn what_if(&self, run: &RunState, medium: Medium) -> Html {
+        let is_open = run.what_if.as_ref().is_some_and(|words| !words.is_final);
+        let line = match &run.what_if {
+            Some(words) => self.lesson.with_names(&words.line),
+            None => tr!("You have changed the run. Click Play to see what happens.").to_string(),
+        };
+        html! {
+            <div key={format!("what-if {is_open}")} class="passage" aria-live={is_open.then_some("off")}>
+                if medium == Medium::Page { { self.heading(run) } }
+                <p><b>{ tr!("What if?") }</b>{ " " }{ with_marks(&line, run.marks) }</p>
+            </div>
+        }
+    }
+
     /// The heading of the present stop.
     pub(super) fn stop_title(&self, run: &RunState) -> Title {
         let shown = self.reading.shown();
@@ -82,7 +92,7 @@ impl LessonPart {
         let own = |title: Title| Title { html: authored(&self.lesson.lang, title.html), ..title };
 
         let heading = match (self.reading.heading(), self.reading.passage().kind) {
-            _ if self.reading.has_taken_over() => Heading::Generated,
+            _ if self.reading.is_in_what_if() => Heading::Generated,
             // The author's headline would give away the answer that the run is about to show.
             (_, Kind::Answer(block)) if run.is_replaying => Heading::Question(block),
             (heading, _) => heading,
@@ -92,7 +102,10 @@ impl LessonPart {
             Heading::Question(block) if let Some(question) = self.question_in(block) => {
                 own(marked(&plain(&question.predict.ask)))
             }
-            Heading::Generated => marked(&self.lesson.with_names(&run.headline)),
+            Heading::Generated => {
+                let words = run.what_if.as_ref().map_or(&run.headline, |words| &words.headline);
+                marked(&self.lesson.with_names(words))
+            }
             Heading::Summary => marked(tr!("Summary")),
             _ => Title { words: self.title().to_string(), html: self.title().into() },
         }
@@ -100,12 +113,12 @@ impl LessonPart {
 
     fn heading(&self, run: &RunState) -> Html {
         let (reading, title) = (&self.reading, self.stop_title(run));
-        let is_generated = reading.has_taken_over() || reading.heading() == Heading::Generated;
+        let is_generated = reading.is_in_what_if() || reading.heading() == Heading::Generated;
         // Above a line, a question is its own heading.
         let is_spare = self.has_line
             && reading.stop()[0].kind != Kind::Text
             && (reading.heading() == Heading::Title || reading.has_open_goal())
-            && !reading.has_taken_over();
+            && !reading.is_in_what_if();
 
         // The generated headlines of a running cluster change too often to be read aloud.
         let live = (is_generated && run.is_running).then_some("off");

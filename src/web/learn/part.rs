@@ -7,6 +7,7 @@ use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
+use crate::web::lab::state::hands_on::WhatIfWords;
 use crate::web::player::Remote;
 use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
@@ -21,6 +22,7 @@ use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::protocol::options::{OptionSpec, OptionValue};
 use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::session::moves::InvitedMove;
 use quorarium_core::session::plain_contents::NodeMark;
 use std::rc::Rc;
 use yew::Callback;
@@ -70,6 +72,8 @@ pub struct RunState<'a> {
     pub is_running: bool,
     /// True if the present stop has a movement that Replay can repeat.
     pub has_movement: bool,
+    pub invited: Option<&'a InvitedMove>,
+    pub(crate) what_if: Option<WhatIfWords>,
 }
 
 impl LessonPart {
@@ -117,7 +121,7 @@ impl LessonPart {
     pub(super) fn class(&self) -> String {
         let layout = if self.has_line { "has-line" } else { "has-panel" };
         let mode = match self.reading.passage().kind {
-            _ if self.reading.has_taken_over() => " acting taken-over",
+            _ if self.reading.is_in_what_if() => " in-what-if",
             _ if self.reading.is_acting() => " acting",
             Kind::Summary => " summing-up",
             _ => "",
@@ -135,7 +139,7 @@ impl LessonPart {
         // An overview's captions choose their own pictures, and may show what the next question hides.
         let has_captions = self.lesson.overview().is_some();
         let player = if has_captions { self.reading.shown() } else { &self.reading.player };
-        matches!(player.pending(), Pending::Question(_)) && !self.reading.has_taken_over()
+        matches!(player.pending(), Pending::Question(_)) && !self.reading.is_in_what_if()
     }
 
     /// True while the run plays toward an answer, whose feedback waits for the end of that movement.
@@ -145,9 +149,7 @@ impl LessonPart {
 
     /// True if the main button scrolls to text that the reader has not seen yet, instead of going on.
     pub(super) fn scrolls_first(&self, is_replaying: bool) -> bool {
-        self.sight.is_unread()
-            && !self.reading.has_taken_over()
-            && !self.awaits_result(is_replaying)
+        self.sight.is_unread() && !self.reading.is_in_what_if() && !self.awaits_result(is_replaying)
     }
 
     /// True while the run plays toward an answer or a goal. A click then only ends the movement, so that its result is not skipped.

@@ -176,7 +176,10 @@ fn obey(player: &mut Player, command: EmbedCommand) -> Result<(), String> {
         EmbedCommand::Open(_) if player.page.steps().is_some() => return Err(IN_A_LESSON.into()),
         EmbedCommand::Open(_) => return Err(tr!("This page cannot open scenario text.").into()),
         EmbedCommand::Act(_) if !allows_faults(player) => return Err(lookup(NO_FAULTS).into()),
-        EmbedCommand::Act(statement) => UiAction::Statement(statement),
+        EmbedCommand::Act(statement) => {
+            player.page.expect_hosts_action();
+            UiAction::Statement(statement)
+        }
         EmbedCommand::Cue(index) => {
             player.page.cue(index).ok_or_else(|| format!("This embed has no cue {index}."))?
         }

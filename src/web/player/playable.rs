@@ -222,6 +222,11 @@ pub trait Playable: Any {
         }
     }
 
+    /// Announces that the next action comes from the page around an embed, and not from the reader.
+    fn expect_hosts_action(&mut self) {
+        self.inner_mut().into_iter().for_each(Playable::expect_hosts_action);
+    }
+
     /// Brings derived state up to date. It is called after every change.
     fn refresh(&mut self) {
         self.inner_mut().into_iter().for_each(Playable::refresh);

@@ -14,7 +14,7 @@ pub(super) const PERSON: &str = "is person";
 pub struct Layout {
     /// The details that the plain picture draws from the start.
     pub known: Vec<Detail>,
-    /// The commands that Write sends once the reader has taken over, in order.
+    /// The commands that a what-if or Write sends, in order.
     pub writes: Vec<String>,
     /// The numbers of the parts that have the plain picture, in a lesson that is no overview.
     pub plain: Vec<usize>,

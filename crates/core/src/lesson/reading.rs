@@ -13,7 +13,8 @@ use super::passage::{Kind, Passage, linked};
 use super::player::{Pending, PlayError, Player};
 use crate::link::Query;
 use crate::protocol::time::Micros;
-use crate::session::Simulation;
+use crate::session::moves::InvitedMove;
+use crate::session::{Session, Simulation};
 
 /// A part of a lesson, and how far the reader has read it.
 ///
@@ -34,7 +35,7 @@ pub struct Reading {
     answers: Vec<Answer>,
     /// The reader's work on the goals or the slider, while they look back at an earlier passage.
     attempt: Option<Query>,
-    has_taken_over: bool,
+    is_in_what_if: bool,
     /// The number of goals that the solution reaches.
     solved: usize,
     solution: Option<String>,
@@ -69,7 +70,7 @@ impl Reading {
             at: 0,
             answers: Vec::new(),
             attempt: None,
-            has_taken_over: false,
+            is_in_what_if: false,
             solved: 0,
             solution: None,
         }
@@ -139,13 +140,21 @@ impl Reading {
     }
 
     /// True if the reader has left the story, to act on its cluster.
-    pub fn has_taken_over(&self) -> bool {
-        self.has_taken_over
+    pub fn is_in_what_if(&self) -> bool {
+        self.is_in_what_if
     }
 
     /// True if the reader controls the cluster.
     pub fn is_acting(&self) -> bool {
-        self.has_taken_over || self.has_open_goal()
+        self.is_in_what_if || self.has_open_goal()
+    }
+
+    /// The move that the present stop hands to the reader. Continue makes it too.
+    pub fn invited_move(&self, session: &Session) -> Option<InvitedMove> {
+        let is_last_passage =
+            self.next().is_some_and(|next| !self.player.has_come_to(&self.passages[next]));
+        let is_open = is_last_passage && !self.is_in_what_if && self.player.is_at_stop(session);
+        is_open.then(|| self.player.invited_move(session))?
     }
 
     /// True from a goal or a slider on, where the run is the reader's own.
@@ -200,7 +209,7 @@ impl Reading {
 
     /// Picks an answer to the question that is shown. It can be changed until the run goes on.
     pub fn choose(&mut self, choice: usize) {
-        if let (Kind::Question(block), false) = (self.passage().kind, self.has_taken_over) {
+        if let (Kind::Question(block), false) = (self.passage().kind, self.is_in_what_if) {
             self.answers.retain(|answer| answer.block != block);
             self.answers.push(Answer { block, choice });
             self.player.choose(choice);
@@ -208,25 +217,31 @@ impl Reading {
         }
     }
 
-    pub fn take_over(&mut self) {
-        self.has_taken_over = true;
-    }
-
     /// Follows an action on the cluster. A reader who acts while a goal lies just ahead has begun that goal, and anywhere else
-    /// they have taken over.
+    /// they have begun a what-if.
     pub fn follow_action(&mut self) {
-        let is_ready = |index: &usize| {
-            let passage = &self.passages[*index];
-            passage.kind == Kind::Goals && self.player.has_come_to(passage)
-        };
-        match (self.at + 1..self.passages.len()).find(is_ready) {
-            Some(goal) if self.attempt.is_none() => self.at = goal,
-            _ => self.has_taken_over = true,
+        match self.goal_ahead() {
+            Some(goal) => self.at = goal,
+            None => self.is_in_what_if = true,
         }
         self.show();
     }
 
-    /// Undoes what the reader has done since they took over.
+    /// True if an action on the cluster is an attempt at a goal, and no what-if.
+    pub fn is_at_goal(&self) -> bool {
+        !self.is_in_what_if && (self.has_open_goal() || self.goal_ahead().is_some())
+    }
+
+    /// The passage of a goal that only text separates from the present one.
+    fn goal_ahead(&self) -> Option<usize> {
+        let is_ready = |index: &usize| {
+            let passage = &self.passages[*index];
+            passage.kind == Kind::Goals && self.player.has_come_to(passage)
+        };
+        (self.at + 1..self.passages.len()).find(is_ready).filter(|_| self.attempt.is_none())
+    }
+
+    /// Undoes the what-if.
     #[must_use]
     pub fn return_to_story<R: Run>(&mut self, run: &mut R) -> Option<R> {
         if self.has_own_run() {
@@ -278,7 +293,7 @@ impl Reading {
     /// Plays the script as far as a passage, or until a goal is open or the script fails.
     fn play_to(&mut self, index: usize, run: &mut impl Run) {
         self.problem.clear();
-        self.has_taken_over = false;
+        self.is_in_what_if = false;
 
         // The first stop may have messages in flight, which start from where they were sent.
         self.origins[0].get_or_insert(Origin { position: run.point().at.step, time: Micros::ZERO });

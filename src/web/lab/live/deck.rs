@@ -15,7 +15,7 @@ use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::detour;
-use crate::web::lab::state::reader::moves::{self, let_run};
+use crate::web::lab::state::reader::moves;
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
 use crate::web::player::{Playable, Remote, find};
 use crate::web::present::command::Command;
@@ -84,7 +84,8 @@ impl Deck for LabDeck {
     }
 
     fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
-        apply(page, action)
+        let is_invited = find::<LiveLab>(page).is_some_and(|lab| lab.state.is_invited(&action));
+        apply(page, if is_invited { moves::Command::Next.into() } else { action })
     }
 
     fn fit(&self, page: &mut dyn Playable) {
@@ -162,8 +163,8 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
                 explore(state, true, Stride::Step);
                 return Ok(());
             }
-            UiAction::Skip if is_detour => let_run(state),
-            UiAction::TogglePlay if is_detour && !state.playback.is_playing => let_run(state),
+            UiAction::Skip if is_detour => state.let_run(),
+            UiAction::TogglePlay if is_detour && !state.playback.is_playing => state.let_run(),
             _ => {}
         }
     }
@@ -195,7 +196,7 @@ fn explore(state: &mut LabState, is_forward: bool, stride: Stride) {
         (Stride::Page, Some(stop)) => state.apply(UiAction::go_to(stop)),
         _ => {
             if is_forward && state.run.session().next_due().is_none() {
-                let_run(state);
+                state.let_run();
             }
             state.apply(stride.action(is_forward));
         }

@@ -82,10 +82,11 @@ impl LabParts<'_> {
             memo(Picture { shapes: shapes.clone(), frame: drawing.frame, label, role: "group" })
         };
         let stage = html! {
-            <div class={classes!("stage", drawing.plain_height().map(|_| "plain-stage"), drawing.is_history.then_some("replaced"))} ref={drawing.stage.clone()}>
+            <div class={classes!("stage", drawing.plain_height().map(|_| "plain-stage"), drawing.is_history.then_some("replaced"), self.state.hands_on.has_what_if().then_some("what-if"))} ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, drawing.description.clone()) }
                 { self.drop_button().unwrap_or_default() }
+                { self.lab.pinned() }
             </div>
         };
         if scene.service.is_none() {
@@ -136,7 +137,8 @@ impl LabParts<'_> {
     pub fn words(&self) -> Html {
         let (state, headline) = (self.state, &self.state.on_stage().0.headline);
         self.in_turn(Part::Words, || {
-            if let Some(reader) = self.lab.reader().filter(|_| state.reader.is_reading()) {
+            let is_told = state.reader.is_reading() || state.what_if_words().is_some();
+            if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
             }
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.

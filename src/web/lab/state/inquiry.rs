@@ -108,9 +108,11 @@ impl LabState {
     }
 
     pub(super) fn open_target(&mut self, target: Target) {
-        self.view_options.open(target);
-        self.set_topic(Topic::Selected);
-        self.inquiry.opened = Some(target);
+        if !self.toggle_bubble(target) {
+            self.view_options.open(target);
+            self.set_topic(Topic::Selected);
+            self.inquiry.opened = Some(target);
+        }
 
         // Playback pauses, or the message would be delivered before the reader could inspect it.
         self.playback.is_playing &= !matches!(target, Target::Message(_));

@@ -23,8 +23,10 @@ pub(crate) struct Reader {
     is_on: bool,
     /// The branch on which the story begins. It may go on to other endings on later branches.
     first_branch: String,
-    /// Where the reader left the story to take over.
+    /// Where the reader left the story, for a what-if or for the lab.
     left: Option<Bookmark>,
+    /// True if the lab's own controls have taken the place of the story's.
+    is_in_lab: bool,
     /// The index of the cue that is shown, or else of the next one on this branch. Several cues may share a step, so the step
     /// alone does not say.
     at: usize,
@@ -47,10 +49,10 @@ impl Reader {
     /// True if the story's captions and its bar take the place of the lab's own.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn is_reading(&self) -> bool {
-        self.is_on && self.left.is_none()
+        self.is_on && !self.is_in_lab
     }
 
-    /// True if the run was opened as a story, even if the reader has taken over since.
+    /// True if the run was opened as a story, even if the reader has left it since.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn is_on(&self) -> bool {
         self.is_on
@@ -62,7 +64,7 @@ impl Reader {
         names.filter(|name| *name == old).for_each(|name| *name = new.to_string());
     }
 
-    pub fn has_taken_over(&self) -> bool {
+    pub fn has_left(&self) -> bool {
         self.left.is_some()
     }
 }

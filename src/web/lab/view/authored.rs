@@ -18,12 +18,13 @@ fn describe(state: &mut LabState, emphasis: Emphasis) -> Description {
     let is_at_caption = state.reader.is_on() || state.view_options.is_presenting;
     let caption = Place::of(state).cue().map(|cue| cue.caption).filter(|_| is_at_caption);
     let mut description = Description::of_story(state.run.session(), caption, emphasis);
-    if (state.reader.has_taken_over() || state.run.departure.is_some()) && !state.is_recording() {
+    if state.hands_on.has_what_if() && state.reader.is_reading() {
+        description = description.for_what_if();
+    } else if (state.reader.has_left() || state.run.departure.is_some()) && !state.is_recording() {
         description = description.for_acting();
     }
 
-    let has_history_stops =
-        state.run.session().has_history_stops() && !state.reader.has_taken_over();
+    let has_history_stops = state.run.session().has_history_stops() && !state.reader.has_left();
     state.view_options.is_at_history =
         has_history_stops.then_some(is_history(description.kind, state));
     description

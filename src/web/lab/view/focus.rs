@@ -25,7 +25,7 @@ pub struct Focus {
 }
 
 /// The elements that can take the focus when a panel opens, in order of preference.
-const IN_PANEL: &[&str] = &[".panel .common .act", ".panel button"];
+const IN_PANEL: &[&str] = &[".bubble button", ".panel .common .act", ".panel button"];
 
 impl Focus {
     /// Records how the focus should move as a result of an action.
@@ -68,11 +68,11 @@ impl Focus {
         self.renaming_from =
             follow_opener(pen, self.renaming_from.take(), &[".sheet .lines input"]);
 
-        let panel = match options.panel {
+        let panel = match options.panel.is_some() || state.bubble().is_some() {
             // The focus stays put if the pointer opened the panel or selected another target.
-            Some(_) if !self.enters_panel => return,
-            Some(_) => options.selected.map(|target| format!("[data-key=\"{target}\"]")),
-            None => None,
+            true if !self.enters_panel => return,
+            true => options.selected.map(|target| format!("[data-key=\"{target}\"]")),
+            false => None,
         };
         let before = self.panel_from.take().filter(|_| !self.enters_panel);
         let has_closed = before.is_some() && panel.is_none();

@@ -1,10 +1,12 @@
 //! Draws the reader's words and its bar, and gives it its keys.
 
 use super::named_nodes::piece;
+use super::tags::icon_of;
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::hands_on::WhatIfWords;
 use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
@@ -79,7 +81,16 @@ pub fn class(state: &LabState) -> &'static str {
 
 fn words(state: &LabState) -> Html {
     let place = Place::of(state);
-    html! { <div class="claim story-claim">{ caption(Words::at(&place, state), &place, &state.node_marks, false) }</div> }
+    let words = match state.what_if_words() {
+        Some(WhatIfWords { headline, line, .. }) => Words {
+            lead_in: tr!("What if?").to_string(),
+            headline,
+            detail: line,
+            is_authored: true,
+        },
+        None => Words::at(&place, state),
+    };
+    html! { <div class="claim story-claim">{ caption(words, &place, &state.node_marks, false) }</div> }
 }
 
 /// The words, in the largest size at which they fit the band around them. On a slide, they are the page's heading.
@@ -116,30 +127,40 @@ fn with_whole_terms(caption: &str, marks: &[NodeMark]) -> Html {
     unbreakable(caption).into_iter().map(term).collect()
 }
 
-/// The buttons of the bar, or the way back once the reader has taken over.
+/// The buttons of the bar, or the way back from the lab.
 fn controls(state: &LabState) -> Html {
-    if state.reader.has_taken_over() {
+    if !state.reader.is_reading() {
         return way_back(Command::Return.into());
     }
     let place = Place::of(state);
-    let (label, data, next) = match place.next() {
-        None => (tr!("Start again"), icon::RESET, Command::Stop(1)),
-        Some(_) => (tr!("Next"), icon::RIGHT, Command::Next),
+    let is_what_if = state.reader.has_left();
+    let (label, next) = match (&state.hands_on.invited, place.next()) {
+        _ if is_what_if => {
+            (html! { <>{ icon(icon::RETURN) }{ tr!("Back to the story") }</> }, Command::Return)
+        }
+        (Some(invited), _) => {
+            (html! { <>{ icon(icon_of(&invited.action)) }{ &invited.label }</> }, Command::Next)
+        }
+        (None, None) => {
+            (html! { <>{ tr!("Start again") }{ icon(icon::RESET) }</> }, Command::Stop(1))
+        }
+        (None, Some(_)) => (html! { <>{ tr!("Next") }{ icon(icon::RIGHT) }</> }, Command::Next),
     };
+    let to_lab = if state.sharing.is_embedded { tr!("Show controls") } else { tr!("Open in lab") };
     // The buttons stay clickable at either end, so that they keep the focus.
     html! {
         <div class="story-controls" role="group" aria-label={tr!("Story")}>
-            <button type="button" class="btn go-back" aria-disabled={place.previous().is_none().then_some("true")} data-do={Command::Back}>
+            <button type="button" class="btn go-back" aria-disabled={(place.previous().is_none() && !is_what_if).then_some("true")} data-do={Command::Back}>
                 { icon(icon::LEFT) }{ tr!("Back") }
             </button>
-            <button type="button" class="btn pri go-on" data-do={next}>{ label }{ icon(data) }</button>
+            <button type="button" class="btn pri go-on" data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
             }
             if !state.is_recording() {
-                <button type="button" class="btn take-over" data-do={Command::TakeOver}>{ icon(icon::POINTER) }{ tr!("Take over") }</button>
+                <button type="button" class="btn to-lab" data-do={Command::OpenInLab}>{ icon(icon::STAGE) }{ to_lab }</button>
             }
         </div>
     }

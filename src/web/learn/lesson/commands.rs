@@ -5,15 +5,17 @@ use super::{LEFT_FOR_LAB, LabLesson};
 use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::hands_on::HandsOn;
 use crate::web::lab::state::sharing::FromLesson;
 use crate::web::learn::figure::Figure;
-use crate::web::learn::part::button;
+use crate::web::learn::part::{CONTINUE, button};
 use crate::web::learn::sight::Wanted;
 use crate::web::player::Playable;
 use crate::web::player::page::Destination;
 use quorarium_core::lesson::player::{Player, statements};
 use quorarium_core::lesson::prose::resolve_target;
 use quorarium_core::render::target::Target;
+use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 
 impl LabLesson {
@@ -22,8 +24,12 @@ impl LabLesson {
         match action {
             _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
             _ if self.lab.ends_drag(&action) => {}
+            _ if self.lab.state.is_invited(&action) => self.go_on(),
             UiAction::Reset => self.run(LessonCommand::Restart),
             UiAction::TogglePlay if is_acting || self.is_exploring() => {
+                if self.part.reading.is_in_what_if() && !self.is_replaying() {
+                    self.lab.state.let_run();
+                }
                 self.lab.apply(action)?;
                 self.lab.state.respond_to_play();
             }
@@ -39,6 +45,11 @@ impl LabLesson {
             UiAction::Seek(_) | UiAction::End => return self.lab.apply(action),
             // Only the author chooses a lesson's view.
             UiAction::View(_) | UiAction::NextView => {}
+            _ if let Some(line) =
+                self.lab.state.readers_line(&action).filter(|_| self.plays_what_ifs()) =>
+            {
+                self.try_out(line)
+            }
             action => return self.act_on_cluster(action),
         }
         Ok(())
@@ -47,6 +58,22 @@ impl LabLesson {
     /// True while the lecturer tries something that the script does not have.
     pub fn is_exploring(&self) -> bool {
         self.is_presenting() && self.lab.state.run.bookmark.is_some()
+    }
+
+    /// False where an action is an attempt at a goal, a lecturer's detour, or a part of an embed's free play.
+    fn plays_what_ifs(&self) -> bool {
+        !self.part.reading.is_at_goal()
+            && !self.is_presenting()
+            && !self.lab.state.playback.is_playing
+    }
+
+    fn try_out(&mut self, line: String) {
+        if self.lab.state.begin_what_if(line) {
+            self.glide = None;
+            self.part.reading.follow_action();
+            self.part.turned(true);
+            self.part.to_focus = browser::is_document_focused().then_some(CONTINUE);
+        }
     }
 
     fn act_on_cluster(&mut self, action: UiAction) -> Result<(), String> {
@@ -90,13 +117,6 @@ impl LabLesson {
                 let run = self.part.reading.restart();
                 self.arrive(run, false);
             }
-            LessonCommand::TakeOver => {
-                self.stop_moving();
-                self.lab.state.playback.clock = self.lab.state.run.session().now();
-                self.part.reading.take_over();
-                self.part.turned(true);
-                self.part.to_focus = Some(".lesson-bar .play");
-            }
             LessonCommand::Press(block, index) => {
                 let text = button(&self.part.reading.player, block, index).to_string();
                 self.perform_all(statements(&text).map(|(_, line)| line.to_string()).collect());
@@ -124,7 +144,7 @@ impl LabLesson {
     pub fn go_on(&mut self) {
         let (reading, state) = (&self.part.reading, &mut self.lab.state);
         let is_replaying = state.playback.is_replaying();
-        if reading.has_taken_over() {
+        if reading.is_in_what_if() {
             self.return_to_story();
         } else if self.part.awaits_result(is_replaying) {
             state.playback.end_replay(&mut state.run);
@@ -137,7 +157,7 @@ impl LabLesson {
 
     pub fn go_back(&mut self) {
         match self.part.reading.previous::<Session>() {
-            _ if self.part.reading.has_taken_over() => self.return_to_story(),
+            _ if self.part.reading.is_in_what_if() => self.return_to_story(),
             Some(previous) => self.go_to(previous, false),
             None => self.part.leave(false, self.is_presenting()),
         }
@@ -164,6 +184,7 @@ impl LabLesson {
         }
         (state.view_options.panel, state.view_options.selected) = (None, None);
         state.run.bookmark = None;
+        state.hands_on.end_what_if();
         self.looked_at = None;
 
         self.move_to_stop(plays);
@@ -175,6 +196,7 @@ impl LabLesson {
         let (reading, state) = (&self.part.reading, &mut self.lab.state);
         state.playback.reduced_motion = browser::prefers_reduced_motion();
         let session = state.run.session();
+        state.hands_on.invited = reading.invited_move(session);
         let (origin, end) = (reading.origin(), session.position());
         let origin = origin.filter(|_| !reading.player.has_strayed(session));
         let glide = origin.and_then(|origin| Glide::after(origin.time, &session.scene()));
@@ -192,7 +214,9 @@ impl LabLesson {
     }
 
     fn replay(&mut self) {
-        if self.run_state().has_movement {
+        if self.lab.state.hands_on.has_what_if() {
+            self.lab.state.replay_what_if();
+        } else if self.run_state().has_movement {
             self.lab.state.apply(UiAction::End);
             self.move_to_stop(true);
             self.part.sight.want(Wanted::Picture);
@@ -261,11 +285,14 @@ impl LabLesson {
         }
     }
 
-    /// The reader may have left the lab at an earlier step, which the text does not describe.
+    /// An attempt at a goal goes on with the lab's run. Anywhere else, the text describes only the story's own state.
     pub(super) fn return_from_lab(&mut self) {
-        let (state, player) = (&mut self.lab.state, &self.part.reading.player);
-        if !player.has_strayed(state.run.session()) {
-            state.apply(UiAction::Seek(player.stop()));
+        let (state, reading) = (&mut self.lab.state, &self.part.reading);
+        state.choose_picture(None);
+        if !reading.player.has_strayed(state.run.session()) {
+            state.apply(UiAction::Seek(reading.player.stop()));
+        } else if !reading.is_at_goal() {
+            return self.return_to_story();
         }
         self.move_to_stop(false);
     }
@@ -274,6 +301,14 @@ impl LabLesson {
         self.lab.handle.handle().leave(|LabLesson { part, lab, .. }| {
             let (mut state, address) = (lab.state, part.address());
             state.playback.end_replay(&mut state.run);
+            state.hands_on = HandsOn::default();
+            state.choose_picture(lab.drawing.chosen.is_plain().then_some(PictureKind::Plain));
+            // A goal may depend on its manual timers, and the lesson takes the attempt back.
+            if !part.reading.is_at_goal() {
+                state.asked_for = None;
+                state.let_run();
+            }
+
             state.sharing.from = Some(address.clone());
             let (title, player) = (part.lesson.title.clone(), part.reading.player.clone());
             state.sharing.from_lesson = Some(FromLesson { address, title, player });

@@ -9,8 +9,8 @@ use crate::web::lab::view::client_history::Reveals;
 use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
 use quorarium_core::language::tr;
-use quorarium_core::lesson::Detail;
 use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::consequences::rules_off_label;
@@ -38,7 +38,7 @@ impl LabLesson {
     /// Draws the part's figure for the stage.
     pub fn figure_on_stage(&self) -> Html {
         match self.has_captions() {
-            true if self.part.reading.has_taken_over() => Html::default(),
+            true if self.part.reading.is_in_what_if() => Html::default(),
             true => self.figure(Figure::in_text),
             false => self.figure(Figure::below_stage),
         }
@@ -110,24 +110,55 @@ impl LabLesson {
         }
     }
 
+    /// Tells the lab what the reader can do on the picture.
+    pub(super) fn offer_moves(&mut self) {
+        let (reading, lesson) = (&self.part.reading, &self.part.lesson);
+        let is_at_goal = reading.is_at_goal();
+        let withheld = Control::ALL
+            .into_iter()
+            .filter(|control| is_at_goal && !self.offered().contains(control));
+        let withheld = withheld.collect();
+
+        self.lab.allows_strokes = !is_at_goal || self.offered().contains(&Control::Partition);
+
+        // The hints of other goals send the reader to a node's timers or disk, which only the inspector has.
+        let has_bubbles = !self.is_presenting() && (!is_at_goal || lesson.overview().is_some());
+
+        let state = &mut self.lab.state;
+        let mut invited = reading.invited_move(state.run.session());
+        // The run is still behind the stop while it plays there, and the main button must not change its name on arrival.
+        if state.playback.is_replaying() && !reading.is_in_what_if() {
+            invited = state.hands_on.invited.take();
+        }
+        invited.iter_mut().for_each(|invited| invited.label = lesson.with_names(&invited.label));
+
+        let hands_on = &mut state.hands_on;
+        (hands_on.invited, hands_on.has_bubbles, hands_on.withheld) =
+            (invited, has_bubbles, withheld);
+    }
+
     /// Tells the lab what to draw.
     pub(super) fn choose_picture(&mut self) {
         (self.lab.help, self.lab.appearance.history) = (self.help(), self.reveals());
-        self.lab.stalls =
-            if self.part.reading.is_acting() { Stalls::AfterPlay } else { Stalls::Never };
+        let is_told = self.lab.state.what_if_words().is_some();
+        self.lab.stalls = if self.part.reading.is_acting() && !is_told {
+            Stalls::AfterPlay
+        } else {
+            Stalls::Never
+        };
         let LiveLab { state, appearance, .. } = &mut self.lab;
         let (reading, session) = (&self.part.reading, state.run.session());
         let (shown, is_replaying) = (reading.shown(), state.playback.is_replaying());
 
         let mut pointed_at = Vec::from_iter(self.looked_at);
-        if !is_replaying && !reading.has_taken_over() {
+        if !is_replaying && !reading.is_in_what_if() {
             pointed_at.extend(reading.pointed_at(session));
         }
         let mut picture = shown.description(session);
         picture.cite(&pointed_at);
         picture.emphasis.hides_violations |= reading.player.emphasis().hides_violations;
-        if reading.has_taken_over() {
-            picture = picture.for_acting();
+        if reading.is_in_what_if() {
+            picture = picture.for_what_if();
         } else if is_replaying {
             picture.show_messages();
         }
@@ -135,7 +166,11 @@ impl LabLesson {
         appearance.highlights.lit = pointed_at.into_iter().map(in_picture).collect();
         appearance.highlights.focus = if is_replaying { Vec::new() } else { shown.focus(session) };
         if !is_replaying {
-            state.asked_for = shown.asked_for().or_else(|| shown.next_write(session));
+            let next = || match session.proposers().is_empty() || reading.is_at_goal() {
+                true => shown.next_write(session),
+                false => shown.next_value(session),
+            };
+            state.asked_for = shown.asked_for().or_else(next);
         }
 
         let has_history_stops = session.has_history_stops();
@@ -153,7 +188,7 @@ impl LabLesson {
     /// A reason could answer a question. A remedy could solve a goal or leave the script.
     fn help(&self) -> Help {
         match self.part.reading.player.pending() {
-            _ if self.part.reading.has_taken_over() => Help::Remedies,
+            _ if self.part.reading.is_in_what_if() => Help::Remedies,
             Pending::Question(_) => Help::Nothing,
             _ => Help::Reasons,
         }

@@ -540,13 +540,13 @@ pub static ACTIONS: &[Action] = &[
         ..IN_A_LAB
     },
     Action {
-        title: msg!("Take over a story"),
+        title: msg!("Open a story in the lab"),
         how: msg!(
-            "While you read a story, click Take over to act on its cluster. The story does not change."
+            "While you read a story, click Open in lab to get all of the lab's controls. The story does not change."
         ),
         phrases: "take over, leave the story, exit the story, interact with a story",
         needs: Needs::Control,
-        control: ".take-over",
+        control: ".to-lab",
         address: "#/teach",
         ..IN_A_LAB
     },

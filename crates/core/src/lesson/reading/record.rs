@@ -19,7 +19,7 @@ impl Reading {
         let mut record = match &self.attempt {
             Some(attempt) => attempt.clone(),
             None if has_begun => self.record_run(run),
-            None if self.at == 0 && !self.has_taken_over => return Query::default(),
+            None if self.at == 0 => return Query::default(),
             None => Query::default(),
         };
 
@@ -28,7 +28,7 @@ impl Reading {
         for Answer { block, choice } in &self.answers {
             record.push("answer", &format!("{block} {choice}"));
         }
-        record.push("taken-over", &(self.has_taken_over && self.attempt.is_none()).to_string());
+        record.push("taken-over", &(self.is_in_what_if && self.attempt.is_none()).to_string());
         record
     }
 
@@ -54,11 +54,11 @@ impl Reading {
         let named = self.named_in(record, is_same_script);
         let index = named.unwrap_or_else(|| self.guess(record, has_passage, has_strayed));
 
-        // A column had no Take over, and its reader could act anywhere.
-        let has_taken_over =
-            record.parsed("taken-over").unwrap_or(has_strayed && !self.is_own_run(index));
-        if has_taken_over && index <= self.at {
-            (self.at, self.has_taken_over) = (index, true);
+        // The oldest records lack this key, and others have it although the reader had not acted yet.
+        let is_in_what_if =
+            has_strayed && record.parsed("taken-over").unwrap_or(!self.is_own_run(index));
+        if is_in_what_if && index <= self.at {
+            (self.at, self.is_in_what_if) = (index, true);
             self.show();
             return Some(run);
         }

@@ -68,7 +68,7 @@ impl Reading {
     pub fn plot(&self) -> Option<&str> {
         let is_text = |kind: &Kind| matches!(kind, Kind::Text | Kind::Item { .. });
         let latest = self.stop().iter().map(|passage| passage.kind).rfind(|kind| !is_text(kind));
-        match latest.filter(|_| !self.has_taken_over)? {
+        match latest.filter(|_| !self.is_in_what_if)? {
             Kind::Plot(block) if let Block::Experiment(text) = &self.player.blocks()[block] => {
                 Some(text)
             }

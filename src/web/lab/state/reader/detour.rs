@@ -1,6 +1,5 @@
 //! Plays a lecturer's detour up to its next outcome, or says why there is none.
 
-use super::moves::let_run;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::present::story::go_to_outcome;
@@ -14,7 +13,7 @@ const WATCHED_STEPS: usize = 100;
 /// Plays up to the next election, commit or violation. Without one, this shows whatever else happens, and gives the cause of a stall.
 pub fn play_on(state: &mut LabState) {
     state.playback.end_replay(&mut state.run);
-    let_run(state);
+    state.let_run();
     let from = state.run.step();
 
     let session = state.run.session_mut();

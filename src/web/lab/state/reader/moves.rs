@@ -6,6 +6,7 @@ use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
 use quorarium_core::language::tr;
 use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::moves::InvitedMove;
 
 commands! {
     pub enum Command: "read" {
@@ -18,7 +19,8 @@ commands! {
         Cue(index: usize) = "cue",
         /// Pauses a story that plays by itself, or lets it play on.
         TogglePlay = "play",
-        TakeOver = "take-over",
+        /// Puts the lab's own controls in place of the story's.
+        OpenInLab = "lab",
         Return = "return",
     }
 }
@@ -29,18 +31,15 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         run(state, command);
         return None;
     }
-    // A visitor who takes over an embed and injects a fault wants to see the cluster react, and may not look for Play.
-    if matches!(action, UiAction::Statement(_))
-        && state.sharing.is_embedded
-        && state.reader.has_taken_over()
-        && state.run.departure.is_none()
-    {
-        state.apply(action);
-        let is_fault =
-            state.run.session().record(state.run.step()).is_some_and(|it| it.is_intervention());
-        let plays = is_fault && state.run.departure.is_some() && !state.playback.is_playing;
-        return plays.then(|| apply(state, UiAction::TogglePlay)).flatten();
+    if state.is_invited(&action) {
+        run(state, Command::Next);
+        return None;
     }
+    if let Some(line) = state.readers_line(&action).filter(|_| plays_what_ifs(state)) {
+        try_out(state, line);
+        return None;
+    }
+
     let is_stuck = action == UiAction::StepBy(1)
         && state.view_options.story.is_some()
         && state.run.session().next_due().is_none();
@@ -51,14 +50,39 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
             && session.position() == session.last_step()
             && !state.reader.is_reading();
         if state.run.departure.is_some() || extends_detour {
-            let_run(state);
+            state.let_run();
         }
         // Playing on beyond the story needs the lab's own bar. In an embed, it is the parent page that plays and pauses.
         if state.reader.is_reading() && !state.sharing.is_embedded && !is_skip {
-            run(state, Command::TakeOver);
+            run(state, Command::OpenInLab);
         }
     }
     Some(action)
+}
+
+/// True if the reader's actions are played to their outcome. An embed that plays freely just goes on.
+fn plays_what_ifs(state: &LabState) -> bool {
+    let is_free_play = state.playback.is_playing && !state.playback.is_touring();
+    has_bubbles(state) && !is_free_play
+}
+
+/// An embed has no lab to go to, and an author needs the inspector.
+fn has_bubbles(state: &LabState) -> bool {
+    let is_in_story =
+        state.reader.is_reading() || (state.reader.is_on && state.sharing.is_embedded);
+    let options = &state.view_options;
+    is_in_story && options.story.is_none() && !options.is_presenting && !state.is_recording()
+}
+
+fn try_out(state: &mut LabState, line: String) {
+    // With a place to return to, an action at the last stop begins a branch, and leaves the story as it is.
+    let before = state.reader.left.clone();
+    state.reader.left = before.clone().or_else(|| Some(state.run.place()));
+
+    match state.begin_what_if(line) {
+        true => state.reader.is_in_lab |= state.sharing.is_embedded,
+        false => state.reader.left = before,
+    }
 }
 
 pub fn run(state: &mut LabState, command: Command) {
@@ -69,13 +93,16 @@ pub fn run(state: &mut LabState, command: Command) {
             state.playback.end_replay(&mut state.run);
             return state.pause();
         }
-        Command::Next => return play_to(state, place.next()),
-        Command::Back => place.previous(),
-        Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
-        Command::Cue(_) if state.reader.has_taken_over() => {
+        Command::Next | Command::Back if state.reader.has_left() => {
+            return run(state, Command::Return);
+        }
+        Command::Cue(_) | Command::Stop(_) | Command::TogglePlay if state.reader.has_left() => {
             run(state, Command::Return);
             return run(state, command);
         }
+        Command::Next => return play_to(state, place.next()),
+        Command::Back => place.previous(),
+        Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
         Command::Cue(index) if place.is_at_cue && place.next() == Some(index) => {
             return play_to(state, Some(index));
         }
@@ -88,12 +115,17 @@ pub fn run(state: &mut LabState, command: Command) {
             state.playback.end_replay(&mut state.run);
             return state.playback.start_tour(&mut state.run);
         }
-        Command::TakeOver => {
+        Command::OpenInLab => {
             state.playback.leave_replay(&mut state.run);
-            state.reader.left = Some(state.run.place());
+            state.reader.left = state.reader.left.take().or_else(|| Some(state.run.place()));
+            state.reader.is_in_lab = true;
+            state.hands_on.end_what_if();
             return;
         }
         Command::Return => {
+            state.playback.end_replay(&mut state.run);
+            state.reader.is_in_lab = false;
+            state.hands_on.end_what_if();
             if let Some(left) = state.reader.left.take().or(state.run.bookmark.clone()) {
                 state.apply(UiAction::go_to(&left));
             }
@@ -139,17 +171,36 @@ fn play_to(state: &mut LabState, index: Option<usize>) {
 
 /// Brings the reader up to date. It is called after every change.
 pub fn follow(state: &mut LabState) {
-    let LabState { reader, run, view_options, playback, .. } = state;
+    follow_run(state);
+    if let Some(words) = state.what_if_words() {
+        let outcome = words.is_final.then(|| format!("{} {}", words.headline, words.line));
+        state.playback.narration = outcome.unwrap_or_default();
+    }
+    state.hands_on.has_bubbles = has_bubbles(state);
+    state.hands_on.invited = invited_move(state);
+}
+
+/// The move that the last caption of the present step hands to the reader.
+fn invited_move(state: &LabState) -> Option<InvitedMove> {
+    let is_told = state.reader.is_reading() || state.view_options.is_presenting;
+    let place = is_told.then(|| Place::of(state))?;
+    let is_last = place.next().is_none_or(|next| place.cues[next].step != state.run.step());
+    (place.is_at_cue && is_last).then(|| state.run.session().invited_move())?
+}
+
+fn follow_run(state: &mut LabState) {
+    let LabState { reader, run, view_options, playback, hands_on, .. } = state;
     playback.hides_captions = false;
     if !reader.is_on && !view_options.is_presenting {
         return reader.first_branch.clear();
     }
     if let Some(left) = run.bookmark.as_ref().or(run.departure.as_ref()) {
-        // An action on the cluster takes over by itself.
+        // A run that has left the story in any other way than by a what-if, as in a link, needs the lab's controls.
         reader.left = reader.left.take().or_else(|| reader.is_on.then(|| left.clone()));
+        reader.is_in_lab |= reader.is_on && !hands_on.has_what_if();
         return;
     }
-    if reader.has_taken_over() {
+    if reader.has_left() {
         return;
     }
     // A branch that is not part of the story tells its own.
@@ -181,20 +232,14 @@ fn announce(state: &mut LabState) {
     }
 }
 
-/// Forgets that the reader has taken over, because a presentation has its own way back.
+/// Forgets that the reader has left the story, because a presentation has its own way back.
 #[cfg(target_arch = "wasm32")]
 pub fn hand_over_to_presenter(state: &mut LabState) {
     let left = state.reader.left.take();
     if state.run.departure.is_some() && state.run.bookmark.is_none() {
         state.run.bookmark = left;
     }
+    state.hands_on.end_what_if();
     follow(state);
-    state.reader.left = None;
-}
-
-/// Lets the cluster run by itself, because a scenario that moves it by hand does not do so on a detour.
-pub fn let_run(state: &mut LabState) {
-    for statement in state.run.session().unstaging() {
-        state.apply(UiAction::Statement(statement));
-    }
+    (state.reader.left, state.reader.is_in_lab) = (None, false);
 }

@@ -7,6 +7,7 @@ use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::link::Link;
 use quorarium_core::presets;
+use quorarium_core::render::target::Target;
 use quorarium_core::scenario::subject::Subject;
 
 const STORY: &str = "title Mine
@@ -44,6 +45,9 @@ fn story() -> LabState {
 
 fn send(lab: &mut LabState, action: impl Into<UiAction>) {
     moves::apply(lab, action.into()).into_iter().for_each(|action| lab.apply(action));
+    if lab.hands_on.awaits_outcome() {
+        lab.play_what_if(true);
+    }
     moves::follow(lab);
 }
 
@@ -145,60 +149,106 @@ fn counts_are_hidden_from_the_way_to_a_question_until_its_answer() {
     }
 }
 
+fn crash(node: &str) -> UiAction {
+    UiAction::Statement(format!("crash {node}"))
+}
+
 #[test]
-fn taking_over_at_any_cue_leaves_the_story_unchanged() {
+fn a_what_if_or_the_lab_at_any_cue_leaves_the_story_unchanged() {
     for (presses, cue) in CUES.iter().enumerate() {
-        for is_announced in [false, true] {
+        for is_in_lab in [false, true] {
             let mut lab = story();
             (0..presses).for_each(|_| drop(play_on(&mut lab)));
             let (fingerprint, last) = (lab.run.shown.fingerprint, lab.run.shown.last_step);
-            if is_announced {
-                send(&mut lab, Command::TakeOver);
+            if is_in_lab {
+                send(&mut lab, Command::OpenInLab);
             }
-            send(&mut lab, UiAction::Statement("crash C".to_string()));
-            assert!(lab.reader.is_on() && !lab.reader.is_reading(), "{cue}");
+
+            send(&mut lab, crash("C"));
+            assert_eq!(
+                (lab.reader.is_reading(), lab.what_if_words().is_some()),
+                (!is_in_lab, !is_in_lab),
+                "{cue}"
+            );
             send(&mut lab, Command::Return);
-            assert!(lab.reader.is_reading());
+            assert!(lab.reader.is_reading() && lab.what_if_words().is_none());
             assert_eq!((shown(&lab), lab.run.shown.fingerprint), (cue.to_string(), fingerprint));
-            assert!(!is_announced || lab.run.shown.last_step == last, "{cue}");
+            assert_eq!(lab.run.shown.last_step, last, "{cue}");
         }
     }
 }
 
 #[test]
-fn after_taking_over_a_scripted_cluster_runs_by_itself() {
+fn a_what_if_tells_its_outcome_only_once_the_picture_has_come_to_it() {
     let mut lab = story();
     send(&mut lab, Command::Stop(2));
-    send(&mut lab, UiAction::Statement("crash A".to_string()));
-    send(&mut lab, UiAction::TogglePlay);
+    send(&mut lab, crash("A"));
+    assert!(!lab.what_if_words().unwrap().is_final && lab.spoken().is_empty());
+
     (0..600).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
+    moves::follow(&mut lab);
+    assert!(
+        lab.spoken().contains("is elected, and leads term 2. You crashed A"),
+        "{}",
+        lab.spoken()
+    );
     assert!(lab.run.shown.scene.leader().is_some_and(|leader| leader != 0));
+}
+
+#[test]
+fn the_invited_move_continues_the_story_and_another_one_is_a_what_if() {
+    let text = STORY.replace("isolate A", "invite\nisolate A");
+    let mut lab = opened(ScenarioText::Packed(text), Link::default());
+    lab.playback.reduced_motion = true;
+    send(&mut lab, Command::Stop(2));
+    assert_eq!(lab.hands_on.invited.as_ref().unwrap().label, "Cut off A");
+
+    send(&mut lab, UiAction::Statement("isolate B".to_string()));
+    assert!(lab.hands_on.has_what_if() && lab.hands_on.invited.is_none());
+    send(&mut lab, Command::Next);
+    send(&mut lab, UiAction::Statement("partition B C | A".to_string()));
+    assert_eq!((&*shown(&lab), lab.run.shown.branch()), (CUES[2], "main"));
+}
+
+#[test]
+fn a_touch_opens_a_bubble_in_a_story_and_the_inspector_in_its_lab() {
+    let (mut lab, node) = (story(), Target::Node(1));
+    send(&mut lab, UiAction::Press(node));
+    assert_eq!((lab.bubble(), lab.view_options.panel), (Some(node), None));
+
+    // The focus returns to the node, which selects it again.
+    send(&mut lab, UiAction::Close);
+    send(&mut lab, UiAction::Select(node));
+    assert_eq!(lab.bubble(), None);
+
+    send(&mut lab, Command::OpenInLab);
+    send(&mut lab, UiAction::Press(node));
+    assert!(lab.bubble().is_none() && lab.view_options.panel.is_some());
+}
+
+#[test]
+fn an_embed_plays_the_fault_of_a_visitor_but_not_that_of_its_parent_page() {
+    for is_from_host in [false, true] {
+        let mut lab = story();
+        lab.sharing.is_embedded = true;
+        send(&mut lab, Command::Stop(2));
+        lab.hands_on.is_from_host = is_from_host;
+        send(&mut lab, crash("A"));
+        assert_eq!((lab.playback.is_running(), lab.reader.is_reading()), (!is_from_host, false));
+    }
 }
 
 #[test]
 fn skip_lets_a_scripted_cluster_run_in_a_detour() {
     let mut lab = story();
     send(&mut lab, Command::Stop(2));
-    send(&mut lab, UiAction::Statement("crash A".to_string()));
+    send(&mut lab, Command::OpenInLab);
+    send(&mut lab, crash("A"));
     let before = lab.run.step();
 
     send(&mut lab, UiAction::Skip);
     assert_eq!(lab.refusal, "");
     assert!(lab.run.step() > before && !lab.run.shown.scene.timers_manual);
-}
-
-#[test]
-fn an_embed_plays_the_first_fault_of_a_visitor_but_not_that_of_its_parent_page() {
-    for has_taken_over in [false, true] {
-        let mut lab = story();
-        lab.sharing.is_embedded = true;
-        send(&mut lab, Command::Stop(2));
-        if has_taken_over {
-            send(&mut lab, Command::TakeOver);
-        }
-        send(&mut lab, UiAction::Statement("crash A".to_string()));
-        assert_eq!(lab.playback.is_playing, has_taken_over);
-    }
 }
 
 #[test]

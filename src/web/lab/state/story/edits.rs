@@ -43,6 +43,10 @@ commands! {
         Explain(stop: usize, is_shown: bool) = "explain",
         /// Says what a stop or its answer is about. A blank text leaves that to the picture.
         About(stop: usize, is_answer: bool, text: String) = "about",
+        /// Hands the action after a stop to the reader, or takes it back.
+        Invite(stop: usize, is_on: bool) = "invite",
+        /// Names that action on the main button. A blank text leaves it its own name.
+        Label(stop: usize, text: String) = "label",
         Remove(stop: usize) = "remove",
         Title(text: String) = "title",
         /// Runs the text of the editor.
@@ -170,6 +174,17 @@ impl LabState {
             }
             Command::About(stop, is_answer, text) => {
                 self.edit_stop(stop, &|it, stop| it.with_subject(stop, is_answer, &text))
+            }
+            Command::Invite(stop, is_on) => {
+                self.edit_stop(stop, &|script, stop| {
+                    script.with_invitation(stop, is_on.then_some(""))
+                });
+                if !self.refusal.is_empty() {
+                    self.refusal = tr!("The next thing after this stop must be a fault, a repair, a timeout, a request or a delivery. Put the stop directly before one.").to_string();
+                }
+            }
+            Command::Label(stop, text) => {
+                self.edit_stop(stop, &|script, stop| script.with_invitation(stop, Some(&text)))
             }
             Command::Title(text) => self.edit_text(&|script| Some(script.with_title(&text))),
             Command::Remove(stop) => {

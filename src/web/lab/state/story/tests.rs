@@ -442,3 +442,21 @@ fn edits_keep_the_full_picture_that_the_address_asks_for() {
         assert!(is_full(&lab), "{edit:?}");
     }
 }
+
+#[test]
+fn a_stop_gets_an_invitation_and_its_label_and_loses_both_with_its_caption() {
+    let mut lab = file("cluster raft 3\nnote One.\naside Wait.\ncrash A\nnote Two.\nstep\n");
+    send(&mut lab, Command::Invite(0, true));
+    send(&mut lab, Command::Label(0, "Pull \"the\" plug".into()));
+    let invited =
+        copies(&mut lab).map(|copy| copy.run.session().invited_move().map(|invited| invited.label));
+    assert_eq!(invited, [(); 2].map(|()| Some("Pull \"the\" plug".to_string())));
+
+    lab.apply(Command::Invite(1, true).into());
+    update(&mut lab);
+    assert!(lab.refusal.contains("must be a fault"), "{}", lab.refusal);
+
+    send(&mut lab, Command::Add);
+    send(&mut lab, Command::Remove(1));
+    assert!(!text(&mut lab).contains("invite"));
+}

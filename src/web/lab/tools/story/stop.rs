@@ -34,6 +34,8 @@ pub(super) fn item(
     let (number, step) = (index + 1, stop.step);
     let is_now = step == state.run.step() && is_on_the_way(state, listed);
     let is_explained = stop.explanation.is_some();
+    let last_caption = stop.answer.as_ref().map_or(stop.note, |answer| answer.note);
+    let invitation = state.run.session().invitation_below(last_caption);
     let visit = if listed.branch == state.run.shown.branch() {
         format!("seek {step}")
     } else {
@@ -56,7 +58,12 @@ pub(super) fn item(
             <div class="stop-switches">
                 { switch(tr!("Question"), tr!("The answer appears at the next press."), stop.is_question, Command::Question(index, !stop.is_question)) }
                 { switch(tr!("Describe the step"), tr!("Shows the generated description below the caption."), is_explained, Command::Explain(index, !is_explained)) }
+                { switch(tr!("Reader's move"), tr!("The reader does the next action on the picture."), invitation.is_some(), Command::Invite(index, invitation.is_none())) }
             </div>
+            if let Some(invitation) = invitation {
+                <Field class="stop-subject" label={tr!("Button label at stop {number}", number)} placeholder={tr!("Button label (otherwise the action's name)")}
+                    value={invitation.label.unwrap_or_default()} on_save={send(lab, move |text| Command::Label(index, text))} />
+            }
             if stop.is_question {
                 <Field class="stop-answer" label={tr!("Answer at stop {number}", number)} placeholder={tr!("Answer (otherwise the next stop)")}
                     value={stop.answer.as_ref().map_or("", |it| lookup(it.note)).to_string()}

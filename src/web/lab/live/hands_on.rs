@@ -1,0 +1,79 @@
+//! Puts the tags and the bubble on a lab's picture, and plays a what-if once its code is here.
+
+use super::LiveLab;
+use crate::web::browser::lazy::NOT_LOADED;
+use crate::web::dom_events;
+use crate::web::lab::view::pinning::{self, Anchor};
+use crate::web::lab::view::{run_views, tags};
+use quorarium_core::language::lookup;
+use web_sys::{Event, HtmlElement};
+use yew::prelude::*;
+
+impl LiveLab {
+    /// Downloads the code for a bubble or a what-if as soon as the reader wants one.
+    pub(super) fn follow_hands(&mut self) {
+        let (state, picture) = (&mut self.state, &self.drawing.chosen);
+        state.hands_on.is_from_host = false;
+        let awaits_outcome = state.hands_on.awaits_outcome();
+        if !awaits_outcome && state.bubble().is_none() {
+            return;
+        }
+
+        match self.handle.load(run_views::CODE) {
+            Some(look) if awaits_outcome => {
+                (look.play_what_if)(state, picture.names_terms());
+                // The page has chosen its picture and its words before there was an outcome.
+                self.handle.update_if(|_| true);
+            }
+            None if self.handle.has_failed(run_views::CODE) => {
+                state.hands_on.end_what_if();
+                state.refusal = lookup(NOT_LOADED).to_string();
+            }
+            _ => {}
+        }
+    }
+
+    /// The tags of the stop's move, once the picture has come to that stop.
+    fn invited_tags(&self) -> Vec<tags::Tag> {
+        let invited = self.state.hands_on.invited.as_ref();
+        let invited = invited.filter(|_| self.allows_faults() && !self.state.playback.is_replaying());
+        invited
+            .map_or(Vec::new(), |invited| tags::of_invitation(invited, &self.state.run.shown.scene))
+    }
+
+    /// The bubble, or else the tags.
+    pub(super) fn pinned(&self) -> Html {
+        match self.state.bubble().zip(self.handle.loaded(run_views::CODE)) {
+            Some((target, look)) => {
+                (look.bubble)(&self.state, &self.drawing.chosen, target).unwrap_or_default()
+            }
+            None => html! { <>{ tags::view(&self.tags) }{ tags::view(&self.invited_tags()) }</> },
+        }
+    }
+
+    /// Moves them to their places, after the picture has been drawn.
+    pub(super) fn pin(&self) {
+        let bubble = self.state.bubble().filter(|_| self.handle.loaded(run_views::CODE).is_some());
+        let anchors: Vec<Anchor> = match bubble {
+            Some(target) => vec![Anchor::FirstOf(vec![target])],
+            None => {
+                self.tags.iter().chain(&self.invited_tags()).map(|tag| tag.anchor.clone()).collect()
+            }
+        };
+        if let Some(stage) =
+            self.drawing.stage.cast::<HtmlElement>().filter(|_| !anchors.is_empty())
+        {
+            pinning::place(&stage, anchors.iter());
+        }
+    }
+
+    /// Closes the bubble at a press anywhere but on it or on an object. Returns true if it has closed.
+    pub(super) fn dismiss_bubble(&mut self, event: &Event) -> bool {
+        let pressed =
+            || dom_events::element(event.target())?.closest(".bubble, [data-key]").ok()?;
+        let closes =
+            event.type_() == "pointerdown" && self.state.bubble().is_some() && pressed().is_none();
+        self.state.view_options.selected.take_if(|_| closes);
+        closes
+    }
+}

@@ -1,0 +1,180 @@
+//! Puts tags and bubbles next to what they are about. It measures the drawn shapes, so it works for every picture and zoom.
+
+use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::render::target::Target;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+
+/// The room for the arrow between an element and its anchor, and the least distance to the stage's edge, in pixels.
+const GAP: f64 = 9.0;
+const MARGIN: f64 = 4.0;
+
+/// How far a dotted line reaches beyond the outermost links that it crosses, in pixels.
+const OVERHANG: f64 = 40.0;
+
+/// The shapes that an element should not cover.
+const OBSTACLES: &str =
+    "[data-key^=node-], [data-key^=client-], [data-key^=log-], .role-label, .network-labels text";
+
+#[derive(Clone, PartialEq)]
+pub enum Anchor {
+    /// The first of these that is drawn.
+    FirstOf(Vec<Target>),
+    /// The middle of the links between two sides.
+    Between([NodeSet; 2]),
+    /// An end of a dotted line across those links.
+    Cut([NodeSet; 2]),
+}
+
+/// A rectangle on the stage, by its center and its size.
+#[derive(Clone, Copy, Default)]
+struct Area {
+    x: f64,
+    y: f64,
+    width: f64,
+    height: f64,
+}
+
+impl Area {
+    fn point(x: f64, y: f64) -> Area {
+        Area { x, y, ..Area::default() }
+    }
+
+    fn overlap(&self, other: &Area) -> f64 {
+        let shared = |distance: f64, one: f64, other: f64| {
+            ((one + other) / 2.0 - distance.abs()).min(one).min(other).max(0.0)
+        };
+        shared(self.x - other.x, self.width, other.width)
+            * shared(self.y - other.y, self.height, other.height)
+    }
+}
+
+/// Places the stage's `.pinned` elements, which are in the order of their anchors.
+pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>) {
+    let stage = Stage(stage);
+    let mut obstacles = Vec::from_iter(stage.all(OBSTACLES).map(|shape| stage.area(&shape)));
+
+    for (element, anchor) in stage.all(".pinned").zip(anchors) {
+        let spots = match anchor {
+            Anchor::FirstOf(targets) => {
+                Vec::from_iter(targets.iter().find_map(|target| stage.area_of(*target)))
+            }
+            Anchor::Between(sides) => Vec::from_iter(stage.border(sides).map(|ends| middle(&ends))),
+            Anchor::Cut(sides) => stage.border(sides).map_or(Vec::new(), |ends| {
+                element.previous_element_sibling().inspect(|line| stretch(line, &ends));
+                ends.to_vec()
+            }),
+        };
+
+        let best = stage.best_place(stage.area(&element), &spots, &obstacles);
+        let _ = element.set_attribute("data-side", best.map_or("nowhere", |(side, _)| side));
+        if let Some((_, area)) = best {
+            set(
+                &element,
+                [
+                    ("left", area.x - area.width / 2.0, "px"),
+                    ("top", area.y - area.height / 2.0, "px"),
+                ],
+            );
+            obstacles.push(area);
+        }
+    }
+}
+
+struct Stage<'a>(&'a HtmlElement);
+
+impl Stage<'_> {
+    fn all(&self, selector: &str) -> impl Iterator<Item = Element> + use<> {
+        let found = self.0.query_selector_all(selector).into_iter();
+        found.flat_map(|list| {
+            (0..list.length()).filter_map(move |index| list.get(index)?.dyn_into().ok())
+        })
+    }
+
+    /// The bounds of an element in the stage's own pixels, which a slide enlarges.
+    fn area(&self, element: &Element) -> Area {
+        let (own, stage) = (element.get_bounding_client_rect(), self.0.get_bounding_client_rect());
+        let zoom = stage.width().max(1.0) / f64::from(self.0.offset_width().max(1));
+        Area {
+            x: (own.left() + own.width() / 2.0 - stage.left()) / zoom,
+            y: (own.top() + own.height() / 2.0 - stage.top()) / zoom,
+            width: own.width() / zoom,
+            height: own.height() / zoom,
+        }
+    }
+
+    fn area_of(&self, target: Target) -> Option<Area> {
+        let area = self.area(&self.all(&format!("[data-key=\"{target}\"]")).next()?);
+        Some(if matches!(target, Target::Link(..)) { Area::point(area.x, area.y) } else { area })
+    }
+
+    /// The ends of a straight line that crosses all links between two sides.
+    fn border(&self, sides: &[NodeSet; 2]) -> Option<[Area; 2]> {
+        let [near, far] = sides.map(|side| {
+            Vec::from_iter(side.iter().filter_map(|node| self.area_of(Target::Node(node.index()))))
+        });
+        let crossings =
+            Vec::from_iter(near.iter().flat_map(|from| far.iter().map(|to| middle(&[*from, *to]))));
+        let (from, to, center) = (middle(&near), middle(&far), middle(&crossings));
+
+        let length = (to.x - from.x).hypot(to.y - from.y).max(1.0);
+        let (x, y) = ((from.y - to.y) / length, (to.x - from.x) / length);
+        let along = crossings
+            .iter()
+            .map(|crossing| ((crossing.x - center.x) * x + (crossing.y - center.y) * y).abs());
+        let reach = along.reduce(f64::max)? + OVERHANG;
+        Some([-reach, reach].map(|by| Area::point(center.x + x * by, center.y + y * by)))
+    }
+
+    /// The side of a spot on which an element covers the least, and its area there.
+    fn best_place(
+        &self,
+        own: Area,
+        spots: &[Area],
+        obstacles: &[Area],
+    ) -> Option<(&'static str, Area)> {
+        let within = |at: f64, size: f64, room: i32| {
+            at.min(f64::from(room) - MARGIN - size / 2.0).max(MARGIN + size / 2.0)
+        };
+        let sides =
+            [("above", 0.0, -1.0), ("left", -1.0, 0.0), ("right", 1.0, 0.0), ("below", 0.0, 1.0)];
+
+        let places = spots.iter().flat_map(|spot| {
+            sides.map(|(side, right, down)| {
+                let x = spot.x + right * ((spot.width + own.width) / 2.0 + GAP);
+                let y = spot.y + down * ((spot.height + own.height) / 2.0 + GAP);
+                let area = Area {
+                    x: within(x, own.width, self.0.offset_width()),
+                    y: within(y, own.height, self.0.offset_height()),
+                    ..own
+                };
+
+                // An element that the edge has pushed aside no longer points at its anchor.
+                let pushed = (area.x - x).abs() * own.height + (area.y - y).abs() * own.width;
+                let covered: f64 = obstacles.iter().map(|obstacle| area.overlap(obstacle)).sum();
+                (pushed + covered, side, area)
+            })
+        });
+        places.min_by_key(|(cost, ..)| *cost as u64).map(|(_, side, area)| (side, area))
+    }
+}
+
+fn middle(areas: &[Area]) -> Area {
+    let mean = |of: fn(&Area) -> f64| areas.iter().map(of).sum::<f64>() / areas.len() as f64;
+    Area::point(mean(|area| area.x), mean(|area| area.y))
+}
+
+fn stretch(line: &Element, [from, to]: &[Area; 2]) {
+    let (x, y) = (to.x - from.x, to.y - from.y);
+    set(line, [("left", from.x, "px"), ("top", from.y, "px"), ("width", x.hypot(y), "px")]);
+    // Whole degrees would be too coarse for a long line.
+    set(line, [("--angle", y.atan2(x) * 1_000.0, "")]);
+}
+
+/// The page's security policy forbids a `style` attribute, but not this.
+fn set<const N: usize>(element: &Element, properties: [(&str, f64, &str); N]) {
+    let Some(element) = element.dyn_ref::<HtmlElement>() else { return };
+    for (name, value, unit) in properties {
+        let _ = element.style().set_property(name, &format!("{}{unit}", value.round() as i32));
+    }
+}
