@@ -70,7 +70,7 @@ async fn open_within(page: &Page, address: &str, budget: f64) -> WebDriverResult
 /// Shows that the counted files make the page usable.
 async fn crash_a_node_without_a_download(page: &Page) -> WebDriverResult<()> {
     let before = page.fingerprint().await?;
-    page.take_over().await?;
+    page.show_lab_controls().await?;
     page.evaluate(HOLD_DOWNLOADS).await?;
 
     // The page stays busy while its downloads are held, so the test must not wait for it to settle.

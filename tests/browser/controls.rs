@@ -79,10 +79,10 @@ impl Page {
     }
 
     /// Brings up the lab's own controls, if the page shows the story reader.
-    pub async fn take_over(&self) -> WebDriverResult<()> {
+    pub async fn show_lab_controls(&self) -> WebDriverResult<()> {
         self.settle().await?;
-        if self.is_true("document.querySelector('.take-over')").await? {
-            self.press(".take-over").await?;
+        if self.is_true("document.querySelector('.story-controls .to-lab')").await? {
+            self.press(".story-controls .to-lab").await?;
         }
         self.settle().await
     }

@@ -75,7 +75,7 @@ fn pictures_are_the_same_in_every_browser() {
         let mut session = end_of_scenario(preset.text, name).expect("it holds");
         session.seek(STEP);
         page.open(&format!("#/lab/{}?scenario={name}&k={STEP}", lab.name)).await?;
-        page.take_over().await?;
+        page.show_lab_controls().await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", session.fingerprint()));
         let pictures = [
             page.drawn(".stage > :first-child").await?,

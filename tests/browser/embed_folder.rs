@@ -64,7 +64,7 @@ fn the_folder_has_at_most_100_files_and_11_megabytes() {
 }
 
 #[test]
-fn a_block_of_each_protocol_can_be_taken_over_and_explained() {
+fn a_block_of_each_protocol_shows_its_controls_and_is_explained() {
     let lectures = first_and(1, quorarium::presets::LECTURES);
     let body: String = lectures.iter().map(|it| block(it.text)).collect();
     on_page("lectures.html", &body, async |page| {
@@ -72,7 +72,7 @@ fn a_block_of_each_protocol_can_be_taken_over_and_explained() {
             enter(page, index).await?;
             page.sees(".headline", &lecture.about()).await?;
             page.act("read stop 4").await?;
-            page.take_over().await?;
+            page.show_lab_controls().await?;
             page.press_button("Why?").await?;
             page.until("the answer", "document.querySelector('.panel')?.textContent").await?;
         }
@@ -167,7 +167,7 @@ fn a_cue_does_not_wait_for_the_replay_of_the_previous_one() {
 }
 
 #[test]
-fn a_plain_figure_takes_its_options_from_its_block_and_can_be_taken_over() {
+fn a_plain_figure_takes_its_options_from_its_block_and_allows_free_play() {
     let text = "cluster raft 9\nname A=etcd-0\ngroup Dublin A\ntimeout A\nsettle\nnote It leads.";
     let fenced = block(&format!("#| label: Zones\n{text}"));
     let body = format!("{fenced}<quorarium-stage><pre>{text}</pre></quorarium-stage>");
@@ -182,7 +182,7 @@ fn a_plain_figure_takes_its_options_from_its_block_and_can_be_taken_over() {
             page.until("a stage as tall as its picture", is_unscaled).await?;
         }
 
-        page.take_over().await?;
+        page.show_lab_controls().await?;
         page.press_labeled(".acts-now button", "Crash").await?;
         page.sees(".stage .groups", "down").await?;
         page.sees(".acts-now", "restart etcd-0").await
@@ -209,7 +209,7 @@ fn a_figure_of_a_service_sends_its_request_again_and_partitions_a_group() {
         page.viewport(720, 1_100).await?;
         enter(page, 0).await?;
         page.sees(".stage .groups", "Dublin").await?;
-        page.take_over().await?;
+        page.show_lab_controls().await?;
         page.press_labeled(".acts-now button", "Send").await?;
         page.sees(".stage .client", "put k v").await?;
 

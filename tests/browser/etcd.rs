@@ -42,7 +42,7 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/lab/etcd?scenario=kubectl-apply").await?;
         page.until("the console", "document.querySelector('.console')").await?;
-        page.take_over().await?;
+        page.show_lab_controls().await?;
 
         // A few steps at a time stay within the driver's limit for one script.
         let mut seen: Vec<(bool, bool)> = Vec::new();

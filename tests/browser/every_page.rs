@@ -82,7 +82,7 @@ impl Page {
 
     /// The position in the run, as the playback controls show it.
     async fn position(&self) -> WebDriverResult<String> {
-        self.take_over().await?;
+        self.show_lab_controls().await?;
         Ok([self.text(".dock .clock").await?, self.text(".dock .steps").await?].concat())
     }
 }
@@ -132,7 +132,7 @@ async fn embed(page: &Page, row: &Row) -> WebDriverResult<()> {
         // The frame takes its content's height a moment later, which moves the button.
         let fits = "innerHeight === Math.ceil(document.querySelector('.embed').getBoundingClientRect().height)";
         page.until("the frame's final height", fits).await?;
-        page.take_over().await?;
+        page.show_lab_controls().await?;
         let before = page.text("main").await?;
         page.press_button("Step forward").await?;
         page.settle().await?;

@@ -174,15 +174,16 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
         page.until(&format!("the answer {answer}"), &is_same).await?;
     }
     page.settle().await?;
-    // A story's reader shows stops, so the steps and the branch are read after taking over, which changes neither.
-    let is_story = page.is_true("document.querySelector('.take-over, .to-story')").await?;
+    // A story's reader shows stops, so the steps and the branch are read in the lab, which changes neither.
+    let is_story =
+        page.is_true("document.querySelector('.story-controls .to-lab, .to-story')").await?;
     let has_caption = "document.querySelector('.to-story, .stop-dots :is(.seen, .here)')";
     let captions = u8::from(page.is_true(has_caption).await?);
     let stop = "return document.querySelector('.stop-dots input')?.getAttribute('aria-valuetext')";
     let stop: Value = page.evaluate(stop).await?.convert()?;
     // A lesson's samples were taken without a timeline.
     if page.count(".led").await? == 0 {
-        page.take_over().await?;
+        page.show_lab_controls().await?;
     }
     let mut seen: Value = page.evaluate(MOMENT).await?.convert()?;
     seen["stop"] = stop;
@@ -200,7 +201,7 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
             expected[field] = value.clone();
         }
     }
-    // A trace's story cannot be taken over, so its sample counts stops in place of steps.
+    // A trace's story has no lab, so its sample counts stops in place of steps.
     let counts_stops =
         link["showed"]["says"].is_string() && link["showed"]["says"] == link["showed"]["stop"];
     let is_compared = |field: &str| !counts_stops || !["step", "last"].contains(&field);

@@ -98,7 +98,7 @@ fn the_actions_leave_room_for_the_invariants_and_the_speed() {
         let fits = "document.querySelector('.inv').getBoundingClientRect().right <= innerWidth
             && [...document.querySelectorAll('.speed>span:not(.sr)')].every(it => it.scrollWidth <= it.clientWidth)";
         page.open("#/lab/raft?scenario=figure-8&k=56").await?;
-        page.take_over().await?;
+        page.show_lab_controls().await?;
         for width in [1024, 1280, 1366, 1440] {
             page.viewport(width, 768).await?;
             page.settle().await?;

@@ -266,30 +266,158 @@ fn continue_on_the_start_page_restores_the_stop() {
 }
 
 #[test]
-fn a_reader_takes_over_and_returns_to_the_story() {
+fn a_touch_leads_to_a_what_if_and_back_to_the_story() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open_overview(OVERVIEWS[0], WINDOWS[0]).await?;
-        page.visit("#/learn/raft-overview/3").await?;
-        page.sees("#part", "Booking the seat").await?;
+        page.visit("#/learn/raft-overview/4").await?;
+        page.sees(CONTINUE, "Crash the leader").await?;
         let stop = page.stop().await?;
 
-        page.press(".take-over").await?;
-        for verb in ["Write", "Partition", "Heal", "Crash"] {
-            page.reach_control(".acts-now .btn", verb).await?;
-        }
-        page.sees(".inv", "invariants hold").await?;
-        page.press_labeled(".acts-now .btn", "Write").await?;
-        page.sees(".stage", "←Ben").await?;
-        page.press_labeled(".acts-now .btn", "Crash").await?;
-        page.until("a crashed node", "document.querySelector('.node.down')").await?;
+        page.press_node(0).await?;
+        page.sees(".bubble p", "A's role is follower, and its log has 1 entry.").await?;
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        page.press_labeled(".bubble button", "Cut off").await?;
+        page.sees("#caption", "seat3←Ben is committed, on 2 of 3 nodes.").await?;
+        page.sees("#caption", "You cut off A, and then Ben sent a write.").await?;
+
+        page.press_node(2).await?;
+        page.press_labeled(".bubble button", "Crash").await?;
+        page.sees("#caption", "No leader can reach a quorum.").await?;
         assert_eq!(page.accessibility_violations().await?, [""; 0]);
 
         page.press_labeled(CONTINUE, "Back to the story").await?;
-        assert_same(&stop, &page.stop().await?, "taking over");
-        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        assert_same(&stop, &page.stop().await?, "a what-if");
+        page.press_node(0).await?;
+        page.press_labeled(".bubble button", "All variables").await?;
+        page.sees(".panel", "votedFor").await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn open_in_lab_brings_the_run_its_names_and_its_picture_and_lets_it_run() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open_overview(OVERVIEWS[0], WINDOWS[0]).await?;
+        page.visit("#/learn/raft-overview/4").await?;
+        page.press_labeled(".lesson-bar button", "Open in lab").await?;
+        page.sees(".lab-page .plain-stage", "Ann").await?;
+
+        // This part has manual timers, with which no election would follow.
+        page.visit("#/learn/raft-replication/1").await?;
+        let stop = page.stop().await?;
+        page.press_labeled(".lesson-bar button", "Open in lab").await?;
+        page.press_labeled(".acts-now .btn", "Crash").await?;
+        page.keys(Key::PageDown + "").await?;
+        page.press(".dock .play").await?;
+        page.sees(".stage", "candidate").await?;
+
+        page.press_button("Back to the lesson").await?;
+        assert_same(&stop, &page.stop().await?, "the lab");
         Ok(())
     });
+}
+
+/// How a reader makes the moves of an overview.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Hand {
+    Mouse,
+    Finger,
+    Keys,
+}
+
+impl Page {
+    async fn use_hand(&self, hand: Hand, selector: &str) -> WebDriverResult<()> {
+        self.reach_control(selector, "").await?;
+        match hand {
+            Hand::Finger => self.tap(selector, 1).await,
+            _ => self.press(selector).await,
+        }
+    }
+
+    /// Checks that the bubble of each node has no word that could be the name of a variable.
+    async fn check_bubbles(&self) -> WebDriverResult<()> {
+        let keys = "return [...document.querySelectorAll('.stage [data-key^=node-]')].map(node => node.dataset.key)";
+        for key in self.evaluate(keys).await?.convert::<Vec<String>>()? {
+            self.act(&format!("open {key}")).await?;
+            self.until("a bubble", "document.querySelector('.bubble')").await?;
+            let text = self.text(".bubble p").await?;
+            let is_variable = |word: &str| {
+                word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase)
+            };
+            assert!(!text.split(' ').any(is_variable) && !text.contains("term"), "{text}");
+            self.keys(Key::Escape + "").await?;
+        }
+        Ok(())
+    }
+
+    /// Reaches an overview's goal by crashing a node in its bubble.
+    async fn reach_goal(&self, hand: Hand, id: &str) -> WebDriverResult<()> {
+        let victim = if id == "paxos-overview" {
+            "[data-key=node-2]"
+        } else {
+            ".stage [data-key^=node-][aria-label*=', lead']"
+        };
+        self.use_hand(hand, victim).await?;
+        self.use_hand(hand, ".bubble [data-do^='do crash']").await?;
+        if id == "paxos-overview" {
+            self.use_hand(hand, ".goals [data-do^='guide press']").await?;
+        }
+        self.use_hand(hand, ".lesson-bar .play").await?;
+        self.sees("#caption", "Goal reached").await
+    }
+}
+
+#[test]
+fn an_overview_is_finished_on_the_picture_by_mouse_and_by_touch_and_with_enter_alone() {
+    let Some(browser) = Browser::open() else { return };
+    let hands = [Hand::Mouse, Hand::Finger, Hand::Keys];
+    for (id, hand) in sample(3, OVERVIEWS.into_iter().flat_map(|id| hands.map(|hand| (id, hand)))) {
+        browser.run(async |page| {
+            let window = WINDOWS[usize::from(hand == Hand::Finger)];
+            let mut stop = page.open_overview(id, window).await?;
+            let mut moves = 0;
+            for _ in 0..PRESSES_MAX {
+                let has_tag = page.count(".move-tag.main").await? > 0;
+                let is_asked = page.count(".ask.open").await? > 0;
+                if hand == Hand::Mouse && has_tag {
+                    page.check_bubbles().await?;
+                }
+                moves += usize::from(has_tag);
+
+                match hand {
+                    Hand::Keys if is_asked => page.keys("2" + Key::Enter).await?,
+                    Hand::Keys => page.keys(Key::Enter + "").await?,
+                    _ if has_tag => page.use_hand(hand, ".move-tag.main").await?,
+                    _ if page.count(".led.acting").await? > 0 => page.reach_goal(hand, id).await?,
+                    _ => {
+                        if is_asked {
+                            page.use_hand(hand, ".ask.open .opt").await?;
+                        }
+                        page.use_hand(hand, CONTINUE).await?;
+                    }
+                }
+
+                stop = page.stop().await?;
+                assert_eq!(
+                    page.count(".in-what-if").await?,
+                    0,
+                    "{id} by {hand:?}: {}",
+                    stop.caption
+                );
+                if stop.is_last {
+                    break;
+                }
+            }
+            assert!(
+                stop.is_last && moves >= 4,
+                "{id} by {hand:?}: {moves} moves, at {}",
+                stop.caption
+            );
+            page.assert_no_console_errors().await
+        });
+    }
 }
 
 #[test]

@@ -44,7 +44,7 @@ fn a_missed_problem_is_explained_and_asked_again() {
         page.press(".wrong .show-me").await?;
         page.sees(".story-words", &problem.parts[1].label).await?;
         page.press(".story-play").await?;
-        page.sees(".story-controls", "Take over").await?;
+        page.sees(".story-controls", "Open in lab").await?;
         page.press_button("Back to the problem").await?;
         page.sees("#part-1.wrong", "Incorrect").await?;
         page.press_labeled(".summing button", "Can this happen?").await?;

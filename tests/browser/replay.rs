@@ -44,8 +44,8 @@ const PRESS_AT_RANDOM: &str = "let [seed, presses, done] = arguments;
 /// The position of the timeline, the branch, the state, and any notice about a link.
 async fn moment(page: &Page) -> WebDriverResult<[String; 4]> {
     // A link to a story's own branch opens in the reader, whose slider counts stops.
-    if page.count("[data-do='read take-over']").await? > 0 {
-        page.act("read take-over").await?;
+    if page.count("[data-do='read lab']").await? > 0 {
+        page.act("read lab").await?;
         page.settle().await?;
     }
 

@@ -31,7 +31,7 @@ fn a_story_of_five_stops_is_built_and_then_read_everywhere_by_next_alone() {
         page.open(address).await?;
         read(page, next).await?;
         assert!(!page.is_true("document.querySelector('.notice, .branch-name')").await?);
-        page.press_button("Take over").await?;
+        page.press_button("Open in lab").await?;
         page.press_labeled(".acts-now button", "Crash").await?;
         page.press_button("Back to the story").await?;
         page.sees(".headline", CAPTIONS[4]).await?;

@@ -7,6 +7,7 @@ mod course;
 mod diagrams;
 mod dots;
 mod exercises;
+mod invitations;
 mod migration;
 mod order;
 mod overviews;

@@ -10,6 +10,7 @@ use quorarium::presets::{PRESETS, TOPICS, UNLISTED};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::{Rule, Switch};
 use quorarium::reference_pages::REFERENCE_PAGES;
+use quorarium::scenario::invitation::Invitation;
 use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::AnnotationKind;
 use quorarium::session::fleet::presets as fleet_presets;
@@ -134,6 +135,9 @@ fn section_of(path: &str) -> String {
 fn captions(text: &str) -> Vec<String> {
     let annotation = |line: &str| {
         let statement = parse_statement(line).ok()?;
+        if let Some(invitation) = Invitation::of(&statement) {
+            return invitation.label;
+        }
         let mut kinds = AnnotationKind::ALL
             .into_iter()
             .filter(|it| ![AnnotationKind::Lesson, AnnotationKind::About].contains(it))

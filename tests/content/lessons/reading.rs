@@ -293,7 +293,7 @@ fn an_answer_ahead_of_the_run_is_recorded_and_an_untouched_part_is_not() {
 }
 
 #[test]
-fn a_reader_who_has_taken_over_returns_to_the_state_of_the_text() {
+fn a_reader_in_a_what_if_returns_to_the_state_of_the_text() {
     let lesson = lesson(ARGUMENT);
     let mut reader = Reader::<Session>::open(&lesson, 0);
     reader.go_on();
@@ -302,9 +302,9 @@ fn a_reader_who_has_taken_over_returns_to_the_state_of_the_text() {
     reader.reading.follow_action();
 
     let mut reopened = reader.reopened_in(&lesson);
-    assert!(reopened.reading.has_taken_over() && reopened.screen() == reader.screen());
+    assert!(reopened.reading.is_in_what_if() && reopened.screen() == reader.screen());
     reopened.run = reopened.reading.return_to_story(&mut reopened.run).unwrap();
-    assert!(!reopened.reading.has_taken_over() && reopened.screen() == before);
+    assert!(!reopened.reading.is_in_what_if() && reopened.screen() == before);
 }
 
 #[test]
