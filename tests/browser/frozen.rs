@@ -122,6 +122,12 @@ const CORRECTIONS: &[Correction] = &[
         },
         reason: "Multi-Raft runs with PreVote and CheckQuorum by default.",
     },
+    Correction {
+        release: "3de75edd",
+        link: "Raft overview, part 4",
+        now: || json!({ "nodes": ["A follower", "B leader", "C follower"] }),
+        reason: "The part opens before the crash, because the reader now crashes the leader.",
+    },
 ];
 
 /// Reads what the page shows of its moment. Sentences and fingerprints are left out, because they may change while the
