@@ -30,7 +30,7 @@ impl LessonPart {
                 </button>
                 { self.progress() }
                 if controls.is_none() { { self.as_text() } }
-                <button type="button" class="btn quiet to-lab" hidden={!offers_lab} data-do={LessonCommand::OpenInLab}>
+                <button type="button" class="btn quiet to-lab" hidden={!offers_lab} title={tr!("Open in lab")} data-do={LessonCommand::OpenInLab}>
                     { icon(icon::STAGE) }<span>{ tr!("Open in lab") }</span>
                 </button>
                 if let Some(controls) = controls { <div class="cluster-controls">{ controls }</div> }

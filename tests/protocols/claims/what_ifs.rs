@@ -202,7 +202,7 @@ fn each_kind_of_ending_has_its_sentence() {
         (
             raft,
             "isolate C",
-            "x←1 is committed, on 2 of 3 nodes.",
+            "x←1 is committed, and 2 of 3 nodes have it.",
             "You cut off C, and then c1 sent a write.",
         ),
         (

@@ -1,6 +1,7 @@
 //! The settings of a lesson that shows only what its text is about.
 
 use super::{Block, Detail, Lesson};
+use crate::render::layouts::description::Description;
 use crate::render::layouts::plain::renamed;
 use serde::{Deserialize, Serialize};
 
@@ -39,6 +40,12 @@ impl Lesson {
     #[doc(hidden)]
     pub fn names(&self) -> &[(String, String)] {
         self.overview().map_or(&[], |overview| &overview.names)
+    }
+
+    /// Gives its names and its people to a picture of its run in the lab.
+    #[doc(hidden)]
+    pub fn lend_names(&self, picture: &mut Description) {
+        picture.set_names(self.names().to_vec(), self.people());
     }
 
     /// The clients that are drawn as people.

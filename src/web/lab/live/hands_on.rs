@@ -36,7 +36,8 @@ impl LiveLab {
     /// The tags of the stop's move, once the picture has come to that stop.
     fn invited_tags(&self) -> Vec<tags::Tag> {
         let invited = self.state.hands_on.invited.as_ref();
-        let invited = invited.filter(|_| self.allows_faults() && !self.state.playback.is_replaying());
+        let invited =
+            invited.filter(|_| self.allows_faults() && !self.state.playback.is_replaying());
         invited
             .map_or(Vec::new(), |invited| tags::of_invitation(invited, &self.state.run.shown.scene))
     }

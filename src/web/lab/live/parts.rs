@@ -141,6 +141,9 @@ impl LabParts<'_> {
             if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
             }
+            let lesson = state.sharing.from_lesson.as_ref().map(|origin| origin.player.lesson());
+            let headline = &lesson.map_or(headline.clone(), |lesson| lesson.with_names(headline));
+
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.
             let has_notes = !state.reader.is_on() && state.view_options.shown_story().is_none()
                 && (state.run.departure.is_some() || !state.run.session().stops().is_empty());

@@ -18,6 +18,9 @@ fn describe(state: &mut LabState, emphasis: Emphasis) -> Description {
     let is_at_caption = state.reader.is_on() || state.view_options.is_presenting;
     let caption = Place::of(state).cue().map(|cue| cue.caption).filter(|_| is_at_caption);
     let mut description = Description::of_story(state.run.session(), caption, emphasis);
+    if let Some(origin) = &state.sharing.from_lesson {
+        origin.player.lesson().lend_names(&mut description);
+    }
     if state.hands_on.has_what_if() && state.reader.is_reading() {
         description = description.for_what_if();
     } else if (state.reader.has_left() || state.run.departure.is_some()) && !state.is_recording() {

@@ -6,6 +6,7 @@ use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{displayed, tr};
 use quorarium_core::lesson::Control;
 use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::inspect::LogCell;
 use quorarium_core::render::description::Description;
 use quorarium_core::render::node::role_name;
 use quorarium_core::render::target::Target;
@@ -55,20 +56,23 @@ pub fn bubble(state: &LabState, picture: &Description, target: Target) -> Option
 /// Says no more about a node than the picture does.
 fn describe(node: &NodeScene, picture: &Description) -> String {
     let (name, role) = (&node.name, role_name(node));
-    let log = node.view.as_ref().and_then(|view| view.log.last());
     let has_log = node.has_log && node.part.is_none() && picture.shows(Part::Logs);
 
-    match log.filter(|_| has_log) {
+    // A picture may leave out no-ops and compacted entries, and the number must not contradict it.
+    let log = node.view.as_ref().map(|view| &view.log).filter(|_| has_log);
+    let is_plain = |log: &&Vec<LogCell>| {
+        (1..).zip(*log).all(|(index, cell)| cell.index == index && !cell.is_noop())
+    };
+
+    match log.filter(is_plain).map_or(0, Vec::len) {
         _ if !node.up => tr!("{name} has crashed.", name),
         _ if node.paused => tr!("{name} is paused.", name),
         _ if !picture.shows(Part::Roles) => tr!("{name} is running.", name),
-        None => tr!("{name}'s role is {role}.", name, role),
-        Some(_) => match node.view.as_ref().map_or(0, |view| view.log.len()) {
-            1 => tr!("{name}'s role is {role}, and its log has 1 entry.", name, role),
-            count => {
-                tr!("{name}'s role is {role}, and its log has {count} entries.", name, role, count)
-            }
-        },
+        0 => tr!("{name}'s role is {role}.", name, role),
+        1 => tr!("{name}'s role is {role}, and its log has 1 entry.", name, role),
+        count => {
+            tr!("{name}'s role is {role}, and its log has {count} entries.", name, role, count)
+        }
     }
 }
 

@@ -10,7 +10,10 @@ const GAP: f64 = 9.0;
 const MARGIN: f64 = 4.0;
 
 /// How far a dotted line reaches beyond the outermost links that it crosses, in pixels.
-const OVERHANG: f64 = 40.0;
+const OVERHANG: f64 = 56.0;
+
+/// How much worse it is to cover the anchor itself than anything else.
+const ANCHOR_WEIGHT: f64 = 10.0;
 
 /// The shapes that an element should not cover.
 const OBSTACLES: &str =
@@ -38,6 +41,10 @@ struct Area {
 impl Area {
     fn point(x: f64, y: f64) -> Area {
         Area { x, y, ..Area::default() }
+    }
+
+    fn distance(&self, other: &Area) -> f64 {
+        (self.x - other.x).hypot(self.y - other.y)
     }
 
     fn overlap(&self, other: &Area) -> f64 {
@@ -115,15 +122,20 @@ impl Stage<'_> {
         });
         let crossings =
             Vec::from_iter(near.iter().flat_map(|from| far.iter().map(|to| middle(&[*from, *to]))));
-        let (from, to, center) = (middle(&near), middle(&far), middle(&crossings));
 
-        let length = (to.x - from.x).hypot(to.y - from.y).max(1.0);
-        let (x, y) = ((from.y - to.y) / length, (to.x - from.x) / length);
-        let along = crossings
-            .iter()
-            .map(|crossing| ((crossing.x - center.x) * x + (crossing.y - center.y) * y).abs());
-        let reach = along.reduce(f64::max)? + OVERHANG;
-        Some([-reach, reach].map(|by| Area::point(center.x + x * by, center.y + y * by)))
+        // The line joins the two crossings that are farthest apart. It crosses a single link at a right angle.
+        let pairs = crossings.iter().flat_map(|from| crossings.iter().map(move |to| [*from, *to]));
+        let [from, to] = pairs.max_by_key(|[from, to]| from.distance(to) as u64)?;
+        let (x, y) = match from.distance(&to) < 1.0 {
+            true => (middle(&near).y - middle(&far).y, middle(&far).x - middle(&near).x),
+            false => (to.x - from.x, to.y - from.y),
+        };
+
+        let beyond = |end: Area, sign: f64| {
+            let share = sign * OVERHANG / x.hypot(y).max(1.0);
+            Area::point(end.x + x * share, end.y + y * share)
+        };
+        Some([beyond(from, -1.0), beyond(to, 1.0)])
     }
 
     /// The side of a spot on which an element covers the least, and its area there.
@@ -152,7 +164,7 @@ impl Stage<'_> {
                 // An element that the edge has pushed aside no longer points at its anchor.
                 let pushed = (area.x - x).abs() * own.height + (area.y - y).abs() * own.width;
                 let covered: f64 = obstacles.iter().map(|obstacle| area.overlap(obstacle)).sum();
-                (pushed + covered, side, area)
+                (pushed + covered + area.overlap(spot) * ANCHOR_WEIGHT, side, area)
             })
         });
         places.min_by_key(|(cost, ..)| *cost as u64).map(|(_, side, area)| (side, area))

@@ -119,6 +119,13 @@ impl Description {
         self.off_script(Parts::BASIC.and(Parts::of(&[Part::Answers])))
     }
 
+    /// Displays these words under other names, and draws these clients as people.
+    pub(crate) fn set_names(&mut self, words: Vec<(String, String)>, people: Vec<String>) {
+        if let Some(Plain { settings, .. }) = &mut self.plain {
+            (settings.words, settings.people) = (words, people);
+        }
+    }
+
     /// True if the picture has a part. The full picture has all of them.
     pub fn shows(&self, part: Part) -> bool {
         self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))

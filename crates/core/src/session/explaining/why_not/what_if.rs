@@ -23,6 +23,9 @@ const WAITS_MAX: usize = 6;
 const STALL_SHOWN: Micros = Micros::from_millis(400);
 const STALL_STEPS: u64 = 40;
 
+/// The most steps of a proposal that are shown, which is enough for a rejected attempt and a successful one.
+const PROPOSAL_STEPS: u64 = 80;
+
 /// The most sentences of a stall's cause. The Why panel has the rest.
 const CAUSES_MAX: usize = 2;
 
@@ -71,6 +74,10 @@ impl Session {
         let probe = (is_open && !is_request).then(|| self.send_probe(asked)).flatten();
         if probe.is_some() {
             ending = self.follow_waits(probe.as_ref());
+        }
+
+        if let (None, Some(Move::Propose { .. })) = (&ending, probe.as_ref().or(action)) {
+            self.finish_proposal();
         }
 
         let ending = ending.unwrap_or(Ending::Headline);
@@ -152,6 +159,12 @@ impl Session {
         None
     }
 
+    /// Once a value is chosen, the cluster waits for nothing, but a later proposal still has to find that value.
+    fn finish_proposal(&mut self) {
+        let last_step = self.position() + PROPOSAL_STEPS;
+        while self.position() < last_step && !self.has_just_violated() && self.step() {}
+    }
+
     fn has_just_violated(&self) -> bool {
         self.record(self.position()).is_some_and(|record| record.broke)
     }
@@ -173,8 +186,10 @@ fn news_of(world: &World, wait: &Wait) -> Option<Ending> {
         Wait::Leader | Wait::Candidate(_) | Wait::StableLeader => {
             working_leader(world).map(Ending::Elected)
         }
+        // A later entry may have been decided together with the oldest one, and the picture is about that.
         Wait::Entry(cell) => {
-            committed_at(world, cell.index).filter(|cell| !cell.is_noop()).map(Ending::Decided)
+            let decided = (cell.index..).map_while(|index| committed_at(world, index));
+            decided.filter(|cell| !cell.is_noop()).last().map(Ending::Decided)
         }
         Wait::Client(call) => answer_of(world, call.client),
         Wait::Task(..) => Some(Ending::Headline),
@@ -227,7 +242,7 @@ fn headline(world: &World, ending: &Ending, names_terms: bool) -> Option<String>
             let have = voters.iter().filter(|node| has_entry(world, *node, cell)).count();
             let command = written(cell.name());
             tr!(
-                "{command} is {decided}, on {have} of {all} nodes.",
+                "{command} is {decided}, and {have} of {all} nodes have it.",
                 command,
                 decided,
                 have,
