@@ -15,7 +15,7 @@ use quorarium::session::Session;
 use quorarium::session::moves::Move;
 use quorarium::session::open::open_scenario;
 use quorarium::session::why_not::{Ending, WhatIf};
-use quorarium::web::lab::state::LabState;
+use quorarium::web::lab::state::{LabState, fresh_text};
 use std::collections::BTreeMap;
 use std::fs;
 use std::rc::Rc;
@@ -99,7 +99,7 @@ fn check(told: &WhatIf, session: &Session, from: u64, checker: &mut Checker) {
 fn watch(session: &mut Session, from: u64) -> u32 {
     let spare = || open_scenario("cluster raft 1").unwrap().session;
     let mut lab = LabState::new(std::mem::replace(session, spare()));
-    lab.replay_from(from);
+    lab.replay_outcome(from);
 
     let mut watched = 0;
     while lab.playback.is_moving() {
@@ -234,7 +234,7 @@ fn each_kind_of_ending_has_its_sentence() {
 fn a_what_if_is_true_in_every_protocol() {
     let mut findings = Findings::default();
     for protocol in super::PROTOCOLS {
-        let text = format!("cluster {protocol}\nrun 1s");
+        let text = format!("{}run 1s", fresh_text(protocol, 1, &[]));
         for node in open_scenario(&text).unwrap().session.scene().members() {
             let mut session = open_scenario(&text).unwrap().session;
             let (from, line) = (session.position(), format!("crash {}", node.name));

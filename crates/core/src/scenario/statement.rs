@@ -406,6 +406,8 @@ impl Statement {
             Statement::SetLocal(..) | Statement::Experiment(..) => Place::Anywhere,
             Statement::Timers(_) | Statement::Network(_) => Place::Anywhere,
             Statement::Annotation(AnnotationKind::Name | AnnotationKind::Group, _) => Place::SetUp,
+            // An invitation goes with its action, so it must not become a part of the setup.
+            Statement::Annotation(AnnotationKind::Invite, _) => Place::Check,
             Statement::Annotation(..) => Place::Anywhere,
             Statement::Check(..) => Place::Check,
             _ => Place::Move,

@@ -8,6 +8,7 @@ use quorarium_core::render::target::Target;
 use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::moves::{InvitedMove, Move};
 use quorarium_core::session::reader::READER;
+use quorarium_core::session::watching;
 use quorarium_core::session::why_not::WhatIf;
 
 #[derive(Default)]
@@ -32,7 +33,7 @@ enum Progress {
     /// The code that plays it is still being downloaded.
     Wanted(Deed),
     Played {
-        told: WhatIf,
+        told: Box<WhatIf>,
         from: u64,
         end: Bookmark,
     },
@@ -135,8 +136,15 @@ impl LabState {
             names_terms,
         );
         let end = Bookmark::of(self.run.session());
-        self.playback.replay_from(&mut self.run, from);
-        self.hands_on.what_if = Some(Progress::Played { told, from, end });
+        self.replay_outcome(from);
+        self.hands_on.what_if = Some(Progress::Played { told: Box::new(told), from, end });
+    }
+
+    /// Replays the way from a step to the outcome at the present one.
+    #[doc(hidden)]
+    pub fn replay_outcome(&mut self, from: u64) {
+        let skipped = from..watching::start_of_outcome(self.run.session(), from);
+        self.playback.replay_except(vec![skipped], &mut self.run, from);
     }
 
     pub(crate) fn replay_what_if(&mut self) {
@@ -144,7 +152,7 @@ impl LabState {
             let (from, last) = (*from, end.step);
             self.playback.end_replay(&mut self.run);
             self.run.session_mut().seek(last);
-            self.replay_from(from);
+            self.replay_outcome(from);
         }
     }
 

@@ -384,7 +384,7 @@ impl Playback {
         self.replay_except(watching::skipped_in_lesson(run.session(), from), run, from);
     }
 
-    fn replay_except(&mut self, skipped: Vec<Range<u64>>, run: &mut LabRun, from: u64) {
+    pub(super) fn replay_except(&mut self, skipped: Vec<Range<u64>>, run: &mut LabRun, from: u64) {
         let last = run.session().position();
         run.forget_after(0);
         if !self.reduced_motion && from < last {

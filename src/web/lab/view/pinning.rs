@@ -44,7 +44,7 @@ impl Area {
     }
 
     fn distance(&self, other: &Area) -> f64 {
-        (self.x - other.x).hypot(self.y - other.y)
+        length(self.x - other.x, self.y - other.y)
     }
 
     fn overlap(&self, other: &Area) -> f64 {
@@ -132,7 +132,7 @@ impl Stage<'_> {
         };
 
         let beyond = |end: Area, sign: f64| {
-            let share = sign * OVERHANG / x.hypot(y).max(1.0);
+            let share = sign * OVERHANG / length(x, y).max(1.0);
             Area::point(end.x + x * share, end.y + y * share)
         };
         Some([beyond(from, -1.0), beyond(to, 1.0)])
@@ -176,11 +176,23 @@ fn middle(areas: &[Area]) -> Area {
     Area::point(mean(|area| area.x), mean(|area| area.y))
 }
 
+fn length(x: f64, y: f64) -> f64 {
+    (x * x + y * y).sqrt()
+}
+
 fn stretch(line: &Element, [from, to]: &[Area; 2]) {
-    let (x, y) = (to.x - from.x, to.y - from.y);
-    set(line, [("left", from.x, "px"), ("top", from.y, "px"), ("width", x.hypot(y), "px")]);
-    // Whole degrees would be too coarse for a long line.
-    set(line, [("--angle", y.atan2(x) * 1_000.0, "")]);
+    let width = from.distance(to).max(1.0);
+    let [cosine, sine] = [to.x - from.x, to.y - from.y].map(|side| side / width * 1_000.0);
+    set(
+        line,
+        [
+            ("left", from.x, "px"),
+            ("top", from.y, "px"),
+            ("width", width, "px"),
+            ("--cos", cosine, ""),
+            ("--sin", sine, ""),
+        ],
+    );
 }
 
 /// The page's security policy forbids a `style` attribute, but not this.

@@ -42,6 +42,10 @@ const STORY_MS_MAX: u64 = 20_000;
 /// How much of the end of a long way to a lesson's stop is shown, in real milliseconds, not counting holds.
 const ENDING_MS: u64 = 8_000;
 
+/// How much of the way to a what-if's outcome is shown, in real milliseconds without holds, and how many of its key moments.
+const OUTCOME_MS: u64 = 6_000;
+const OUTCOME_MOMENTS: usize = 2;
+
 /// How much is shown before a key moment on such a way, which is enough for a request and its replies.
 const LEAD_UP_MS: u64 = 3_000;
 
@@ -108,6 +112,16 @@ pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
 
     let step = shown.partition_point(|at| *at <= start).saturating_sub(1);
     (step as u64).max(from)
+}
+
+/// The step from which the way to a what-if's outcome is shown at normal speed, so that all of it takes about ten seconds.
+#[doc(hidden)]
+pub fn start_of_outcome(session: &Session, from: u64) -> u64 {
+    // Playback holds at each key moment, and a duel has many of them.
+    let mut moments =
+        session.key_moments().into_iter().rev().filter(|step| *step <= session.position());
+    let last_skipped = moments.nth(OUTCOME_MOMENTS).unwrap_or_default();
+    start_of_last(OUTCOME_MS, session, from).max(last_skipped)
 }
 
 /// The stretches that a story fast-forwards on its way from a step to the current one: most of every idle period, and the start
