@@ -56,6 +56,9 @@ pub(super) fn narration(
     let crashed = scene.nodes.iter().find(|node| !node.up).map(|node| &node.name);
     match (with_role(Glyph::Hexagon), with_role(Glyph::Diamond), crashed) {
         _ if running().count() * 2 <= scene.nodes.len() => scene.headline.clone(),
+        (Some(_), ..) if !scene.cuts.is_empty() => {
+            format!("{} {}", scene.headline, tr!("Click the cut to heal the network."))
+        }
         (Some(leader), _, None) if !is_disturbed => {
             tr!(
                 "{leader} replicates each write to the others. This is real Raft, running live.",

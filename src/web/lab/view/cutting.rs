@@ -8,10 +8,10 @@ use quorarium_core::render::target::Target;
 use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
 use quorarium_core::session::scene::Scene;
 
-/// The height of the tag, the width of an average letter on it, and its distance from the pointer, which a finger covers.
+/// The height of the tag, the width of an average letter on it, and its distance from the stroke.
 const TAG_HEIGHT: Length = px(32);
 const LETTER: Length = px(8);
-const TAG_DISTANCE: Length = px(56);
+const TAG_DISTANCE: Length = px(16);
 
 /// The distance from the top of the tag to the baseline of its words.
 const BASELINE: Length = px(21);
@@ -28,7 +28,7 @@ pub fn preview(
         let form = Form::Path { data: drag::path(stroke) };
         shapes.push(Shape::new(class, class, Point::default(), form));
     }
-    let (Some(cut), Some(pointer)) = (cut, stroke.last()) else { return };
+    let Some(cut) = cut else { return };
 
     let is_in = |nodes: NodeSet, place: usize| nodes.iter().any(|node| node.index() == place);
     let joins = |one, other| is_in(cut.side, one) && is_in(cut.rest, other);
@@ -49,15 +49,20 @@ pub fn preview(
         true => tr!("Release to cut off {side}", side),
         false => tr!("Release to cut the link between {side} and {rest}", side, rest),
     };
-    shapes.push(tag(words, *pointer, frame));
+    shapes.push(tag(words, stroke, frame));
 }
 
-/// Draws words above the pointer, or below it at the top of the picture.
-fn tag(words: String, pointer: Point, frame: Frame) -> Shape {
+/// Draws words above a stroke, or else below it, so that they cover neither the stroke nor the nodes inside it.
+fn tag(words: String, stroke: &[Point], frame: Frame) -> Shape {
+    let [right, bottom] = [frame.width, frame.height].map(|pixels| px(pixels as i32).0);
     let width = LETTER.0 * words.chars().count() as i32 + TAG_HEIGHT.0;
-    let left = (pointer.x.0 - width / 2).min(px(frame.width as i32).0 - width).max(0);
-    let above = pointer.y.0 - TAG_DISTANCE.0 - TAG_HEIGHT.0 / 2;
-    let top = if above < 0 { above + 2 * TAG_DISTANCE.0 } else { above };
+    let pointer = stroke.last().map_or(0, |point| point.x.0);
+    let left = (pointer - width / 2).min(right - width).max(0);
+
+    let heights = || stroke.iter().map(|point| point.y.0);
+    let above = heights().min().unwrap_or_default() - TAG_DISTANCE.0 - TAG_HEIGHT.0;
+    let below = heights().max().unwrap_or_default() + TAG_DISTANCE.0;
+    let top = if above < 0 { below } else { above }.min(bottom - TAG_HEIGHT.0).max(0);
 
     let corner = Length(TAG_HEIGHT.0 / 2);
     let pill = Form::Rect { width: Length(width), height: TAG_HEIGHT, corner };
@@ -91,7 +96,7 @@ pub fn offer_healing(shapes: &mut Vec<Shape>, beside: &[Shape], scene: &Scene) {
     let mut walls = Vec::new();
     copy_walls(shapes, &mut walls);
     copy_walls(beside, &mut walls);
-    shapes.insert(0, button("heal", "heals walls", walls));
+    shapes.push(button("heal", "heals walls", walls));
 }
 
 /// Copies each wall, for the style sheet to make it wide enough to hit. The thin walls between logs would cover entries.

@@ -1,11 +1,14 @@
 //! Draws strokes on the pictures that the labs really show.
 
+// A difference in the last bit is far smaller than the shaking of these strokes.
+#![allow(clippy::disallowed_methods)]
+
 use super::*;
-use crate::web::lab::state::open_session;
 use quorarium_core::render::Frame;
 use quorarium_core::render::description::Description;
 use quorarium_core::render::layout::Beside;
 use quorarium_core::session::Session;
+use quorarium_core::session::open::open_scenario;
 use std::f64::consts::TAU;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
@@ -21,7 +24,7 @@ struct Picture {
 
 impl Picture {
     fn of(lines: &str, room: Frame) -> Picture {
-        let session = open_session(&lines.replace("; ", "\n")).unwrap();
+        let session = open_scenario(&lines.replace("; ", "\n")).unwrap().session;
         let picture = Description::of_step(&session).assemble(&session, session.scene());
         let shapes = picture.shapes(picture.frame_for(room), Beside::All, None);
         Picture { session, shapes }
