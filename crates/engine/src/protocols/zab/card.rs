@@ -47,7 +47,9 @@ impl ZabMessage {
                     None => tr!("last zxid {zxid}", zxid = last),
                 })
             }
-            ZabMessage::NewLeader { history: Some(history), .. } => with_history(named, history),
+            ZabMessage::NewLeader { history, .. } => {
+                history.iter().fold(named.with_note(tr!("adopt my history").into()), with_history)
+            }
             ZabMessage::Snap { history } => {
                 without_epoch.with_note(tr!("state up to {zxid}", zxid = history.last()))
             }
@@ -60,16 +62,17 @@ impl ZabMessage {
                 named.with_note(format!("zxid {}", cell.number)).with_cell(cell)
             }
             ZabMessage::Ack { zxid } => Card::reply(true, "ACK").with_note(format!("zxid {zxid}")),
-            ZabMessage::AckLeader { .. } => acknowledged,
+            ZabMessage::AckLeader { .. } => acknowledged.with_note(tr!("history on disk").into()),
             ZabMessage::Commit { zxid } => {
                 Card::new("COMMIT").with_label("commit").with_note(format!("zxid {zxid}"))
             }
             ZabMessage::Ping { is_answer, .. } => Card::heartbeat(*is_answer),
-            ZabMessage::Sync { is_answer: true, .. } => acknowledged,
-            ZabMessage::NewLeader { .. }
-            | ZabMessage::CommitLeader { .. }
-            | ZabMessage::UpToDate { .. }
-            | ZabMessage::Sync { .. } => named,
+            ZabMessage::Sync { is_answer: true, .. } => {
+                acknowledged.with_note(tr!("all commits sent").into())
+            }
+            ZabMessage::Sync { .. } => named.with_note(tr!("send all commits").into()),
+            ZabMessage::CommitLeader { .. } => named.with_note(tr!("commit history").into()),
+            ZabMessage::UpToDate { .. } => named.with_note(tr!("serve clients").into()),
         }
     }
 }
