@@ -12,7 +12,7 @@ use super::service::{self, ServiceStages};
 use super::stage::{Seen, Stage, describe_service};
 use super::timeline::Lane;
 use crate::protocol::cluster::NodeId;
-use crate::render::parts::key::Key;
+use crate::render::parts::key::{Key, has_class};
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::partition;
 use crate::render::parts::pen::Pen;
@@ -78,7 +78,9 @@ fn beside_kubernetes(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
         logs::draw(plan, selected, layout.beside == Beside::All, &mut key, &mut pen);
     }
 
-    kubernetes::explain(&mut key);
+    if !plan.scene.extras.is_lean || has_class(&pen.0, "pod") {
+        kubernetes::explain(&mut key);
+    }
     pen.0.extend(key.shape(plan.whole.left, plan.whole.right, plan.frame));
     pen.0
 }

@@ -183,7 +183,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             groups.map(|(at, group)| bracket(scene, (at, group), is_asked, layout, &heights)),
         );
     }
-    all.extend(key::of_cluster(scene, layout));
+    all.extend(key::of_cluster(scene, layout, &all));
     all
 }
 

@@ -63,6 +63,9 @@ pub struct Emphasis {
     /// True if the entries show only their terms, so that whole logs fit.
     #[doc(hidden)]
     pub hides_commands: bool,
+    /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
+    #[doc(hidden)]
+    pub is_lean: bool,
     /// True while a question asks whether the clients' history is linearizable, which the tag of a violation would give away.
     #[doc(hidden)]
     pub hides_violations: bool,
@@ -224,7 +227,7 @@ impl Emphasis {
         (extras.values, extras.timeouts) = (Some(self.values), self.timeouts);
         (extras.omits.epochs, extras.is_on_slide) = (hides_epochs, self.is_on_slide);
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
-        extras.omits.commands = self.hides_commands;
+        (extras.omits.commands, extras.is_lean) = (self.hides_commands, self.is_lean);
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
     }
 }

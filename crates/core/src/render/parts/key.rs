@@ -2,7 +2,7 @@
 
 mod looks;
 
-pub(in crate::render) use looks::of_cluster;
+pub(in crate::render) use looks::{has_class, of_cluster};
 
 use super::font::Font;
 use super::layout::tenths;

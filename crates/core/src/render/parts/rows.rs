@@ -68,7 +68,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all.extend(ranking::shapes(scene, layout));
     let stop = logs.stop();
     all.extend((0..scene.nodes.len()).map(|place| logs.row(place, stop)));
-    all.extend(key::of_cluster(scene, layout));
+    all.extend(key::of_cluster(scene, layout, &all));
     all
 }
 

@@ -60,6 +60,9 @@ pub struct Extras {
     /// True if the picture outlines quorums, whose legend takes the place of the key.
     #[doc(hidden)]
     pub has_outlines: bool,
+    /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
+    #[doc(hidden)]
+    pub is_lean: bool,
     /// The details that the picture leaves out.
     #[doc(hidden)]
     pub omits: Omitted,

@@ -10,7 +10,8 @@ use crate::render::{Form, Length, Point, Shape};
 const IN_TWO_PARTS: u32 = 1_100;
 
 pub fn shapes(plan: &Plan) -> Vec<Shape> {
-    if plan.footer != Footer::Key {
+    let has_nothing_to_explain = plan.scene.extras.is_lean && plan.scene.ballots.is_empty();
+    if plan.footer != Footer::Key || has_nothing_to_explain {
         return Vec::new();
     }
 

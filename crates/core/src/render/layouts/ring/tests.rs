@@ -307,6 +307,26 @@ fn the_key_depends_only_on_the_protocol() {
 }
 
 #[test]
+fn a_lean_key_names_only_what_is_drawn_and_the_pointers_wait_for_their_leader() {
+    let drawn = |lines: &str, selected: Option<usize>| {
+        let mut scene = session(lines).scene();
+        scene.extras.is_lean = true;
+        let seen = Seen { selected: selected.map(Target::Node), before: None };
+        let shapes = (RING.beside)(&scene, &(RING.layout)(&scene, LAB, Beside::All), seen);
+        let (key, rest) = shapes.into_iter().partition(|shape| shape.class == "looks");
+        (Drawn::flat(key).text(), Drawn::flat(rest).count("match-index"))
+    };
+    assert_eq!(drawn("cluster raft 3", None).0.trim_matches('|'), "election timer");
+
+    let written = "cluster raft 3; timeout A; run 10ms; request x=1; run 10ms";
+    for (selected, pointers) in [(None, 0), (Some(1), 0), (Some(0), 2)] {
+        let (key, count) = drawn(written, selected);
+        assert_eq!((key.contains("matchIndex"), count), (pointers > 0, pointers), "{key}");
+        assert!(key.starts_with("committed|") && !key.contains("not committed"), "{key}");
+    }
+}
+
+#[test]
 fn the_key_lists_only_what_its_picture_can_show() {
     let looks =
         [("matchIndex", "match-index"), ("node knows", "known"), ("reply in flight", "awaited")];

@@ -1,5 +1,5 @@
 //! The key of a cluster's picture. It depends only on the protocol and the frame, so it holds still
-//! during a run. Notes about rare states take the end of its line.
+//! during a run, unless a lean picture leaves out what is not drawn. Notes about rare states take the end of its line.
 
 use super::{Key, SWATCH, Sample};
 use crate::language::{lookup, tr};
@@ -19,8 +19,8 @@ use crate::session::showing::scene::Scene;
 const CENTER: Point = Point::new(80, 0);
 const ROUND: i32 = 160;
 
-/// Draws the key and the notes of a scene.
-pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+/// Draws the key and the notes of a scene. `drawn` has the other shapes beside the nodes.
+pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec<Shape> {
     // The outlines of quorums explain themselves in the same line.
     let footer = layout.rows.footer.filter(|_| !scene.extras.has_outlines);
     let Some(footer) = footer else { return Vec::new() };
@@ -32,12 +32,26 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let end = (right - notes.width()).max(footer.left);
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();
 
+    let shows = |class: &str| !scene.extras.is_lean || has_class(drawn, class);
     let mut key = Key::default();
-    add_entries(scene, layout, &mut key);
-    add_network(scene, layout, &mut key);
-    add_knowledge(scene, layout, &mut key);
+    add_entries(scene, layout, &shows, &mut key);
+    add_network(scene, layout, &shows, &mut key);
+    if shows("known") {
+        add_knowledge(scene, layout, &mut key);
+    }
     all.extend(key.shape(footer.left, end, frame));
     all
+}
+
+/// Tells whether the key should explain the look that has this class.
+type Shows<'a> = &'a dyn Fn(&str) -> bool;
+
+/// True if one of these shapes, or any part of one, has a class.
+pub(in crate::render) fn has_class(shapes: &[Shape], class: &str) -> bool {
+    shapes.iter().any(|shape| {
+        shape.has_class(class)
+            || matches!(&shape.form, Form::Group { parts } if has_class(parts, class))
+    })
 }
 
 /// What had no room in the picture itself, and the faulty links whose looks are hard to guess.
@@ -72,19 +86,21 @@ fn notes(scene: &Scene, layout: &Layout) -> Key {
 }
 
 /// Adds the two looks of an entry, and the leader's pointers into the logs of its followers.
-fn add_entries(scene: &Scene, layout: &Layout, key: &mut Key) {
+fn add_entries(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
     if !scene.has_commits() {
         return;
     }
     let is_small = layout.frame.is_narrow() && !layout.rows.table.is_stacked;
     let has_room = layout.is_ring() && !is_small && rows::has_lines_below(scene, layout);
-    let pointers = if has_room { scene.leadership.pointers } else { None };
+    let pointers = if has_room && shows("match-index") { scene.leadership.pointers } else { None };
 
     // A phone has room for three items, and the pointers are the hardest to guess.
     let is_brief = pointers.is_some() && layout.rows.table.is_stacked;
     let decided = lookup(scene.vocabulary.decided);
-    key.add(Sample::Cell("ok"), decided);
-    if !is_brief {
+    if shows("ok") {
+        key.add(Sample::Cell("ok"), decided);
+    }
+    if !is_brief && shows("hol") {
         key.add(Sample::Cell("hol"), tr!("not {decided}", decided));
     }
 
@@ -110,7 +126,7 @@ fn pointer(mark: fn(Point) -> Shape) -> Sample {
 }
 
 /// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.
-fn add_network(scene: &Scene, layout: &Layout, key: &mut Key) {
+fn add_network(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
     let has_timer = |kind| scene.extras.timer_kinds.contains(&kind);
     let is_signed = scene.picture == Picture::Certificates;
     if has_timer(TimerKind::Election) || has_timer(TimerKind::Timeout) {
@@ -132,16 +148,24 @@ fn add_network(scene: &Scene, layout: &Layout, key: &mut Key) {
     }
 
     if scene.has_commits() || scene.quorums.are_read_and_write() {
-        key.add(Sample::Sign(Sign::Yes), tr!("yes"));
-        if scene.has_commits() {
+        let shows_reply = |sign: Sign| {
+            let mut cards = scene.messages.iter().map(|message| &message.card);
+            shows(sign.class())
+                || cards.any(|card| !card.is_heartbeat && card.verdict == Some(sign == Sign::Yes))
+        };
+        if shows_reply(Sign::Yes) {
+            key.add(Sample::Sign(Sign::Yes), tr!("yes"));
+        }
+        if scene.has_commits() && shows_reply(Sign::No) {
             key.add(Sample::Sign(Sign::No), tr!("no"));
         }
         // Unlike a tick or a cross, this sign is never on a token.
-        if layout.is_ring() && layout.beside == Beside::All {
+        if layout.is_ring() && layout.beside == Beside::All && shows(Sign::Pending.class()) {
             key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
         }
     }
-    if has_timer(TimerKind::Heartbeat) {
+    // The item stays between a leader's heartbeats, or it would blink.
+    if has_timer(TimerKind::Heartbeat) && (!scene.extras.is_lean || scene.leader().is_some()) {
         key.add(token(Face::dot()), tr!("heartbeat"));
     }
 }

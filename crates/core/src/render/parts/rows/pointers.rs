@@ -5,6 +5,7 @@ use super::{Logs, end};
 use crate::protocol::value::Value;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::epoch;
+use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
 
@@ -78,7 +79,10 @@ impl Logs<'_> {
     pub(super) fn pointers(&self, place: usize) -> Option<Shape> {
         let rows = self.layout.rows;
         let node = &self.scene.nodes[place];
-        if self.columns.is_empty() || !self.is_line_below_free(place) {
+        let is_leader = |place: usize| self.scene.nodes.get(place).is_some_and(NodeScene::leads);
+        let is_asked = matches!(self.seen.selected, Some(Target::Node(place) | Target::Variable(place, _)) if is_leader(place));
+        let is_wanted = is_asked || !self.scene.extras.is_lean;
+        if !is_wanted || self.columns.is_empty() || !self.is_line_below_free(place) {
             return None;
         }
         let [matched, mut next] = of(self.scene, node)?.map(|it| self.pointer(node, it));
