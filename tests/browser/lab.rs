@@ -323,3 +323,24 @@ fn during_fast_playback_every_part_follows_the_run_and_after_a_pause_all_agree()
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn only_a_fresh_lab_on_its_own_page_plays_at_once() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let plays = "document.querySelector('[data-do=play]').ariaLabel.startsWith('Pause')";
+        for (address, motion, should_play) in [
+            ("#/lab/raft", "no-preference", true),
+            ("#/lab/zookeeper-3", "no-preference", true),
+            ("#/lab/raft?k=3", "no-preference", false),
+            ("#/embed/raft", "no-preference", false),
+            ("#/lab/raft", "reduce", false),
+        ] {
+            page.emulate(&[("prefers-reduced-motion", motion)]).await?;
+            page.open_as_reader(address).await?;
+            page.settle().await?;
+            assert_eq!(page.is_true(plays).await?, should_play, "{address}, {motion}");
+        }
+        page.assert_no_console_errors().await
+    });
+}

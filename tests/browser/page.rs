@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::{env, fs};
 
 use serde_json::{Value, json};
@@ -34,6 +34,8 @@ pub struct Page {
     driver: WebDriver,
     engine: Engine,
     base: String,
+    /// The settings of the reader's system that Chromium emulates.
+    emulated: Mutex<Vec<Value>>,
 }
 
 impl Deref for Page {
@@ -47,7 +49,7 @@ impl Page {
     pub fn new(driver: WebDriver, engine: Engine, base: String) -> Page {
         // By itself a query looks twice a second, and so mostly waits for what has long been there.
         driver.set_poller(Arc::new(ElementPollerWithTimeout::new(PATIENCE, PAUSE)));
-        Page { driver, engine, base }
+        Page { driver, engine, base, emulated: Mutex::default() }
     }
 
     /// Leaves Chromium as a new test expects it. Emulation and injected scripts belong to a tab, so they end with it.
@@ -59,6 +61,7 @@ impl Page {
             self.close_window().await?;
         }
         self.switch_to_window(new).await?;
+        self.emulated.lock().unwrap().clear();
         let storage =
             json!({ "origin": site::origin(&self.base), "storageTypes": "local_storage" });
         self.devtools("Storage.clearDataForOrigin", storage).await?;
@@ -73,7 +76,23 @@ impl Page {
     }
 
     /// Opens the page, with what comes after its address (`?seed=7`, `#/lab/raft`), and waits until it is awake.
+    /// A fresh lab would play at once and make its test depend on time, so a lab loads with reduced motion.
     pub async fn open(&self, rest: &str) -> WebDriverResult<()> {
+        let may_be_fresh = rest.contains("#/lab/") && !rest.contains("play=1");
+        if self.engine != Engine::Chromium || !may_be_fresh {
+            return self.open_as_reader(rest).await;
+        }
+
+        let own = self.emulated.lock().unwrap().clone();
+        let motion = json!({ "name": READER[0].0, "value": READER[0].1 });
+        let others = own.iter().filter(|feature| feature["name"] != motion["name"]).cloned();
+        self.emulate_features(others.chain([motion.clone()]).collect()).await?;
+        self.open_as_reader(rest).await?;
+        self.emulate_features(own).await
+    }
+
+    /// Like [`Page::open`], but a fresh lab plays unless the test has asked for reduced motion.
+    pub async fn open_as_reader(&self, rest: &str) -> WebDriverResult<()> {
         // From an empty page, since a change of the fragment alone would not load anything.
         self.go("about:blank").await?;
         self.go(&format!("{}{rest}", self.base)).await?;
@@ -156,7 +175,12 @@ impl Page {
         }
         let features: Vec<Value> =
             features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
+        self.emulate_features(features).await
+    }
+
+    async fn emulate_features(&self, features: Vec<Value>) -> WebDriverResult<()> {
         let media = json!({ "features": features });
+        *self.emulated.lock().unwrap() = features;
         self.devtools("Emulation.setEmulatedMedia", media).await
     }
 

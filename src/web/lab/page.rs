@@ -6,7 +6,7 @@ use super::state::inquiry::Help;
 use super::state::sharing::ScenarioText;
 use super::state::stall_line::Stalls;
 use super::state::suggestions::manual_step;
-use super::state::{LabState, SEED};
+use super::state::{LabState, SEED, fresh};
 use super::tools::ask::history;
 use super::tools::ask::job::Searching;
 use super::tools::ask::panel as ask;
@@ -19,7 +19,7 @@ use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::embed::options::Controls;
 use crate::web::keys::Key;
 use crate::web::player::header::header;
-use crate::web::player::page::{Destination, Page};
+use crate::web::player::page::{Destination, Mode, Page};
 use crate::web::player::{
     Addressed, Playable, Remote, Snapshot, bare, built_around, lasting_player,
 };
@@ -64,6 +64,8 @@ pub struct LabPage {
     wanted: Vec<Wanted>,
     /// True from a change of position until the player has been told.
     has_moved: bool,
+    /// True if the address names no run, until the lab has opened and started.
+    starts_fresh: bool,
     /// The worker of "Can this happen?".
     searching: Option<Searching>,
 }
@@ -93,8 +95,14 @@ impl LabPage {
         lab.help = Help::Remedies;
         lab.stalls = if is_alone { Stalls::Always } else { Stalls::Never };
         let protocol = code.profile().name;
-        let mut page =
-            LabPage { lab, protocol, wanted: Vec::new(), has_moved: false, searching: None };
+        let mut page = LabPage {
+            lab,
+            protocol,
+            wanted: Vec::new(),
+            has_moved: false,
+            starts_fresh: is_new,
+            searching: None,
+        };
         if is_alone && !browser::saves_data() {
             yew::platform::spawn_local(prefetch(remote.clone()));
         }
@@ -194,6 +202,7 @@ impl Playable for LabPage {
     }
 
     fn visit(&mut self, query: Query) {
+        self.starts_fresh = fresh::is_bare(&query);
         self.want(Wanted::Link(self.protocol, query));
     }
 
@@ -261,6 +270,13 @@ impl Playable for LabPage {
             self.lab.state.not_opened(lookup(NOT_LOADED).to_string());
         }
         let state = &mut self.lab.state;
+        if !state.sharing.is_opening
+            && std::mem::take(&mut self.starts_fresh)
+            && handle.page.mode == Mode::Alone
+        {
+            state.playback.reduced_motion = browser::prefers_reduced_motion();
+            state.start_fresh();
+        }
         if state.view_options.is_exploring || !state.ask.queue.is_empty() {
             handle.load(ask::CODE);
             // An answer uses the styles and the marks of the Why panel.

@@ -13,6 +13,9 @@ mod captions;
 pub(super) mod console;
 pub mod explained;
 mod first_clicks;
+// Natively, no page opens a fresh lab.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(super) mod fresh;
 // Natively, only tests act outside a lab.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod hands_on;
@@ -102,6 +105,8 @@ pub struct LabState {
     /// How the nodes of a plain picture look, for the headline.
     #[cfg(target_arch = "wasm32")]
     pub(crate) node_marks: Vec<quorarium_core::session::plain_contents::NodeMark>,
+    /// Set from the opening of a lab without a run until the reader's first action.
+    fresh: Option<fresh::Fresh>,
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
     /// True if the lab is on its own page and shows its bottom bar.
@@ -162,6 +167,7 @@ impl LabState {
             console: Console::default(),
             ask: Ask::default(),
             inquiry: Inquiry::default(),
+            fresh: None,
             waiting: Vec::new(),
             #[cfg(target_arch = "wasm32")]
             has_lab_bar: false,
@@ -233,6 +239,7 @@ impl LabState {
         self.refusal.clear();
         self.hands_on.bubble = self.bubble();
         let Some(action) = input::resolve(self, action) else { return };
+        self.end_fresh_after(&action);
         if !self.interrupt_replay(&action) {
             return;
         }
@@ -506,6 +513,7 @@ impl LabState {
         self.playback.narration = tr!("You are back at the start of the run.").to_string();
         self.view_options.forget_targets();
         self.view_options.is_at_history = None;
+        self.fresh = None;
         self.reader = Reader::default();
         self.hands_on.end_what_if();
         self.console.forget_run();

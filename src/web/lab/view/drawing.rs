@@ -217,7 +217,9 @@ impl Drawing {
     ) {
         let picture = self.picture_for_view(state);
         let kind = match if state.view_options.is_presenting { Beside::All } else { *beside } {
-            Beside::All if picture.emphasis.hides_count() => Beside::Logs,
+            Beside::All if picture.emphasis.hides_count() || state.introduction().is_some() => {
+                Beside::Logs
+            }
             kind => kind,
         };
         let (_, clock) = state.on_stage();
@@ -321,6 +323,7 @@ impl Drawing {
         picture.emphasis.is_on_slide |= options.is_presenting;
         picture.emphasis.favors_logs |= options.is_presenting;
         picture.emphasis.has_outlines = options.shows_quorums;
+        picture.emphasis.is_lean = state.has_lab_bar && !state.reader.is_on();
         picture
     }
 

@@ -8,6 +8,9 @@ use yew::prelude::*;
 
 /// The cause of a stall, the caption during playback, or else the description of the step. A button opens the Why panel.
 pub fn brief(state: &LabState) -> Html {
+    if let Some((_, introduction)) = state.introduction() {
+        return html! { <p class="brief">{ introduction }</p> };
+    }
     if let Some(stall) = state.run.stall_line.shown() {
         return stall_line(state, stall);
     }

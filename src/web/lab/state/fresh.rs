@@ -1,0 +1,121 @@
+//! A lab that has been opened without a run, and in which the reader has not acted yet.
+
+use super::LabState;
+use crate::web::action::UiAction;
+use quorarium_core::language::tr;
+use quorarium_core::link::Query;
+use quorarium_core::link::ready::ReadyLab;
+
+/// True if an address names only a lab, and perhaps its picture.
+pub fn is_bare(query: &Query) -> bool {
+    let mut names = query.parameters().iter().map(|parameter| parameter.name());
+    names.all(|name| name == "picture" || ReadyLab::named(name).is_some())
+}
+
+/// What the run was like when the lab opened.
+pub(super) struct Fresh {
+    actions: u64,
+    /// True for a service that has already started up.
+    is_ready_service: bool,
+}
+
+impl LabState {
+    /// Treats the run as fresh, and plays it unless the reader has asked for stillness or nothing would happen.
+    pub(crate) fn start_fresh(&mut self) {
+        if self.view_options.is_presenting {
+            return;
+        }
+
+        let (session, scene) = (self.run.session(), &self.run.shown.scene);
+        let is_ready_service = scene.service.is_some() && scene.leader().is_some();
+        self.fresh = Some(Fresh { actions: session.world().actions(), is_ready_service });
+        let is_still = self.playback.reduced_motion || session.next_due().is_none();
+        if !is_still && !self.playback.is_playing {
+            self.apply(UiAction::TogglePlay);
+        }
+    }
+
+    /// True until the reader's first action.
+    pub(crate) fn is_fresh(&self) -> bool {
+        self.fresh
+            .as_ref()
+            .is_some_and(|fresh| fresh.actions == self.run.session().world().actions())
+    }
+
+    /// Ends the freshness if the reader does more than watch, select or open a menu.
+    pub(super) fn end_fresh_after(&mut self, action: &UiAction) {
+        use UiAction::{Close, Faster, Select, Sheet, Speed, TogglePlay};
+        if !matches!(action, TogglePlay | Speed(_) | Faster(_) | Select(_) | Sheet(_) | Close) {
+            self.fresh = None;
+        }
+    }
+
+    /// The headline and the sentence of a fresh service. The last step of its start-up would mean nothing to a newcomer.
+    pub(crate) fn introduction(&self) -> Option<(&'static str, &'static str)> {
+        self.fresh.as_ref().filter(|fresh| fresh.is_ready_service && self.is_fresh())?;
+        let write = tr!("Write something from the console, and watch it reach every server.");
+        Some(match self.run.session().protocol() {
+            _ if self.run.shown.scene.kubectl().is_some() => (
+                tr!("Kubernetes keeps your apps running."),
+                tr!(
+                    "It stores what should be running in etcd. Deploy an app from the console, and watch it start."
+                ),
+            ),
+            "zookeeper" => (tr!("ZooKeeper keeps the same data on three servers."), write),
+            _ => (tr!("etcd keeps the same keys on three servers."), write),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorarium_core::link::ready::READY_LABS;
+    use quorarium_core::session::open::open_scenario;
+
+    fn fresh(text: &str, prepare: fn(&mut LabState)) -> LabState {
+        let mut lab = LabState::new(open_scenario(text).unwrap().session);
+        prepare(&mut lab);
+        lab.start_fresh();
+        lab
+    }
+
+    #[test]
+    fn an_address_with_a_step_or_a_scenario_is_not_bare() {
+        let is_bare = |query: &str| is_bare(&Query::parse(query));
+        assert!(["", "kubernetes=1&", "picture=plain"].into_iter().all(is_bare));
+        assert!(!["k=0", "zab-3=1&k=4", "scenario=figure-8", "story=1"].into_iter().any(is_bare));
+    }
+
+    #[test]
+    fn a_fresh_lab_plays_unless_it_should_stand_still() {
+        let plays = |text, prepare| fresh(text, prepare).playback.is_playing;
+        assert!(plays("cluster raft 5\n", |_| {}));
+        assert!(!plays("cluster raft 5\n", |lab| lab.playback.reduced_motion = true));
+        assert!(!plays("cluster raft 5\n", |lab| lab.view_options.is_presenting = true));
+        assert!(!plays("cluster paxos 3\n", |_| {}));
+    }
+
+    #[test]
+    fn a_lab_stays_fresh_while_it_plays_and_not_after_an_action() {
+        let mut lab = fresh("cluster raft 5\n", |_| {});
+        (0..200).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
+        lab.apply(UiAction::TogglePlay);
+        assert!(lab.run.shown.scene.leader().is_some() && lab.is_fresh());
+
+        lab.apply(UiAction::Statement("crash A".to_string()));
+        lab.apply(UiAction::Seek(0));
+        assert!(!lab.is_fresh());
+    }
+
+    #[test]
+    fn each_service_introduces_itself_until_the_first_step() {
+        for ready in READY_LABS.iter().filter(|ready| ready.service != "zab") {
+            let mut lab = fresh(ready.scenario, |_| {});
+            assert!(lab.introduction().unwrap().0.contains(ready.title), "{}", ready.name);
+
+            lab.apply(UiAction::StepBy(1));
+            assert_eq!(lab.introduction(), None);
+        }
+    }
+}
