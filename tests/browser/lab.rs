@@ -344,3 +344,19 @@ fn only_a_fresh_lab_on_its_own_page_plays_at_once() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn a_fresh_lab_has_three_tags_from_its_election_until_the_first_action() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        page.open_as_reader("#/lab/raft").await?;
+        page.sees(".stage", "Drag to cut").await?;
+        assert_eq!(page.count(".move-tag").await?, 3);
+
+        page.press_labeled(".move-tag", "Crash").await?;
+        page.sees(".acts-now", "restart B").await?;
+        assert_eq!(page.count(".move-tag").await?, 0);
+        page.assert_no_console_errors().await
+    });
+}

@@ -22,6 +22,8 @@ pub(crate) mod dialogs;
 #[cfg(target_arch = "wasm32")]
 pub mod drawing;
 #[cfg(target_arch = "wasm32")]
+pub(super) mod first_tags;
+#[cfg(target_arch = "wasm32")]
 pub(super) mod focus;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod inspector;

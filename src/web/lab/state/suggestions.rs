@@ -62,7 +62,7 @@ pub fn suggestions(state: &LabState, has_extra: bool) -> Vec<Suggestion> {
 }
 
 /// Crashes the selected node, or else the latest leader, or else the running node with the most important role.
-fn crash(state: &LabState) -> Suggestion {
+pub(crate) fn crash(state: &LabState) -> Suggestion {
     let (scene, verb) = (&*state.run.shown.scene, tr!("Crash"));
     let rank = |node: &&NodeScene| match node.view.as_ref()?.glyph {
         Glyph::Hexagon => Some(0),
