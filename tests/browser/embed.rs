@@ -437,35 +437,38 @@ fn on_a_phone_a_sideways_stroke_cuts_and_a_vertical_swipe_scrolls_the_host() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.notes(&["figure", "epoch"]).await?;
 
-        // The stroke passes below the top node, and the swipe crosses the same links from below.
-        let below_top_node = async |id: &str| -> WebDriverResult<(i64, i64)> {
+        // The left edge of an embed, at a height between its two lowest rows of nodes.
+        let start = async |id: &str| -> WebDriverResult<(i64, i64)> {
             page.reach(id).await?;
             page.a_while().await?;
             let corner = format!(
                 "const box = frame('{id}').getBoundingClientRect(); return [box.x, box.y].map(Math.round)"
             );
             let (left, top): (i64, i64) = page.evaluate(&corner).await?.convert()?;
-            let node = async |page: &Page| page.middle(".stage [data-key=node-0] .body").await;
-            let (x, y) = page.inside(id, node).await?;
-            Ok((left + x, top + y + 40))
+            let lowest = async |page: &Page| page.middle(".stage [data-key=node-2] .body").await;
+            Ok((left + 10, top + page.inside(id, lowest).await?.1 - 42))
         };
 
-        let (x, y) = below_top_node("epoch").await?;
+        let at = start("epoch").await?;
         let before = page.stands("epoch").await?;
-        page.swipe((x - 100, y), (200, 0)).await?;
+        page.swipe(at, (300, 0)).await?;
         assert_eq!(page.stands("epoch").await?, before, "faults are off");
+        let refusal =
+            async |page: &Page| page.value("document.querySelector('.refusal').textContent").await;
+        assert_eq!(page.inside("epoch", refusal).await?, "");
 
-        let (x, y) = below_top_node("figure").await?;
+        // This swipe starts in the middle of the cluster, and crosses several links.
+        let (x, y) = start("figure").await?;
         let (before, scrolled) = (page.stands("figure").await?, page.value("scrollY").await?);
-        page.swipe((x - 60, y + 70), (0, -120)).await?;
+        page.swipe((x + 160, y + 25), (0, -120)).await?;
         page.until("the host scrolls", &format!("scrollY > {scrolled}")).await?;
         assert_eq!(page.stands("figure").await?, before);
         assert_eq!(page.inside("figure", async |page| page.count(".stroke").await).await?, 0);
 
         page.a_while().await?;
-        let (x, y) = below_top_node("figure").await?;
+        let at = start("figure").await?;
         let scrolled = page.value("scrollY").await?;
-        page.swipe((x - 100, y), (200, 0)).await?;
+        page.swipe(at, (300, 0)).await?;
         let wall =
             async |page: &Page| page.until("a wall", "document.querySelector('.barrier')").await;
         page.inside("figure", wall).await?;

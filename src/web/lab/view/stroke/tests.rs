@@ -166,13 +166,20 @@ fn a_stroke_that_misses_some_links_of_a_node_still_isolates_it() {
 
 #[test]
 fn a_stroke_cuts_a_curved_link_where_it_is_drawn() {
-    let picture = Picture::of("cluster raft 3; run 400ms; add D; run 50ms", LAPTOP);
-    let way = course(picture.shape(Target::Link(0, 3)).unwrap()).unwrap();
-    let top = way[way.len() / 2];
-    assert!(f64::from(top.y.0) < picture.place(NodeId(0)).unwrap()[1] - CLEARANCE);
+    let mut picture = Picture::of("cluster raft 3", LAPTOP);
+    let straight = picture.between(1, 2);
+    let link = picture.shapes.iter_mut().find(|shape| shape.key == "link-1-2").unwrap();
+    let Form::Group { parts } = &mut link.form else { panic!("a link is a group") };
+    let Shape { at: start, form: Form::Line { to }, .. } = parts[0] else { panic!("no line") };
 
-    let stroke = [-30, 30].map(|down| Point::new(top.x.0 + 5, top.y.0 + down));
-    assert_eq!(picture.statement(&stroke).as_deref(), Some("cut A-D"));
+    // The link from B to C now sags by 100 pixels.
+    let end = Point::new(to.x.0 - start.x.0, to.y.0 - start.y.0);
+    let pull = Point::new(end.x.0 / 2, end.y.0 / 2 + 2_000);
+    parts[0].form = Form::Path { data: format!("M0 0Q{pull} {end}") };
+    let lowest = |down| Point::new(start.x.0 + pull.x.0, start.y.0 + end.y.0 / 2 + 1_000 + down);
+
+    assert_eq!(picture.statement(&[lowest(-50), lowest(50)]).as_deref(), Some("cut B-C"));
+    assert_eq!(picture.cut(&straight), None);
 }
 
 #[test]
