@@ -304,7 +304,7 @@ impl Playable for LabPage {
             handle.changed();
         }
         self.lab.refresh();
-        self.lab.tags = first_tags::of(&self.lab.state);
+        self.lab.tags = first_tags::of(&self.lab.state, &self.lab.drawing);
     }
 
     fn after_render(&mut self) {

@@ -57,9 +57,7 @@ impl LabState {
         Some(match self.run.session().protocol() {
             _ if self.run.shown.scene.kubectl().is_some() => (
                 tr!("Kubernetes keeps your apps running."),
-                tr!(
-                    "It stores what should be running in etcd. Deploy an app from the console, and watch it start."
-                ),
+                tr!("It stores what should run in etcd. Deploy an app from the console."),
             ),
             "zookeeper" => (tr!("ZooKeeper keeps the same data on three servers."), write),
             _ => (tr!("etcd keeps the same keys on three servers."), write),

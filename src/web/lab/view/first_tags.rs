@@ -1,16 +1,18 @@
 //! The tags with which a fresh lab points out what to try: a crash, a write and a stroke.
 
+use super::drawing::Drawing;
 use super::pinning::Anchor;
 use super::tags::Tag;
+use crate::web::lab::state::LabState;
 use crate::web::lab::state::suggestions::{Suggestion, crash, suggestions};
-use crate::web::lab::state::{LabState, splits};
 use crate::web::widgets::icon;
 use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeSet;
+use quorarium_core::protocol::cluster::{NodeId, NodeSet};
 use quorarium_core::render::target::Target;
+use quorarium_core::session::scene::Scene;
 
 /// The tags, once the cluster can take a request. The first two repeat buttons of the bottom bar.
-pub fn of(state: &LabState) -> Vec<Tag> {
+pub fn of(state: &LabState, drawing: &Drawing) -> Vec<Tag> {
     let scene = &state.run.shown.scene;
     let awaits_leader = scene.needs_leader() && scene.leader().is_none();
     if !state.is_fresh() || awaits_leader || !state.has_lab_bar {
@@ -30,16 +32,28 @@ pub fn of(state: &LabState) -> Vec<Tag> {
     let request = suggestions(state, false).into_iter().next().filter(|_| scene.service.is_none());
     let write = request.and_then(|request| tag(request, Some(Target::Client(0))));
 
-    let members = scene.nodes_where(|node| node.program.is_none());
-    let follower = members.iter().filter(|node| Some(node.index()) != scene.leader()).last();
-    let cut = follower.map(NodeSet::from).and_then(|side| {
-        Some(Tag {
-            anchor: Anchor::Cut([side, members - side]),
-            icon: icon::SCISSORS,
-            label: tr!("Drag to cut").to_string(),
-            action: format!("do partition {}", splits::groups(scene, side)?),
-            is_main: false,
-        })
+    [tag(crash(state), None), write, cut(scene, drawing)].into_iter().flatten().collect()
+}
+
+/// The tag on a link between members. It prefers a steep link, because a finger has to start its stroke sideways.
+fn cut(scene: &Scene, drawing: &Drawing) -> Option<Tag> {
+    let is_member = |place: usize| scene.nodes[place].program.is_none();
+    let links = drawing.shapes.iter().filter_map(|shape| match shape.key.parse() {
+        Ok(Target::Link(from, to)) if is_member(from) && is_member(to) => Some([from, to]),
+        _ => None,
     });
-    [tag(crash(state), None), write, cut].into_iter().flatten().collect()
+    let is_steep = |ends: &[usize; 2]| {
+        let [from, to] = ends.map(|place| drawing.place(Target::Node(place)).unwrap_or_default());
+        from.y.0.abs_diff(to.y.0) > from.x.0.abs_diff(to.x.0)
+    };
+
+    let ends = links.max_by_key(is_steep)?;
+    let [from, to] = ends.map(|place| &scene.nodes[place].name);
+    Some(Tag {
+        anchor: Anchor::Cut(ends.map(|place| NodeSet::from(NodeId(place as u8)))),
+        icon: icon::SCISSORS,
+        label: tr!("Drag to cut").to_string(),
+        action: format!("do cut {from}-{to}"),
+        is_main: false,
+    })
 }
