@@ -68,7 +68,10 @@ pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>)
             }
             Anchor::Between(sides) => Vec::from_iter(stage.border(sides).map(|ends| middle(&ends))),
             Anchor::Cut(sides) => stage.border(sides).map_or(Vec::new(), |ends| {
-                element.previous_element_sibling().inspect(|line| stretch(line, &ends));
+                if let Some(line) = element.previous_element_sibling() {
+                    stretch(&line, &ends);
+                    obstacles.push(stage.area(&line));
+                }
                 ends.to_vec()
             }),
         };
