@@ -142,9 +142,12 @@ impl LabParts<'_> {
                 return (reader.words)(state);
             }
             let lesson = state.sharing.from_lesson.as_ref().map(|origin| origin.player.lesson());
-            let headline = &lesson.map_or(headline.clone(), |lesson| lesson.with_names(headline));
+            let headline = &match (state.introduction(), lesson) {
+                (Some((headline, _)), _) => headline,
+                (None, Some(lesson)) => lesson.with_names(headline),
+                (None, None) => headline.clone(),
+            };
 
-            let headline = state.introduction().map_or(headline.as_str(), |(headline, _)| headline);
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.
             let has_notes = !state.reader.is_on() && state.view_options.shown_story().is_none()
                 && (state.run.departure.is_some() || !state.run.session().stops().is_empty());

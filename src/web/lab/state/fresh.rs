@@ -51,16 +51,20 @@ impl LabState {
     }
 
     /// The headline and the sentence of a fresh service. The last step of its start-up would mean nothing to a newcomer.
-    pub(crate) fn introduction(&self) -> Option<(&'static str, &'static str)> {
+    pub(crate) fn introduction(&self) -> Option<(String, &'static str)> {
         self.fresh.as_ref().filter(|fresh| fresh.is_ready_service && self.is_fresh())?;
-        let write = tr!("Write something from the console, and watch it reach every server.");
-        Some(match self.run.session().protocol() {
-            _ if self.run.shown.scene.kubectl().is_some() => (
-                tr!("Kubernetes keeps your apps running."),
+        Some(match self.run.shown.scene.kubectl() {
+            Some(_) => (
+                tr!("Kubernetes keeps your apps running.").to_string(),
                 tr!("It stores what should run in etcd. Deploy an app from the console."),
             ),
-            "zookeeper" => (tr!("ZooKeeper keeps the same data on three servers."), write),
-            _ => (tr!("etcd keeps the same keys on three servers."), write),
+            None => (
+                tr!(
+                    "{service} keeps the same data on three servers.",
+                    service = self.run.lab_title()
+                ),
+                tr!("Write something from the console, and watch it reach every server."),
+            ),
         })
     }
 }

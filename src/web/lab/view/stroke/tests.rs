@@ -1,8 +1,5 @@
 //! Draws strokes on the pictures that the labs really show.
 
-// A difference in the last bit is far smaller than the shaking of these strokes.
-#![allow(clippy::disallowed_methods)]
-
 use super::*;
 use quorarium_core::render::Frame;
 use quorarium_core::render::description::Description;
@@ -61,6 +58,17 @@ fn point([x, y]: [f64; 2]) -> Point {
     Point::new(x as i32, y as i32)
 }
 
+fn norm(x: f64, y: f64) -> f64 {
+    (x * x + y * y).sqrt()
+}
+
+/// The cosine and the sine of an angle, by doubling a tiny one. The library's functions differ between platforms.
+fn direction(angle: f64) -> [f64; 2] {
+    const DOUBLINGS: u32 = 20;
+    let tiny = [1.0, angle / f64::from(1 << DOUBLINGS)];
+    (0..DOUBLINGS).fold(tiny, |[cos, sin], _| [cos * cos - sin * sin, 2.0 * cos * sin])
+}
+
 /// A linear congruential generator, so that every run draws the same strokes.
 struct Hand(u64);
 
@@ -77,17 +85,19 @@ impl Hand {
         let places = Vec::from_iter(nodes.filter_map(|node| Some((node, picture.place(node)?))));
         let mut pick = || places[self.between(0.0, places.len() as f64) as usize].1;
         let ([x1, y1], [x2, y2]) = (pick(), pick());
-        let (center, tilt) = ([x1.midpoint(x2), y1.midpoint(y2)], (y2 - y1).atan2(x2 - x1));
+        let (center, apart) = ([x1.midpoint(x2), y1.midpoint(y2)], norm(x2 - x1, y2 - y1));
+        let [cos, sin] =
+            if apart > 0.0 { [(x2 - x1) / apart, (y2 - y1) / apart] } else { [1.0, 0.0] };
         let short = self.between(450.0, 800.0);
-        let long = short + (x2 - x1).hypot(y2 - y1) / 2.0;
+        let long = short + apart / 2.0;
 
         let mut inside = NodeSet::EMPTY;
         for (node, [x, y]) in &places {
             let (right, down) = (x - center[0], y - center[1]);
-            let along = right * tilt.cos() + down * tilt.sin();
-            let aside = down * tilt.cos() - right * tilt.sin();
+            let along = right * cos + down * sin;
+            let aside = down * cos - right * sin;
             let is_within =
-                |grown: f64| (along / (long + grown)).hypot(aside / (short + grown)) < 1.0;
+                |grown: f64| norm(along / (long + grown), aside / (short + grown)) < 1.0;
             if is_within(-CLEARANCE) {
                 inside.insert(*node);
             } else if is_within(CLEARANCE) {
@@ -99,11 +109,11 @@ impl Hand {
         let sweep = TAU * self.between(0.75, 1.2) * self.between(-1.0, 1.0).signum();
         let stroke = (0..=40).map(|index| {
             let done = f64::from(index) / 40.0;
-            let (angle, grown) = (start + sweep * done, drift * done);
-            let (along, aside) = ((long + grown) * angle.cos(), (short + grown) * angle.sin());
+            let (heading, grown) = (direction(start + sweep * done), drift * done);
+            let (along, aside) = ((long + grown) * heading[0], (short + grown) * heading[1]);
             point([
-                center[0] + along * tilt.cos() - aside * tilt.sin() + self.between(-80.0, 80.0),
-                center[1] + along * tilt.sin() + aside * tilt.cos() + self.between(-80.0, 80.0),
+                center[0] + along * cos - aside * sin + self.between(-80.0, 80.0),
+                center[1] + along * sin + aside * cos + self.between(-80.0, 80.0),
             ])
         });
         (1..places.len()).contains(&inside.len()).then_some((inside, stroke.collect()))
