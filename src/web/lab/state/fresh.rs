@@ -59,10 +59,7 @@ impl LabState {
                 tr!("It stores what should run in etcd. Deploy an app from the console."),
             ),
             None => (
-                tr!(
-                    "{service} keeps the same data on three servers.",
-                    service = self.run.lab_title()
-                ),
+                tr!("{service} keeps the same data on three servers.", service = self.run.title()),
                 tr!("Write something from the console, and watch it reach every server."),
             ),
         })
