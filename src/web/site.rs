@@ -291,7 +291,9 @@ mod tests {
             let help = help(&Route::parse(&address)).expect(&address);
             let (name, anchor) = help.split_once(".html").unwrap();
             let text = std::fs::read_to_string(format!("docs/{name}.md")).expect(help);
-            let mut headings = text.lines().filter_map(|it| it.strip_prefix("## "));
+            let mut headings = text
+                .lines()
+                .filter_map(|line| line.strip_prefix("## ").or(line.strip_prefix("### ")));
             let is_it = |it: &str| format!("#{}", it.to_lowercase().replace(' ', "-")) == anchor;
             assert!(anchor.is_empty() || headings.any(is_it), "{help}");
         }

@@ -108,8 +108,18 @@ impl Page {
         self.when_drawn("document.querySelector('.reasons') !== null").await?.convert()
     }
 
+    /// Goes on to the inspector, if a click on an object has opened its bubble.
+    pub async fn open_inspector(&self) -> WebDriverResult<()> {
+        self.until("a bubble or a panel", "document.querySelector('.bubble, .panel')").await?;
+        if self.count(".bubble").await? > 0 {
+            self.press(".all-variables").await?;
+        }
+        Ok(())
+    }
+
     /// Clicks a control of the inspector, after opening Selected and More if necessary.
     pub async fn press_in_panel(&self, selector: &str, label: &str) -> WebDriverResult<()> {
+        self.open_inspector().await?;
         if self.has_opened_why().await? {
             self.press(".panel [data-do='panel target']").await?;
         }

@@ -49,7 +49,8 @@ fn claim(told: &WhatIf, session: &Session) -> Option<Text> {
 
     let (world, protocol) = (session.world(), session.protocol());
     let (asserts, facts) = match &told.ending {
-        Ending::Elected(node) => {
+        // Any other sentence about an election is the protocol's own headline, which is checked at its step.
+        Ending::Elected(node) if told.headline != session.headline().1 => {
             let (name, number) =
                 (world.cluster().name(*node), world.status(*node).unwrap().epoch.number);
             let number = match protocol {
@@ -60,6 +61,7 @@ fn claim(told: &WhatIf, session: &Session) -> Option<Text> {
             (if protocol == "zab" { ELECTED } else { ELECTED_IN }, facts)
         }
         Ending::Decided(cell) => {
+            assert!(!told.headline.contains(" 0 of "), "{told:?}");
             let place = match protocol {
                 "zab" => Value::Word(cell.number.clone()),
                 _ => Value::from_text(&cell.index.to_string()),
@@ -193,12 +195,7 @@ fn each_kind_of_ending_has_its_sentence() {
     let raft = "cluster raft 3; timers manual; network manual; timeout A; settle";
     let paxos = "cluster paxos proposers=2 acceptors=3; propose P1 tea; settle";
     let cases = [
-        (
-            raft,
-            "crash A",
-            " is elected, and leads term 2.",
-            "You crashed A, and then the cluster ran on.",
-        ),
+        (raft, "crash A", "term 2", "You crashed A, and then the cluster ran on."),
         (
             raft,
             "isolate C",

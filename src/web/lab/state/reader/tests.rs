@@ -187,11 +187,7 @@ fn a_what_if_tells_its_outcome_only_once_the_picture_has_come_to_it() {
 
     (0..600).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
     moves::follow(&mut lab);
-    assert!(
-        lab.spoken().contains("is elected, and leads term 2. You crashed A"),
-        "{}",
-        lab.spoken()
-    );
+    assert!(lab.spoken().contains("You crashed A, and then"), "{}", lab.spoken());
     assert!(lab.run.shown.scene.leader().is_some_and(|leader| leader != 0));
 }
 

@@ -5,7 +5,9 @@
 use super::answer::can_elect;
 use super::retries::Retries;
 use super::trial::{self, Trial};
-use super::wait::{Wait, committed_at, has_entry, has_leaders, lacks_leader, working_leader};
+use super::wait::{
+    Wait, cell_at, committed_at, has_entry, has_leaders, lacks_leader, working_leader,
+};
 use super::{cause, remedy};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId};
@@ -216,30 +218,23 @@ fn answer_of(world: &World, client: ClientId) -> Option<Ending> {
 
 /// The sentence for an ending, unless the protocol's own headline says it.
 fn headline(world: &World, ending: &Ending, names_terms: bool) -> Option<String> {
-    let vocabulary = world.protocol().profile().vocabulary;
-    let decided = lookup(vocabulary.decided);
+    let decided = lookup(world.protocol().profile().vocabulary.decided);
 
     Some(match ending {
-        Ending::Elected(node) if names_terms => {
-            let (leader, number) = (world.cluster().name(*node), world.status(*node)?.epoch.number);
-            let number = if vocabulary.letter.is_empty() {
-                vocabulary.number(number, leader)
-            } else {
-                number.to_string()
-            };
-            tr!(
-                "{leader} is elected, and leads {term} {number}.",
-                leader,
-                term = lookup(vocabulary.epoch),
-                number
-            )
-        }
+        // Each protocol has its own words for a new term, ballot, epoch or view.
+        Ending::Elected(_) if names_terms => return None,
         Ending::Elected(node) => {
             tr!("{leader} is elected as the leader.", leader = world.cluster().name(*node))
         }
         Ending::Decided(cell) => {
             let voters = world.voters();
-            let have = voters.iter().filter(|node| has_entry(world, *node, cell)).count();
+            // The observer's record of an entry may lack the number under which the nodes store it.
+            let mut copies = voters.iter().filter_map(|node| cell_at(world, node, cell.index));
+            let stored = copies.find(|copy| copy.committed && copy.label == cell.label);
+            let have = voters
+                .iter()
+                .filter(|node| has_entry(world, *node, stored.as_ref().unwrap_or(cell)))
+                .count();
             let command = written(cell.name());
             tr!(
                 "{command} is {decided}, and {have} of {all} nodes have it.",
