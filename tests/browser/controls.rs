@@ -111,7 +111,7 @@ impl Page {
     /// Goes on to the inspector, if a click on an object has opened its bubble.
     pub async fn open_inspector(&self) -> WebDriverResult<()> {
         self.until("a bubble or a panel", "document.querySelector('.bubble, .panel')").await?;
-        if self.count(".bubble").await? > 0 {
+        if self.is_true("document.querySelector('.bubble')").await? {
             self.press(".all-variables").await?;
         }
         Ok(())

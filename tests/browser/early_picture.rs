@@ -31,6 +31,8 @@ async fn first_frame(page: &Page, root: &str) -> WebDriverResult<(Vec<String>, V
 
 /// Opens an address, and returns how many pixels the stage and its nodes move when the program takes over.
 async fn movement(gate: &Gate, page: &Page, address: &str) -> WebDriverResult<[f64; 2]> {
+    // A fresh lab would otherwise play on from its first frame.
+    page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
     gate.hold(page, address).await?;
     page.until("the early picture", IS_SHOWN).await?;
     assert!(

@@ -118,7 +118,7 @@ fn a_page_that_the_language_does_not_cover_is_english_and_says_so() {
             ("#/compare/lost-leader", "en", "Share"),
         ] {
             page.evaluate(&format!("location.hash = '{address}'")).await?;
-            page.sees(".top", words).await?;
+            page.sees("#app", words).await?;
             assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
             assert_eq!(page.is_true("document.querySelector('.untranslated')").await?, tag == "en");
         }

@@ -119,10 +119,10 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         page.keys("1").await?;
         page.keys(".").await?;
         page.until("an answer", "document.querySelector('.feedback')").await?;
-        let before = page.fingerprint().await?;
+        let before = page.step().await?;
         page.find(By::Css("[data-do='guide lab']")).await?.click().await?;
         page.until("the lab", "document.querySelector('.lab .acts-now')").await?;
-        assert_eq!(page.fingerprint().await?, before, "the lab has another history");
+        assert_eq!(page.step().await?, before, "the lab has another history");
         page.change("do crash C").await?;
         let changed = page.fingerprint().await?;
         page.find(By::Css("a.back")).await?.click().await?;

@@ -314,6 +314,7 @@ fn open_in_lab_brings_the_run_its_names_and_its_picture_and_lets_it_run() {
         page.sees(".stage", "candidate").await?;
 
         page.press_button("Back to the lesson").await?;
+        page.press_labeled(CONTINUE, "Back to the story").await?;
         assert_same(&stop, &page.stop().await?, "the lab");
         Ok(())
     });

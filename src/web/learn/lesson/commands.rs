@@ -285,13 +285,14 @@ impl LabLesson {
         }
     }
 
-    /// An attempt at a goal goes on with the lab's run. Anywhere else, the text describes only the story's own state.
+    /// The lab's run goes on as a what-if or as an attempt at a goal. If the reader has only looked at it, the story goes on.
     pub(super) fn return_from_lab(&mut self) {
         let (state, reading) = (&mut self.lab.state, &self.part.reading);
         state.choose_picture(None);
         if !reading.player.has_strayed(state.run.session()) {
             state.apply(UiAction::Seek(reading.player.stop()));
-        } else if !reading.is_at_goal() {
+        } else if !reading.is_at_goal() && state.run.session().last_step() == reading.player.stop()
+        {
             return self.return_to_story();
         }
         self.move_to_stop(false);

@@ -121,8 +121,11 @@ impl LabLesson {
 
         self.lab.allows_strokes = !is_at_goal || self.offered().contains(&Control::Partition);
 
-        // The hints of other goals send the reader to a node's timers or disk, which only the inspector has.
-        let has_bubbles = !self.is_presenting() && (!is_at_goal || lesson.overview().is_some());
+        // The hints of any other goal may send the reader to a node's timers or disk, which only the inspector has.
+        let offers = |control| self.offered().contains(&control);
+        let is_about_faults =
+            offers(Control::Crash) && offers(Control::Partition) && !offers(Control::Suggested);
+        let has_bubbles = !self.is_presenting() && (!is_at_goal || is_about_faults);
 
         let state = &mut self.lab.state;
         let mut invited = reading.invited_move(state.run.session());
