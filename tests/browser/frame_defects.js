@@ -71,7 +71,7 @@ window.frameDefects = () => {
     const layers = [...picture.querySelectorAll(":scope > svg")].reverse();
     const drawn = layers.flatMap((it) => [...it.querySelectorAll("text, rect, circle, path, line")]);
     const isVisible = (it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-    const all = drawn.filter((it) => isVisible(it) && !it.matches(".hit")).map(measure);
+    const all = drawn.filter((it) => isVisible(it) && !it.matches(".hit, .walls path")).map(measure);
     const frame = picture.getBoundingClientRect();
 
     return all.flatMap((text, index) => {

@@ -16,8 +16,7 @@ const OVERHANG: f64 = 56.0;
 const ANCHOR_WEIGHT: f64 = 10.0;
 
 /// The shapes that an element should not cover.
-const OBSTACLES: &str =
-    "[data-key^=node-], [data-key^=client-], [data-key^=log-], .role-label, .network-labels text";
+const OBSTACLES: &str = "[data-key^=node-], [data-key^=client-], [data-key^=message-], [data-key^=log-], .role-label, .network-labels text";
 
 #[derive(Clone, PartialEq)]
 pub enum Anchor {

@@ -125,7 +125,8 @@ impl LabLesson {
         let offers = |control| self.offered().contains(&control);
         let is_about_faults =
             offers(Control::Crash) && offers(Control::Partition) && !offers(Control::Suggested);
-        let has_bubbles = !self.is_presenting() && (!is_at_goal || is_about_faults);
+        let is_simple_goal = is_about_faults && lesson.overview().is_some();
+        let has_bubbles = !self.is_presenting() && (!is_at_goal || is_simple_goal);
 
         let state = &mut self.lab.state;
         let mut invited = reading.invited_move(state.run.session());
