@@ -47,12 +47,12 @@ impl Rewrite {
         let mut record = player.record(run);
         record.take(&|it| it.raw() == "none" && !self.lists_skipped);
         let place = format!("{}/{} at {record}", self.old.id, player.part() + 1);
-        let text = run.to_text();
-        record.push("run", &text);
+        record.push("run", &run.to_text());
 
         let (mut resumed, mut script) =
             Player::enter_on::<S>(self.new.clone(), player.part()).unwrap();
         let record = resumed.migrate(&record, S::from_text).unwrap_or(record);
+        let text: String = record.parsed("run").unwrap();
         if !resumed.resume(&record, &mut script, &mut S::from_text(&text).unwrap()) {
             return Some(format!("{place}: the run is lost"));
         }

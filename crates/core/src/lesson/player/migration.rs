@@ -1,10 +1,11 @@
-//! Carries a reader's record over to a part whose text has been rewritten around the same run.
+//! Carries a reader's record over to a part whose text has been rewritten around the same run, or around the same question.
 //!
 //! A record names questions and goals by the positions of their blocks, which change with every new paragraph.
 
 use super::resuming::parse_point;
 use super::{Pending, Player, ShownBlock};
 use crate::lesson::Block;
+use crate::lesson::reading::Run;
 use crate::link::Query;
 use crate::session::Simulation;
 
@@ -15,15 +16,14 @@ const RELEASED_QUESTIONS: [(u64, [usize; 2]); 2] = [
     (13_074_091_155_999_596_590, [4, 7]), // two-phase-commit-blocking/1
 ];
 
+/// The lessons that have other runs than in earlier releases, but the same questions, with at most one in a part.
+const RESTAGED: [&str; 3] = ["raft-overview", "paxos-overview", "zab-overview"];
+
 impl Player {
     /// The record with the positions that its blocks have now. Returns `None` if it fits already, or if the script no longer
-    /// reaches the state at which the reader stopped. `open` opens the text of the reader's run.
+    /// reaches the state at which the reader stopped, unless the lesson is a restaged one. `open` opens the text of the reader's run.
     #[doc(hidden)]
-    pub fn migrate<S: Simulation>(
-        &self,
-        record: &Query,
-        open: fn(&str) -> Option<S>,
-    ) -> Option<Query> {
+    pub fn migrate<S: Run>(&self, record: &Query, open: fn(&str) -> Option<S>) -> Option<Query> {
         if record.parsed("script") == Some(self.script_digest()) {
             return None;
         }
@@ -31,7 +31,32 @@ impl Player {
         let mut run = open(&record.parsed::<String>("run")?)?;
         run.add_names(self.lesson.names());
         let (player, mut script) = Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
-        Some(player.at_stop_of(record, &mut script, &mut run)?.adopt(record))
+        match player.at_stop_of(record, &mut script, &mut run) {
+            Some(player) => Some(player.adopt(record)),
+            None => self.restage::<S>(record),
+        }
+    }
+
+    /// A record on today's run, with the reader's choice and with the words of their passage.
+    fn restage<S: Run>(&self, record: &Query) -> Option<Query> {
+        RESTAGED.contains(&self.lesson.id.as_str()).then_some(())?;
+        let (mut player, mut script) =
+            Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
+
+        if let [question] = positions(record, "choice")[..] {
+            while matches!(player.pending(), Pending::Moves(_)) {
+                player.go_on(&mut script).ok()?;
+            }
+            player.choose(record.parsed(&format!("choice{question}"))?);
+            if record.parsed("waits") != Some(question) {
+                player.go_on(&mut script).ok()?;
+            }
+        }
+
+        let mut migrated = player.record(&script);
+        migrated.push("run", &script.to_text());
+        record.parsed::<String>("passage").iter().for_each(|words| migrated.push("passage", words));
+        Some(migrated)
     }
 
     /// Plays the script up to the state from which the reader's own run went on.
