@@ -59,7 +59,10 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     for ready in &READY_LABS {
         let opened = open_scenario(ready.scenario).map_err(|it| Failure::invalid(it.message))?;
-        let state = LabState::new(opened.session);
+        let mut state = LabState::new(opened.session);
+        // A fresh service opens on its introduction, and a still must not begin to play.
+        state.playback.reduced_motion = true;
+        state.start_fresh();
         all.insert(format!("lab/{}", ready.name), lab(ready.title, state).json());
     }
     for entry in lessons() {

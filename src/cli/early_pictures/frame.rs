@@ -24,7 +24,9 @@ pub fn lesson_header(title: &str) -> String {
 /// The headline, an empty stage and the caption.
 pub fn stagebox(state: &LabState, has_console: bool) -> String {
     let (run, scene) = (&state.run, &state.run.shown.scene);
+    let introduction = state.introduction();
     let brief = match run.explanation_at(scene.step) {
+        _ if let Some((_, sentence)) = &introduction => escaped(sentence),
         Some(told) => format!("<b>{}</b> {}", escaped(&told.says), escaped(&told.why)),
         None => escaped(&run.advice()),
     };
@@ -50,7 +52,7 @@ pub fn stagebox(state: &LabState, has_console: bool) -> String {
             format!("{brief}<div class=\"scenario-note\">{}</div>", note.unwrap_or_default()),
         ),
     };
-    let headline = &scene.headline;
+    let headline = introduction.as_ref().map_or(&scene.headline, |(headline, _)| headline);
     format!(
         "<div class=\"stagebox\"><div class=\"{class}\"><p class=\"headline\" data-length=\"{}\">{}</p>{below}</div>{stage}</div>",
         headline::length(headline),

@@ -21,7 +21,8 @@ pub(super) struct Fresh {
 
 impl LabState {
     /// Treats the run as fresh, and plays it unless the reader has asked for stillness or nothing would happen.
-    pub(crate) fn start_fresh(&mut self) {
+    #[doc(hidden)]
+    pub fn start_fresh(&mut self) {
         if self.view_options.is_presenting {
             return;
         }
@@ -51,7 +52,8 @@ impl LabState {
     }
 
     /// The headline and the sentence of a fresh service. The last step of its start-up would mean nothing to a newcomer.
-    pub(crate) fn introduction(&self) -> Option<(String, &'static str)> {
+    #[doc(hidden)]
+    pub fn introduction(&self) -> Option<(String, &'static str)> {
         self.fresh.as_ref().filter(|fresh| fresh.is_ready_service && self.is_fresh())?;
         Some(match self.run.shown.scene.kubectl() {
             Some(_) => (
