@@ -47,7 +47,7 @@ use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use ask::Ask;
 use console::Console;
-use hands_on::{Deed, HandsOn};
+use hands_on::{HandsOn, LastAction};
 use inquiry::{Inquiry, Topic};
 use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
@@ -447,10 +447,11 @@ impl LabState {
         if position == run.session().last_step() && waited > Micros::ZERO {
             let _ = run.session_mut().perform(&Statement::Run(waited));
         }
-        let deed = changes(statement).then(|| Deed(Move::of(statement, run.session().world())));
+        let action =
+            changes(statement).then(|| LastAction(Move::of(statement, run.session().world())));
         match run.session_mut().perform(statement) {
             Ok(()) => {
-                self.hands_on.deed = deed;
+                self.hands_on.last_action = action;
                 self.view_options.selected.take_if(|target| self.hands_on.bubble == Some(*target));
                 run.forget_after(position);
                 self.sharing.address.forget_moment();

@@ -22,16 +22,16 @@ pub(crate) struct HandsOn {
     pub is_from_host: bool,
     pub(super) bubble: Option<Target>,
     /// The action that has just changed the run.
-    pub(super) deed: Option<Deed>,
+    pub(super) last_action: Option<LastAction>,
     what_if: Option<Progress>,
 }
 
 /// An action that has changed the run. Those that only the inspector offers are no moves.
-pub(super) struct Deed(pub Option<Move>);
+pub(super) struct LastAction(pub Option<Move>);
 
 enum Progress {
     /// The code that plays it is still being downloaded.
-    Wanted(Deed),
+    Wanted(LastAction),
     Played {
         told: Box<WhatIf>,
         from: u64,
@@ -114,19 +114,21 @@ impl LabState {
 
     /// Performs a line, and lets a what-if follow it. Returns false if the line has not changed the run.
     pub(crate) fn begin_what_if(&mut self, line: String) -> bool {
-        self.hands_on.deed = None;
+        self.hands_on.last_action = None;
         self.apply(UiAction::Statement(line));
-        let Some(deed) = self.hands_on.deed.take() else { return false };
+        let Some(action) = self.hands_on.last_action.take() else { return false };
 
         self.pause();
         (self.view_options.panel, self.view_options.selected) = (None, None);
-        self.hands_on.what_if = Some(Progress::Wanted(deed));
+        self.hands_on.what_if = Some(Progress::Wanted(action));
         true
     }
 
     /// Plays the what-if that is waiting. `names_terms` is false until the reader has learned about terms.
     pub(crate) fn play_what_if(&mut self, names_terms: bool) {
-        let Some(Progress::Wanted(Deed(action))) = self.hands_on.what_if.take() else { return };
+        let Some(Progress::Wanted(LastAction(action))) = self.hands_on.what_if.take() else {
+            return;
+        };
         let from = self.run.step();
         self.let_run();
 
