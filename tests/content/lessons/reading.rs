@@ -3,7 +3,7 @@
 use super::{COURSE, gather, source};
 use crate::support::program::folder;
 use flate2::read::GzDecoder;
-use quorarium::lesson::collection::assemble;
+use quorarium::lesson::collection::{self, assemble};
 use quorarium::lesson::passage::{Kind, Passage};
 use quorarium::lesson::player::{Player, ShownBlock, perform};
 use quorarium::lesson::prose::Prose;
@@ -96,6 +96,17 @@ fn frozen() -> Vec<Rc<Lesson>> {
     compiled.map(|path| Rc::new(Lesson::from_bytes(&fs::read(path).unwrap()).unwrap())).collect()
 }
 
+/// The lessons of a0462045, unpacked into a scratch folder with this name.
+fn released_files(name: &str) -> Vec<collection::File> {
+    let root = folder(name);
+    let archive = File::open("tests/data/frozen/lessons-a0462045.tar.gz").unwrap();
+    tar::Archive::new(GzDecoder::new(archive)).unpack(&root).unwrap();
+
+    let mut files = Vec::new();
+    gather(&root, &mut files);
+    files
+}
+
 fn played_parts(lesson: &Lesson) -> impl Iterator<Item = usize> {
     (0..lesson.parts.len()).filter(|part| lesson.parts[*part].exercise().is_none())
 }
@@ -167,13 +178,7 @@ fn a_built_in_lesson_shows_each_block_once_and_back_undoes_continue() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn the_passages_of_a_released_lesson_have_each_block_once() {
-    let root = folder("released-passages");
-    let archive = File::open("tests/data/frozen/lessons-a0462045.tar.gz").unwrap();
-    tar::Archive::new(GzDecoder::new(archive)).unpack(&root).unwrap();
-    let mut files = Vec::new();
-    gather(&root, &mut files);
-
-    let released = assemble(&files).lessons;
+    let released = assemble(&released_files("released-passages")).lessons;
     assert!(released.len() >= 59);
     for lesson in released.iter().map(|(_, source)| &source.lesson) {
         for part in played_parts(lesson) {
@@ -305,6 +310,40 @@ fn a_reader_in_a_what_if_returns_to_the_state_of_the_text() {
     assert!(reopened.reading.is_in_what_if() && reopened.screen() == reader.screen());
     reopened.run = reopened.reading.return_to_story(&mut reopened.run).unwrap();
     assert!(!reopened.reading.is_in_what_if() && reopened.screen() == before);
+}
+
+#[test]
+fn a_run_made_in_a_released_overview_opens_as_a_what_if_although_the_script_is_new() {
+    let mut files = released_files("released-overviews");
+    files.retain(|file| file.path.ends_with("-overview.md"));
+    assert_eq!(files.len(), 3);
+
+    for old in files.iter().map(|file| lesson(&file.text)) {
+        let new = built_in_named(&old.id);
+        let stops = (0..old.own_parts())
+            .flat_map(|part| (0..old.passages(part).len()).map(move |index| (part, index)));
+        for (part, index) in stops {
+            let mut reader = Reader::<Session>::open(&old, part);
+            reader.go_to(index);
+            if reader.reading.is_at_goal() {
+                continue;
+            }
+            perform(&mut reader.run, "run 20ms\nset loss 10%").unwrap();
+            reader.reading.follow_action();
+
+            // The second reload reads what the first one has written.
+            let place = format!("{}/{part} at {index}", old.id);
+            let mut reopened = reader.reopened_in(&new).reopened_in(&new);
+            assert!(reopened.reading.is_in_what_if(), "{place}");
+            assert_eq!(reopened.run.fingerprint(), reader.run.fingerprint(), "{place}");
+
+            let story = reopened.reading.return_to_story(&mut reopened.run);
+            let mut untouched = Reader::<Session>::open(&new, part);
+            untouched.go_to(reopened.reading.at());
+            let story = story.unwrap_or(reopened.run);
+            assert_eq!(story.fingerprint(), untouched.run.fingerprint(), "{place}");
+        }
+    }
 }
 
 #[test]

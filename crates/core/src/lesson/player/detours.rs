@@ -13,8 +13,7 @@ impl Player {
 
     /// True if the run has gone on from the script's stop, or is on another branch. Looking at an earlier step does not count.
     pub fn has_strayed(&self, session: &dyn Simulation) -> bool {
-        let here = session.point();
-        here.branch != self.stop.branch || here.at > self.stop.at
+        session.point().is_beyond(&self.stop)
     }
 
     /// Returns to the point at which the script waits, or from which the open goals are attempted. It uses a new branch, so

@@ -30,15 +30,17 @@ impl Player {
 
         let mut run = open(&record.parsed::<String>("run")?)?;
         run.add_names(self.lesson.names());
+        let has_acted = run.point().is_beyond(&parse_point(&record.parsed::<String>("stop")?)?);
+
         let (player, mut script) = Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
         match player.at_stop_of(record, &mut script, &mut run) {
             Some(player) => Some(player.adopt(record)),
-            None => self.restage::<S>(record),
+            None => self.restage::<S>(record, has_acted),
         }
     }
 
-    /// A record on today's run, with the reader's choice and with the words of their passage.
-    fn restage<S: Run>(&self, record: &Query) -> Option<Query> {
+    /// A record on today's script, with the reader's choice. If they have acted on the old run, that stays as a what-if.
+    fn restage<S: Run>(&self, record: &Query, has_acted: bool) -> Option<Query> {
         RESTAGED.contains(&self.lesson.id.as_str()).then_some(())?;
         let (mut player, mut script) =
             Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
@@ -47,14 +49,22 @@ impl Player {
             while matches!(player.pending(), Pending::Moves(_)) {
                 player.go_on(&mut script).ok()?;
             }
-            player.choose(record.parsed(&format!("choice{question}"))?);
+            if let Some(choice) = record.parsed(&format!("choice{question}")) {
+                player.choose(choice);
+            }
             if record.parsed("waits") != Some(question) {
                 player.go_on(&mut script).ok()?;
             }
         }
 
+        if has_acted {
+            // The story's stop is on no branch of that run, so the way back to it plays the script again.
+            player.stop.branch.clear();
+        }
+
+        let run = if has_acted { record.parsed("run")? } else { script.to_text() };
         let mut migrated = player.record(&script);
-        migrated.push("run", &script.to_text());
+        migrated.push("run", &run);
         record.parsed::<String>("passage").iter().for_each(|words| migrated.push("passage", words));
         Some(migrated)
     }

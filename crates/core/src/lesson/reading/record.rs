@@ -57,8 +57,9 @@ impl Reading {
         // The oldest records lack this key, and others have it although the reader had not acted yet.
         let is_in_what_if =
             has_strayed && record.parsed("taken-over").unwrap_or(!self.is_own_run(index));
-        if is_in_what_if && index <= self.at {
-            (self.at, self.is_in_what_if) = (index, true);
+        if is_in_what_if {
+            // A rewrite may have moved the reader's words beyond the state at which they acted.
+            (self.at, self.is_in_what_if) = (index.min(self.at), true);
             self.show();
             return Some(run);
         }

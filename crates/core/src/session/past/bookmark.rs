@@ -42,4 +42,9 @@ impl BranchPoint {
     pub fn of(session: &Session) -> BranchPoint {
         BranchPoint { branch: Bookmark::of(session).branch, at: HistoryPoint::of(session.world()) }
     }
+
+    /// True if it is later than another point, or on another branch.
+    pub(crate) fn is_beyond(&self, other: &BranchPoint) -> bool {
+        self.branch != other.branch || self.at > other.at
+    }
 }
