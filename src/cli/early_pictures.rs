@@ -59,10 +59,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     for ready in &READY_LABS {
         let opened = open_scenario(ready.scenario).map_err(|it| Failure::invalid(it.message))?;
-        let mut state = LabState::new(opened.session);
-        // A fresh service opens on its introduction, and a still must not begin to play.
-        state.playback.reduced_motion = true;
-        state.start_fresh();
+        let state = LabState::new(opened.session);
         all.insert(format!("lab/{}", ready.name), lab(ready.title, state).json());
     }
     for entry in lessons() {
@@ -78,7 +75,11 @@ fn fresh_state(entry: &ProtocolEntry) -> Result<LabState, String> {
     LabState::fresh(protocol, SEED, &[])
 }
 
-fn lab(title: &str, state: LabState) -> Picture {
+fn lab(title: &str, mut state: LabState) -> Picture {
+    // A fresh service opens on its introduction, and a still must not begin to play.
+    state.playback.reduced_motion = true;
+    state.start_fresh();
+
     let has_console = state.run.shown.scene.service.is_some();
     let html = format!(
         "<div class=\"early app lab lab-page\">{}{}{}</div>",

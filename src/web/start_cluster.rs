@@ -60,10 +60,11 @@ pub(super) fn narration(
             format!("{} {}", scene.headline, tr!("Click the cut to heal the network."))
         }
         (Some(leader), _, None) if !is_disturbed => {
-            tr!(
+            let opening = tr!(
                 "{leader} replicates each write to the others. This is real Raft, running live.",
                 leader
-            )
+            );
+            format!("{opening} {}", tr!("Drag across links to cut them."))
         }
         (Some(leader), _, None) => {
             tr!(

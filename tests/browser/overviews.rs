@@ -338,7 +338,7 @@ impl Page {
     }
 
     /// Checks that the bubble of each node has no word that could be the name of a variable.
-    async fn check_bubbles(&self) -> WebDriverResult<()> {
+    pub async fn check_bubbles(&self) -> WebDriverResult<()> {
         let keys = "return [...document.querySelectorAll('.stage [data-key^=node-]')].map(node => node.dataset.key)";
         for key in self.evaluate(keys).await?.convert::<Vec<String>>()? {
             self.act(&format!("open {key}")).await?;

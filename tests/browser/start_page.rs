@@ -48,6 +48,17 @@ fn one_press_crashes_the_leader_and_its_successor_is_seen_to_be_elected() {
 }
 
 #[test]
+fn the_start_page_mentions_the_stroke_and_its_bubbles_name_no_variable() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("").await?;
+        page.sees(".narration", "Drag across links").await?;
+        page.check_bubbles().await
+    });
+}
+
+#[test]
 fn pause_is_remembered_and_reduced_motion_starts_paused() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

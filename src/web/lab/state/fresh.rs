@@ -15,8 +15,7 @@ pub fn is_bare(query: &Query) -> bool {
 /// What the run was like when the lab opened.
 pub(super) struct Fresh {
     actions: u64,
-    /// True for a service that has already started up.
-    is_ready_service: bool,
+    has_leader: bool,
 }
 
 impl LabState {
@@ -28,8 +27,8 @@ impl LabState {
         }
 
         let (session, scene) = (self.run.session(), &self.run.shown.scene);
-        let is_ready_service = scene.service.is_some() && scene.leader().is_some();
-        self.fresh = Some(Fresh { actions: session.world().actions(), is_ready_service });
+        let has_leader = scene.leader().is_some();
+        self.fresh = Some(Fresh { actions: session.world().actions(), has_leader });
         let is_still = self.playback.reduced_motion || session.next_due().is_none();
         if !is_still && !self.playback.is_playing {
             self.apply(UiAction::TogglePlay);
@@ -51,18 +50,30 @@ impl LabState {
         }
     }
 
-    /// The headline and the sentence of a fresh service. The last step of its start-up would mean nothing to a newcomer.
+    /// The headline and the sentence of a fresh service, whose start-up would mean nothing to a newcomer. A first election ends them.
     #[doc(hidden)]
     pub fn introduction(&self) -> Option<(String, &'static str)> {
-        self.fresh.as_ref().filter(|fresh| fresh.is_ready_service && self.is_fresh())?;
-        Some(match self.run.shown.scene.kubectl() {
+        let scene = &self.run.shown.scene;
+        let fresh = self.fresh.as_ref().filter(|_| scene.service.is_some() && self.is_fresh())?;
+        (fresh.has_leader == scene.leader().is_some()).then_some(())?;
+
+        Some(match scene.kubectl() {
             Some(_) => (
                 tr!("Kubernetes keeps your apps running.").to_string(),
                 tr!("It stores what should run in etcd. Deploy an app from the console."),
             ),
             None => (
-                tr!("{service} keeps the same data on three servers.", service = self.run.title()),
-                tr!("Write something from the console, and watch it reach every server."),
+                tr!(
+                    "{service} keeps the same data on {count} servers.",
+                    service = self.run.title(),
+                    count = scene.members().count()
+                ),
+                match fresh.has_leader {
+                    true => {
+                        tr!("Write something from the console, and watch it reach every server.")
+                    }
+                    false => tr!("They first elect a leader, which puts all writes in one order."),
+                },
             ),
         })
     }
@@ -118,5 +129,15 @@ mod tests {
             lab.apply(UiAction::StepBy(1));
             assert_eq!(lab.introduction(), None);
         }
+    }
+
+    #[test]
+    fn a_service_without_a_leader_introduces_itself_until_it_has_one() {
+        let mut lab = fresh("cluster zookeeper 5\n", |_| {});
+        assert_eq!(lab.introduction().unwrap().0, "ZooKeeper keeps the same data on 5 servers.");
+
+        (0..2_000).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
+        assert!(lab.is_fresh() && lab.run.shown.scene.leader().is_some());
+        assert_eq!(lab.introduction(), None);
     }
 }
