@@ -64,7 +64,7 @@ impl LiveLab {
         if let Some(stage) =
             self.drawing.stage.cast::<HtmlElement>().filter(|_| !anchors.is_empty())
         {
-            pinning::place(&stage, anchors.iter());
+            pinning::place(&stage, anchors.iter(), !self.state.playback.is_playing);
         }
     }
 

@@ -96,7 +96,13 @@ pub fn offer_healing(shapes: &mut Vec<Shape>, beside: &[Shape], scene: &Scene) {
     let mut walls = Vec::new();
     copy_walls(shapes, &mut walls);
     copy_walls(beside, &mut walls);
-    shapes.push(button("heal", "heals walls", walls));
+
+    // A node or a message that lies on a wall still gets its own clicks.
+    let is_object = |shape: &Shape| {
+        matches!(shape.key.parse(), Ok(Target::Node(_) | Target::Message(_) | Target::Client(_)))
+    };
+    let below_objects = shapes.iter().position(is_object).unwrap_or(shapes.len());
+    shapes.insert(below_objects, button("heal", "heals walls", walls));
 }
 
 /// Copies each wall, for the style sheet to make it wide enough to hit. The thin walls between logs would cover entries.

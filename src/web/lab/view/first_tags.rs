@@ -15,7 +15,9 @@ use quorarium_core::session::scene::Scene;
 pub fn of(state: &LabState, drawing: &Drawing) -> Vec<Tag> {
     let scene = &state.run.shown.scene;
     let awaits_leader = scene.needs_leader() && scene.leader().is_none();
-    if !state.is_fresh() || awaits_leader || !state.has_lab_bar {
+    // The tags would cover the deciding vote.
+    let is_winning = state.run.session().record(scene.step).is_some_and(|record| record.elected);
+    if !state.is_fresh() || awaits_leader || is_winning || !state.has_lab_bar {
         return Vec::new();
     }
 

@@ -16,7 +16,11 @@ const OVERHANG: f64 = 56.0;
 const ANCHOR_WEIGHT: f64 = 10.0;
 
 /// The shapes that an element should not cover.
-const OBSTACLES: &str = "[data-key^=node-], [data-key^=client-], [data-key^=message-], [data-key^=log-], .role-label, .network-labels text";
+const OBSTACLES: &str =
+    "[data-key^=node-], [data-key^=client-], [data-key^=log-], .role-label, .network-labels text";
+
+/// These count only in a still picture, because an element that dodged them in flight would be hard to hit.
+const MESSAGES: &str = "[data-key^=message-]";
 
 #[derive(Clone, PartialEq)]
 pub enum Anchor {
@@ -56,9 +60,10 @@ impl Area {
 }
 
 /// Places the stage's `.pinned` elements, which are in the order of their anchors.
-pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>) {
+pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>, is_still: bool) {
     let stage = Stage(stage);
-    let mut obstacles = Vec::from_iter(stage.all(OBSTACLES).map(|shape| stage.area(&shape)));
+    let shapes = stage.all(OBSTACLES).chain(stage.all(MESSAGES).filter(|_| is_still));
+    let mut obstacles = Vec::from_iter(shapes.map(|shape| stage.area(&shape)));
 
     for (element, anchor) in stage.all(".pinned").zip(anchors) {
         let spots = match anchor {
