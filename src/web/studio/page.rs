@@ -73,9 +73,9 @@ impl Playable for Studio {
     }
 
     fn view(&self) -> Html {
-        let redraw = self.handle.callback(Studio::redraw);
+        let edited = self.handle.callback(Studio::edit_picture);
         let picture =
-            self.picture.as_ref().map(|(it, problem)| picture::fields(it, problem, &redraw));
+            self.picture.as_ref().map(|(form, problem)| picture::fields(form, problem, &edited));
         html! {
             <div class="studio">
                 <h1>{ tr!("Embed a cluster in your page") }</h1>
@@ -114,11 +114,8 @@ impl Playable for Studio {
                             .and_then(|it| Some((it.picture.clone()?, String::new())));
                     }
                     studio.stills = drawn;
-                    if std::mem::take(&mut studio.is_new_figure)
-                        && let Some((mut form, _)) = studio.picture.clone()
-                    {
-                        form.choice.kind = PictureKind::Plain;
-                        studio.redraw(form);
+                    if std::mem::take(&mut studio.is_new_figure) {
+                        studio.edit_picture(Box::new(|form| form.choice.kind = PictureKind::Plain));
                     }
                 }
             });
@@ -179,7 +176,10 @@ impl Studio {
     }
 
     /// Takes a change to the picture, after which the embed's address carries the scenario's text.
-    fn redraw(&mut self, form: PictureForm) {
+    fn edit_picture(&mut self, edit: picture::Edit) {
+        let Some((mut form, _)) = self.picture.take() else { return };
+        edit(&mut form);
+
         let written = form.write();
         self.picture = Some((form.clone(), written.clone().err().unwrap_or_default()));
         let Ok(text) = written else { return };

@@ -8,15 +8,16 @@ use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::picture_form::{PictureForm, Row};
 use yew::prelude::*;
 
-pub fn fields(form: &PictureForm, problem: &str, changed: &Callback<PictureForm>) -> Html {
+/// A change to one field. It leaves the others alone, because a quick typist can change one before the page is redrawn.
+pub type Edit = Box<dyn FnOnce(&mut PictureForm)>;
+
+pub fn fields(form: &PictureForm, problem: &str, edited: &Callback<Edit>) -> Html {
     // A callback that applies a control's value to the part or the row with this index.
     let change = |index: usize, apply: fn(&mut PictureForm, usize, String)| {
-        let form = form.clone();
-        changed.reform(move |event: Event| {
-            let mut form = form.clone();
+        edited.reform(move |event: Event| -> Edit {
             let control = dom_events::element(event.target());
-            apply(&mut form, index, control.as_ref().map(dom_events::value).unwrap_or_default());
-            form
+            let value = control.as_ref().map(dom_events::value).unwrap_or_default();
+            Box::new(move |form| apply(form, index, value))
         })
     };
 
