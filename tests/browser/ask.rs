@@ -124,7 +124,7 @@ fn the_panel_shows_what_is_assumed_about_a_given_state() {
     browser.run(async |page| {
         page.open(&format!("#/lab/raft?{state}&ask=")).await?;
         page.press_labeled(".assumed summary", "Assumed values").await?;
-        page.sees(".assumed", "B, C: currentTerm=3").await?;
+        page.sees(".assumed", "A, C: currentTerm=3 votedFor=C").await?;
         page.press_labeled(".assumed summary", "One way to reach these logs").await?;
         page.sees(".assumed + .assumed", "Term 2: B is elected by B and C.").await?;
 

@@ -130,7 +130,12 @@ impl Page {
             On::Link => self.execute(FREE_POINT, vec![target.into()]).await?.convert()?,
             _ => self.middle(&target).await?,
         };
-        self.pointer().move_to(x, y).click().perform().await?;
+
+        // A click on a cut link would heal it.
+        let pointer = self.pointer().move_to(x, y);
+        let is_cut = fault.before.iter().any(|before| before.starts_with("do cut"));
+        if is_cut { pointer.context_click() } else { pointer.click() }.perform().await?;
+
         let button = format!(".target [data-do=\"{action}\"]");
         self.press_in_panel(&button, "").await
     }

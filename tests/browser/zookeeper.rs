@@ -5,9 +5,14 @@ use thirtyfour::prelude::*;
 use crate::harness::Browser;
 use crate::page::Page;
 
+async fn inspect_c1(page: &Page) -> WebDriverResult<()> {
+    page.query(By::Css(".stage [data-key=node-3]")).first().await?.click().await?;
+    page.open_inspector().await
+}
+
 /// Presses c1, and a button in its panel.
 async fn tell_c1(page: &Page, statement: &str) -> WebDriverResult<()> {
-    page.query(By::Css(".stage [data-key=node-3]")).first().await?.click().await?;
+    inspect_c1(page).await?;
     page.press_in_panel(&format!(".target [data-do='do {statement}']"), "").await
 }
 
@@ -42,6 +47,7 @@ fn a_paused_holder_is_yellow_on_both_services() {
             tell_c1(page, "pause c1").await?;
             page.change("do run 1500ms").await?;
             page.sees(".lab", "Two clients claim to hold the lock.").await?;
+            inspect_c1(page).await?;
             page.sees(".recipe [aria-current]", "I hold the lock.").await?;
             assert_eq!(page.count(".differs:not(.looks *)").await?, 1);
             assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
