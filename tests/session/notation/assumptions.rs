@@ -49,6 +49,21 @@ fn an_implied_value_that_the_run_lacks_is_listed_as_left_out() {
 }
 
 #[test]
+fn no_term_is_assumed_that_leaves_a_server_without_a_possible_vote() {
+    // If all were in term 2, A would have voted for itself, and D would lack its fourth vote.
+    let given = "B votedFor=A; C D votedFor=D; C D E log=[1 2]; E currentTerm=2";
+    let text = start("raft 5\nset election-quorum 4\nset commit-quorum 2", given);
+    assert!(text.contains("currentTerm=3"), "{text}");
+}
+
+#[test]
+fn a_server_in_an_earlier_epoch_is_assumed_to_have_the_start_of_the_history() {
+    let given = "A B currentEpoch=4; A history=[1.1 2.1 4.1]; C currentEpoch=2 acceptedEpoch=2";
+    let text = start("zab 3", given);
+    assert!(text.contains("C: history=[1.1] lastZxid=1.1"), "{text}");
+}
+
+#[test]
 fn each_term_of_possible_logs_gets_a_leader_and_voters() {
     let homework = start("raft 3", "A log=[1 1 1 1]; B log=[1 1 2 2]; C log=[1 1 2 3]");
     for election in [

@@ -5,9 +5,13 @@
 
 use crate::protocol::Given;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::domain::Domain;
 use crate::protocol::given::GivenState;
 use crate::protocol::value::Value;
 use crate::sim::world::World;
+
+/// The most values that a search tries, because taking choices back can take exponential time.
+const TRIES_MAX: usize = 1_000;
 
 /// The value of a variable that the scenario does not state.
 pub(super) struct Assumption {
@@ -34,21 +38,49 @@ pub(super) fn complete(assumptions: &mut [Assumption], given: &GivenState, world
     let (lists, words): (Vec<_>, Vec<_>) =
         assumptions.iter_mut().partition(|assumption| matches!(assumption.value, Value::List(_)));
     let (empty, filled): (Vec<_>, Vec<_>) = words.into_iter().partition(|word| word.is_empty());
+    let mut ordered = Vec::from_iter(lists.into_iter().chain(filled).chain(empty));
 
-    let mut state = given.clone();
-    for assumption in lists.into_iter().chain(filled).chain(empty) {
-        let mut values =
-            [assumption.value.clone()].into_iter().chain(candidates(assumption.variable, world));
-        let found = values.find_map(|value| {
-            let extended = with_stated(&state, assumption, &value, world)?;
-            is_possible(&extended, world).then_some((value, extended))
-        });
+    let search = |may_skip| Search { world, may_skip, tries_left: TRIES_MAX };
+    let values =
+        search(false).extend(given, &ordered).or_else(|| search(true).extend(given, &ordered));
+    for (assumption, value) in ordered.iter_mut().zip(values.unwrap_or_default()) {
+        assumption.is_left_out = value != assumption.value;
+        assumption.value = value;
+    }
+}
 
-        if let Some((value, extended)) = found {
-            assumption.is_left_out = value != assumption.value;
-            assumption.value = value;
-            state = extended;
+/// Chooses one value after the other. A term that looks possible may leave no possible vote, so it can take a choice back.
+struct Search<'a> {
+    world: &'a World,
+    /// True if a variable without any possible value keeps that of the run.
+    may_skip: bool,
+    tries_left: usize,
+}
+
+impl Search<'_> {
+    /// A value for each of the `open` assumptions, which are possible together with a state.
+    fn extend(&mut self, state: &GivenState, open: &[&mut Assumption]) -> Option<Vec<Value>> {
+        let Some((assumption, later)) = open.split_first() else { return Some(Vec::new()) };
+        let own = &assumption.value;
+
+        let mut tried = Vec::new();
+        for value in [own.clone()].into_iter().chain(candidates(assumption.variable, self.world)) {
+            if tried.contains(&value) {
+                continue;
+            }
+            self.tries_left = self.tries_left.checked_sub(1)?;
+
+            if let Some(extended) = with_stated(state, assumption, &value, self.world)
+                && is_possible(&extended, self.world)
+                && let Some(rest) = self.extend(&extended, later)
+            {
+                return Some([vec![value], rest].concat());
+            }
+            tried.push(value);
         }
+
+        let rest = self.may_skip.then(|| self.extend(state, later))??;
+        Some([vec![own.clone()], rest].concat())
     }
 }
 
@@ -77,16 +109,44 @@ fn with_stated(
     Some(extended)
 }
 
-/// An implied value is one that another node has too, as a log or a promise is, or else the next term or a vote for some node.
+/// An implied value is one that another node has too, as a log or a promise is. Otherwise it is the start of such a log, the
+/// number of an entry, the next term or a vote for some node.
 fn candidates(variable: &str, world: &World) -> Vec<Value> {
     let cluster = world.cluster();
-    let known = Vec::from_iter(cluster.nodes().filter_map(|node| world.variable(node, variable)));
-    let following = known.iter().filter_map(|value| match value {
-        Value::Number(number) => Some(Value::Number(number + 1)),
-        _ => None,
+    let known = values_of(variable, world);
+    let nearby = known.iter().flat_map(|value| match value {
+        Value::Number(number) => vec![Value::Number(number + 1)],
+        Value::List(items) => {
+            (1..items.len()).map(|end| Value::List(items[..end].to_vec())).collect()
+        }
+        _ => Vec::new(),
     });
     let names = cluster.nodes().map(|node| Value::Word(cluster.name(node).to_string()));
-    known.iter().cloned().chain(following).chain(names).collect()
+    known.iter().cloned().chain(nearby).chain(entry_numbers(variable, world)).chain(names).collect()
+}
+
+fn values_of(variable: &str, world: &World) -> Vec<Value> {
+    world.cluster().nodes().filter_map(|node| world.variable(node, variable)).collect()
+}
+
+/// The numbers of the entries in all logs, if the variable holds such a number, as lastZxid does.
+fn entry_numbers(variable: &str, world: &World) -> Vec<Value> {
+    let domains = world.protocol().profile().domains;
+    let is_numbered_by = |numbering| {
+        domains
+            .iter()
+            .any(|(name, domain)| *name == variable && *domain == Domain::Number(numbering))
+    };
+    let logs = domains.iter().filter(
+        |(_, domain)| matches!(domain, Domain::Entries(numbering) if is_numbered_by(*numbering)),
+    );
+
+    let entries = logs.flat_map(|(log, _)| values_of(log, world)).flat_map(|log| match log {
+        Value::List(entries) => entries,
+        _ => Vec::new(),
+    });
+    let number = |entry: Value| entry.to_string().split(':').next().map(String::from);
+    entries.filter_map(number).map(Value::Word).collect()
 }
 
 /// True if the protocol has neither an error nor a warning for a state.
