@@ -56,6 +56,12 @@ fn no_bytes_make_it_panic() {
 }
 
 #[test]
+fn a_colon_in_the_name_of_a_variable_is_an_error() {
+    let errors = parse("given 1 current:Term=2").unwrap_err();
+    assert!(errors[0].message.contains("expected VARIABLE=VALUE"), "{errors:?}");
+}
+
+#[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn no_mutation_makes_it_panic() {
     sweep::each(5_000, |seed| {

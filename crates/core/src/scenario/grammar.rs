@@ -257,8 +257,10 @@ fn assignments(words: &mut TokenReader, form: &str) -> Result<Vec<(Word, GivenVa
     let mut values: Vec<(Word, GivenValue)> = Vec::new();
     while !words.is_empty() {
         let word = words.word(form)?;
-        // Right behind a bracket a # begins no comment, but printed after a space it would.
-        let is_name = |name: &str| !name.is_empty() && !name.starts_with('#');
+        // Right behind a bracket a # begins no comment, but printed after a space it would. Likewise, the word before a
+        // colon would become a node.
+        let is_name =
+            |name: &str| !name.is_empty() && !name.starts_with('#') && !name.contains(':');
         let Some((name, text)) = word.halves().filter(|(name, _)| is_name(&name.text)) else {
             let name = word.text.trim_end_matches(':');
             let has_value = words.peek().is_some_and(|next| !next.word.text.contains('='));
