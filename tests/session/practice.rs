@@ -163,8 +163,9 @@ fn check_guessing(family: &str, problems: &[Problem]) {
         let chance = answers.iter().map(|(_, chance)| chance).sum::<f64>() / all;
         let report = format!("{family}, {kind}: a guess scores {score:.3}, chance is {chance:.3}");
         println!("{report}");
-        // The margin is 6 points, plus three standard deviations of a sample of this size.
-        assert!(score <= chance + 0.06 + 3.0 * (chance * (1.0 - chance) / all).sqrt(), "{report}");
+        // The margin is 6 points, plus three standard deviations of a sample of this size from a family at that limit.
+        let limit = chance + 0.06;
+        assert!(score <= limit + 3.0 * (limit * (1.0 - limit) / all).sqrt(), "{report}");
     }
 }
 

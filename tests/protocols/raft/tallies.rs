@@ -101,6 +101,12 @@ fn check_reason(world: &World, why: &WhyNot) -> bool {
     let text = why.answer.join(" ");
     assert!(roll_call.count.iter().all(|count| agrees(count, &groups)), "{roll_call:?}");
 
+    // A server that has not received a configuration yet has no quorum to speak of.
+    if groups.is_empty() {
+        assert!(!text.contains(" needs ") && !text.contains(" reach "), "{text}");
+        return false;
+    }
+
     let reached =
         running(world).iter().filter(|other| world.links().is_whole(node, *other)).collect();
     let (needed, all) = (majority(groups[0]), groups[0].len());
