@@ -397,13 +397,21 @@ impl Learner {
             Learner::Typing => {
                 page.go_to(&action.thing).await?;
                 page.keys(Key::Enter + "").await?;
-                page.until("the panel", "document.activeElement.closest('.panel')").await?;
+                let is_in =
+                    |selector: &str| format!("document.activeElement.closest('{selector}')");
+                page.until("a bubble or the panel", &is_in(".bubble, .panel")).await?;
+                if page.is_true(&is_in(".bubble")).await? {
+                    page.tab_to(".all-variables").await?;
+                    page.keys(Key::Enter + "").await?;
+                }
+                page.until("the panel", &is_in(".panel")).await?;
                 page.reveal_by_keys(&button).await?;
                 page.tab_to(&button).await?;
                 page.keys(Key::Enter + "").await?;
             }
             Learner::Tapping => {
                 page.tap(&format!("{thing} :is(.body,.bx,.hit,.msg>.disc)"), 1).await?;
+                page.open_inspector().await?;
                 if page.is_under_more(&button, "").await? {
                     page.tap(".target summary", 1).await?;
                 }

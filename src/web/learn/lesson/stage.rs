@@ -122,7 +122,9 @@ impl LabLesson {
         self.lab.allows_strokes = !is_at_goal || self.offered().contains(&Control::Partition);
 
         // The hints of any other goal may send the reader to a node's timers or disk, which only the inspector has.
-        let offers = |control| self.offered().contains(&control);
+        // An overview without settings offers every button, so its author's own list counts too.
+        let listed = lesson.parts[self.part.at].controls().unwrap_or_default();
+        let offers = |control| listed.contains(&control) && self.offered().contains(&control);
         let is_about_faults =
             offers(Control::Crash) && offers(Control::Partition) && !offers(Control::Suggested);
         let is_simple_goal = is_about_faults && lesson.overview().is_some();
