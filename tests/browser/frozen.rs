@@ -167,7 +167,7 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
     let is_open = "(document.querySelector('input[type=range][aria-valuetext], .figure .run, #paper section, .shell [role=alert]')
             || location.hash.startsWith('#/learn/') && document.querySelector('g.node[data-key]') && document.querySelector('[data-do]'))
-        && !document.querySelector('[aria-busy=true], .running')
+        && !document.querySelector('[aria-busy=true], .running:not(#paper *)')
         && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries')
             || document.querySelector('.answer h3')?.textContent.includes('impossible'))
         && !document.querySelector('.answer progress')";
