@@ -59,6 +59,7 @@ fn no_bytes_make_it_panic() {
 fn a_colon_in_the_name_of_a_variable_is_an_error() {
     let errors = parse("given 1 current:Term=2").unwrap_err();
     assert!(errors[0].message.contains("expected VARIABLE=VALUE"), "{errors:?}");
+    assert!(parse("tell A from B Ping app:id=2").is_ok());
 }
 
 #[test]

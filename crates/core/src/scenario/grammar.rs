@@ -238,7 +238,13 @@ fn given(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
             format!("`given` cannot crash a node: write `crash {node}` after the given lines");
         return Err(down.word.error(message));
     }
-    Ok(Statement::Given { node, values: assignments(words, "VARIABLE=VALUE")? })
+
+    // No variable has a colon, and once the line is printed, the word before it would be read as a node.
+    let values = assignments(words, "VARIABLE=VALUE")?;
+    if let Some((name, _)) = values.iter().find(|(name, _)| name.text.contains(':')) {
+        return Err(name.error(format!("expected VARIABLE=VALUE, but \"{name}\" has a colon")));
+    }
+    Ok(Statement::Given { node, values })
 }
 
 fn tell(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
@@ -257,10 +263,8 @@ fn assignments(words: &mut TokenReader, form: &str) -> Result<Vec<(Word, GivenVa
     let mut values: Vec<(Word, GivenValue)> = Vec::new();
     while !words.is_empty() {
         let word = words.word(form)?;
-        // Right behind a bracket a # begins no comment, but printed after a space it would. Likewise, the word before a
-        // colon would become a node.
-        let is_name =
-            |name: &str| !name.is_empty() && !name.starts_with('#') && !name.contains(':');
+        // Right behind a bracket a # begins no comment, but printed after a space it would.
+        let is_name = |name: &str| !name.is_empty() && !name.starts_with('#');
         let Some((name, text)) = word.halves().filter(|(name, _)| is_name(&name.text)) else {
             let name = word.text.trim_end_matches(':');
             let has_value = words.peek().is_some_and(|next| !next.word.text.contains('='));
