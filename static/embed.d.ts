@@ -168,6 +168,8 @@ export interface QuorariumStage extends HTMLElement {
   /** The current step, or the value of the attribute until the embed is ready. Setting it jumps to that step. */
   get step(): number | string | null;
   set step(step: number | string);
+  /** The stop at which a story opens: `last`, or a number from 1. Defaults to the first. `step` takes precedence, and a slide ignores it. */
+  stop: string | null;
   /** The color theme. Defaults to `auto`. */
   theme: Theme | null;
   /** Which controls to show. Defaults to `full`. */

@@ -9,18 +9,22 @@
   // A module does not know its own script, but it is in the document.
   const script = document.currentScript?.src ? document.currentScript : document.querySelector('script[src*="embed.js"]');
   const HOME = script ? new URL("./", script.src) : 'none:';
-  const PLAIN = ['scenario', 'lesson', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels', 'layout', 'loading'];
+  const PLAIN = ['scenario', 'lesson', 'stop', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels', 'layout', 'loading'];
   // Seconds until an embed that does not answer is said to be missing.
   const PATIENCE = 30;
 
   // A sheet, since a strict policy of the host refuses style attributes. The fallback and the frame share a cell. The
   // outline is never drawn: its colour is that of the host's text, in red, green and blue however the host wrote it.
+  // A fallback wraps whatever the host's styles say, because a long line would widen the whole page on a phone.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; margin-block: 1em }
     :host([hidden]), .live :is(slot, p), .lost iframe { display: none }
-    div { display: grid; outline-color: color-mix(in srgb, currentColor, currentColor) }
+    div { display: grid; grid-template-columns: minmax(0, 1fr); outline-color: color-mix(in srgb, currentColor, currentColor) }
     slot, iframe { display: block; grid-area: 1/1; width: 100%; border: 0 }
+    slot { overflow-wrap: anywhere }
+    ::slotted(pre) { white-space: pre-wrap !important }
+    ::slotted(*) { max-width: 100% }
     iframe { visibility: hidden }
     .live iframe { visibility: visible }
     @media print { :host { break-inside: avoid } .still slot { display: block } :is(.still, div:not(.live)) iframe { display: none } }
@@ -178,8 +182,9 @@
       if (this.#frame?.src !== '') return;
       this.#theme = this.#wanted();
       let what = this.#text ? 'text' : this.scenario || `learn/${this.lesson}`;
-      const { step, view, controls, faults, panels, layout } = this;
-      const said = { k: step, v: view, controls, faults, panels, layout, theme: this.#theme, fit: this.height ? null : 'content' };
+      const { step, stop, view, controls, faults, panels, layout } = this;
+      // A deck goes through a story from its first stop.
+      const said = { k: step, stop: layout === 'slide' ? null : stop, v: view, controls, faults, panels, layout, theme: this.#theme, fit: this.height ? null : 'content' };
       for (const key in said) {
         if (said[key] !== null) what += `${what.includes('?') ? '&' : '?'}${key}=${encodeURIComponent(said[key])}`;
       }
@@ -335,7 +340,7 @@
   const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium, pre > code.quorarium';
 
   // `base` is not an option, because it would let whoever writes a block put any site into the page.
-  const OPTIONS = ['step', 'view', 'theme', 'controls', 'faults', 'panels', 'layout', 'loading', 'height', 'label', 'lang'];
+  const OPTIONS = ['step', 'stop', 'view', 'theme', 'controls', 'faults', 'panels', 'layout', 'loading', 'height', 'label', 'lang'];
 
   /**
    * Gives a block's figure the attributes that its lines such as `#| controls: step` ask for.

@@ -35,7 +35,7 @@ fn a_story_of_five_stops_is_built_and_then_read_everywhere_by_next_alone() {
         page.press_labeled(".acts-now button", "Crash").await?;
         page.press_button("Back to the story").await?;
         page.sees(".headline", CAPTIONS[4]).await?;
-        page.press_button("Start again").await?;
+        page.press_button("Replay").await?;
 
         page.press_labeled(".story-controls button", "Present").await?;
         page.until("a presentation", "document.querySelector('.presenting')").await?;

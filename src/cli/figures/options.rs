@@ -1,12 +1,12 @@
 //! Checks the lines of a block that set the options of its embed, such as `#| controls: step`.
 
-use quorarium_core::link::figure::OPTION;
+use quorarium_core::link::figure::{OPTION, RestingStop};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::word::unknown;
 
 /// The options that `embed.js` reads.
-const NAMES: [&str; 11] = [
-    "step", "view", "theme", "controls", "faults", "panels", "layout", "loading", "height",
+const NAMES: [&str; 12] = [
+    "step", "stop", "view", "theme", "controls", "faults", "panels", "layout", "loading", "height",
     "label", "lang",
 ];
 
@@ -27,6 +27,9 @@ fn problem(option: &str) -> Option<String> {
         _ if !NAMES.contains(&name) => return Some(unknown("option", name, &NAMES)),
         "step" | "height" if value.parse::<u64>().is_err() => {
             return Some(format!("{name} must be a whole number"));
+        }
+        "stop" if RestingStop::parse(value).is_none() => {
+            return Some("stop must be `last` or the number of a stop, counted from 1".to_string());
         }
         "theme" => &["auto", "light", "dark"],
         "controls" => &["full", "step", "none"],

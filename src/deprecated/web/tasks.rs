@@ -71,9 +71,11 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
             return open_when(links::visit(state, &protocol, Query::parse(&query), &set_up)?);
         }
         Task::Came(link, problems, text) => {
-            return open(state, Ready { link: Some(link), problems, text });
+            return open(state, Ready { link: Some(link), problems, text, stop: None });
         }
-        Task::Read(text) => return open(state, Ready { link: None, problems: Vec::new(), text }),
+        Task::Read(text) => {
+            return open(state, Ready { link: None, problems: Vec::new(), text, stop: None });
+        }
         Task::MomentChanged => {
             return after(if state.wants_address() { 0 } else { 500 }, Task::MakeAddress(revision));
         }
@@ -137,7 +139,7 @@ fn open(state: &mut LabState, ready: Ready) -> Option<Next> {
 fn open_when(ready: impl Future<Output = Ready> + 'static) -> Option<Next> {
     then(async {
         match ready.await {
-            Ready { link: Some(link), problems, text } => Task::Came(link, problems, text),
+            Ready { link: Some(link), problems, text, .. } => Task::Came(link, problems, text),
             Ready { text, .. } => Task::Read(text),
         }
     })

@@ -12,6 +12,27 @@ pub const TOO_LONG: &str = "this scenario is too long for a figure: save it next
 /// The start of a line that sets an option of the embed. To a scenario, such a line is a comment.
 pub const OPTION: &str = "#|";
 
+/// The stop at which a story rests until its reader does something. It is the parameter `stop` of an address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RestingStop {
+    Last,
+    /// The stop with this number, counted from 1.
+    Numbered(usize),
+}
+
+impl RestingStop {
+    pub const PARAMETER: &str = "stop";
+
+    /// Reads `last` or a stop's number.
+    pub fn parse(text: &str) -> Option<RestingStop> {
+        match text {
+            "last" => Some(RestingStop::Last),
+            _ => text.parse().ok().filter(|number| *number > 0).map(RestingStop::Numbered),
+        }
+    }
+}
+
 /// The name of built-in content, such as `raft/figure-8`, if the text has nothing else but options.
 pub fn name(text: &str) -> Option<&str> {
     let mut lines =

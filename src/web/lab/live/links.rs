@@ -3,6 +3,7 @@
 use super::LiveLab;
 use crate::web::browser::lazy::{Loading, lazy, load_protocols};
 use crate::web::browser::{deployment, files, location, set_theme};
+use crate::web::lab::state::reader::moves::rest_at;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::story::StoryTab;
 use crate::web::lab::state::{LabState, SEED, fresh_text};
@@ -13,6 +14,7 @@ use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
 use quorarium_core::catalog::is_custom;
 use quorarium_core::language::tr;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureKind;
@@ -45,6 +47,7 @@ pub struct Ready {
     /// What is wrong with that link.
     pub problems: Vec<String>,
     pub text: Result<ScenarioText, String>,
+    pub stop: Option<RestingStop>,
 }
 
 fn open(lab: &mut LiveLab, wanted: Wanted) {
@@ -75,6 +78,7 @@ pub fn visit(
         state.show_story(tab);
     }
     state.choose_picture(query.take_value("picture", PictureKind::of_viewer));
+    let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
     let has_question = query.get("ask").is_some()
         && state.run.shown.scene.service.is_none()
         && !is_custom(protocol);
@@ -100,7 +104,8 @@ pub fn visit(
         state.sharing.is_opening = true;
         let protocol = protocol.to_string();
         return Some(Box::pin(async move {
-            ready(Some(link), problems, text_of(&protocol, source).await).await
+            let stop = stop.filter(|_| link.step.is_none());
+            Ready { stop, ..ready(Some(link), problems, text_of(&protocol, source).await).await }
         }));
     }
     let is_lost = !problems.is_empty();
@@ -158,7 +163,7 @@ pub async fn ready(
     {
         text = Err(problem);
     }
-    Ready { link, problems, text }
+    Ready { link, problems, text, stop: None }
 }
 
 impl Ready {
@@ -166,7 +171,10 @@ impl Ready {
     pub fn open(self, state: &mut LabState) {
         match self.text {
             _ if self.link.is_some() && self.link != state.sharing.followed => {}
-            Ok(text) => state.open_text(&text, &self.link.unwrap_or_default(), self.problems),
+            Ok(text) => {
+                state.open_text(&text, &self.link.unwrap_or_default(), self.problems);
+                self.stop.into_iter().for_each(|stop| rest_at(state, stop));
+            }
             Err(problem) => state.not_opened(problem),
         }
     }

@@ -141,9 +141,7 @@ fn controls(state: &LabState) -> Html {
         (Some(invited), _) => {
             (html! { <>{ icon(icon_of(&invited.action)) }{ &invited.label }</> }, Command::Next)
         }
-        (None, None) => {
-            (html! { <>{ tr!("Start again") }{ icon(icon::RESET) }</> }, Command::Stop(1))
-        }
+        (None, None) => (html! { <>{ tr!("Replay") }{ icon(icon::RESET) }</> }, Command::Replay),
         (None, Some(_)) => (html! { <>{ tr!("Next") }{ icon(icon::RIGHT) }</> }, Command::Next),
     };
     let to_lab = if state.sharing.is_embedded { tr!("Show controls") } else { tr!("Open in lab") };

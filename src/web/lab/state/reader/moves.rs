@@ -5,6 +5,7 @@ use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
 use quorarium_core::language::tr;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::moves::InvitedMove;
 
@@ -17,6 +18,8 @@ commands! {
         Stop(number: usize) = "stop",
         /// Goes to the cue with this index, even from a detour. Only the way to the next cue is played.
         Cue(index: usize) = "cue",
+        /// Goes back to the first stop. A story with a single stop is played up to it again.
+        Replay = "replay",
         /// Pauses a story that plays by itself, or lets it play on.
         TogglePlay = "play",
         /// Puts the lab's own controls in place of the story's.
@@ -96,13 +99,20 @@ pub fn run(state: &mut LabState, command: Command) {
         Command::Next | Command::Back if state.reader.has_left() => {
             return run(state, Command::Return);
         }
-        Command::Cue(_) | Command::Stop(_) | Command::TogglePlay if state.reader.has_left() => {
+        Command::Cue(_) | Command::Stop(_) | Command::Replay | Command::TogglePlay
+            if state.reader.has_left() =>
+        {
             run(state, Command::Return);
             return run(state, command);
         }
         Command::Next => return play_to(state, place.next()),
         Command::Back => place.previous(),
         Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
+        Command::Replay if place.cues.len() == 1 => {
+            state.apply(UiAction::Seek(0));
+            return play_to(state, Some(0));
+        }
+        Command::Replay => return run(state, Command::Stop(1)),
         Command::Cue(index) if place.is_at_cue && place.next() == Some(index) => {
             return play_to(state, Some(index));
         }
@@ -134,10 +144,34 @@ pub fn run(state: &mut LabState, command: Command) {
         }
     };
     if let Some(index) = wanted {
-        let (branch, step) = (place.cues[index].branch.0.to_string(), place.cues[index].step);
-        go_to(state, Bookmark { branch, step });
-        state.reader.at = index;
+        show_cue(state, index);
     }
+}
+
+/// Moves a story that has just been opened to the stop that its author chose.
+pub fn rest_at(state: &mut LabState, stop: RestingStop) {
+    let cues = Place::of(state).cues;
+    let Some(last) = cues.len().checked_sub(1).filter(|_| state.reader.is_on()) else { return };
+
+    let index = match stop {
+        RestingStop::Numbered(number) => {
+            cues.iter().position(|cue| cue.number == number).ok_or(number)
+        }
+        _ => Ok(last),
+    };
+    show_cue(state, index.unwrap_or(last));
+
+    if let Err(number) = index {
+        let missed = tr!("This story has no stop {number}. Showing its last stop instead.", number);
+        state.sharing.notice = format!("{missed} {}", state.sharing.notice).trim_end().to_string();
+    }
+}
+
+fn show_cue(state: &mut LabState, index: usize) {
+    let Cue { step, branch: (branch, _), .. } = Place::of(state).cues.swap_remove(index);
+    let place = Bookmark { branch: branch.to_string(), step };
+    go_to(state, place);
+    state.reader.at = index;
 }
 
 fn go_to(state: &mut LabState, place: Bookmark) {

@@ -6,6 +6,7 @@ use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::link::Link;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::presets;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::subject::Subject;
@@ -366,4 +367,34 @@ fn a_deck_that_starts_between_two_cues_has_the_later_one_ahead() {
     send(&mut lab, UiAction::Seek(before));
     assert!(!Place::of(&lab).is_at_cue);
     assert_eq!(position(&lab).0, 0);
+}
+
+#[test]
+fn a_story_rests_at_the_chosen_stop_and_replays_from_the_first() {
+    for (stop, expected, notice) in [
+        ("last", "5/5 The end.", ""),
+        ("3", "3/5 Is x committed?", ""),
+        ("6", "5/5 The end.", "This story has no stop 6. Showing its last stop instead."),
+    ] {
+        let mut lab = story();
+        moves::rest_at(&mut lab, RestingStop::parse(stop).unwrap());
+        moves::follow(&mut lab);
+        assert_eq!((&*shown(&lab), &*lab.sharing.notice), (expected, notice));
+
+        send(&mut lab, Command::Replay);
+        assert_eq!(shown(&lab), "1/5 A asks.");
+    }
+    assert_eq!(["0", "", "first"].map(RestingStop::parse), [None; 3]);
+}
+
+#[test]
+fn a_story_with_one_stop_replays_its_whole_run() {
+    let text = "cluster raft 3\ntimeout A\nsettle\nnote A leads.\n";
+    let mut lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
+
+    send(&mut lab, Command::Replay);
+    assert!(lab.playback.is_replaying() && lab.on_stage().0.leader().is_none());
+
+    send(&mut lab, Command::Next);
+    assert_eq!(shown(&lab), "1/1 A leads.");
 }
