@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+use serde_json::json;
 use thirtyfour::prelude::*;
 
 use crate::coverage::first_and;
@@ -216,5 +217,49 @@ fn a_figure_of_a_service_sends_its_request_again_and_partitions_a_group() {
         page.press_labeled(".acts-now button", "Partition").await?;
         page.press_labeled(".offers button", "Dublin").await?;
         page.sees(".stage .groups", "No quorum").await
+    });
+}
+
+#[test]
+fn the_figures_of_the_manual_make_their_point_on_a_phone_and_on_paper() {
+    let manual = include_str!("../../docs/embedding.md");
+    let figures = Vec::from_iter(
+        manual.split("```quorarium\n").skip(1).flat_map(|rest| rest.split("```").next()),
+    );
+    assert_eq!(figures.len(), 3);
+
+    // The figures are too far down to load before the test scrolls to them.
+    let blocks = String::from_iter(figures.iter().map(|text| block(text)));
+    on_page("manual.html", &format!("<p style='height: 2000px'></p>{blocks}"), async |page| {
+        let fits = "document.documentElement.scrollWidth <= 390";
+        page.viewport(390, 664).await?;
+        page.until("the fallbacks", "document.querySelectorAll('quorarium-stage').length === 3")
+            .await?;
+        assert!(page.is_true(fits).await?);
+
+        for (index, text) in figures.iter().enumerate() {
+            let (_, last_note) = text.rsplit_once("note ").unwrap();
+            enter(page, index).await?;
+            page.sees(".story-headline", last_note.lines().next().unwrap()).await?;
+            page.sees(".go-on", "Replay").await?;
+            let edge = |selector: &str, side: &str| {
+                format!("document.querySelector('{selector}').getBoundingClientRect().{side}")
+            };
+            let span = format!("{} - {}", edge(".go-on", "bottom"), edge(".story-words", "top"));
+            assert!(page.is_true(&format!("{span} < 250")).await?, "{text}");
+        }
+
+        page.enter_default_frame().await?;
+        assert!(page.is_true(fits).await?);
+
+        // A page is printed without a new frame, so the diagram's size must come from the styles alone.
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
+        enter(page, 2).await?;
+        let is_scaled = "const diagram = document.querySelector('.weave > svg');
+            diagram.setAttribute('width', 2000);
+            return diagram.getBoundingClientRect().right <= innerWidth";
+        assert!(page.evaluate(is_scaled).await?.convert::<bool>()?);
+        page.enter_default_frame().await?;
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await
     });
 }
