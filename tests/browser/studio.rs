@@ -28,7 +28,7 @@ impl Page {
         );
         self.until(
             "the preview's final height",
-            &format!("document.querySelector('.seen') && {fits}"),
+            &format!("document.querySelector('.choices select') && {fits}"),
         )
         .await?;
         self.settle().await
@@ -85,7 +85,7 @@ fn the_chosen_options_appear_in_the_preview_and_the_snippet() {
         page.set("Theme", "dark").await?;
         page.set("Width", "480").await?;
         let says = "#/embed/raft/figure-8?k=20&theme=dark&controls=step&faults=off";
-        page.until("the frame's address", &format!("({FRAME}).src.endsWith('{says}')")).await?;
+        page.until("the frame's address", &format!("({FRAME}).contentWindow.location.href.endsWith('{says}')")).await?;
         let address = "#/studio/raft/figure-8?k=20&theme=dark&controls=step&faults=off&size=480x420&lang=en";
         page.until("the address", &format!("location.hash === '{address}'")).await?;
         // A step in the preview is offered, and taken.
@@ -123,26 +123,30 @@ fn the_chosen_options_appear_in_the_preview_and_the_snippet() {
 }
 
 #[test]
-fn the_fallback_image_of_a_story_is_an_option_with_its_own_step() {
+fn a_story_and_its_fallback_image_rest_at_the_last_stop() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let downloads = page.downloads("fallback").await?;
         page.viewport(1366, 650).await?;
         page.open("#/studio/raft/figure-8").await?;
-        page.sees(".choices", "Readers start at the first stop").await?;
+        page.sees(".lines pre", "stop=\"last\"").await?;
         page.press_labeled(".snippets .seg button", "Hugo").await?;
         page.press_labeled(".snippets label", "Add a fallback image").await?;
-        page.sees(".embed-steps", "Save raft-figure-8.svg").await?;
+        page.sees(".embed-steps", "Save raft-figure-8-stop-last.svg").await?;
         let steps = "[...document.querySelectorAll('.embed-steps li')]";
         let in_sight =
             format!("{steps}.filter(it => it.getBoundingClientRect().bottom < innerHeight)");
         assert!(page.is_true(&format!("scrollY === 0 && {in_sight}.length === 3")).await?);
         page.press_button("Save image").await?;
-        let image = std::fs::read_to_string(downloads.file("raft-figure-8.svg").await)?;
+        let image = std::fs::read_to_string(downloads.file("raft-figure-8-stop-last.svg").await)?;
         assert!(image.contains("Figure 8") && !image.contains("Nothing has happened yet"));
         assert!(!page.text(".lines pre").await?.contains("step="));
-        page.press_labeled(".choices label", "Start at this step").await?;
-        page.sees(".lines pre", "step=\"0\"").await
+        page.find(By::XPath("//option[.='First stop']")).await?.click().await?;
+        page.sees(".lines pre", "stop=\"1\"").await?;
+        page.find(By::XPath("//option[.='This step']")).await?.click().await?;
+        page.sees(".lines pre", "step=").await?;
+        assert!(!page.text(".lines pre").await?.contains("stop="));
+        Ok(())
     });
 }
 
@@ -180,8 +184,8 @@ fn each_kind_lists_its_own_content_and_options() {
             page.set("Kind", kind).await?;
             // A lab starts as a figure of the author's own, with the plain picture.
 let is_shown = match entries().any(|it| it.name == *kind) {
-true => format!("({FRAME}).src.includes('#/embed/{kind}?') && ({FRAME}).contentDocument.querySelector('.plain-stage')"),
-false => format!("{0}.value.startsWith('{kind}') && ({FRAME}).src.includes('#/embed/' + {0}.value)", select(1)),
+true => format!("({FRAME}).contentWindow.location.href.includes('#/embed/{kind}?') && ({FRAME}).contentDocument.querySelector('.plain-stage')"),
+false => format!("{0}.value.startsWith('{kind}') && ({FRAME}).contentWindow.location.href.includes('#/embed/' + {0}.value)", select(1)),
 };
 page.until(kind, &is_shown).await?;
             if let Some(count) = count {
@@ -261,6 +265,69 @@ fn the_fields_of_the_picture_name_and_group_a_node() {
             &format!("['east-1', 'Virginia'].every(it => {stage}?.includes(it))"),
         )
         .await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_crash_in_the_preview_ends_up_in_a_readable_block() {
+    let Some(browser) = Browser::open() else { return };
+    let field = |label: &str| By::XPath(format!("//label[span='{label}']/input"));
+    let shows = |text: &str| {
+        format!(
+            "{FRAME}.contentDocument.querySelector('.plain-stage')?.textContent.includes('{text}')"
+        )
+    };
+    browser.run(async |page| {
+        page.viewport(1366, 650).await?;
+        page.open("#/studio").await?;
+        page.query(By::Css("option[value=etcd]")).first().await?.click().await?;
+        page.sees(".lines pre", "picture plain").await?;
+        page.find(By::XPath("//label[starts-with(span, 'Nodes')]//option[.='3']"))
+            .await?
+            .click()
+            .await?;
+        page.sees(".lines pre", "cluster etcd 3").await?;
+        page.find(field("Group of C")).await?.send_keys("Dublin\t").await?;
+        page.until("the group", &shows("Dublin")).await?;
+        page.find(field("Name of c2")).await?.click().await?;
+        let top = format!("{FRAME}.getBoundingClientRect().top");
+        assert!(page.is_true(&format!("scrollY > 0 && {top} > 0 && {top} < 100")).await?);
+
+        page.wait_for_preview().await?;
+        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
+        page.press_labeled(".acts-now button", "Crash").await?;
+        page.enter_default_frame().await?;
+        page.sees(".lines pre", "crash A").await?;
+
+        // A change to the form reloads the preview, which must still have the crash.
+        page.find(field("Caption")).await?.send_keys("A is down.\t").await?;
+        let caption = format!(
+            "{FRAME}.contentDocument.querySelector('.story-headline')?.textContent === 'A is down.'"
+        );
+        page.until("the caption", &format!("{caption} && {}", shows("crashed"))).await?;
+
+        page.press_labeled(".snippets .seg button", "MkDocs").await?;
+        page.sees(".lines pre", "```quorarium\n#| stop: last\ncluster etcd 3\n").await?;
+        page.sees(".lines pre", "crash A\nnote A is down.\n```").await?;
+
+        // With a caption, an action is a what-if, and the way back must not undo it.
+        page.wait_for_preview().await?;
+        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
+        page.show_lab_controls().await?;
+        page.press_labeled(".acts-now button", "Heal").await?;
+        page.enter_default_frame().await?;
+        page.sees(".lines pre", "restart A").await?;
+        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
+        page.press_button("Back to the story").await?;
+        page.enter_default_frame().await?;
+        page.until("the new end", &format!("{caption} && !{}", shows("crashed"))).await?;
+        page.sees(".lines pre", "restart A").await?;
+
+        page.press_labeled(".choices a", "Open the story editor").await?;
+        page.query(By::XPath("//*[contains(., 'A is down.')][contains(@class, 'story')]"))
+            .first()
+            .await?;
         page.assert_no_console_errors().await
     });
 }

@@ -1,8 +1,12 @@
 //! Generates the code that adds an embed to a page, for each supported publishing tool.
 
+#[cfg(any(test, target_arch = "wasm32"))]
+mod as_text;
+
 use super::spec::{Size, Spec};
 use quorarium_core::find::undecided::Undecided;
 use quorarium_core::language::tr;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query};
 use quorarium_core::text::escaped;
 
@@ -182,8 +186,10 @@ fn element(spec: &Spec, inside: &str) -> String {
 
 /// The element for a slide of reveal.js, which is 700 pixels high by default.
 fn on_slide(spec: &Spec, inside: &str) -> String {
-    let spec =
+    let mut spec =
         Spec { size: Size { height: spec.size.height.or(Some(660)), ..spec.size }, ..spec.clone() };
+    // A deck goes through a story from its first stop.
+    spec.set_parameter(RestingStop::PARAMETER, None);
     format!(
         "<quorarium-stage{} layout=\"slide\">{inside}</quorarium-stage>",
         written(&spec, escaped)
@@ -270,6 +276,7 @@ fn attributes(spec: &Spec) -> Vec<(&'static str, String)> {
         let (pair, key, value) = (parameter.text(), parameter.name(), parameter.raw());
         match key {
             "k" => all.push(("step", value.to_string())),
+            RestingStop::PARAMETER => all.push(("stop", value.to_string())),
             "v" => all.push(("view", value.to_string())),
             "theme" => all.push(("theme", value.to_string())),
             "controls" => all.push(("controls", value.to_string())),
@@ -320,7 +327,8 @@ fn layout(tag: &str) -> String {
 
 /// The attributes of the element.
 const NAMES: &[&str] = &[
-    "scenario", "lesson", "step", "view", "theme", "controls", "faults", "panels", "height", "lang",
+    "scenario", "lesson", "step", "stop", "view", "theme", "controls", "faults", "panels",
+    "height", "lang",
 ];
 
 /// True if a block of mdbook-quorarium can name this content.

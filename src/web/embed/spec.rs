@@ -2,6 +2,7 @@
 
 use super::options::{Controls, Options, Panel, Subject, is_lesson};
 use quorarium_core::language::{ENGLISH, LANGUAGES, tr};
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query, quotable};
 use quorarium_core::protocol::digest::Digest;
 
@@ -186,7 +187,11 @@ impl Spec {
             .find_map(|key| self.parameter(key))
             .map(|it| format!("-{:04x}", Digest::of(it) as u16));
         let step = self.step().map(|step| format!("-{step}"));
-        format!("{name}{}{}.svg", own.unwrap_or_default(), step.unwrap_or_default())
+        let stop = self
+            .parameter(RestingStop::PARAMETER)
+            .filter(|stop| RestingStop::parse(stop).is_some());
+        let position = step.or(stop.map(|stop| format!("-stop-{stop}")));
+        format!("{name}{}{}.svg", own.unwrap_or_default(), position.unwrap_or_default())
     }
 
     /// The address of the studio with this choice.
@@ -239,7 +244,14 @@ impl Spec {
     /// Sets the step or the time, and drops the fingerprint, which belonged to the earlier one.
     pub(crate) fn set_position(&mut self, position: u64) {
         self.set_parameter("f", None);
+        self.set_parameter(RestingStop::PARAMETER, None);
         self.set_parameter("k", Some(position.to_string()));
+    }
+
+    /// Makes a story rest at a stop, given as in an address, instead of at a step.
+    pub(crate) fn rest_at(&mut self, stop: &str) {
+        self.moment.retain(|(key, _)| key != "k" && key != "f");
+        self.set_parameter(RestingStop::PARAMETER, Some(stop.to_string()));
     }
 }
 
@@ -312,6 +324,17 @@ mod tests {
         spec.choose("raft");
         spec.enter_position("250");
         assert_eq!(spec.step(), Some(250));
+    }
+
+    #[test]
+    fn a_step_and_a_stop_replace_each_other() {
+        let (mut spec, _) = Spec::parse("raft/figure-8", "k=5&f=00&size=720x420");
+        spec.rest_at("last");
+        assert_eq!(spec.frame(), "#/embed/raft/figure-8?stop=last");
+        assert_eq!(spec.still(), "raft-figure-8-stop-last.svg");
+
+        spec.set_position(7);
+        assert_eq!(spec.frame(), "#/embed/raft/figure-8?k=7");
     }
 
     #[test]

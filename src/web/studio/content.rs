@@ -112,8 +112,8 @@ fn title(preset: &Preset) -> &'static str {
         .unwrap_or(preset.name)
 }
 
-/// The step that the fallback image of a story shows, or `None` for a run without stops. The first stop is usually an idle
-/// cluster and the last one gives the ending away, so this is the middle one.
+/// The step that the fallback image of a story shows if no stop is chosen, or `None` for a run without stops. The first stop is
+/// usually an idle cluster and the last one gives the ending away, so this is the middle one.
 pub fn telling_step(session: &Session) -> Option<u64> {
     let stops = session.stops();
     let middle = stops.get(stops.len() / 2)?.step;

@@ -7,6 +7,7 @@ use crate::web::embed::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
 use crate::web::widgets::number_field::NumberField;
 use quorarium_core::language::{LANGUAGES, tr};
 use quorarium_core::link::Kind;
+use quorarium_core::link::figure::RestingStop;
 use yew::prelude::*;
 
 /// The current choice, and the callback that receives a changed one.
@@ -20,13 +21,14 @@ pub fn form(
     spec: &Spec,
     seen: Option<(u64, u64)>,
     is_story: bool,
-    picture: Html,
+    figure: Html,
     chosen: &Callback<Spec>,
 ) -> Html {
     let form = Form { spec, chosen };
     html! {
         <form class="choices" onsubmit={|event: SubmitEvent| event.prevent_default()}>
             { form.content() }
+            { figure }
             { match spec.kind() {
                 Kind::Lesson | Kind::Experiment | Kind::Exercise => Html::default(),
                 Kind::Practice => form.seed(),
@@ -34,7 +36,6 @@ pub fn form(
             } }
             { form.size() }
             { form.appearance() }
-            { picture }
         </form>
     }
 }
@@ -105,13 +106,13 @@ impl Form<'_> {
         }
     }
 
-    /// The step or the time, and the view. A story has a step only if the author asks for one.
+    /// The step or the time, and the view. A story has a step only if the author prefers it to a stop.
     fn starting_point(&self, seen: Option<(u64, u64)>, is_story: bool) -> Html {
         let (spec, views) = (self.spec, views(self.spec.kind()));
         let is_time = spec.kind().counts_time();
         let view = spec.parameter("v").or(views.first().map(|it| it.0));
         let has_step = !is_story || spec.step().is_some();
-        let value = spec.step().or((spec.kind() == Kind::Lab).then_some(0));
+        let value = self.opening_step(seen);
         let choose_view = self.change(|spec, name| {
             let is_default = self::views(spec.kind()).first().is_some_and(|it| it.0 == name);
             spec.set_parameter("v", (!is_default).then(|| name.to_string()));
@@ -133,28 +134,50 @@ impl Form<'_> {
                     if !views.is_empty() {
                         { select(tr!("View"), choose_view, views.iter().map(|(name, label)| option(name, label, Some(*name) == view)).collect()) }
                     }
-                    { for seen.map(|seen| self.preview_position(seen)) }
+                    { for seen.filter(|_| has_step).map(|seen| self.preview_position(seen)) }
                 </fieldset>
             </>
         }
     }
 
-    /// The choice between a story's first stop and the step that the preview shows.
+    /// The choice between a story's last stop, its first, and the step that the preview shows.
     fn story_start(&self, shown: u64) -> Html {
-        let (mut toggled, has_step) = (self.spec.clone(), self.spec.step().is_some());
-        toggled.set_position(shown);
-        if has_step {
-            toggled.set_parameter("k", None);
-        }
+        let (spec, chosen) = (self.spec.clone(), self.chosen.clone());
+        let onchange = Callback::from(move |event: Event| {
+            let mut spec = spec.clone();
+            match dom_events::element(event.target()).as_ref().map(dom_events::value) {
+                Some(stop) if !stop.is_empty() => spec.rest_at(&stop),
+                _ => spec.set_position(shown),
+            }
+            chosen.emit(spec);
+        });
+
+        let current = match self.spec.step() {
+            Some(_) => "",
+            None => self.spec.parameter(RestingStop::PARAMETER).unwrap_or("1"),
+        };
+        let choices =
+            [("last", tr!("Last stop")), ("1", tr!("First stop")), ("", tr!("This step"))];
+        let is_listed = choices.iter().any(|(stop, _)| *stop == current);
         html! {
-            <>
-                if !has_step { <p class="wide mid">{ tr!("Readers start at the first stop of this story.") }</p> }
-                { checkbox(tr!("Start at this step"), has_step, self.chosen.reform(move |_| toggled.clone())) }
-            </>
+            <label class="wide">
+                <span>{ tr!("Readers first see") }</span>
+                <select class="field" {onchange}>
+                    { for choices.iter().map(|(stop, label)| option(stop, label, *stop == current)) }
+                    if !is_listed { { option(current, &tr!("Stop {number}", number = current), true) } }
+                </select>
+            </label>
         }
     }
 
+    /// The chosen step, or else the one at which a lab opens: the end of the author's own run, or the start of any other.
+    fn opening_step(&self, seen: Option<(u64, u64)>) -> Option<u64> {
+        let own_end = seen.filter(|_| self.spec.parameter("s").is_some()).map(|(_, last)| last);
+        self.spec.step().or((self.spec.kind() == Kind::Lab).then(|| own_end.unwrap_or(0)))
+    }
+
     fn preview_position(&self, (position, last): (u64, u64)) -> Html {
+        let disabled = self.opening_step(Some((position, last))).unwrap_or_default() == position;
         let (mut spec, chosen) = (self.spec.clone(), self.chosen.clone());
         let (now, last) = (spec.position_text(position), spec.position_text(last));
         let (says, button) = match spec.kind().counts_time() {
@@ -167,7 +190,6 @@ impl Form<'_> {
                 tr!("Use this step"),
             ),
         };
-        let disabled = spec.step().unwrap_or_default() == position;
         spec.set_position(position);
         html! {
             <p class="wide seen">
@@ -267,11 +289,11 @@ fn views(kind: Kind) -> Vec<(&'static str, &'static str)> {
     names.iter().copied().zip(labels).collect()
 }
 
-fn option(value: &str, label: &str, selected: bool) -> Html {
+pub(super) fn option(value: &str, label: &str, selected: bool) -> Html {
     html! { <option value={value.to_string()} {selected}>{ label }</option> }
 }
 
-fn select(label: &'static str, onchange: Callback<Event>, options: Html) -> Html {
+pub(super) fn select(label: &'static str, onchange: Callback<Event>, options: Html) -> Html {
     html! { <label><span>{ label }</span><select class="field" {onchange}>{ options }</select></label> }
 }
 

@@ -1,31 +1,33 @@
-//! The studio page: a form on the left, and next to it the code to copy above a preview at actual size.
+//! The studio page: a form on the left, and next to it a preview at actual size and the code to copy.
+
+mod code;
+mod reports;
 
 use super::content::section_of;
 use super::form::form;
 use super::picture;
 use super::stills::{Preview, preview};
 use crate::web::browser::lazy::lazy;
-use crate::web::browser::{files, is_dark, is_from, location, on, png};
-use crate::web::embed::host::{self, public_page};
-use crate::web::embed::snippets::{Content, Snippet, Tool};
+use crate::web::browser::{files, is_dark, location, on, png};
+use crate::web::embed::host::public_page;
+use crate::web::embed::snippets::Tool;
 use crate::web::embed::spec::{HEIGHTS, Spec, language};
 use crate::web::language::present;
 use crate::web::player::address::packed;
 use crate::web::player::page::Page;
 use crate::web::player::{Handle, Playable, Remote, player};
-use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use gloo_utils::window;
 use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::link::Link;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::picture_form::PictureForm;
-use serde::Deserialize;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlIFrameElement, HtmlInputElement, MessageEvent};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("studio.css");
@@ -41,9 +43,25 @@ pub fn page(page: &Page, name: &str, query: &str) -> Html {
     player(page, "", move |remote, _| Box::new(Studio::open(remote, &name, &query)))
 }
 
+/// Where the author has changed the figure.
+#[derive(Clone, Copy, PartialEq)]
+enum Origin {
+    Form,
+    /// The preview already shows the change, and reloading it would interrupt the author.
+    Preview,
+}
+
 struct Studio {
     handle: Handle<Studio>,
     spec: Spec,
+    /// The part after the `#` of the address that the preview is to show, and the whole address that it was sent to last.
+    framed: String,
+    loaded: String,
+    /// The scenario of the lab that was opened last.
+    text: Option<String>,
+    runs: Option<reports::Runs>,
+    /// The timer after which the preview is asked for its run again.
+    next_request: Option<Timeout>,
     problems: Vec<String>,
     tool: Tool,
     /// Where the author will publish Quorarium. If this is empty, the code points to the present copy.
@@ -73,9 +91,9 @@ impl Playable for Studio {
     }
 
     fn view(&self) -> Html {
-        let edited = self.handle.callback(Studio::edit_picture);
-        let picture =
-            self.picture.as_ref().map(|(form, problem)| picture::fields(form, problem, &edited));
+        let edited = self.handle.callback(|studio, edit| studio.edit_figure(edit, Origin::Form));
+        let picture = (self.picture.as_ref())
+            .map(|(form, problem)| picture::fields(form, problem, self.editor(), &edited));
         html! {
             <div class="studio">
                 <h1>{ tr!("Embed a cluster in your page") }</h1>
@@ -106,20 +124,12 @@ impl Playable for Studio {
             let drawn = async move { (spec.outside(), preview(&spec).await) };
             self.handle.spawn(drawn, |studio, drawn| {
                 if drawn.0 == studio.stills.0 {
-                    studio.is_story = drawn.1.as_ref().is_some_and(|it| it.is_story);
-                    if studio.picture.is_none() {
-                        studio.picture = drawn
-                            .1
-                            .as_ref()
-                            .and_then(|it| Some((it.picture.clone()?, String::new())));
-                    }
                     studio.stills = drawn;
-                    if std::mem::take(&mut studio.is_new_figure) {
-                        studio.edit_picture(Box::new(|form| form.choice.kind = PictureKind::Plain));
-                    }
+                    studio.take_opened();
                 }
             });
         }
+        self.load_preview();
         let Some(frame) = self.frame.cast::<HtmlElement>() else { return };
         let height = self.spec.size.height.unwrap_or(self.height);
         for (name, length) in [("width", self.spec.size.width), ("height", height)] {
@@ -134,13 +144,18 @@ impl Studio {
         let (handle, frame) = (remote.handle::<Studio>(), NodeRef::default());
         let preview = frame.clone();
         let listener = on(&window(), "message", move |event| {
-            if let Some(report) = read_report(event, &preview) {
+            if let Some(report) = reports::read(event, &preview) {
                 handle.update_if(|studio| studio.follow(report));
             }
         });
         Studio {
             handle: remote.handle(),
+            framed: spec.frame(),
             spec: Spec { language: spec.language.or_else(|| language(&present())), ..spec },
+            loaded: String::new(),
+            text: None,
+            runs: None,
+            next_request: None,
             problems,
             tool: Tool::Html,
             folder: files::stored(FOLDER),
@@ -155,6 +170,49 @@ impl Studio {
             frame,
             _listener: listener,
         }
+    }
+
+    /// Takes what was learned by opening the current choice.
+    fn take_opened(&mut self) {
+        let opened = self.stills.1.as_ref();
+        self.is_story = opened.is_some_and(|preview| preview.is_story);
+        self.text = opened.and_then(|preview| preview.text.clone());
+        if self.picture.is_none() {
+            let form = opened.and_then(|preview| preview.picture.clone());
+            self.picture = form.map(|form| (form, String::new()));
+        }
+
+        if std::mem::take(&mut self.is_new_figure) {
+            let make_plain = |form: &mut PictureForm| {
+                form.choice.kind = PictureKind::Plain;
+                Ok(())
+            };
+            self.edit_figure(Box::new(make_plain), Origin::Form);
+        }
+
+        // A reader who only skims or prints sees one frame, and a story usually makes its point in the last.
+        let has_position =
+            ["k", RestingStop::PARAMETER].iter().any(|key| self.spec.parameter(key).is_some());
+        if self.is_story && !has_position {
+            self.spec.rest_at("last");
+            self.show(Origin::Form);
+        }
+    }
+
+    /// Puts the current choice into the address bar, and into the preview unless it came from there.
+    fn show(&mut self, origin: Origin) {
+        location::set_address(&self.spec.address(), false);
+        if origin == Origin::Form && self.framed != self.spec.frame() {
+            self.framed = self.spec.frame();
+            (self.runs, self.next_request) = (None, None);
+        }
+    }
+
+    /// The address of the current run in the story editor.
+    fn editor(&self) -> String {
+        let mut spec = self.spec.clone();
+        spec.set_parameter("story", Some("1".to_string()));
+        spec.outside()
     }
 
     /// Takes a change to the form.
@@ -172,68 +230,71 @@ impl Studio {
         }
         (self.spec, self.outcome) = (spec, "");
         self.problems.clear();
-        location::set_address(&self.spec.address(), false);
+        self.show(Origin::Form);
     }
 
-    /// Takes a change to the picture, after which the embed's address carries the scenario's text.
-    fn edit_picture(&mut self, edit: picture::Edit) {
+    /// Takes a change to the figure, after which the embed's address carries the scenario's text.
+    fn edit_figure(&mut self, edit: picture::Edit, origin: Origin) {
         let Some((mut form, _)) = self.picture.take() else { return };
-        edit(&mut form);
+        let before = form.clone();
 
-        let written = form.write();
+        let written = edit(&mut form).and_then(|()| form.write());
         self.picture = Some((form.clone(), written.clone().err().unwrap_or_default()));
         let Ok(text) = written else { return };
 
-        let packing = async move { (form, packed(&text, Link::default()).await) };
-        self.handle.spawn(packing, |studio, (form, link)| {
+        // The chosen step belonged to the earlier run.
+        if !form.has_run_of(&before) {
+            self.spec.moment.retain(|(key, _)| !matches!(key.as_str(), "k" | "f" | "b"));
+        }
+
+        let packing = async move { (packed(&text, Link::default()).await, text, form, origin) };
+        self.handle.spawn(packing, |studio, (link, text, form, origin)| {
             // The author may have changed another field or the content meanwhile.
             if studio.picture.as_ref().is_none_or(|(latest, _)| *latest != form) {
                 return;
             }
-            let problem = link.map(|it| studio.choose_text(&it)).err().map_or("", lookup);
-            studio.picture = Some((form, problem.to_string()));
-        });
-    }
-
-    fn choose_text(&mut self, link: &Link) {
-        let mut spec = Spec { name: section_of(&self.spec).to_string(), ..self.spec.clone() };
-        spec.moment.retain(|(key, _)| !matches!(key.as_str(), "file" | "scenario" | "saved"));
-        spec.set_parameter("s", link.query().get("s").map(|it| it.raw().to_string()));
-        self.choose(spec);
-    }
-
-    /// Records a report of the embed. Returns true if it changes anything.
-    fn follow(&mut self, report: Report) -> bool {
-        let before = (self.seen, self.height);
-        match report {
-            Report::Ready { step, last, title } => {
-                (self.seen, self.title) = (Some((step, last)), title);
-                return true;
+            match link {
+                Ok(link) => studio.choose_text(&link, text, &form, origin),
+                Err(problem) => studio.picture = Some((form, lookup(problem).to_string())),
             }
-            Report::Step { step, last } => self.seen = Some((step, last)),
-            Report::Resize { height } => self.height = height.clamp(100, 1_600),
-        }
-        (self.seen, self.height) != before
-    }
-
-    fn copy(&mut self, text: String) {
-        self.handle.spawn(files::copy(&text), |studio, is_copied| {
-            studio.outcome = match is_copied {
-                true => tr!("Copied."),
-                false => tr!("The browser blocked access to the clipboard. Select the code and copy it yourself."),
-            };
         });
     }
 
-    /// Draws the embed. Its URL must differ from the studio's, because browsers refuse to load a page inside itself.
+    fn choose_text(&mut self, link: &Link, text: String, form: &PictureForm, origin: Origin) {
+        self.text = Some(text);
+        let spec = &mut self.spec;
+        spec.name = section_of(spec).to_string();
+        spec.moment.retain(|(key, _)| !matches!(key.as_str(), "file" | "scenario" | "saved"));
+        spec.set_parameter("s", link.query().get("s").map(|packed| packed.raw().to_string()));
+
+        match form.caption.as_deref().map(str::trim) {
+            Some("") => spec.set_parameter(RestingStop::PARAMETER, None),
+            Some(_) if spec.step().is_none() => spec.rest_at("last"),
+            _ => {}
+        }
+        self.outcome = "";
+        self.problems.clear();
+        self.show(origin);
+    }
+
+    /// Sends the preview to its address. Setting `src` would add an entry to the history, and Back would then undo only the preview.
+    fn load_preview(&mut self) {
+        // The URL must differ from the studio's, because browsers refuse to load a page inside itself.
+        let language = self.spec.language.unwrap_or(ENGLISH);
+        let address = format!("{}?studio&lang={language}{}", public_page(), self.framed);
+
+        if let Some(window) = reports::window_of(&self.frame).filter(|_| address != self.loaded) {
+            let _ = window.location().replace(&address);
+            self.loaded = address;
+        }
+    }
+
     fn preview(&self) -> Html {
         if !location::has_folder() {
             return self.still_preview();
         }
-        let language = self.spec.language.unwrap_or(ENGLISH);
-        let address = format!("{}?studio&lang={language}{}", public_page(), self.spec.frame());
         html! {
-            <iframe ref={self.frame.clone()} src={address} title={tr!("The embed as your readers will see it")}></iframe>
+            <iframe ref={self.frame.clone()} title={tr!("The embed as your readers will see it")}></iframe>
         }
     }
 
@@ -255,108 +316,4 @@ impl Studio {
     fn stills(&self) -> Option<&Stills> {
         self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside()).map(|it| &it.stills)
     }
-
-    /// The code for the chosen tool, with every further step that it needs.
-    fn code(&self) -> Html {
-        let page = host::typed_folder(&self.folder).unwrap_or_else(public_page);
-        let file = self.spec.still();
-        let caption = self.stills().map_or(&self.spec.name, |it| &it.caption);
-        let content = Content { title: &self.title, caption, is_story: self.is_story };
-        let Snippet { once, place, lines } = Snippet::new(self.tool, &self.spec, &page, content);
-        let choose_tool = self.handle.callback(|it, tool: Tool| (it.tool, it.outcome) = (tool, ""));
-        let tab = |&(tool, name): &(Tool, &'static str)| {
-            let (is_on, onclick) = (tool == self.tool, choose_tool.reform(move |_| tool));
-            html! { <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} {onclick}>{ name }</button> }
-        };
-        let toggle_image = self.handle.callback(|it, _: Event| {
-            it.choose(Spec { has_image: !it.spec.has_image, ..it.spec.clone() });
-        });
-        html! {
-            <section class="snippets" aria-label={tr!("Embed code")}>
-                <div class="seg" role="group" aria-label={tr!("Tool")}>{ for Tool::ALL.iter().map(tab) }</div>
-                <ol class="embed-steps">
-                    { self.paste_step(place, &lines, tr!("Copy the embed code")) }
-                    if let Some((says, setup)) = &once { { self.paste_step(says, setup, tr!("Copy the one-time setup code")) } }
-                    if lines.contains(&file) { { self.save_step(file) } }
-                </ol>
-                <div class="below">
-                    <label class="tick">
-                        <input type="checkbox" checked={self.spec.has_image} onchange={toggle_image} />
-                        <span>{ tr!("Add a fallback image, for print and for readers without scripts") }</span>
-                    </label>
-                    <p class="done" role="status">{ self.outcome }</p>
-                </div>
-                { self.folder_field() }
-            </section>
-        }
-    }
-
-    /// Asks where Quorarium will be published, and says how to get it there.
-    fn folder_field(&self) -> Html {
-        let oninput = self.handle.callback(|it, event: InputEvent| {
-            it.folder = event.target_unchecked_into::<HtmlInputElement>().value();
-            files::store(FOLDER, &it.folder);
-        });
-
-        html! {
-            <>
-                <label class="host">
-                    <span>{ tr!("Where will you publish Quorarium?") }</span>
-                    <input class="field" name="folder" inputmode="url" value={self.folder.clone()} placeholder={public_page()} {oninput} />
-                </label>
-                if let Some(folder) = host::typed_folder(&self.folder) {
-                    if let Some(warning) = host::folder_warning(&folder) { <p class="problem">{ warning }</p> }
-                    <p>{ tr!("This command writes the folder to publish there:") }{ " " }<code>{ "quorarium embed-folder quorarium" }</code></p>
-                } else if let Some(warning) = host::warning(&public_page()) {
-                    <p class="problem">{ warning }</p>
-                }
-            </>
-        }
-    }
-
-    /// A step with code to copy. `name` is the accessible name of its button.
-    fn paste_step(&self, says: &'static str, code: &str, name: &'static str) -> Html {
-        let text = code.to_string();
-        let onclick = self.handle.callback(Studio::copy).reform(move |_| text.clone());
-        html! {
-            <li class="lines">
-                <p>{ says }</p>
-                <pre class="mono" tabindex="0">{ code }</pre>
-                <button type="button" class="btn pri" aria-label={name} {onclick}>{ icon(icon::COPY) }<span>{ tr!("Copy") }</span></button>
-            </li>
-        }
-    }
-
-    /// The step that saves the fallback image under the name that the code uses.
-    fn save_step(&self, file: String) -> Html {
-        let says = match self.tool {
-            Tool::Hugo => tr!("Save {file} in that page's bundle.", file),
-            _ => tr!("Save {file} in the same folder as your page.", file),
-        };
-        let picture = self.stills().map(|it| it.picture.clone());
-        let disabled = picture.is_none();
-        let onclick = move |_| picture.iter().for_each(|it| files::save(&file, it));
-        html! {
-            <li class="lines image">
-                <p>{ says }</p>
-                <button type="button" class="btn pri" {disabled} {onclick}>{ tr!("Save image") }</button>
-            </li>
-        }
-    }
-}
-
-/// The messages of an embed that the studio reads.
-#[derive(Deserialize)]
-#[serde(tag = "type", rename_all = "lowercase")]
-enum Report {
-    Ready { step: u64, last: u64, title: String },
-    Step { step: u64, last: u64 },
-    Resize { height: u32 },
-}
-
-/// Parses a message from the preview frame, ignoring other windows.
-fn read_report(event: &web_sys::Event, frame: &NodeRef) -> Option<Report> {
-    let event = event.dyn_ref::<MessageEvent>()?;
-    let frame = frame.cast::<HtmlIFrameElement>()?.content_window()?;
-    is_from(event, &frame).then(|| serde_wasm_bindgen::from_value(event.data()).ok())?
 }

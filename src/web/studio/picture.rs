@@ -1,6 +1,6 @@
-//! The studio's fields for a lab's picture, its parts, and the names and groups of its nodes.
+//! The studio's fields for a lab's figure: its caption and size, its picture, and the names and groups of its nodes.
 
-use super::form::{checkbox, choice, found};
+use super::form::{checkbox, choice, found, option, select};
 use crate::web::dom_events;
 use quorarium_core::language::tr;
 use quorarium_core::scenario::drawing::PictureKind;
@@ -9,15 +9,21 @@ use quorarium_core::session::picture_form::{PictureForm, Row};
 use yew::prelude::*;
 
 /// A change to one field. It leaves the others alone, because a quick typist can change one before the page is redrawn.
-pub type Edit = Box<dyn FnOnce(&mut PictureForm)>;
+pub type Edit = Box<dyn FnOnce(&mut PictureForm) -> Result<(), String>>;
 
-pub fn fields(form: &PictureForm, problem: &str, edited: &Callback<Edit>) -> Html {
+/// Draws the fields. `editor` is the address of the same run in the story editor.
+pub fn fields(form: &PictureForm, problem: &str, editor: String, edited: &Callback<Edit>) -> Html {
+    let value_of = |event: Event| {
+        dom_events::element(event.target()).as_ref().map(dom_events::value).unwrap_or_default()
+    };
     // A callback that applies a control's value to the part or the row with this index.
     let change = |index: usize, apply: fn(&mut PictureForm, usize, String)| {
         edited.reform(move |event: Event| -> Edit {
-            let control = dom_events::element(event.target());
-            let value = control.as_ref().map(dom_events::value).unwrap_or_default();
-            Box::new(move |form| apply(form, index, value))
+            let value = value_of(event);
+            Box::new(move |form| {
+                apply(form, index, value);
+                Ok(())
+            })
         })
     };
 
@@ -32,22 +38,40 @@ pub fn fields(form: &PictureForm, problem: &str, edited: &Callback<Edit>) -> Htm
         let rename = change(index, |form, index, name| form.rows[index].name = name);
         let regroup = change(index, |form, index, label| form.rows[index].group = Some(label));
         html! {
-            <>
+            <key={row.own.clone()}>
                 { text_field(tr!("Name of {node}", node = row.own), &row.name, rename) }
                 if let Some(group) = &row.group { { text_field(tr!("Group of {node}", node = row.own), group, regroup) } }
             </>
         }
     };
 
+    let resize = edited.reform(move |event: Event| -> Edit {
+        let size = value_of(event).parse();
+        Box::new(move |form| size.map_or(Ok(()), |size| form.resize(size)))
+    });
+    let sizes = |current: u8| {
+        let size = |size: &u8| option(&size.to_string(), &size.to_string(), *size == current);
+        form.sizes.iter().map(size).collect()
+    };
+    let recaption = change(0, |form, _, text| form.caption = Some(text));
     let kind = change(0, |form, _, word| form.choice.kind = found(&PictureKind::ALL, &word));
+    let is_plain = form.choice.kind == PictureKind::Plain;
     html! {
         <fieldset>
             { choice(tr!("Picture"), &PictureKind::ALL[..PictureKind::History as usize], form.choice.kind, kind) }
-            if form.choice.kind == PictureKind::Plain {
-                { for Part::NAMED.iter().enumerate().map(part) }
-                { for form.rows.iter().enumerate().map(row) }
-            }
+            { for form.size().map(|size| select(tr!("Nodes (starts a new run)"), resize, sizes(size))) }
+            <div class="wide">
+                if let Some(caption) = &form.caption {
+                    { text_field(tr!("Caption").to_string(), caption, recaption) }
+                    <p class="mid">{ tr!("The figure keeps what you do in the preview.") }</p>
+                } else {
+                    <p class="mid">{ tr!("What you do in the preview does not change this figure.") }</p>
+                }
+                <a class="aside" href={editor}>{ tr!("Open the story editor") }</a>
+            </div>
+            <>{ for form.rows.iter().enumerate().filter(|_| is_plain).map(row) }</>
             if !problem.is_empty() { <p class="wide problem" role="alert">{ problem }</p> }
+            if is_plain { <div class="wide parts">{ for Part::NAMED.iter().enumerate().map(part) }</div> }
         </fieldset>
     }
 }

@@ -5,6 +5,7 @@ use crate::web::browser::lazy::load_protocols;
 use crate::web::embed::options::{Options, Subject};
 use crate::web::embed::spec::Spec;
 use crate::web::lab::live::links::text_of;
+use crate::web::lab::state::reader::moves::rest_at;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, SEED, fresh_text, open_session};
 use crate::web::player::page::{Mode, Page};
@@ -12,9 +13,10 @@ pub use crate::web::widgets::still_buttons::Stills;
 use crate::web::{learn, pages};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::in_english;
-use quorarium_core::link::Link;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
+use quorarium_core::link::{Link, Query};
 use quorarium_core::render::stage;
 use quorarium_core::session::picture_form::PictureForm;
 use std::cell::RefCell;
@@ -33,10 +35,12 @@ pub(super) struct Preview {
     pub stills: Stills,
     pub is_story: bool,
     pub picture: Option<PictureForm>,
+    /// The scenario of a lab, unless it has a problem. A link then only shows a notice, but a block would show an error.
+    pub text: Option<String>,
 }
 
 pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
-    let plain = |stills| Preview { stills, is_story: false, picture: None };
+    let plain = |stills| Preview { stills, is_story: false, picture: None, text: None };
     let address = spec.frame();
     let (_, query) = address.split_once('?').unwrap_or_default();
     let (protocol, query) = match Options::parse(&spec.name, query).0.subject {
@@ -47,7 +51,9 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
         Subject::Lab { protocol, query } => (protocol, query),
     };
     stage::fetch(find_protocol(&protocol)?).await.ok()?;
-    let (link, _) = Link::parse(&query);
+    let mut parameters = Query::parse(&query);
+    let stop = parameters.take_value(RestingStop::PARAMETER, RestingStop::parse);
+    let (link, _) = Link::parse(&parameters.to_string());
     let set_up = fresh_text(&protocol, SEED, &[]);
     let text = match link.source.clone() {
         Some(source) => text_of(&protocol, source).await.ok()?,
@@ -58,8 +64,10 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
     in_english(|| {
         state.open_text(&text, &link, Vec::new());
         let telling = telling_step(state.run.session());
-        if link.step.is_none() && telling.is_some() {
-            state.open_text(&text, &Link { step: telling, ..link }, Vec::new());
+        match stop {
+            _ if link.step.is_some() || telling.is_none() => {}
+            Some(stop) => rest_at(&mut state, stop),
+            None => state.open_text(&text, &Link { step: telling, ..link }, Vec::new()),
         }
         let stills = Stills::in_view(state.run.session(), state.shown_diagram());
         // The text lacks the setup of a ready-made lab, so it cannot take that lab's place.
@@ -67,7 +75,8 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
             Some(_) => None,
             None => PictureForm::read(text.words(), state.run.session()),
         };
-        let preview = Preview { stills, is_story: telling.is_some(), picture };
+        let text = state.sharing.notice.is_empty().then(|| text.words().to_string());
+        let preview = Preview { stills, is_story: telling.is_some(), picture, text };
         state.sharing.withheld.is_none().then_some(preview)
     })
 }

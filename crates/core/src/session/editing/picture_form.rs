@@ -1,10 +1,12 @@
-//! The `picture`, `name` and `group` lines of a scenario as the fields of a form.
+//! A figure's scenario as the fields of a form: its picture, names and groups, its caption, and the size of its cluster.
 
 use crate::scenario::drawing::PictureChoice;
 use crate::scenario::parse::parse;
-use crate::scenario::statement::{AnnotationKind, Line, Scenario, Statement};
+use crate::scenario::phrase::{ClusterSpec, Members, NODES_MAX};
+use crate::scenario::statement::{AnnotationKind, Line, Place, Scenario, Statement};
 use crate::scenario::token::in_quotes;
 use crate::session::Session;
+use crate::session::opening::open::open_scenario;
 
 #[derive(Clone, PartialEq, Eq)]
 pub struct PictureForm {
@@ -13,6 +15,11 @@ pub struct PictureForm {
     /// The picture of the first stop. Later `picture` lines stay as they are.
     pub choice: PictureChoice,
     pub rows: Vec<Row>,
+    /// The `note` at the end of the run, which may be empty. It is `None` if the form must leave the run alone, because the
+    /// scenario has other stops, or anything else that [`PictureForm::replace_run`] would lose.
+    pub caption: Option<String>,
+    /// The sizes that the protocol allows.
+    pub sizes: Vec<u8>,
 }
 
 /// The fields of a node or a client, which are empty if the scenario does not set them.
@@ -42,7 +49,65 @@ impl PictureForm {
             }
             _ => true,
         });
-        Some(PictureForm { rest, choice, rows: rows(session) })
+
+        let last = rest.lines.iter().rposition(|line| line.statement.is_some())?;
+        let caption = match rest.lines[last].statement.clone() {
+            _ if !is_bare_run(&rest) => None,
+            _ if captions == 0 => Some(String::new()),
+            Some(Statement::Annotation(AnnotationKind::Note, text)) if captions == 1 => {
+                rest.lines.remove(last);
+                Some(text)
+            }
+            _ => None,
+        };
+        Some(PictureForm { rest, choice, rows: rows(session), caption, sizes: sizes(session) })
+    }
+
+    /// The size of the cluster, if the form can change it. That would ruin a story, or a cluster whose nodes are listed.
+    pub fn size(&self) -> Option<u8> {
+        let size = self.rest.statements().find_map(|(_, statement)| match statement {
+            Statement::Cluster(ClusterSpec { members: Members::Size(size), .. }) => Some(*size),
+            _ => None,
+        });
+        size.filter(|_| self.caption.is_some())
+    }
+
+    /// Starts a new run with the same setup and a cluster of this size. The nodes that remain keep their names and groups.
+    pub fn resize(&mut self, size: u8) -> Result<(), String> {
+        let mut rest = self.rest.clone();
+        let is_move = |line: &Line| {
+            line.statement.as_ref().is_some_and(|statement| statement.place() == Place::Move)
+        };
+        rest.lines.truncate(rest.lines.iter().position(is_move).unwrap_or(usize::MAX));
+        for line in &mut rest.lines {
+            if let Some(Statement::Cluster(cluster)) = &mut line.statement {
+                cluster.members = Members::Size(size);
+            }
+        }
+        let session = Session::open(&rest).map_err(|error| error.message)?;
+
+        let known =
+            |new: Row| self.rows.iter().find(|row| row.own == new.own).cloned().unwrap_or(new);
+        self.rows = rows(&session).into_iter().map(known).collect();
+        self.rest = rest;
+        Ok(())
+    }
+
+    /// Replaces the run with the one in a text from [`current_run`]. The caption stays at the end.
+    pub fn replace_run(&mut self, text: &str) -> Result<(), String> {
+        use AnnotationKind::{Group, Name, Note, Picture};
+
+        let mut rest = parse(text).map_err(|mut errors| errors.remove(0).message)?;
+        rest.lines.retain(|line| {
+            !matches!(line.statement, Some(Statement::Annotation(Picture | Name | Group | Note, _)))
+        });
+        self.rest = rest;
+        Ok(())
+    }
+
+    /// True if the two forms differ only in their fields.
+    pub fn has_run_of(&self, other: &PictureForm) -> bool {
+        self.rest == other.rest
     }
 
     /// The scenario with these fields, or the reason why one is wrong.
@@ -51,7 +116,7 @@ impl PictureForm {
         let mut groups: Vec<(&str, String)> = Vec::new();
         for Row { own, name, group } in &self.rows {
             if !name.trim().is_empty() {
-                lines.push((AnnotationKind::Name, format!("{own}={}", in_quotes(name))));
+                lines.push((AnnotationKind::Name, format!("{own}={}", in_quotes(name.trim()))));
             }
             let label = group.as_deref().unwrap_or_default().trim();
             match groups.iter_mut().find(|(known, _)| *known == label) {
@@ -74,12 +139,40 @@ impl PictureForm {
             comment: None,
         };
         scenario.lines.splice(at..at, lines.into_iter().map(line));
+        let caption = self.caption.as_deref().map(str::trim).filter(|text| !text.is_empty());
+        scenario.lines.extend(caption.map(|text| line((AnnotationKind::Note, text.to_string()))));
 
         let text = scenario.to_string();
         let scenario = parse(&text).map_err(|mut errors| errors.remove(0).message)?;
         Session::open(&scenario).map_err(|error| error.message)?;
         Ok(text)
     }
+}
+
+/// The text of a scenario's current branch up to its end, without the other branches.
+pub fn current_run(text: &str) -> Option<String> {
+    let mut session = open_scenario(text).ok()?.session;
+    session.seek(session.last_step());
+    Some(session.to_scenario())
+}
+
+/// False if the scenario has comments, checks, branches or code, none of which an exported run keeps.
+fn is_bare_run(scenario: &Scenario) -> bool {
+    let is_bare = |line: &Line| {
+        let is_extra =
+            matches!(line.statement, Some(Statement::Check(..) | Statement::Branch { .. }));
+        !is_extra && line.comment.is_none()
+    };
+    scenario.section.is_none() && scenario.lines.iter().all(is_bare)
+}
+
+fn sizes(session: &Session) -> Vec<u8> {
+    let protocol = session.world().protocol();
+    let fits = |size: &u8| {
+        protocol.refusals().allow_size(usize::from(*size))
+            && protocol.cluster(*size).size() <= usize::from(NODES_MAX)
+    };
+    (1..=NODES_MAX).filter(fits).collect()
 }
 
 /// The members in the picture's order, two clients, and anything else that has a name.
