@@ -1,14 +1,21 @@
 name: Test and deploy
 # A new fork has had no push, so its owner starts the first deployment by hand.
 on: [push, pull_request, workflow_dispatch]
-# The runs of a branch take turns, so that an older commit is never deployed over a newer one.
-concurrency: test-${{ github.ref }}
+# The runs of a branch take turns, so that an older commit is never deployed over a newer one. A run that is started by hand
+# cancels the current one instead of waiting for it.
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'workflow_dispatch' }}
 permissions:
   contents: read
 jobs:
   # Together, these jobs run the stages of .ci/run. Each limit is at least 1.5 times what its stages and their builds take
   # without a cache on a slow machine with two cores. See docs/performance.md.
   test:
+    # A deployment that is started by hand is published at once.
+    if: >-
+      github.event_name != 'workflow_dispatch'
+      || github.ref != format('refs/heads/{0}', github.event.repository.default_branch)
     strategy:
       fail-fast: false
       matrix:
@@ -29,10 +36,12 @@ jobs:
       - run: .ci/run ${{ matrix.options }}
   pages:
     needs: test
+    # Without a status function, this job would be skipped along with the tests.
     if: >-
-      github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+      !cancelled()
+      && github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
       && (github.event_name == 'workflow_dispatch'
-      || (github.event_name == 'push' && github.event.repository.has_pages))
+      || (github.event_name == 'push' && github.event.repository.has_pages && needs.test.result == 'success'))
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -54,8 +63,13 @@ jobs:
           package-manager-cache: false
       - id: pages
         uses: actions/configure-pages@v6
-      - run: cargo xtask dist --base "$FOLDER/"
+      # A fork has no releases, so its manual links to those of the repository that it was forked from.
+      - run: |
+          QUORARIUM_UPSTREAM=$(gh api "repos/$GITHUB_REPOSITORY" --jq '.source.full_name // .full_name')
+          export QUORARIUM_UPSTREAM
+          cargo xtask dist --base "$FOLDER/"
         env:
+          GH_TOKEN: ${{ github.token }}
           FOLDER: ${{ steps.pages.outputs.base_path }}
           QUORARIUM_URL: ${{ steps.pages.outputs.base_url }}/
       # A deployment replaces the whole site, but open tabs still fetch the files of the version that they loaded.
