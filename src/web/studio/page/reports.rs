@@ -69,7 +69,10 @@ impl Studio {
                 }
             }
             Report::Resize { height } => self.height = height.clamp(100, 1_600),
-            Report::State { scenario } => scenario.into_iter().for_each(|text| self.keep(&text)),
+            Report::State { scenario } => {
+                scenario.into_iter().for_each(|text| self.keep(&text));
+                return true;
+            }
         }
         (self.seen, self.height) != before
     }
