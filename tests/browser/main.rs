@@ -8,6 +8,8 @@ mod actions;
 mod budgets;
 mod by_ear;
 mod byzantine;
+#[path = "../../src/cli/gif/changed_frame.rs"]
+mod changed_frame;
 mod controls;
 mod coverage;
 #[path = "../support/dice.rs"]
@@ -83,6 +85,7 @@ mod practice;
 mod present;
 mod problem_report;
 mod random_typing;
+mod readme;
 mod recall;
 mod reopening;
 mod replay;

@@ -90,6 +90,7 @@ const STRICTER_FOR_RELEASE: [&str; 4] = ["install", "clippy", "page", "types"];
 /// Stages that run only when they are named, mostly because they are slow or need downloads.
 const ON_DEMAND: &[Stage] = &[
     ("course", |run| browser::ignored(run, None)),
+    ("readme", |run| browser::ignored(run, None)),
     ("firefox", browser::firefox),
     ("webkit", browser::webkit),
     ("compile-page", compile_page),

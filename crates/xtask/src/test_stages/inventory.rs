@@ -18,6 +18,7 @@ const FOR_IGNORED: &[(&str, &[&str])] = &[
     ("find", &["native", "quorarium"]),
     ("full", &["real"]),
     ("course", &["browser"]),
+    ("readme", &["browser"]),
     ("serve", &["browser"]),
     ("sites", &["browser"]),
     ("trunk", &["browser"]),
