@@ -2,17 +2,21 @@
 
 use super::output::save;
 use super::{Failure, folder};
+use quorarium_core::repository_url;
 use quorarium_core::static_pages::{self, File};
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
-/// Reads `README.md`, `docs/` and `content/questions/` in a checkout, and writes the files into the folder `out`.
+/// Reads `docs/` and `content/questions/` in a checkout, and writes the files into the folder `out`.
 pub fn compile(checkout: &Path, out: &Path) -> Result<(), Failure> {
-    let readme = read(&checkout.join("README.md"))?;
     let docs = read_all(&checkout.join("docs"), "md")?;
     let questions = read_all(&checkout.join("content/questions"), "toml")?;
 
-    let mut files = static_pages::manual(&readme, &docs).map_err(Failure::invalid)?;
+    // A fork has no releases of its own.
+    let name = env::var("QUORARIUM_UPSTREAM").or_else(|_| env::var("GITHUB_REPOSITORY")).ok();
+    let repository = repository_url(env::var("GITHUB_SERVER_URL").ok().as_deref(), name.as_deref());
+
+    let mut files = static_pages::manual(&docs, repository.as_deref()).map_err(Failure::invalid)?;
     files.push(static_pages::answers(&questions).map_err(Failure::invalid)?);
 
     fs::create_dir_all(out).map_err(|error| Failure::of_path(out, error))?;

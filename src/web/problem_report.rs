@@ -22,13 +22,6 @@ pub fn details(link: &str) -> String {
     format!("Version: Quorarium {}\nLink: {link}", env!("CARGO_PKG_VERSION"))
 }
 
-/// The URL of a repository, from the values of `GITHUB_SERVER_URL` and `GITHUB_REPOSITORY`.
-pub fn repository_url(server: Option<&str>, name: Option<&str>) -> Option<String> {
-    let server = server.filter(|it| !it.is_empty()).unwrap_or("https://github.com");
-    let name = name.filter(|it| !it.is_empty())?;
-    Some(format!("{server}/{name}"))
-}
-
 /// Fills in a new issue. A shortened link would not open, so details that are too long are omitted.
 pub fn new_issue(repository: &str, details: &str) -> NewIssue {
     let url_with = |text: &str| {
@@ -47,6 +40,7 @@ pub fn new_issue(repository: &str, details: &str) -> NewIssue {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use quorarium_core::repository_url;
 
     const REPOSITORY: &str = "https://example.org/OWNER/NAME";
 

@@ -170,7 +170,8 @@ fn every_link_to_a_file_of_the_repository_resolves() {
     for file in files_below("docs", "md").into_iter().chain(readmes.map(Into::into)) {
         let text = fs::read_to_string(&file).unwrap();
         let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
-        for link in links.filter(|link| !link.contains(':') && !link.starts_with('#')) {
+        let is_file = |link: &&str| !link.contains(':') && !link.ends_with("/releases/latest");
+        for link in links.filter(is_file).filter(|link| !link.starts_with('#')) {
             let path = link.split('#').next().unwrap();
             assert!(file.with_file_name(path).exists(), "{} links to {link}", file.display());
             if let Some((_, page)) = link.split_once("docs/").filter(|_| link.contains('#')) {

@@ -147,7 +147,7 @@ fn the_holds_of_a_gif_are_the_stills_of_their_stops() {
 }
 
 #[test]
-fn the_readme_has_the_animation_of_its_story() {
+fn the_manual_shows_the_animation_of_its_story() {
     generated::check(
         "docs/partition.svg",
         &render(&["docs/partition.scenario", "--animate", "--theme", "auto"]),

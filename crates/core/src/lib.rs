@@ -67,3 +67,11 @@ pub const PUBLIC_URL: Option<&str> = match option_env!("QUORARIUM_URL") {
     Some(url) if !url.is_empty() => Some(url),
     _ => None,
 };
+
+/// The URL of a repository, from the values of `GITHUB_SERVER_URL` and `GITHUB_REPOSITORY`.
+#[doc(hidden)]
+pub fn repository_url(server: Option<&str>, name: Option<&str>) -> Option<String> {
+    let server = server.filter(|it| !it.is_empty()).unwrap_or("https://github.com");
+    let name = name.filter(|it| !it.is_empty())?;
+    Some(format!("{server}/{name}"))
+}

@@ -22,7 +22,6 @@ pub const SOURCES: &[&str] = &[
     "content",
     "lessons",
     "docs",
-    "README.md",
     "index.html",
     "build.rs",
     "Cargo.toml",

@@ -2,9 +2,10 @@
 
 use super::share::{Shared, copyable, save};
 use crate::web::browser::location;
-use crate::web::problem_report::{details, new_issue, repository_url};
+use crate::web::problem_report::{details, new_issue};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::Query;
+use quorarium_core::repository_url;
 use yew::prelude::*;
 
 /// The sheet's content.

@@ -222,7 +222,7 @@ fn manual() -> &'static str {
     let pages = paths.filter(|it| it.extension().is_some_and(|it| it == "md"));
     let docs: Vec<_> =
         pages.map(|it| (it.file_name().unwrap().display().to_string(), read(&it))).collect();
-    let files = static_pages::manual(&read(Path::new("README.md")), &docs).unwrap();
+    let files = static_pages::manual(&docs, None).unwrap();
     files.into_iter().find(|(name, _)| name == "search.txt").unwrap().1.leak()
 }
 

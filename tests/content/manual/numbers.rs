@@ -47,7 +47,7 @@ fn constant(path: &str, name: &str) -> usize {
 
 #[test]
 fn the_counts_are_those_of_the_content() {
-    assert_says("README.md", "**{} lessons**", lessons().count());
+    assert_says("README.md", "Take {} lessons", lessons().count());
     for page in ["README.md", "docs/practice.md"] {
         assert_says(page, "on {} topics", TOPICS.len());
     }

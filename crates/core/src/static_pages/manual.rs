@@ -1,6 +1,6 @@
 //! The manual: the files of `docs/` as pages of the folder `learn/manual/`, and the list of their sections for Search.
 //!
-//! The README's index decides which pages there are, in which groups and in which order.
+//! The index, `docs/README.md`, decides which pages there are, in which groups and in which order.
 
 pub(super) mod anchors;
 mod article;
@@ -16,26 +16,34 @@ use crate::live::style_sheets;
 use crate::render::markup::stylesheet;
 use article::Article;
 use contents::{Entry, Group};
+use links::Destinations;
 
 /// The manual's folder in `learn/`.
 const FOLDER: &str = "manual";
 
+const INDEX: &str = "README.md";
+
 const ABOUT: &str = "How to use Quorarium's labs and exercises, teach with them, put them on your own pages, and change them.";
 
-/// Builds the files of the manual's folder from the README and from the names and texts of the files in `docs/`.
-pub fn manual(readme: &str, docs: &[File]) -> Result<Vec<File>, String> {
-    let groups = contents::read(readme);
+/// Builds the files of the manual's folder from the names and texts of the files in `docs/`. With the URL of the repository,
+/// the pages also link to its source files and its releases.
+pub fn manual(docs: &[File], repository: Option<&str>) -> Result<Vec<File>, String> {
+    let text_of = |file: &str| {
+        let found = docs.iter().find(|(name, _)| name == file);
+        found.map(|(_, text)| text).ok_or_else(|| format!("docs/{file} does not exist"))
+    };
+    let groups = contents::read(text_of(INDEX)?);
     let entries: Vec<&Entry> = groups.iter().flat_map(|group| &group.entries).collect();
-    if let Some((name, _)) = docs.iter().find(|(name, _)| entries.iter().all(|it| it.file != name))
-    {
-        return Err(format!("docs/{name} is not in the index: add a row for it to README.md"));
+    let is_listed = |name: &str| name == INDEX || entries.iter().any(|entry| entry.file == name);
+    if let Some((name, _)) = docs.iter().find(|(name, _)| !is_listed(name)) {
+        return Err(format!("docs/{name} is not in the index: add a row for it to docs/{INDEX}"));
     }
+
+    let destinations = Destinations { pages: &entries, repository };
     let mut files = vec![style(), index(&groups)];
     let mut search = String::new();
     for entry in &entries {
-        let missing = || format!("README.md lists docs/{}, which does not exist", entry.file);
-        let (_, text) = docs.iter().find(|(name, _)| name == entry.file).ok_or_else(missing)?;
-        let article = Article::read(text, &entries)
+        let article = Article::read(text_of(entry.file)?, destinations)
             .map_err(|problem| format!("docs/{}: {problem}", entry.file))?;
         search += &search_lines(entry, &article);
         if !entry.is_reference() {
@@ -94,13 +102,18 @@ fn search_lines(entry: &Entry, article: &Article) -> String {
 mod tests {
     use super::*;
 
-    const README: &str = "## Documentation\n### For all\n| [One](docs/one.md) | The first |\n\
-        | [Language](docs/scenarios.md) | The reference |\n## License\n| [No](docs/no.md) | No |\n";
+    const PAGES: &str =
+        "## For all\n| [One](one.md) | The first |\n| [Language](scenarios.md) | The reference |\n";
+
+    fn from(docs: &[(&str, &str)], repository: Option<&str>) -> Result<Vec<File>, String> {
+        let all = docs.iter().chain(&[(INDEX, PAGES)]);
+        let owned = all.map(|(name, text)| (name.to_string(), text.to_string()));
+        manual(&Vec::from_iter(owned), repository)
+    }
 
     fn built(text: &str) -> Result<Vec<File>, String> {
         let reference = "# Language\n## Setup\n### `seed 7`\n";
-        let docs = [("one.md", &*format!("# One\n\n{text}")), ("scenarios.md", reference)];
-        manual(README, &docs.map(|(name, text)| (name.to_string(), text.to_string())))
+        from(&[("one.md", &format!("# One\n\n{text}")), ("scenarios.md", reference)], None)
     }
 
     fn file(text: &str, name: &str) -> String {
@@ -144,6 +157,20 @@ mod tests {
     }
 
     #[test]
+    fn a_known_repository_gets_the_links_to_its_files_and_releases() {
+        let text = "# One\n[a](../src/lib.rs#L3) [b](../../../releases/latest)";
+        let docs = [("one.md", text), ("scenarios.md", "# Language")];
+        let files = from(&docs, Some("https://example.org/q")).unwrap();
+        let (_, page) = files.iter().find(|(name, _)| name == "one.html").unwrap();
+
+        assert!(page.contains("<a href=\"https://example.org/q/blob/HEAD/src/lib.rs#L3\">a</a>"));
+        assert!(page.contains("<a href=\"https://example.org/q/releases/latest\">b</a>"));
+        assert!(
+            file(text, "one.html").contains("b (<code>releases/latest</code> in the repository)")
+        );
+    }
+
+    #[test]
     fn markup_in_the_text_is_shown_as_text() {
         let page = file("A <b> tag\n\n    <img src=\"a\">\n    b\n", "one.html");
         assert!(page.contains("A &lt;b&gt; tag"));
@@ -158,9 +185,8 @@ mod tests {
         ] {
             assert!(built(text).unwrap_err().starts_with(says), "{text}");
         }
-        assert!(manual(README, &[]).unwrap_err().contains("docs/one.md, which does not exist"));
-        let unlisted = [("two.md".to_string(), String::new())];
-        assert!(manual(README, &unlisted).unwrap_err().contains("two.md is not in the index"));
+        assert!(from(&[], None).unwrap_err().contains("docs/one.md does not exist"));
+        assert!(from(&[("two.md", "")], None).unwrap_err().contains("two.md is not in the index"));
     }
 
     #[test]

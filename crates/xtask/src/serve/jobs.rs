@@ -44,7 +44,6 @@ pub struct Work {
 const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("lessons/", &[Job::Data(Data::Lessons)], &[]),
     ("docs/", &[Job::Data(Data::Manual)], &[]),
-    ("README.md", &[Job::Data(Data::Manual)], &[]),
     ("static/", &[Job::Shell], &[]),
     ("index.html", &[Job::Shell], &[]),
     ("bundles/", &[Job::NpmBundles, Job::Shell], &[]),

@@ -1,7 +1,6 @@
 //! Turns one Markdown file into HTML, and lists its sections.
 
-use super::contents::Entry;
-use super::links::{self, Target};
+use super::links::{self, Destinations, Target};
 use super::{anchors, figures};
 use crate::text::escaped;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd, html};
@@ -31,11 +30,11 @@ pub struct Section {
 }
 
 impl Article {
-    pub fn read(markdown: &str, pages: &[&Entry]) -> Result<Article, String> {
+    pub fn read(markdown: &str, destinations: Destinations) -> Result<Article, String> {
         let events: Vec<Event> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
         let sections = sections(&events);
         let mut whole = String::new();
-        html::push_html(&mut whole, published(&events, &sections, pages)?.into_iter());
+        html::push_html(&mut whole, published(&events, &sections, destinations)?.into_iter());
         let (heading, body) =
             whole.split_once("</h1>").ok_or("it needs a title, such as `# Title`")?;
         Ok(Article { heading: format!("{heading}</h1>"), body: body.to_string(), sections })
@@ -102,7 +101,7 @@ fn anchor(title: &str, earlier: &[Section]) -> String {
 fn published<'a>(
     events: &[Event<'a>],
     sections: &[Section],
-    pages: &[&Entry],
+    destinations: Destinations,
 ) -> Result<Vec<Event<'a>>, String> {
     let markup = |html: String| Event::InlineHtml(html.into());
     let mut ids = sections.iter().map(|section| &section.id);
@@ -127,16 +126,18 @@ fn published<'a>(
             Event::End(TagEnd::Heading(_)) => {
                 out.extend(link_end.take().map(markup).into_iter().chain([event]));
             }
-            Event::Start(Tag::Link { dest_url, .. }) => match links::target(&dest_url, pages)? {
-                Target::Address(address) => {
-                    out.push(markup(format!("<a href=\"{}\">", escaped(&address))));
-                    link_end = Some("</a>".to_string());
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                match links::target(&dest_url, destinations)? {
+                    Target::Address(address) => {
+                        out.push(markup(format!("<a href=\"{}\">", escaped(&address))));
+                        link_end = Some("</a>".to_string());
+                    }
+                    Target::Unpublished(path) => {
+                        link_end =
+                            Some(format!(" (<code>{}</code> in the repository)", escaped(&path)));
+                    }
                 }
-                Target::Unpublished(path) => {
-                    link_end =
-                        Some(format!(" (<code>{}</code> in the repository)", escaped(&path)));
-                }
-            },
+            }
             Event::End(TagEnd::Link) => out.extend(link_end.take().map(markup)),
             // Only the images beside the pages are published.
             Event::Start(Tag::Image { dest_url, .. })

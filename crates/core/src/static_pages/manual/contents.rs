@@ -1,4 +1,4 @@
-//! The manual's pages, as the README's index lists them.
+//! The manual's pages, as its index lists them.
 
 use super::links::SITE;
 
@@ -32,12 +32,11 @@ impl Entry<'_> {
     }
 }
 
-/// Reads the section "Documentation", in which each subheading is followed by a table of pages.
-pub fn read(readme: &str) -> Vec<Group<'_>> {
-    let section = readme.lines().skip_while(|line| *line != "## Documentation").skip(1);
+/// Reads the index, in which each subheading is followed by a table of pages.
+pub fn read(index: &str) -> Vec<Group<'_>> {
     let mut groups: Vec<Group> = Vec::new();
-    for line in section.take_while(|line| !line.starts_with("## ")) {
-        match (line.strip_prefix("### "), groups.last_mut()) {
+    for line in index.lines() {
+        match (line.strip_prefix("## "), groups.last_mut()) {
             (Some(title), _) => groups.push(Group { title, entries: Vec::new() }),
             (None, Some(group)) => group.entries.extend(row(line)),
             (None, None) => {}
@@ -46,9 +45,9 @@ pub fn read(readme: &str) -> Vec<Group<'_>> {
     groups
 }
 
-/// Reads `| [TITLE](docs/FILE) | ABOUT |`.
+/// Reads `| [TITLE](FILE) | ABOUT |`.
 fn row(line: &str) -> Option<Entry<'_>> {
-    let (title, rest) = line.strip_prefix("| [")?.split_once("](docs/")?;
+    let (title, rest) = line.strip_prefix("| [")?.split_once("](")?;
     let (file, about) = rest.strip_suffix(" |")?.split_once(") | ")?;
     Some(Entry { file, title, about })
 }

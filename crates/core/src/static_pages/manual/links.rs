@@ -9,6 +9,17 @@ pub const SITE: &str = "../../";
 const SERVED: [(&str, &str); 2] =
     [("static/embed.d.ts", "embed.d.ts"), ("static/embed.js", "embed.js")];
 
+/// On GitHub, this leads from a file in `docs/` to the repository's own pages, such as its releases, in every fork.
+const ABOVE_THE_FILES: &str = "../../../";
+
+/// What the manual can link to.
+#[derive(Clone, Copy)]
+pub struct Destinations<'a> {
+    pub pages: &'a [&'a Entry<'a>],
+    /// The URL of the repository, if the build knows it.
+    pub repository: Option<&'a str>,
+}
+
 pub enum Target {
     Address(String),
     /// The path of a file that only the repository has.
@@ -16,15 +27,26 @@ pub enum Target {
 }
 
 /// The target of a Markdown link.
-pub fn target(link: &str, pages: &[&Entry]) -> Result<Target, String> {
+pub fn target(
+    link: &str,
+    Destinations { pages, repository }: Destinations,
+) -> Result<Target, String> {
     if link.starts_with('#') || link.starts_with("https://") {
         return Ok(Target::Address(link.to_string()));
     }
     let (path, anchor) = link.split_at(link.find('#').unwrap_or(link.len()));
+    let in_repository = |folder: &str, path: &str| match repository {
+        Some(repository) => Target::Address(format!("{repository}/{folder}{path}{anchor}")),
+        None => Target::Unpublished(path.to_string()),
+    };
+
+    if let Some(page) = path.strip_prefix(ABOVE_THE_FILES) {
+        return Ok(in_repository("", page));
+    }
     if let Some(path) = path.strip_prefix("../") {
         return Ok(match SERVED.iter().find(|(source, _)| *source == path) {
             Some((_, address)) => Target::Address(format!("{SITE}{address}")),
-            None => Target::Unpublished(path.to_string()),
+            None => in_repository("blob/HEAD/", path),
         });
     }
     match pages.iter().find(|page| page.file == path) {
