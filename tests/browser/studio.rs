@@ -325,9 +325,8 @@ fn a_crash_in_the_preview_ends_up_in_a_readable_block() {
         page.sees(".lines pre", "restart A").await?;
 
         page.press_labeled(".choices a", "Open the story editor").await?;
-        page.query(By::XPath("//*[contains(., 'A is down.')][contains(@class, 'story')]"))
-            .first()
-            .await?;
+        let stop = "document.querySelector('.story .stop-note')";
+        page.until("the stop in the editor", &format!("{stop}?.value === 'A is down.'")).await?;
         page.assert_no_console_errors().await
     });
 }
