@@ -13,6 +13,7 @@ use quorarium_core::lesson::passage::{Kind, Passage};
 use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::prose::{Prose, Text, plain};
 use quorarium_core::lesson::reading::Heading;
+use quorarium_core::wording::word_count;
 use yew::prelude::*;
 
 /// The most words of a paragraph that an audience can read from a slide.
@@ -176,7 +177,7 @@ impl LessonPart {
     }
 
     fn is_long(&self, block: usize) -> bool {
-        let words = self.paragraph(block).map(|text| plain(text).split_whitespace().count());
+        let words = self.paragraph(block).map(|text| word_count(&plain(text)));
         words > Some(WORDS_ON_SLIDE)
     }
 

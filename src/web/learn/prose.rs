@@ -5,7 +5,7 @@ use crate::web::action::{LessonCommand, UiAction};
 use crate::web::language::authored;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::lesson::course::headword;
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
@@ -124,7 +124,9 @@ impl LessonPart {
                 }
             }
             LinkTarget::Term(name) => {
-                (headword(name), self.lesson.term(name).unwrap_or_default(), &[])
+                // An English lesson keeps its own words on a translated page.
+                let word = if self.lesson.lang == ENGLISH { name } else { lookup(name) };
+                (headword(word), self.lesson.term(name).unwrap_or_default(), &[])
             }
             _ => return Html::default(),
         };

@@ -2,6 +2,7 @@
 
 use super::font_size::fit;
 use super::qr;
+use quorarium_core::wording::width_in_letters;
 use std::fmt::Write;
 use yew::prelude::*;
 
@@ -44,8 +45,7 @@ impl Layout {
 
 /// A headline, its explanation and a citation, in the largest size in which they fit.
 pub fn words(headline: &str, why: &str, cite: &str) -> Html {
-    let letters = |text: &str| text.chars().count();
-    let size = fit(letters(headline), letters(why) + letters(cite));
+    let size = fit(width_in_letters(headline), width_in_letters(why) + width_in_letters(cite));
     html! {
         <div class={format!("said fit-{size}")}>
             <h1 class="big">{ headline }</h1>

@@ -16,7 +16,7 @@ use crate::session::resolving::divergence;
 use crate::sim::linearize::Verdict;
 use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
 use crate::sim::world::World;
-use crate::wording::and_list;
+use crate::wording::{and_list, with_period};
 
 /// One thing that happens.
 struct Clause {
@@ -116,7 +116,7 @@ fn stale_read(session: &Session) -> Option<(&'static str, String)> {
     let has_register = session.world().protocol().profile().workload == Workload::Requests;
     match session.linearizable(BUDGET) {
         Verdict::Broken { because, .. } if has_register => {
-            Some((LINEARIZABILITY, format!("{}.", because.trim_end_matches('.'))))
+            Some((LINEARIZABILITY, with_period(&because)))
         }
         _ => None,
     }

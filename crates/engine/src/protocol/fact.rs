@@ -6,7 +6,7 @@ use super::inspect::Variable;
 use super::rule::{Counts, Rule};
 use super::value::Value;
 use crate::translation::{is_translating, lookup, substitute, tr};
-use crate::wording::and_list;
+use crate::wording::{and_list, sentences};
 use std::panic::Location;
 
 /// A rule that a step applied, with the step's values.
@@ -167,7 +167,7 @@ fn fill_with_pronouns(sentence: &str, facts: &[(&'static str, Value)], names_nod
         }
         filled.push_str(&in_prose(value, if otherwise.is_empty() { OMITTED } else { otherwise }));
     });
-    let text: String = text.split_inclusive(". ").filter(|it| !it.contains(OMITTED)).collect();
+    let text: String = sentences(&text).filter(|sentence| !sentence.contains(OMITTED)).collect();
     let text = text.trim_end().replace(" itself's ", " its own ");
     if names_nodes == 0 { text } else { text.replace(" it's ", " its ") }
 }

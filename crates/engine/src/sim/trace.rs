@@ -5,6 +5,7 @@ use super::network::Endpoint;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::rule::Rule;
 use crate::translation::{lookup, msg, tr};
+use crate::wording::first_sentence;
 
 /// A step, explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,7 +113,7 @@ impl TraceLine {
         let Some(it) = found.or_else(|| all().rfind(said)) else {
             return ("", "", lookup(SIMULATION));
         };
-        let why = it.why.find(". ").map_or(&*it.why, |end| &it.why[..=end]);
+        let why = first_sentence(&it.why);
         (&it.what, why, lookup(it.rule.map_or(SIMULATION, |rule| rule.section)))
     }
 

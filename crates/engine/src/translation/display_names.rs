@@ -38,8 +38,8 @@ pub fn displayed(text: &str) -> String {
 pub(super) fn replacement(text: &str) -> Option<String> {
     let names = NAMES.with_borrow(Clone::clone)?;
     let mut replaced = String::new();
-    for piece in text.split_inclusive(' ') {
-        let word = piece.trim_end_matches([' ', ',']);
+    for piece in text.split_inclusive([' ', '、']) {
+        let word = piece.trim_end_matches([' ', ',', '、']);
         replaced += match names.iter().find(|(own, _)| own == word) {
             Some((_, name)) => name.as_str(),
             None if word == lookup("and") => word,

@@ -6,6 +6,7 @@ use quorarium_core::language::tr;
 use quorarium_core::session::scene::Scene;
 use quorarium_core::sim::event::EventKind;
 use quorarium_core::sim::trace::TraceLine;
+use quorarium_core::wording::{first_sentence, word_count};
 
 /// The shortest time that it takes to read a text, and the time for each word, in real milliseconds.
 const READING_MS: (f64, f64) = (2_000.0, 300.0);
@@ -17,7 +18,7 @@ const LINGER_MS: f64 = 3_000.0;
 const WORDS: usize = 12;
 
 fn reading_ms(text: &str) -> f64 {
-    READING_MS.0.max(READING_MS.1 * text.split(' ').count() as f64)
+    READING_MS.0.max(READING_MS.1 * word_count(text) as f64)
 }
 
 /// Shows texts one after the other, each for long enough to read it.
@@ -127,9 +128,10 @@ impl Captions {
 
 /// The first sentence about an action, or a plain one if that sentence lists too many nodes.
 fn action(line: &TraceLine) -> Option<String> {
-    let first = line.sentences.first()?.what.split_inclusive(". ").next()?.trim_end();
+    let first =
+        Some(first_sentence(&line.sentences.first()?.what)).filter(|first| !first.is_empty())?;
     let says = match line.event.kind {
-        _ if first.split(' ').count() <= WORDS => first,
+        _ if word_count(first) <= WORDS => first,
         EventKind::Cut => tr!("Several links are cut."),
         EventKind::Heal => tr!("Several links are healed."),
         EventKind::Reconfigure => tr!("The leader is asked to change the configuration."),

@@ -12,6 +12,7 @@ use quorarium_core::session::capacity::{LAB_STEPS_MAX, full_notice};
 use quorarium_core::session::consequences::LostWrite;
 use quorarium_core::session::explanation::Explanation;
 use quorarium_core::session::scene::NodeScene;
+use quorarium_core::wording::without_period;
 use std::rc::Rc;
 
 /// The maximum number of steps to take in search of the next headline.
@@ -344,7 +345,7 @@ impl LabRun {
                     "{invariant} was violated at step {step}: {seen}.",
                     invariant = line.name,
                     step,
-                    seen = seen.trim_end_matches('.')
+                    seen = without_period(seen)
                 )
             })
         });

@@ -9,6 +9,7 @@ use quorarium_core::session::scene::{BranchSummary, Scene};
 use quorarium_core::session::{InvariantStatus, Session};
 use quorarium_core::sim::event::Cause;
 use quorarium_core::sim::trace::TraceLine;
+use quorarium_core::wording::without_period;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -189,7 +190,7 @@ fn invariants(session: &Session) -> Vec<InvariantStatus> {
             name: "Linearizability",
             section: msg!("Herlihy and Wing, 1990"),
             says: msg!("Every operation appears to take effect at one instant between its request and its reply."),
-            broken: Some((noticed.step, fill(says, &claim.facts).trim_end_matches('.').to_string())),
+            broken: Some((noticed.step, without_period(&fill(says, &claim.facts)).to_string())),
         });
     }
     all

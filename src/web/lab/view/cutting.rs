@@ -7,6 +7,7 @@ use quorarium_core::protocol::cluster::NodeSet;
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
 use quorarium_core::session::scene::Scene;
+use quorarium_core::wording::width_in_letters;
 
 /// The height of the tag, the width of an average letter on it, and its distance from the stroke.
 const TAG_HEIGHT: Length = px(32);
@@ -55,7 +56,7 @@ pub fn preview(
 /// Draws words above a stroke, or else below it, so that they cover neither the stroke nor the nodes inside it.
 fn tag(words: String, stroke: &[Point], frame: Frame) -> Shape {
     let [right, bottom] = [frame.width, frame.height].map(|pixels| px(pixels as i32).0);
-    let width = LETTER.0 * words.chars().count() as i32 + TAG_HEIGHT.0;
+    let width = LETTER.0 * width_in_letters(&words) as i32 + TAG_HEIGHT.0;
     let pointer = stroke.last().map_or(0, |point| point.x.0);
     let left = (pointer - width / 2).min(right - width).max(0);
 

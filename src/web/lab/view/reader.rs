@@ -16,6 +16,7 @@ use quorarium_core::render::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::plain_contents::NodeMark;
 use quorarium_core::text::direction::is_right_to_left;
+use quorarium_core::wording::width_in_letters;
 use yew::prelude::*;
 
 /// The reader's entry points.
@@ -101,7 +102,7 @@ pub fn caption(
     is_slide: bool,
 ) -> Html {
     let (tag, class) = if is_slide { ("h1", "big headline") } else { ("p", "headline") };
-    let letters = headline.chars().count();
+    let letters = width_in_letters(&headline);
     let length = LENGTHS.into_iter().find(|it| *it >= letters);
     // Only a caption that is longer than all known lengths may have to be scrolled.
     let tabindex = length.is_none().then_some("0");

@@ -6,6 +6,7 @@ use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::prose::{LinkTarget, Prose, resolve_target, targets};
 use crate::render::parts::target::Target;
 use crate::session::Session;
+use crate::wording::width_in_letters;
 
 /// The most characters of a heading in large type.
 const SHORT: usize = 58;
@@ -26,7 +27,7 @@ pub enum Heading {
 impl Heading {
     /// True if a heading with these words is too long for large type.
     pub fn is_wordy(words: &str) -> bool {
-        words.chars().count() > SHORT
+        width_in_letters(words) > SHORT
     }
 }
 

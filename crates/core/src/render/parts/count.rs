@@ -14,6 +14,7 @@ use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::quorum_sizes::QuorumKind;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
+use crate::wording::width_in_letters;
 
 /// Draws what a ring counts: one tally, or one for each candidate.
 pub(in crate::render) fn of_ring(
@@ -151,7 +152,7 @@ pub(in crate::render) fn enough(scene: &Scene, counted: &Count) -> String {
     }
 }
 
-/// Wraps a text at spaces into lines of at most this many characters.
+/// Wraps a text into lines as wide as this many letters.
 pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
-    wrap_where(text, &|line| line.chars().count() <= letters)
+    wrap_where(text, &|line| width_in_letters(line) <= letters)
 }

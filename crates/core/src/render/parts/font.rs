@@ -7,6 +7,7 @@ mod advances;
 #[cfg(test)]
 mod tests;
 
+use crate::wording::is_wide;
 use advances::{EM, INTER, MONO};
 
 /// A typeface at one size and weight, which must agree with the style sheets.
@@ -68,12 +69,12 @@ impl Font {
         }
     }
 
-    /// Wraps a text at spaces. A word that is longer than a line sticks out.
+    /// Wraps a text between words. A word that is longer than a line sticks out.
     pub fn wrap_words(self, text: &str, room: i32) -> Vec<String> {
         wrap_where(text, &|line| self.width(line) <= room)
     }
 
-    /// Wraps a text, and breaks a word that is longer than a line. Chinese has no spaces at all.
+    /// Wraps a text, and breaks a word that is longer than a line.
     pub fn wrap(self, text: &str, room: i32) -> Vec<String> {
         let mut lines = Vec::new();
         for line in self.wrap_words(text, room) {
@@ -130,14 +131,31 @@ impl Font {
     }
 }
 
-/// Wraps a text at spaces into the longest lines that pass a test.
+/// Wraps a text between words into the longest lines that pass a test.
 pub(super) fn wrap_where(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
-        match lines.last_mut().map(|line| (format!("{line} {word}"), line)) {
-            Some((longer, line)) if fits(&longer) => *line = longer,
-            _ => lines.push(word.to_string()),
+        let (mut rest, mut gap) = (word, " ");
+        while !rest.is_empty() {
+            let (piece, after) = rest.split_at(first_break(rest));
+            match lines.last_mut().map(|line| (format!("{line}{gap}{piece}"), line)) {
+                Some((longer, line)) if fits(&longer) => *line = longer,
+                _ => lines.push(piece.to_string()),
+            }
+            (rest, gap) = (after, "");
         }
     }
     lines
+}
+
+/// The first place at which a line may end in a text without spaces. Chinese breaks between any two characters, except that
+/// punctuation stays with the words that it opens or closes.
+fn first_break(text: &str) -> usize {
+    let mut neighbors = text.chars().zip(text.char_indices().skip(1));
+    let place = neighbors.find(|&(before, (_, after))| {
+        (is_wide(before) || is_wide(after))
+            && !"（《“(".contains(before)
+            && !"，。、：；？！）》”…,.:;?!)".contains(after)
+    });
+    place.map_or(text.len(), |(_, (index, _))| index)
 }

@@ -11,6 +11,7 @@ use crate::protocol::headline::Count;
 use crate::protocol::inspect::PhaseState;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
+use crate::wording::without_period;
 
 /// The usual and the least width of a tally's column.
 pub(crate) const COLUMN: i32 = 1_980;
@@ -94,7 +95,7 @@ fn fitted(key: &str, class: &str, at: Point, words: &str, width: i32) -> Shape {
 
 /// Says how many are enough, as a label and not as a sentence.
 fn requirement(scene: &Scene, counted: &Count) -> String {
-    enough(scene, counted).trim_end_matches('.').to_string()
+    without_period(&enough(scene, counted)).to_string()
 }
 
 fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape> {

@@ -10,6 +10,7 @@ use crate::session::showing::consequences::{explain, rules_off_label, unsafe_quo
 use crate::sim::event::EventKind;
 use crate::sim::trace::{SIMULATION, TraceLine};
 use crate::sim::world::{Breach, World};
+use crate::wording::without_period;
 
 /// How many steps back to search for the step that caused the headline.
 const SEARCHED: u64 = 32;
@@ -144,7 +145,7 @@ fn earlier_violation(world: &World) -> Option<&Breach> {
 }
 
 fn violation(breach: &Breach) -> String {
-    let seen = breach.because.trim_end_matches('.');
+    let seen = without_period(&breach.because);
     tr!("Violated: {seen}. ", seen).trim_end().to_string()
 }
 

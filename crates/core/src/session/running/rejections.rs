@@ -10,6 +10,7 @@ use crate::services::{etcd, zookeeper};
 use crate::session::Session;
 use crate::sim::event::EventKind;
 use crate::sim::linearize::CallRecord;
+use crate::wording::{first_sentence, without_period};
 use std::collections::BTreeMap;
 
 /// The most rejections that one error names.
@@ -72,9 +73,9 @@ impl Requests {
 /// The sentences of a step and then their reasons, without the last period.
 fn reason(session: &Session, step: u64, skips_first: bool) -> String {
     let Some(told) = session.tell(step, step).pop() else { return String::new() };
-    let rest = told.says.split_once(". ").filter(|_| skips_first).map(|(_, rest)| rest);
-    let reason = format!("{} {}", rest.unwrap_or(&told.says), told.why);
-    reason.trim_end().trim_end_matches('.').to_string()
+    let rest = told.says[first_sentence(&told.says).len()..].trim_start();
+    let says = if skips_first && !rest.is_empty() { rest } else { &told.says };
+    without_period(format!("{says} {}", told.why).trim_end()).to_string()
 }
 
 /// The rejections of operators' and clients' requests up to the present step, by the step of the request.

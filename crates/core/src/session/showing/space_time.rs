@@ -22,6 +22,7 @@ use crate::sim::history::{History, Palette};
 use crate::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
+use crate::wording::{first_sentence, without_period};
 
 /// A section of a branch: the initial state of each node, the steps, and the messages that overlap it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -482,8 +483,7 @@ fn label(
         | EventKind::Restore
         | EventKind::Corrupt
         | EventKind::Elect => {
-            let first = event.remark.split(". ").next().unwrap_or_default();
-            return first.trim_end_matches('.').to_string();
+            return without_period(first_sentence(&event.remark)).to_string();
         }
         _ => {}
     }

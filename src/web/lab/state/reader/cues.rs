@@ -4,6 +4,7 @@
 use crate::web::lab::state::LabState;
 use quorarium_core::language::lookup;
 use quorarium_core::scenario::subject::Subject;
+use quorarium_core::wording::is_wide;
 
 pub struct Cue<'s> {
     pub step: u64,
@@ -174,7 +175,9 @@ pub fn unbreakable(caption: &str) -> Vec<String> {
 
     for word in caption.split(' ') {
         let is_number = word.starts_with(|it: char| it.is_ascii_digit())
-            && previous.ends_with(char::is_alphabetic);
+            && previous.ends_with(char::is_alphabetic)
+            && !word.contains(is_wide)
+            && !previous.contains(is_wide);
         match terms.last_mut().filter(|_| is_number || is_operator(word) || is_operator(previous)) {
             Some(term) => term.extend([" ", word]),
             None => terms.push(word.to_string()),

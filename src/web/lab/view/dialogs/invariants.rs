@@ -4,6 +4,7 @@ use crate::web::lab::state::LabState;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::session::InvariantStatus;
 use quorarium_core::session::sources::source_name;
+use quorarium_core::wording::without_period;
 use yew::prelude::*;
 
 /// The list, in the paper's order.
@@ -26,7 +27,7 @@ fn line(line: &InvariantStatus) -> Html {
             <dd>{ lookup(line.says) }{ " " }<span class="cite">{ source_name(line.section) }</span></dd>
             if let Some((step, seen)) = &line.broken {
                 <dd class="bad">
-                    { tr!("Violated: {seen}. ", seen = seen.trim_end_matches('.')) }
+                    { tr!("Violated: {seen}. ", seen = without_period(seen)) }
                     <button type="button" class="btn" data-do={format!("seek {step}")}>{ tr!("Go to step {step}", step) }</button>
                 </dd>
             }

@@ -18,3 +18,13 @@ fn lines_fit_in_any_script() {
     assert_eq!(Font::LABEL.wrap("да", 0), ["д", "а"]);
     assert_eq!(Font::LABEL.width("e\u{301}"), Font::LABEL.width("é"));
 }
+
+#[test]
+fn chinese_wraps_between_characters_and_keeps_its_punctuation() {
+    let four_characters = Font::LABEL.width("多数派已");
+    let wrap = |text: &str| Font::LABEL.wrap_words(text, four_characters);
+    assert_eq!(wrap("多数派已确认"), ["多数派已", "确认"]);
+    assert_eq!(wrap("已经提交。继续"), ["已经提", "交。继续"]);
+    assert_eq!(wrap("领导者（过期）"), ["领导者", "（过期）"]);
+    assert_eq!(wrap("发送 RequestVote。"), ["发送", "RequestVote。"]);
+}

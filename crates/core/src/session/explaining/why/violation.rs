@@ -14,6 +14,7 @@ use crate::session::showing::rule_titles::rule_title;
 use crate::sim::event::{Event, EventKind};
 use crate::sim::trace::Sentence;
 use crate::sim::world::{Breach, World};
+use crate::wording::with_period;
 
 /// The maximum number of steps of one kind that are named.
 const NAMED: usize = 4;
@@ -69,8 +70,8 @@ impl Search<'_> {
             tr!("No lie, lost disk, disabled safety rule or unsafe quorum explains this.");
         let behind = broken.as_deref().or(blame).unwrap_or(unknown);
 
-        let seen = breach.because.trim_end_matches('.');
-        Sentence { what: fill(says, &claim.facts), why: format!("{seen}. {behind}"), rule: None }
+        let seen = with_period(&breach.because);
+        Sentence { what: fill(says, &claim.facts), why: format!("{seen} {behind}"), rule: None }
     }
 
     /// Names the disabled rules, unsafe quorums, lies and lost disks up to a step, and records their steps as causes.

@@ -10,6 +10,7 @@ use crate::protocol::waiting::{Part, Round};
 use crate::sim::event::EventKind;
 use crate::sim::history::History;
 use crate::sim::world::World;
+use crate::wording::first_sentence;
 use quorarium_engine::translation::substitute;
 
 /// The fates of all voters. Nodes are given by their indexes.
@@ -274,7 +275,7 @@ pub(super) fn reason(
         .max_by_key(|it| (it.rule.is_some_and(|rule| !rule.is_aside), !it.why.is_empty()))?;
     let is_said = fate == Fate::Rejected && !sentence.why.is_empty();
     let reason = if is_said { &sentence.why } else { &sentence.what };
-    Some((sentence.rule?.id, reason.split_inclusive(". ").next()?.trim_end().to_string()))
+    Some((sentence.rule?.id, first_sentence(reason).to_string()))
 }
 
 fn knowledge(world: &World, round: &Round, rows: &[Row]) -> Option<String> {
