@@ -5,11 +5,15 @@ mod template;
 use crate::support::generated;
 use crate::support::scenarios::open;
 use quorarium::language::file::File;
-use quorarium::language::{LANGUAGES, install, translate_if_covered};
+use quorarium::language::{LANGUAGES, NameScope, OFFERS, displayed, install, translate_if_covered};
 use quorarium::link::Link;
 use quorarium::presets::{self, PRESETS};
+use quorarium::protocol::fact::fill;
+use quorarium::protocol::value::Value;
+use quorarium::render::plain::renamed;
 use quorarium::render::still;
 use quorarium::session::json::run_to_json;
+use quorarium::wording::{and_list, with_period};
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -68,8 +72,8 @@ fn the_template_has_the_texts_of_the_sources() {
 }
 
 #[test]
-fn german_and_spanish_keep_what_they_cover() {
-    for tag in ["de", "es"] {
+fn the_shipped_languages_keep_what_they_cover() {
+    for tag in ["de", "es", "zh"] {
         assert_eq!(
             file(tag).covered(),
             ["interface", "raft", "register"],
@@ -82,7 +86,36 @@ fn german_and_spanish_keep_what_they_cover() {
 fn every_shipped_language_covers_the_interface() {
     for (tag, _) in &LANGUAGES[1..] {
         assert!(speak(&file(tag), &[]), "{tag}");
+        assert!(OFFERS.iter().any(|(offered, _)| offered == tag), "{tag} has no offer");
     }
+}
+
+#[test]
+fn chinese_has_its_own_commas_and_periods() {
+    assert!(speak(&file("zh"), &["raft"]));
+    assert_eq!(and_list(["A", "B", "C"]), "A、B 和 C");
+    assert_eq!(with_period("B 已宕机"), "B 已宕机。");
+
+    let _names = NameScope::enter(Some(
+        [("A", "甲"), ("B", "乙"), ("C", "丙")].map(|(own, name)| (own.into(), name.into())).into(),
+    ));
+    assert_eq!(displayed("A、B 和 C"), "甲、乙 和 丙");
+}
+
+#[test]
+fn an_authors_word_for_the_reply_to_a_write_is_used_in_every_language() {
+    assert!(speak(&file("de"), &["raft"]));
+    let names = [("done".to_string(), "bestätigt".to_string())];
+    assert_eq!(renamed("x←1: erledigt", &names), "x←1: bestätigt");
+}
+
+#[test]
+fn only_the_chinese_sentence_that_lacks_its_value_is_left_out() {
+    let facts = [("leader", Value::None)];
+    assert_eq!(
+        fill("A 超时了。领导者是 {leader|}。A 请求投票。", &facts),
+        "A 超时了。A 请求投票。"
+    );
 }
 
 #[test]

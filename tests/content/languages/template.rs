@@ -258,7 +258,7 @@ pub fn template() -> String {
     let mut sections: Vec<_> = sections.0.into_iter().collect();
     sections
         .sort_by_key(|(name, _)| SHARED.iter().position(|it| it == name).unwrap_or(SHARED.len()));
-    let mut text = "# Every text of the page. To add a language, copy this file as docs/languages.md describes. A test generates it.\nname = \"\"\nformat = 2\n".to_string();
+    let mut text = "# Every text of the page. To add a language, copy this file as docs/languages.md describes. A test generates it.\nname = \"\"\noffer = \"\"\nformat = 2\n".to_string();
     let mut shared = BTreeSet::new();
     for (name, rows) in sections {
         text += &format!("\n[{name}]\n");
