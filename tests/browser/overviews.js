@@ -36,6 +36,9 @@ window.judgeStop = () => {
   const verbs = [...page.querySelectorAll(".acts-now b")].filter((it) => it.scrollWidth > it.clientWidth);
   problems.push(...verbs.map((it) => `${name(it)} is cut off`));
 
+  const [button, label] = [page.querySelector(".lead-on"), page.querySelector(".lead-on b")];
+  if (label && box(label).height > box(button).height) problems.push(`${name(label)} is taller than its button`);
+
   const stage = page.querySelector(".stage");
   const hasPicture = isShown(stage);
   if (hasPicture && box(stage).height < 220) problems.push("the picture is too low");

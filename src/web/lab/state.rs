@@ -96,6 +96,8 @@ pub struct LabState {
     pub refusal: String,
     /// The command or the value that a lesson asks for.
     pub asked_for: Option<String>,
+    /// True if that is only the lesson's next example, which no goal needs. The button then does not spell it out.
+    pub(crate) is_example: bool,
     /// The console of a service.
     pub console: Console,
     /// The state of the "Can this happen?" panel.
@@ -162,6 +164,7 @@ impl LabState {
             hands_on: HandsOn::default(),
             refusal: String::new(),
             asked_for: None,
+            is_example: false,
             #[cfg(target_arch = "wasm32")]
             node_marks: Vec::new(),
             console: Console::default(),

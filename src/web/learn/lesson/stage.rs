@@ -176,7 +176,9 @@ impl LabLesson {
                 true => shown.next_write(session),
                 false => shown.next_value(session),
             };
-            state.asked_for = shown.asked_for().or_else(next);
+            let needed = shown.asked_for();
+            state.is_example = needed.is_none();
+            state.asked_for = needed.or_else(next);
         }
 
         let has_history_stops = session.has_history_stops();

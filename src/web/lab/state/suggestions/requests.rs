@@ -100,7 +100,8 @@ fn icon(is_read: bool) -> &'static str {
 
 /// The words after the verb, for a request to the nodes with these names.
 fn target(state: &LabState, name: &str) -> String {
-    match state.asked_for.as_deref().map(|asked| (asked, asked.strip_prefix("get "))) {
+    let needed = state.asked_for.as_deref().filter(|_| !state.is_example);
+    match needed.map(|asked| (asked, asked.strip_prefix("get "))) {
         Some((_, Some(key))) => tr!("{key} from {name}", key, name),
         Some((asked, None)) => tr!("{command} at {name}", command = written(asked), name),
         None => tr!("at {name}", name),

@@ -75,7 +75,7 @@ pub fn mentions<'m>(text: &str, marks: &'m [NodeMark]) -> Vec<Mention<'m>> {
 /// True if a node's name may just as well be the article here. When in doubt, it stays plain.
 fn is_article(name: &str, before: &str, after: &str) -> bool {
     let opens_sentence =
-        before.trim_end().is_empty() || before.trim_end().ends_with(['.', '?', '!', ':']);
+        before.trim_end().is_empty() || before.trim_end().ends_with(['.', '?', '!', ':', '¿']);
     let Some(next) =
         after.strip_prefix(' ').filter(|_| name == "a" || (name == "A" && opens_sentence))
     else {

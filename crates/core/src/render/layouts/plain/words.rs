@@ -250,7 +250,9 @@ pub fn renamed(text: &str, names: &[(String, String)]) -> String {
             rest.strip_prefix(name).is_some_and(|after| !after.starts_with(char::is_alphanumeric))
         };
         let present = names.iter().find(|(_, name)| name.len() > word.len() && begins_rest(name));
-        let (taken, written) = match (present, names.iter().find(|(own, _)| own == word)) {
+        // An author names the reply to a write as conditions spell it, whatever the page's language.
+        let spelled = if rest == word && word == tr!("done") { "done" } else { word };
+        let (taken, written) = match (present, names.iter().find(|(own, _)| own == spelled)) {
             (Some((_, name)), _) => (name.len(), name.as_str()),
             (None, Some((_, name))) if !word.is_empty() => (word.len(), name.as_str()),
             (None, _) => (piece.len(), piece),
