@@ -91,7 +91,10 @@ fn main() {
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
     content_lists::write_all();
-    write("lists/languages.rs", &format!("&{:?}", languages()));
+
+    let names = [vec![("en".to_string(), "English".to_string())], languages("name")].concat();
+    write("lists/languages.rs", &format!("&{names:?}"));
+    write("lists/offers.rs", &format!("&{:?}", languages("offer")));
 }
 
 /// The folder that holds `content/`, `lessons/` and `static/`.
@@ -160,17 +163,16 @@ fn write(name: &str, text: &str) {
         .unwrap_or_else(|error| panic!("{}: {error}", out.display()));
 }
 
-/// The tag and the name of each language that has a table, after English.
-fn languages() -> Vec<(String, String)> {
+/// The tag of each language file with the value of one of its top-level keys, if it has one.
+fn languages(key: &str) -> Vec<(String, String)> {
     let language = |path: PathBuf| {
         let table: toml::Table = fs::read_to_string(&path).ok()?.parse().ok()?;
-        let name = table.get("name")?.as_str().filter(|name| !name.is_empty())?;
-        Some((path.file_stem()?.to_str()?.to_string(), name.to_string()))
+        let value = table.get(key)?.as_str().filter(|value| !value.is_empty())?;
+        Some((path.file_stem()?.to_str()?.to_string(), value.to_string()))
     };
     let files = fs::read_dir(watched(LANGUAGES)).into_iter().flatten().flatten();
     let mut all: Vec<_> = files.filter_map(|entry| language(entry.path())).collect();
     all.sort();
-    all.insert(0, ("en".to_string(), "English".to_string()));
     all
 }
 

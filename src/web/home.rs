@@ -15,12 +15,13 @@ use super::widgets::icon::{self, icon};
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
 use super::widgets::transport::labeled_play_button;
-use super::{browser, site, start_cluster};
+use super::{browser, language, site, start_cluster};
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::Overview;
 use quorarium_core::live::style_sheets;
 use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_core::render::layout::Beside;
+use quorarium_core::wording::first_sentence;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
@@ -81,7 +82,7 @@ impl Playable for StartCluster {
                         </a>
                         { button(state) }
                     </p>
-                    <div class="returning">{ self.continue_card.clone() }</div>
+                    <div class="returning">{ self.continue_card.clone() }{ language_offer() }</div>
                 </div>
                 { parts.picture() }
                 <div class="under">{ caption(state) }{ labeled_play_button(state.playback.is_playing) }</div>
@@ -142,7 +143,7 @@ impl Playable for StartCluster {
 /// Says what the cluster is doing, with the first sentence in bold.
 fn caption(state: &LabState) -> Html {
     let text = start_cluster::narration(state.on_stage().0, start_cluster::is_disturbed(state));
-    let (first, rest) = text.split_at(text.find(". ").map_or(text.len(), |at| at + 1));
+    let (first, rest) = text.split_at(first_sentence(&text).len());
     html! { <p class="narration"><b>{ first }</b>{ rest }</p> }
 }
 
@@ -155,6 +156,12 @@ fn introduction() -> Html {
     );
     let (before, after) = sentence.split_once(names).unwrap_or_default();
     html! { <p class="brief">{ before }<b>{ names }</b>{ after }</p> }
+}
+
+/// Links to this page in the browser's language, in the words of that language.
+fn language_offer() -> Option<Html> {
+    let (tag, offer) = language::offer()?;
+    Some(html! { <a class="aside offer" href={format!("?lang={tag}")} lang={tag}>{ offer }</a> })
 }
 
 /// Draws a button that restarts a crashed node, or else crashes the leader.

@@ -2,9 +2,9 @@
 
 use super::browser::{deployment, files};
 use crate::web::browser::lazy::lazy;
-use gloo_utils::document_element;
+use gloo_utils::{document_element, window};
 use quorarium_core::language::{
-    ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, stop_translating,
+    ENGLISH, INSTALLED, LANGUAGES, OFFERS, install, is_translating, msg, stop_translating,
     translate_if_covered,
 };
 use std::cell::Cell;
@@ -50,11 +50,24 @@ pub fn chosen() -> Option<String> {
     document_element().get_attribute("data-lang")
 }
 
-/// The tag of a language, or of its base language if the tag names a variant, unless that is English or has been loaded.
+/// The tag and the name of a language, or of its base language if the tag names a variant.
+fn find(wanted: &str) -> Option<(&'static str, &'static str)> {
+    let known = |tag: &str| LANGUAGES.iter().copied().find(|(known, _)| *known == tag);
+    known(wanted).or_else(|| known(wanted.split('-').next()?))
+}
+
+/// The tag of the file for a language, unless that is English or has been loaded.
 fn to_load(wanted: &str) -> Option<&'static str> {
-    let known = |tag: &str| LANGUAGES.iter().map(|(known, _)| *known).find(|known| *known == tag);
-    let tag = known(wanted).or_else(|| known(wanted.split('-').next()?));
-    tag.filter(|tag| *tag != ENGLISH && *tag != LOADED.get())
+    find(wanted).map(|(tag, _)| tag).filter(|tag| *tag != ENGLISH && *tag != LOADED.get())
+}
+
+/// The tag of the browser's first language that the page has, and a line that offers it. A reader who has chosen gets no offer.
+pub fn offer() -> Option<(&'static str, &'static str)> {
+    let preferred = window().navigator().languages();
+    let (tag, name) = preferred.iter().find_map(|wanted| find(&wanted.as_string()?))?;
+    let tag = to_load(tag).filter(|_| chosen().is_none())?;
+    let line = OFFERS.iter().find(|(known, _)| *known == tag);
+    Some(line.copied().unwrap_or((tag, name)))
 }
 
 /// True if the download of the chosen language has failed.
@@ -76,10 +89,7 @@ pub async fn speak(wanted: &str) {
 
 /// The name of the language that the reader chose.
 pub fn name() -> &'static str {
-    let tag = chosen().unwrap_or_else(present);
-    let base = tag.split('-').next().unwrap_or_default();
-    let known = |wanted: &str| LANGUAGES.iter().find(|(tag, _)| *tag == wanted);
-    known(&tag).or_else(|| known(base)).unwrap_or(&LANGUAGES[0]).1
+    find(&chosen().unwrap_or_else(present)).unwrap_or(LANGUAGES[0]).1
 }
 
 /// Marks an author's text with its language, if that could be mistaken.

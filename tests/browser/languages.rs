@@ -1,10 +1,12 @@
-//! The start page, a lab and the first lesson in every language on a narrow phone, and the pages that a language does not cover.
+//! The start page, a lab and the translated lessons in every language, the offer of the browser's language, and the pages that a
+//! language does not cover.
 
 use quorarium::language::LANGUAGES;
 use quorarium::language::file::File;
+use serde_json::json;
 use thirtyfour::prelude::*;
 
-use crate::coverage::first_and;
+use crate::coverage::{first_and, sample};
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -87,7 +89,9 @@ fn no_text_is_clipped_and_only_untranslated_rows_are_english() {
                 collect_wrong_texts(page, tag, "lab", &mut found).await?;
             }
             page.open("#/learn/why-agree/1").await?;
-            for part in 1..=6 {
+            let is_covered = page.count(".untranslated").await? == 0;
+            assert_eq!(is_covered, *tag != "zh");
+            for part in (1..=6).filter(|_| is_covered) {
                 page.evaluate(&format!("location.hash = '#/learn/why-agree/{part}'")).await?;
                 page.query(By::Css(format!(".way li:nth-child({part}) [aria-current]")))
                     .first()
@@ -122,6 +126,114 @@ fn a_page_that_the_language_does_not_cover_is_english_and_says_so() {
             assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
             assert_eq!(page.is_true("document.querySelector('.untranslated')").await?, tag == "en");
         }
+        page.assert_no_console_errors().await
+    });
+}
+
+/// A laptop and a phone.
+const WINDOWS: [(u32, u32); 2] = [(1366, 650), (390, 844)];
+
+/// Leaves the story with two actions on the picture, and returns to it.
+async fn try_a_what_if(
+    page: &Page,
+    tag: &str,
+    screen: &str,
+    found: &mut Vec<String>,
+) -> WebDriverResult<()> {
+    let actions = [(0, "[data-do^='do isolate']"), (2, "[data-do^='do crash']")];
+    for (node, button) in actions {
+        page.press_node(node).await?;
+        collect_wrong_texts(page, tag, &format!("{screen}-{node}-bubble"), found).await?;
+        page.press(&format!(".bubble {button}")).await?;
+        page.until("a what-if", "document.querySelector('.in-what-if')").await?;
+        collect_wrong_texts(page, tag, &format!("{screen}-{node}-what-if"), found).await?;
+    }
+    page.press(".lead-on").await?;
+    page.until("the story", "!document.querySelector('.in-what-if')").await
+}
+
+#[test]
+fn the_raft_overview_is_finished_in_each_language_with_a_mistake_and_a_what_if() {
+    let Some(browser) = Browser::open() else { return };
+    let cases = LANGUAGES[1..].iter().flat_map(|(tag, _)| WINDOWS.map(|window| (*tag, window)));
+    let mut found = Vec::new();
+    for (tag, (width, height)) in sample(1, cases) {
+        browser.run(async |page| {
+            page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+            page.viewport(width, height).await?;
+            page.open(&format!("?lang={tag}")).await?;
+            page.evaluate("localStorage.removeItem('quorarium-progress')").await?;
+            page.press(".ways .pri").await?;
+
+            let mut stop = page.stop().await?;
+            let (mut mistakes, mut has_branched) = (0, false);
+            for number in 1.. {
+                let screen = format!("overview-{width}-{number:02}");
+                assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
+                collect_wrong_texts(page, tag, &screen, &mut found).await?;
+                found.extend(
+                    stop.problems.iter().map(|problem| format!("{tag}-{screen}: {problem}")),
+                );
+                mistakes += page.count(".mistake").await?;
+                if stop.is_last {
+                    break;
+                }
+
+                if !has_branched && page.is_true("location.hash.includes('overview/4')").await? {
+                    try_a_what_if(page, tag, &screen, &mut found).await?;
+                    has_branched = true;
+                }
+                stop = page.next_stop(&stop).await?;
+            }
+            assert!(mistakes > 0 && has_branched, "{tag} ends at {}", stop.caption);
+            page.assert_no_console_errors().await
+        });
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_start_page_offers_the_browsers_language_and_fetches_it_only_when_asked() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let agent = page.evaluate("return navigator.userAgent").await?.json().clone();
+        let prefer = async |languages: &str| {
+            let reader = json!({ "userAgent": agent, "acceptLanguage": languages });
+            page.devtools("Emulation.setUserAgentOverride", reader).await?;
+            page.open("").await
+        };
+        let has_translation = async || {
+            let marks = ["languages/", ".de.", ".es.", ".zh."];
+            let requests = page.requests().await?;
+            WebDriverResult::Ok(
+                requests.iter().any(|url| marks.iter().any(|mark| url.contains(mark))),
+            )
+        };
+
+        prefer("en-US,de").await?;
+        assert_eq!(page.count(".offer").await?, 0);
+
+        prefer("fr,zh-CN,en").await?;
+        page.sees(".offer[lang=zh]", "简体中文").await?;
+        page.screenshot("offer").await?;
+        page.press_labeled(".ways a", "Raft in five minutes").await?;
+        page.sees("#caption", "Ann books").await?;
+        assert!(!has_translation().await?);
+
+        page.press(".brand").await?;
+        page.press(".offer").await?;
+        page.sees(".ways", "五分钟理解 Raft").await?;
+        assert!(has_translation().await?);
+        assert_eq!(page.count(".offer").await?, 0);
+
+        page.press(".top [data-do='sheet menu']").await?;
+        page.press("[data-do='sheet language']").await?;
+        page.sees(".sheet", "语言模型").await?;
+        page.sees(":focus", "简体中文").await?;
+        page.screenshot("language-menu").await?;
+        page.press_labeled(".sheet a", "English").await?;
+        page.sees(".ways", "Raft in five minutes").await?;
+        assert_eq!(page.count(".offer").await?, 0);
         page.assert_no_console_errors().await
     });
 }

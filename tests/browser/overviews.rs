@@ -26,15 +26,15 @@ const CONTINUE: &str = ".lead-on";
 
 /// The result of `overviews.js`.
 #[derive(Deserialize)]
-struct Stop {
-    caption: String,
+pub struct Stop {
+    pub caption: String,
     words: Vec<String>,
-    problems: Vec<String>,
+    pub problems: Vec<String>,
     picture: String,
     is_ordinary: bool,
     is_helped: bool,
     has_movement: bool,
-    is_last: bool,
+    pub is_last: bool,
 }
 
 impl Page {
@@ -53,7 +53,7 @@ impl Page {
         self.stop().await
     }
 
-    async fn stop(&self) -> WebDriverResult<Stop> {
+    pub async fn stop(&self) -> WebDriverResult<Stop> {
         self.until("an overview", "document.querySelector('.led .stage')").await?;
         self.settle().await?;
         self.evaluate(include_str!("overviews.js")).await?;
@@ -75,7 +75,7 @@ impl Page {
     }
 
     /// Chooses the first answer if there is a question, and continues.
-    async fn next_stop(&self, from: &Stop) -> WebDriverResult<Stop> {
+    pub async fn next_stop(&self, from: &Stop) -> WebDriverResult<Stop> {
         if self.count(".ask.open").await? > 0 {
             self.press(".ask.open .opt").await?;
         }

@@ -29,6 +29,10 @@ pub const ENGLISH: &str = "en";
 /// The tag and the name of each language of the page: English, and the files of `content/languages/`.
 pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lists/languages.rs"));
 
+/// The tag of each language whose file has an `offer`, with that line. The start page shows it without fetching the file.
+#[doc(hidden)]
+pub const OFFERS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lists/offers.rs"));
+
 /// The key under which a compiled language lists the subjects that it covers, separated by spaces.
 const COVERED: &str = "[covered]";
 

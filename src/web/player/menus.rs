@@ -91,18 +91,19 @@ fn everything_else(own: Html, has_teach_menu: bool) -> Html {
     }
 }
 
-/// The links to the manual. They open a new tab, so that the reader can follow the instructions on this page.
+/// A link to the manual. It opens a new tab, so that the reader can follow the instructions on this page.
+fn manual_link(data: &'static str, name: &'static str, file: &str) -> Html {
+    html! { <a href={site::manual(file)} target="_blank" data-do="close">{ icon(data) }<b>{ name }</b></a> }
+}
+
 fn manual() -> Html {
-    let link = |data, name: &'static str, file| {
-        html! { <a href={site::manual(file)} target="_blank" data-do="close">{ icon(data) }<b>{ name }</b></a> }
-    };
     html! {
         if location::has_manual() {
             <div class="items">
                 if let Some(file) = site::help(&Route::parse(&location::fragment())) {
-                    { link(icon::HELP, tr!("Help for this page"), file) }
+                    { manual_link(icon::HELP, tr!("Help for this page"), file) }
                 }
-                { link(icon::BOOK, tr!("Manual"), "index.html") }
+                { manual_link(icon::BOOK, tr!("Manual"), "index.html") }
             </div>
         }
     }
@@ -125,7 +126,7 @@ fn links(entries: &[Entry]) -> Html {
     html! { <ul class="links">{ for entries.iter().map(link) }</ul> }
 }
 
-/// Links to the current page in each language.
+/// Links to the current page in each language, and says how to correct a translation.
 fn languages() -> Html {
     let (current, fragment) = (language::name(), location::fragment());
     let link = |(tag, name): &(&'static str, &'static str)| {
@@ -137,5 +138,18 @@ fn languages() -> Html {
             </li>
         }
     };
-    html! { <ul class="links">{ for LANGUAGES.iter().map(link) }</ul> }
+    html! {
+        <>
+            <ul class="links">{ for LANGUAGES.iter().map(link) }</ul>
+            <div class="items">
+                <p>
+                    { tr!("These translations are model-written, and may have mistakes. To correct one, report it or edit the language's file.") }
+                </p>
+                { item(icon::FLAG, tr!("Report a problem"), "", "sheet report") }
+                if location::has_manual() {
+                    { manual_link(icon::PEN, tr!("Correct a translation"), "languages.html#correcting-a-translation") }
+                }
+            </div>
+        </>
+    }
 }

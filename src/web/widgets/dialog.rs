@@ -15,6 +15,7 @@ pub const STYLE: &str = style_sheets!("sheets.css", "code-sheet.css");
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
+    ".sheet .links [lang][aria-current]",
     ".sheet .items > :is(a,button)",
     ".sheet:not(.partition) .body :is(input,select,textarea,.code.rich,.listing)",
     ".sheet .presets a",
