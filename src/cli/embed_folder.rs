@@ -96,7 +96,8 @@ fn shrunk(mut files: Files) -> io::Result<Files> {
         files.insert(format!("{path}.pack"), pack);
     }
 
-    let paths = serde_json::to_string(&Vec::from_iter(packs.keys()))?;
+    // The page takes the first path that matches, so a file comes before its folder.
+    let paths = serde_json::to_string(&Vec::from_iter(packs.keys().rev()))?;
     let unpack = include_str!("embed_folder/unpack.js").replace("[/* packed */]", &paths);
     for (name, bytes) in &mut files {
         if name.starts_with("boot") || name.starts_with("worker") {
@@ -110,7 +111,10 @@ fn shrunk(mut files: Files) -> io::Result<Files> {
 
 /// The path of the pack that holds a file, without its extension.
 fn pack_of(name: &str) -> Option<&str> {
+    // A translation such as `raft-overview.zh.lesson` stays out of the pack that every reader of a lesson fetches.
+    let is_translation = name.strip_suffix(".lesson").is_some_and(|stem| stem.contains('.'));
     match name.split_once('/')?.0 {
+        _ if is_translation => Some(name),
         folder if PACKED_WHOLE.contains(&folder) => Some(folder),
         folder => (PACKED_SINGLY.contains(&folder) && !name.ends_with(".js")).then_some(name),
     }

@@ -94,7 +94,12 @@ fn every_shipped_language_covers_the_interface() {
 fn chinese_has_its_own_commas_and_periods() {
     assert!(speak(&file("zh"), &["raft"]));
     assert_eq!(and_list(["A", "B", "C"]), "A、B 和 C");
-    assert_eq!(with_period("B 已宕机"), "B 已宕机。");
+    assert_eq!(["B 已宕机", "B is down"].map(with_period), ["B 已宕机。", "B is down."]);
+
+    let session = open("cluster raft 3");
+    let cluster = session.world().cluster();
+    assert_eq!(cluster.translated_list(cluster.nodes()), "A、B 和 C");
+    assert_eq!(cluster.list(cluster.nodes()), "A, B and C");
 
     let _names = NameScope::enter(Some(
         [("A", "甲"), ("B", "乙"), ("C", "丙")].map(|(own, name)| (own.into(), name.into())).into(),

@@ -34,6 +34,17 @@ fn an_update_removes_the_earlier_version_and_keeps_the_authors_files() {
 }
 
 #[test]
+fn a_translated_lesson_is_not_in_the_pack_of_the_others() {
+    let root = folder("embed-folder-translation");
+    written(&root, "page/lessons/raft.lesson", "English");
+    written(&root, "page/lessons/raft.zh.lesson", "Chinese");
+    assert_eq!(write(&root), (Some(0), String::new()));
+
+    let names = ["lessons.pack", "lessons/raft.zh.lesson.pack", "lessons/raft.lesson.pack"];
+    assert_eq!(names.map(|name| root.join("out").join(name).exists()), [true, true, false]);
+}
+
+#[test]
 fn a_folder_with_other_files_is_left_alone() {
     let root = folder("embed-folder-foreign");
     let own = written(&root, "out/index.html", "mine");

@@ -29,13 +29,14 @@ pub fn or_list(items: &[String]) -> String {
     }
 }
 
-/// True if the current language is written in wide characters.
+/// True if the current language is punctuated like Chinese. Its word for "and" tells, because every language file has that row.
 fn is_chinese() -> bool {
     tr!("and").starts_with(is_wide)
 }
 
 /// Chinese has a comma of its own for lists.
-fn list_comma() -> &'static str {
+#[doc(hidden)]
+pub fn list_comma() -> &'static str {
     if is_chinese() { "、" } else { ", " }
 }
 
@@ -76,16 +77,17 @@ pub fn first_sentence(text: &str) -> &str {
     sentences(text).next().unwrap_or_default().trim_end()
 }
 
-/// A sentence as a label or a clause.
+/// Removes the final period, to use a sentence as a label or a clause.
 #[doc(hidden)]
 pub fn without_period(sentence: &str) -> &str {
     sentence.trim_end_matches(['.', '。'])
 }
 
-/// A clause or a sentence, with one period in the current language.
+/// A clause or a sentence, with one period in its own script.
 #[doc(hidden)]
 pub fn with_period(clause: &str) -> String {
-    [without_period(clause), if is_chinese() { "。" } else { "." }].concat()
+    [without_period(clause), if clause.contains(is_wide) && is_chinese() { "。" } else { "." }]
+        .concat()
 }
 
 #[cfg(test)]

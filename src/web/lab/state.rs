@@ -96,7 +96,7 @@ pub struct LabState {
     pub refusal: String,
     /// The command or the value that a lesson asks for.
     pub asked_for: Option<String>,
-    /// True if that is only the lesson's next example, which no goal needs. The button then does not spell it out.
+    /// True if `asked_for` is only the lesson's next example, which no goal needs. The Write button then omits the command.
     pub(crate) is_example: bool,
     /// The console of a service.
     pub console: Console,

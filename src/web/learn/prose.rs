@@ -2,10 +2,10 @@
 
 use super::part::LessonPart;
 use crate::web::action::{LessonCommand, UiAction};
-use crate::web::language::authored;
+use crate::web::language::{authored, present};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::headword;
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
@@ -124,8 +124,8 @@ impl LessonPart {
                 }
             }
             LinkTarget::Term(name) => {
-                // An English lesson keeps its own words on a translated page.
-                let word = if self.lesson.lang == ENGLISH { name } else { lookup(name) };
+                // A lesson in another language than the page keeps its own words.
+                let word = if self.lesson.lang == present() { lookup(name) } else { name };
                 (headword(word), self.lesson.term(name).unwrap_or_default(), &[])
             }
             _ => return Html::default(),

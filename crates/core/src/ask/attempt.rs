@@ -43,7 +43,7 @@ impl Attempt {
         let mut says = tr!("{name} times out and asks for votes, but is not elected.", name);
         let mut obstacles = theorems.obstacles.iter().zip(&best.blockers);
         if let Some((obstacle, nodes)) = obstacles.find(|(_, nodes)| !nodes.is_empty()) {
-            says = format!("{says} {}", (obstacle.says)(&cluster.list(nodes.iter())));
+            says = format!("{says} {}", (obstacle.says)(&cluster.translated_list(nodes.iter())));
         }
 
         let schedule = Schedule::of(start, &campaign.actions[..best.actions]);

@@ -342,8 +342,14 @@ impl Cluster {
 
     /// Joins names as in a sentence: `B`, `B and C`, `B, C and D`.
     pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
-        let names: Vec<&str> = nodes.into_iter().map(|node| self.name(node)).collect();
-        if names.is_empty() { "no node".to_string() } else { in_english(|| and_list(names)) }
+        let names = in_english(|| self.translated_list(nodes));
+        if names.is_empty() { "no node".to_string() } else { names }
+    }
+
+    /// Joins names for a sentence in the current language.
+    #[doc(hidden)]
+    pub fn translated_list(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
+        and_list(nodes.into_iter().map(|node| self.name(node)))
     }
 }
 

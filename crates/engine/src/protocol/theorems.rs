@@ -190,7 +190,7 @@ impl Premises<'_> {
         let vote = |nodes: NodeSet, is_granted, says: Sentence| Vote {
             nodes: nodes.iter().collect(),
             is_granted,
-            says: says(&self.cluster.list(nodes.iter())),
+            says: says(&self.cluster.translated_list(nodes.iter())),
         };
         let mut votes: Vec<Vote> =
             opponents.iter().map(|(nodes, says)| vote(*nodes, false, *says)).collect();

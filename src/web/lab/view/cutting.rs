@@ -7,7 +7,7 @@ use quorarium_core::protocol::cluster::NodeSet;
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
 use quorarium_core::session::scene::Scene;
-use quorarium_core::wording::width_in_letters;
+use quorarium_core::wording::{list_comma, width_in_letters};
 
 /// The height of the tag, the width of an average letter on it, and its distance from the stroke.
 const TAG_HEIGHT: Length = px(32);
@@ -43,7 +43,7 @@ pub fn preview(
 
     let names = |nodes: NodeSet| {
         Vec::from_iter(nodes.iter().map(|node| displayed(&scene.nodes[node.index()].name)))
-            .join(", ")
+            .join(list_comma())
     };
     let (side, rest) = (names(cut.side), names(cut.rest));
     let words = match cut.is_partition {

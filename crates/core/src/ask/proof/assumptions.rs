@@ -73,13 +73,14 @@ pub fn in_words(session: &Session, down: NodeSet) -> String {
         sentences.push(tr!("The given state is consistent with the protocol's rules.").into());
     }
     if !down.is_empty() {
-        sentences.push(tr!("{names} will stay down.", names = cluster.list(down.iter())));
+        sentences
+            .push(tr!("{names} will stay down.", names = cluster.translated_list(down.iter())));
     }
     sentences.push(match cluster.byzantine() {
         liars if liars.is_empty() => tr!("No node lies.").into(),
         liars => tr!(
             "Only {names} may lie, which this cluster tolerates.",
-            names = cluster.list(liars.iter())
+            names = cluster.translated_list(liars.iter())
         ),
     });
 

@@ -154,8 +154,8 @@ fn first_break(text: &str) -> usize {
     let mut neighbors = text.chars().zip(text.char_indices().skip(1));
     let place = neighbors.find(|&(before, (_, after))| {
         (is_wide(before) || is_wide(after))
-            && !"（《“(".contains(before)
-            && !"，。、：；？！）》”…,.:;?!)".contains(after)
+            && !"（《「『【“(".contains(before)
+            && !"，。、：；？！）》」』】”…,.:;?!)".contains(after)
     });
     place.map_or(text.len(), |(_, (index, _))| index)
 }

@@ -167,7 +167,7 @@ impl View {
                     "{service} has granted the lock {path} to {holders}.",
                     service,
                     path = lock.path,
-                    holders = cluster.list(holders.iter())
+                    holders = cluster.translated_list(holders.iter())
                 )
             }
             None => tr!(

@@ -175,10 +175,11 @@ pub fn unbreakable(caption: &str) -> Vec<String> {
 
     for word in caption.split(' ') {
         let is_number = word.starts_with(|it: char| it.is_ascii_digit())
-            && previous.ends_with(char::is_alphabetic)
-            && !word.contains(is_wide)
-            && !previous.contains(is_wide);
-        match terms.last_mut().filter(|_| is_number || is_operator(word) || is_operator(previous)) {
+            && previous.ends_with(char::is_alphabetic);
+        // Between two spaces, Chinese can have whole sentences.
+        let is_chinese = word.contains(is_wide) || previous.contains(is_wide);
+        let is_joined = !is_chinese && (is_number || is_operator(word) || is_operator(previous));
+        match terms.last_mut().filter(|_| is_joined) {
             Some(term) => term.extend([" ", word]),
             None => terms.push(word.to_string()),
         }

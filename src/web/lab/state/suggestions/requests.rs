@@ -11,6 +11,7 @@ use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::partition::QuorumKind;
 use quorarium_core::session::scene::{NodeScene, Scene};
 use quorarium_core::sim::action::Action;
+use quorarium_core::wording::list_comma;
 
 /// The number of clients that the Write and Read buttons use.
 const CLIENTS: u8 = 3;
@@ -38,7 +39,7 @@ pub(super) fn button(state: &LabState, has_locks: bool) -> Suggestion {
     let names = scene.spelled(recipients(state, is_read));
     match names.rsplit_once(' ') {
         Some((others, last)) => {
-            let names = tr!("{others} or {last}", others = others.replace(' ', ", "), last);
+            let names = tr!("{others} or {last}", others = others.replace(' ', list_comma()), last);
             Suggestion::new(icon(is_read), verb, target(state, &names), "sheet write")
         }
         None if scene.asks_only_leaders() => {

@@ -120,6 +120,15 @@ fn a_lesson_offers_a_lock_only_if_it_is_about_locks() {
 }
 
 #[test]
+fn the_write_button_names_a_command_only_if_a_goal_needs_it() {
+    let mut lab = lab(RAFT);
+    lab.asked_for = Some("seat=ann".to_string());
+    assert_eq!(labels(&lab)[0], "Write seat←ann at B");
+    lab.is_example = true;
+    assert_eq!(labels(&lab)[0], "Write at B");
+}
+
+#[test]
 fn a_read_can_go_to_the_selected_node() {
     let mut lab = lab(RAFT);
     lab.asked_for = Some("get x".to_string());

@@ -54,7 +54,7 @@ pub fn marked_sentence(fate: Fate, says: &str, names: &[&str], hue: &str) -> Htm
     html! {
         <>
             <svg width="20" height="20" aria-hidden="true">{ memo(mark) }</svg>
-            <span>{ for says.split_inclusive(' ').map(word) }</span>
+            <span>{ for says.split_inclusive([' ', '、']).map(word) }</span>
         </>
     }
 }

@@ -251,8 +251,10 @@ pub fn renamed(text: &str, names: &[(String, String)]) -> String {
         };
         let present = names.iter().find(|(_, name)| name.len() > word.len() && begins_rest(name));
         // An author names the reply to a write as conditions spell it, whatever the page's language.
-        let spelled = if rest == word && word == tr!("done") { "done" } else { word };
-        let (taken, written) = match (present, names.iter().find(|(own, _)| own == spelled)) {
+        let is_reply = rest == word && word == tr!("done");
+        let find = |spelled: &str| names.iter().find(|(own, _)| own == spelled);
+        let given = find(word).or_else(|| find("done").filter(|_| is_reply));
+        let (taken, written) = match (present, given) {
             (Some((_, name)), _) => (name.len(), name.as_str()),
             (None, Some((_, name))) if !word.is_empty() => (word.len(), name.as_str()),
             (None, _) => (piece.len(), piece),
