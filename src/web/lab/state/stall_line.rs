@@ -92,7 +92,9 @@ impl LabState {
 
     /// True if the code that finds a stall is worth downloading now.
     pub(crate) fn may_stall(&self) -> bool {
-        let is_disturbed = self.playback.is_playing && self.run.session().world().actions() > 0;
+        // The statements that start a service's lab are not the reader's.
+        let has_acted = self.run.session().world().actions() > 0 && !self.is_fresh();
+        let is_disturbed = self.playback.is_playing && has_acted;
         self.reports_stalls() && (is_disturbed || self.run.stall_line.kept_at.is_some())
     }
 
