@@ -83,7 +83,7 @@ pub fn submit_action(event: &Event) -> Option<UiAction> {
 }
 
 /// Saves the text of a form's field under the name in its `data-draft`, if it has one.
-fn save_draft(field: &Element, text: &str) {
+pub(crate) fn save_draft(field: &Element, text: &str) {
     if let Some(name) = field.get_attribute("data-draft") {
         saved_work().save_for_visit(&location::visit_id(), &name, text);
     }

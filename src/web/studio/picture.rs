@@ -2,10 +2,12 @@
 
 use super::form::{checkbox, choice, found, option, select};
 use crate::web::dom_events;
+use crate::web::widgets::field::unsent;
 use quorarium_core::language::tr;
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::picture_form::{PictureForm, Row};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// A change to one field. It leaves the others alone, because a quick typist can change one before the page is redrawn.
@@ -76,7 +78,40 @@ pub fn fields(form: &PictureForm, problem: &str, editor: String, edited: &Callba
     }
 }
 
-/// The browser owns the text, because the preview redraws the page while the author types in the next field.
 fn text_field(label: String, text: &str, onchange: Callback<Event>) -> Html {
-    html! { <label><span>{ label }</span><input class="field" ~defaultValue={text.to_string()} {onchange} /></label> }
+    html! { <TextField {label} text={text.to_string()} {onchange} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct TextFieldProps {
+    label: String,
+    text: String,
+    onchange: Callback<Event>,
+}
+
+/// The browser owns the text, because the preview redraws the page while the author types in the next field. A text that a
+/// reload interrupted is entered afterward.
+#[function_component]
+fn TextField(TextFieldProps { label, text, onchange }: &TextFieldProps) -> Html {
+    let (field, draft) = (use_node_ref(), format!("{label}/{text}"));
+    let interrupted = unsent(&draft);
+    use_effect_with(field.clone(), move |field| {
+        if let (Some(input), Some(typed), Ok(change)) =
+            (field.cast::<HtmlInputElement>(), interrupted, Event::new("change"))
+        {
+            input.set_value(&typed);
+            let _ = input.dispatch_event(&change);
+        }
+    });
+
+    let onchange = onchange.reform(|event: Event| {
+        dom_events::save_draft(&event.target_unchecked_into(), "");
+        event
+    });
+    html! {
+        <label>
+            <span>{ label }</span>
+            <input ref={field} class="field" data-draft={draft} ~defaultValue={text.clone()} {onchange} />
+        </label>
+    }
 }
