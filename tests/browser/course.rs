@@ -385,7 +385,11 @@ impl Learner {
             return Ok(false);
         }
         let button = format!(".target [data-do^=\"{}\"]", action.button);
-        let is_done = delivers && action.thing.starts_with("message-");
+        // A press on a liar's message opens its panel, where the reader can change it first.
+        let cluster = session.world().cluster();
+        let is_from_liar = (cluster.byzantine().iter())
+            .any(|liar| line.starts_with(&format!("deliver {}->", cluster.name(liar))));
+        let is_done = delivers && action.thing.starts_with("message-") && !is_from_liar;
         match self {
             Learner::Typing if is_done => {
                 page.go_to(&action.thing).await?;

@@ -53,7 +53,7 @@ window.judgeLesson = () => {
   if (text !== window.lastText) {
     const hint = select(".goals .hint");
     if (hint) expectInView(hint, "the hint", 20);
-    else if (passages.length > 1) expectInView(passages.at(-1), "the new text", 20);
+    else if (passages.length > 1) expectInView(passages.at(-1).querySelector(".present") ?? passages.at(-1), "the new text", 20);
     window.lastText = text;
   }
 

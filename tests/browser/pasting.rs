@@ -78,7 +78,9 @@ fn the_copied_code_works_alone_in_an_empty_file() {
         let from_share = page.clipboard_after(".linkrow button").await?;
         page.press_labeled(".sheet label", "Start at this step").await?;
         page.press_button("Preview and more options").await?;
-        page.sees(".choices", "Readers start at the first stop").await?;
+        page.until("the last stop", "location.hash.includes('stop=last')").await?;
+        page.find(By::XPath("//option[.='First stop']")).await?.click().await?;
+        page.sees(".lines pre", "stop=\"1\"").await?;
         let from_studio = page.clipboard_after(".lines button").await?;
         assert!(page.is_true("scrollY === 0").await?, "Copy is below the fold");
 

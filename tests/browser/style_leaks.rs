@@ -61,8 +61,8 @@ const GO: &str = "
 
 impl Page {
     async fn look_of_all(&self) -> WebDriverResult<Vec<String>> {
-        // The studio shows the step that the embed reports.
-        let told = "!document.querySelector('iframe') || document.querySelector('.seen')";
+        // The studio writes the title that the embed reports into its code.
+        let told = "!document.querySelector('iframe') || document.querySelector('.lines pre')?.textContent.includes('Figure 8')";
         self.until("what a frame tells", told).await?;
         self.settle().await?;
         self.execute_async(LOOKS, Vec::<Value>::new()).await?.convert()
