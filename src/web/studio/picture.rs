@@ -93,25 +93,22 @@ struct TextFieldProps {
 /// reload interrupted is entered afterward.
 #[function_component]
 fn TextField(TextFieldProps { label, text, onchange }: &TextFieldProps) -> Html {
-    let (field, draft) = (use_node_ref(), format!("{label}/{text}"));
-    let interrupted = unsent(&draft);
+    let (field, interrupted) = (use_node_ref(), unsent(label));
     use_effect_with(field.clone(), move |field| {
         if let (Some(input), Some(typed), Ok(change)) =
             (field.cast::<HtmlInputElement>(), interrupted, Event::new("change"))
         {
             input.set_value(&typed);
+            dom_events::save_draft(&input, "");
             let _ = input.dispatch_event(&change);
         }
     });
 
-    let onchange = onchange.reform(|event: Event| {
-        dom_events::save_draft(&event.target_unchecked_into(), "");
-        event
-    });
+    let onblur = |event: FocusEvent| dom_events::save_draft(&event.target_unchecked_into(), "");
     html! {
         <label>
             <span>{ label }</span>
-            <input ref={field} class="field" data-draft={draft} ~defaultValue={text.clone()} {onchange} />
+            <input ref={field} class="field" data-draft={label.clone()} ~defaultValue={text.clone()} {onchange} {onblur} />
         </label>
     }
 }
