@@ -114,7 +114,7 @@ impl UserAction {
                 let action = on(name, format!("ask {}", place(name)?))?;
                 Some(UserAction { typed: Some(value.to_owned()), ..action })
             }
-            ["request", command, "to", name] => {
+            ["request", command, "to", name] | ["request", command, "as", _, "to", name] => {
                 let action = on(name, format!("ask {}", place(name)?))?;
 
                 // The form starts with a client that is not waiting.
@@ -122,7 +122,7 @@ impl UserAction {
                     scene.clients.iter().any(|it| it.name == *name && it.heard.is_none())
                 };
                 let client = ["c1", "c2", "c3"].into_iter().find(|it| !waits(it))?;
-                let statement = format!("{line} as {client}");
+                let statement = format!("request {command} to {name} as {client}");
                 Some(UserAction { typed: Some(command.to_owned()), statement, ..action })
             }
             ["deliver", way, kind] => {
