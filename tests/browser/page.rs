@@ -228,10 +228,7 @@ impl Page {
 
     /// Writes a picture into `target/shots/`.
     pub async fn save_screenshot(&self, name: &str) -> WebDriverResult<()> {
-        let target = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
-        let shots = target.unwrap_or_else(|| site::root().join("target")).join("shots");
-        fs::create_dir_all(&shots)?;
-        self.driver.screenshot(&shots.join(format!("{name}.png"))).await
+        self.driver.screenshot(&shots()?.join(format!("{name}.png"))).await
     }
 
     /// The violations that axe-core finds: the rule and the elements, a line each. An element that lies half under a
@@ -269,4 +266,12 @@ impl Page {
 /// The error for what this browser has not: the test that wants it is skipped.
 fn lacks(what: &str) -> WebDriverError {
     WebDriverError::UnsupportedOperation(WebDriverErrorInfo::new(what.to_owned()))
+}
+
+/// Creates `target/shots/`, wherever Cargo's target folder is.
+pub fn shots() -> std::io::Result<PathBuf> {
+    let target = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
+    let folder = target.unwrap_or_else(|| site::root().join("target")).join("shots");
+    fs::create_dir_all(&folder)?;
+    Ok(folder)
 }

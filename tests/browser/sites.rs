@@ -16,6 +16,7 @@ use serde_json::json;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;
+use crate::page::shots;
 use crate::site;
 
 const TOOLS: [(Tool, &str); 5] = [
@@ -86,7 +87,7 @@ fn a_figure_is_live_and_still_and_printed_in_every_tool() {
             page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await?;
             let pdf = page.cdp().send_raw("Page.printToPDF", json!({ "preferCSSPageSize": true })).await?;
             let pdf = BASE64_STANDARD.decode(pdf["data"].as_str().unwrap()).unwrap();
-            fs::write(site::root().join(format!("target/shots/site-{name}.pdf")), pdf)?;
+            fs::write(shots()?.join(format!("site-{name}.pdf")), pdf)?;
 
             page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
             page.goto(&address).await?;
