@@ -114,6 +114,7 @@ impl<'f> Checker<'f> {
                     world,
                     before,
                     event,
+                    subject: world.cluster().node(&text.argument("me").to_string()),
                     has_guarantees: !self.has_lost_guarantees,
                 };
                 // A sentence whose fact has no value is left out, and so is its claim.

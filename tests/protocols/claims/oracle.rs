@@ -40,6 +40,8 @@ pub struct Question<'a> {
     /// The world before it.
     pub before: &'a World,
     pub event: &'a Event,
+    /// The node that the text calls `me`. A headline outlasts its step, so this need not be the node of the event.
+    pub subject: Option<NodeId>,
     /// False if a rule is off, the quorums are unsafe, too many nodes lie, or a disk has lost data.
     pub has_guarantees: bool,
 }

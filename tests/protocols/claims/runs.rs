@@ -116,6 +116,7 @@ fn the_random_runs_that_reach_rare_cases_make_no_false_claim() {
         ("two-phase-commit", 235),
         ("etcd", 1_249),
         ("etcd", 1_395),
+        ("zab", 494_287_215),
         ("zookeeper", 424_318),
         ("two-phase-commit-raft", 424_243),
     ];

@@ -91,7 +91,8 @@ fn may_have_changed_vote(question: &Question, voter: NodeId) -> bool {
     let world = question.world;
     let round = |node| question.variable(node, "round");
     let has_first_vote = question.variable(voter, "vote") == world.cluster().name(voter);
-    let is_same_round = question.event.node.is_some_and(|node| round(node) == round(voter));
+    let counter = question.subject.or(question.event.node);
+    let is_same_round = counter.is_some_and(|node| round(node) == round(voter));
 
     // A server that restarts counts its rounds from 1 again, and only an action can restart it.
     !has_first_vote || !is_same_round || world.actions() > 0
