@@ -138,11 +138,11 @@ fn a_lecture_is_given_with_a_remote_and_is_legible_at_every_stop() {
 #[test]
 fn long_sentences_shrink_to_fit() {
     let Some(browser) = Browser::open() else { return };
-    for (protocol, name) in sample(
+    for (protocol, name) in first_and(
         1,
         [
-            ("raft", "figure-8"),
             ("zab", "truncate"),
+            ("raft", "figure-8"),
             ("paxos", "dueling-proposers"),
             ("multi-paxos", "gaps"),
         ],

@@ -2,6 +2,7 @@
 
 use thirtyfour::prelude::*;
 
+use crate::harness::Browser;
 use crate::lab_table::{Lab, in_labs};
 use crate::page::Page;
 
@@ -18,6 +19,22 @@ const CLIPPED: &str = "
         const box = it.getBoundingClientRect(), isWords = it.closest('.story-words');
         return box.right > innerWidth + 1 || box.bottom > (isWords ? band.bottom : innerHeight) + 1;
     }).map(it => it.textContent)";
+
+#[test]
+fn a_long_sentence_between_two_stops_is_whole_on_a_phone() {
+    let Some(browser) = Browser::open() else { return };
+    let is_whole = "const detail = document.querySelector('.story-detail');
+        return detail.scrollHeight <= detail.clientHeight + 2";
+    browser.run(async |page| {
+        page.viewport(390, 844).await?;
+        for address in ["#/lab/zab?scenario=truncate&k=20", "#/embed/zab/truncate?k=20"] {
+            page.open(address).await?;
+            page.sees(".story-detail", "none in its quorum is more recent.").await?;
+            assert!(page.evaluate(is_whole).await?.convert::<bool>()?, "{address}");
+        }
+        Ok(())
+    });
+}
 
 #[test]
 fn a_story_of_five_stops_is_built_and_then_read_everywhere_by_next_alone() {
