@@ -9,7 +9,10 @@ window.randomPlay = (seed) => {
   };
 
   // The page gets its animation frames only from `pass`.
-  let now = performance.now();
+  let now = Math.ceil(performance.now());
+  // Yew puts off the rest of a render that takes 16 ms by this clock, so a busy machine would skip frames.
+  const origin = Date.now() - now;
+  Date.now = () => origin + now;
   let lastId = 1e9;
   const waiting = new Map();
   const cancel = window.cancelAnimationFrame.bind(window);
