@@ -15,6 +15,9 @@ const OVERHANG: f64 = 56.0;
 /// How much worse it is to cover the anchor itself than anything else.
 const ANCHOR_WEIGHT: f64 = 10.0;
 
+/// The share of an anchor's width and height that its body takes. The rest is room for a halo.
+const BODY_SHARE: f64 = 0.8;
+
 /// A message is so small that an element can hide all of it, which is as bad as covering this many square pixels of anything else.
 const HIDDEN_MESSAGE: f64 = 3_000.0;
 
@@ -24,6 +27,7 @@ const OBSTACLES: &str =
 
 /// These count only in a still picture, because an element that dodged them in flight would be hard to hit.
 const MESSAGES: &str = "[data-key^=message-]";
+const CARDS: &str = ".docked";
 
 #[derive(Clone, PartialEq)]
 pub enum Anchor {
@@ -66,8 +70,10 @@ impl Area {
 pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>, is_still: bool) {
     let stage = Stage(stage);
     let areas = |selector| Vec::from_iter(stage.all(selector).map(|shape| stage.area(&shape)));
-    let messages = if is_still { areas(MESSAGES) } else { Vec::new() };
+    let [messages, cards] =
+        [MESSAGES, CARDS].map(|selector| if is_still { areas(selector) } else { Vec::new() });
     let mut obstacles = areas(OBSTACLES);
+    obstacles.extend(cards);
 
     for (element, anchor) in stage.all(".pinned").zip(anchors) {
         let spots = match anchor {
@@ -164,6 +170,8 @@ impl Stage<'_> {
             [("above", 0.0, -1.0), ("left", -1.0, 0.0), ("right", 1.0, 0.0), ("below", 0.0, 1.0)];
 
         let places = spots.iter().flat_map(|spot| {
+            let body =
+                Area { width: spot.width * BODY_SHARE, height: spot.height * BODY_SHARE, ..*spot };
             sides.map(|(side, right, down)| {
                 let x = spot.x + right * ((spot.width + own.width) / 2.0 + GAP);
                 let y = spot.y + down * ((spot.height + own.height) / 2.0 + GAP);
@@ -173,12 +181,16 @@ impl Stage<'_> {
                     ..own
                 };
 
-                // An element that the edge has pushed aside no longer points at its anchor.
-                let pushed = (area.x - x).abs() * own.height + (area.y - y).abs() * own.width;
+                // An element that the edge has pushed aside no longer points at its anchor, but it may close the gap.
+                let shift = |distance: f64, direction: f64| {
+                    (distance.abs() - GAP * direction.abs()).max(0.0)
+                };
+                let pushed =
+                    shift(area.x - x, right) * own.height + shift(area.y - y, down) * own.width;
                 let covered: f64 = obstacles.iter().map(|obstacle| area.overlap(obstacle)).sum();
                 let hidden = messages.iter().filter(|message| area.overlap(message) > 0.0).count();
                 let covered = covered + HIDDEN_MESSAGE * hidden as f64;
-                (pushed + covered + area.overlap(spot) * ANCHOR_WEIGHT, side, area)
+                (pushed + covered + area.overlap(&body) * ANCHOR_WEIGHT, side, area)
             })
         });
         places.min_by_key(|(cost, ..)| *cost as u64).map(|(_, side, area)| (side, area))
