@@ -86,7 +86,8 @@ pub const OF_NODES: &[Fault] = &[
         before: &[],
         action: "do isolate {F}",
         letter: Some("i"),
-        shows: "{cuts} === 0 && {wall}",
+        // No wall runs between two roles, so an acceptor also shows its cut links.
+        shows: "{wall} && ({cuts} > 0) === {node}.ariaLabel.includes('acceptor')",
         says: " can no longer reach ",
     },
     Fault {

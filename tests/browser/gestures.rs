@@ -3,7 +3,7 @@
 use thirtyfour::prelude::*;
 
 use crate::fault_table::OF_MESSAGES;
-use crate::lab_table::{in_raft_lab, in_two_labs};
+use crate::lab_table::{in_raft_lab, in_two_labs, only_in_raft_lab};
 use crate::page::Page;
 
 const SLIDER: &str = "document.querySelector('.target .rate input')";
@@ -88,7 +88,7 @@ fn a_request_is_sent_to_a_node_by_button_and_by_key() {
 
 #[test]
 fn a_held_message_stays_through_a_skip_until_it_is_released() {
-    in_raft_lab(async |page, lab| {
+    only_in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, "do timeout A").await?;
         page.press(".stage .msg.cap .bx").await?;
@@ -141,7 +141,7 @@ fn drawing_a_line_around_nodes_partitions_them() {
 
 #[test]
 fn a_stroke_cuts_one_link_unless_it_is_canceled_and_a_click_heals_it() {
-    in_raft_lab(async |page, lab| {
+    only_in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, "open node-0").await?;
         let before = page.fingerprint().await?;

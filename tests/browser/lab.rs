@@ -255,7 +255,7 @@ fn the_why_panel_explains_a_step_and_shows_its_source_code() {
         for action in lab.ready {
             page.change(action).await?;
         }
-        page.query(By::Css(".brief [data-do='panel why']")).first().await?.click().await?;
+        page.press(".brief [data-do='panel why']").await?;
         page.press_labeled(".panel .seg button", "Steps").await?;
         page.press_button("Explain this step").await?;
         page.until("a reason", "document.querySelector('.reasons [data-do^=seek]')").await?;

@@ -268,6 +268,11 @@ impl Lab {
     }
 }
 
+/// Runs a test that relies on Raft's own nodes or messages, and so has no other lab in a full run.
+pub fn only_in_raft_lab(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
+    in_labs(&LABS[..1], test);
+}
+
 /// Runs a test of what all labs share in Raft's lab, and in a full run in every lab.
 pub fn in_raft_lab(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
     in_labs(first_and(0, &LABS), test);
