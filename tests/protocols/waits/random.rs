@@ -9,6 +9,7 @@ use quorarium::scenario::statement::Statement;
 use quorarium::session::Session;
 use quorarium::session::why_not::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
 use quorarium::sim::action::Action;
+use quorarium::sim::event::EventKind;
 use quorarium::sim::swarm::{self, SwarmOptions};
 use quorarium::sim::world::{Setup, World};
 
@@ -23,6 +24,10 @@ const POINTS: usize = 4;
 
 /// The time that a remedy gets. Some timeouts double after each failure.
 const SECONDS_MAX: u64 = 100_000;
+
+/// A wait is a stall if it outlasts this many seconds or this many timeouts, even if a lucky attempt ends it later.
+const STALL_SECONDS: u64 = 10;
+const STALL_TIMEOUTS: usize = 500;
 
 /// The beginning of a random run.
 struct Point<'a> {
@@ -75,13 +80,15 @@ fn check_remedies(point: &Point, why: &WhyNot) -> Result<(), String> {
 
     let Some(remedy) = why.remedies.first() else { return Ok(()) };
     // An action is also necessary if the wait would end with the loss of the write without it.
-    let outcome = |statements: &[Statement], seconds| {
+    let outcome = |statements: &[Statement], seconds, timeouts_max| {
         let mut session = point.session();
-        ends(&mut session, statements, &why.wait, seconds)
+        let start = session.position();
+        let has_ended = ends(&mut session, statements, &why.wait, seconds);
+        (has_ended && timeouts_since(&session, start) <= timeouts_max)
             .then(|| why.wait.has_succeeded(session.world()))
     };
-    let whole = outcome(&remedy.statements, SECONDS_MAX);
-    let is_enough = |rest: &[Statement]| outcome(rest, 10) >= whole;
+    let whole = outcome(&remedy.statements, SECONDS_MAX, usize::MAX);
+    let is_enough = |rest: &[Statement]| outcome(rest, STALL_SECONDS, STALL_TIMEOUTS) >= whole;
     for spare in 0..remedy.statements.len() {
         let mut rest = remedy.statements.clone();
         let omitted = rest.remove(spare);
@@ -90,6 +97,14 @@ fn check_remedies(point: &Point, why: &WhyNot) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// The number of timers that have changed their node since this step, as the start of a new attempt does.
+fn timeouts_since(session: &Session, start: u64) -> usize {
+    (start + 1..=session.position())
+        .filter_map(|step| session.record(step))
+        .filter(|record| record.kind == EventKind::Timer && record.changed)
+        .count()
 }
 
 /// The wait ends, and the nodes' own state shows what was promised.
@@ -257,6 +272,12 @@ fn check_protocol(name: &str) {
 fn a_remedy_that_lets_time_pass_has_no_spare_action() {
     let zab = catalog::loaded().find(|it| it.profile().name == "zab").unwrap();
     assert!(check_run(zab, 424_347).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
+}
+
+#[test]
+fn a_wait_that_ends_by_luck_after_many_attempts_still_needs_its_remedy() {
+    let paxos = catalog::loaded().find(|entry| entry.profile().name == "paxos").unwrap();
+    assert!(check_run(paxos, 145_835_487).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
 }
 
 macro_rules! protocols {
