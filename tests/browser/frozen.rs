@@ -278,6 +278,11 @@ fn links_of_3de75edd_open_at_their_moment() {
 }
 
 #[test]
+fn links_of_e58df450_open_at_their_moment() {
+    assert_links_open("links-e58df450.json", 25);
+}
+
+#[test]
 fn the_saved_work_of_e84b297b_opens() {
     assert_saved_work_opens("storage-e84b297b.json");
 }
@@ -292,6 +297,11 @@ fn the_saved_work_of_3de75edd_opens() {
     assert_saved_work_opens("storage-3de75edd.json");
 }
 
+#[test]
+fn the_saved_work_of_e58df450_opens() {
+    assert_saved_work_opens("storage-e58df450.json");
+}
+
 fn assert_saved_work_opens(file: &str) {
     let Some(browser) = Browser::open() else { return };
     let sample = sample(file);
@@ -300,8 +310,10 @@ fn assert_saved_work_opens(file: &str) {
         browser.run(async |page| {
             page.viewport(1400, 900).await?;
             page.open("#/learn").await?;
-            let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
-            page.execute(store, vec![sample["localStorage"].clone()]).await?;
+            // Only one last part is stored at a time, so an entry can have items of its own.
+            let store = "localStorage.clear(); Object.assign(localStorage, ...arguments)";
+            let items = [&sample, saved].map(|source| source["localStorage"].clone());
+            page.execute(store, items.to_vec()).await?;
 
             let fragment = saved["fragment"].as_str().expect("a fragment");
             page.open(fragment).await?;
@@ -312,6 +324,10 @@ fn assert_saved_work_opens(file: &str) {
             let texts = "[document.body.textContent, ...[...document.querySelectorAll('#text, #code, input, textarea')].map(it => it.value)]";
             let is_shown = format!("{texts}.join().includes({})", saved["text"]);
             page.until(fragment, &is_shown).await?;
+            if let Some(choice) = saved.get("chosen") {
+                let label = "document.querySelector('input[type=radio]:checked')?.closest('label')";
+                page.until("the choice", &format!("{label}?.textContent.includes({choice})")).await?;
+            }
             page.assert_no_console_errors().await
         });
     }
@@ -345,7 +361,7 @@ fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
 fn stored_progress_is_counted() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json", "storage-a0462045.json", "storage-3de75edd.json"] {
+        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json", "storage-a0462045.json", "storage-3de75edd.json", "storage-e58df450.json"] {
             let sample = sample(file);
             page.open("#/learn").await?;
             let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";

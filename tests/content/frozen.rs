@@ -24,6 +24,7 @@ const FORMAT_8: &[u8] = include_bytes!("../data/frozen/own-format8.lesson");
 const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
 const A0462045: &[u8] = include_bytes!("../data/frozen/own-a0462045.lesson");
 const RELEASE_3DE75EDD: &[u8] = include_bytes!("../data/frozen/own-3de75edd.lesson");
+const E58DF450: &[u8] = include_bytes!("../data/frozen/own-e58df450.lesson");
 const EXERCISES: &[u8] = include_bytes!("../data/frozen/exercises-format5.lesson");
 
 /// Runs the command line on a sample, and returns what it prints.
@@ -68,12 +69,13 @@ fn compiled_lessons_of_formats_5_to_8_equal_their_source() {
         (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
         (A0462045, include_str!("../data/frozen/own-a0462045.md")),
         (RELEASE_3DE75EDD, include_str!("../data/frozen/own-3de75edd.md")),
+        (E58DF450, include_str!("../data/frozen/own-e58df450.md")),
     ] {
         let source = compile::read(text).unwrap();
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
         assert_eq!(
             source.lesson.overview().is_some(),
-            [FORMAT_7, FORMAT_8, RELEASE_3DE75EDD].contains(&bytes),
+            [FORMAT_7, FORMAT_8, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
             "the layout"
         );
         check(&source).unwrap();
@@ -119,7 +121,7 @@ fn a_damaged_lesson_of_any_format_is_an_error() {
 
 #[test]
 fn the_stored_progress_of_each_release_opens_whole() {
-    for release in ["e84b297b", "a0462045", "3de75edd"] {
+    for release in ["e84b297b", "a0462045", "3de75edd", "e58df450"] {
         let text = fs::read_to_string(format!("tests/data/frozen/storage-{release}.json")).unwrap();
         let sample: serde_json::Value = serde_json::from_str(&text).unwrap();
         let code = sample["localStorage"]["quorarium-progress"].as_str().unwrap();

@@ -40,7 +40,7 @@ fn releases() -> Vec<(String, PathBuf)> {
     let page = read(UPGRADING);
     let table = page.lines().skip_while(|line| !line.starts_with("| Release |")).skip(2);
     let commits: Vec<&str> = table.map_while(|row| Some(row.split('|').nth(3)?.trim())).collect();
-    assert!(commits.len() >= 6, "{UPGRADING} names only the releases {commits:?}");
+    assert!(commits.len() >= 7, "{UPGRADING} names only the releases {commits:?}");
 
     let unpack = |commit: &str| {
         let path = format!("tests/data/frozen/scenarios-{commit}.tar.gz");

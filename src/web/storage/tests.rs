@@ -78,6 +78,11 @@ fn open_every_text(storage: &Memory) -> usize {
 }
 
 #[test]
+fn the_texts_and_visits_of_e58df450_open_whole() {
+    assert_eq!(open_every_text(&Memory::of_release("e58df450")), 7);
+}
+
+#[test]
 fn the_texts_and_visits_of_3de75edd_open_whole() {
     assert_eq!(open_every_text(&Memory::of_release("3de75edd")), 6);
 }

@@ -1,5 +1,6 @@
 //! A reader goes through a part passage by passage, and returns to the same place by Back, by a link or from a record.
 
+use super::reader::Reader;
 use super::{COURSE, released_files, source};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::passage::{Kind, Passage};
@@ -15,64 +16,6 @@ use std::fs;
 use std::rc::Rc;
 
 const ARGUMENT: &str = include_str!("../../data/lessons/argument.md");
-
-/// A reading together with its run, as a page holds them.
-struct Reader<R> {
-    reading: Reading,
-    run: R,
-}
-
-impl<R: Run> Reader<R> {
-    fn open(lesson: &Rc<Lesson>, part: usize) -> Reader<R> {
-        let (player, run) = Player::enter_on(lesson.clone(), part).unwrap();
-        let mut reader = Reader { reading: Reading::new(player), run };
-        reader.go_to(0);
-        reader
-    }
-
-    fn go_to(&mut self, index: usize) {
-        if let Some(run) = self.reading.go_to(index, &mut self.run) {
-            self.run = run;
-        }
-        assert_eq!(self.reading.problem, "");
-    }
-
-    /// Presses the main button, which is Show me at a goal. Returns false at the end of the part.
-    fn go_on(&mut self) -> bool {
-        let open = self.reading.shown().goals().filter(|(_, goal)| !goal.is_reached).last();
-        if let Some(block) = open.map(|(block, _)| block) {
-            self.reading.player.show_solution(block, &mut self.run).unwrap();
-            self.reading.catch_up(&self.run);
-            assert!(self.reading.follows_goal());
-            return true;
-        }
-        self.reading.next().map(|next| self.go_to(next)).is_some()
-    }
-
-    fn go_until(&mut self, is_wanted: impl Fn(Kind) -> bool) {
-        while !is_wanted(self.reading.passage().kind) {
-            assert!(self.go_on());
-        }
-    }
-
-    /// The passage, the state and the words on the screen.
-    fn screen(&self) -> (usize, u64, Vec<ShownBlock>) {
-        let mut seen = self.reading.shown().seen().to_vec();
-        seen.retain(|block| !matches!(block, ShownBlock::Goal(_)));
-        (self.reading.at(), self.run.fingerprint(), seen)
-    }
-
-    fn reopened_in(&self, lesson: &Rc<Lesson>) -> Reader<R> {
-        let record = self.reading.record(&self.run).to_string();
-        Reader::resumed(lesson, self.reading.player.part(), &record)
-    }
-
-    fn resumed(lesson: &Rc<Lesson>, part: usize, record: &str) -> Reader<R> {
-        let mut reader = Reader::open(lesson, part);
-        reader.run = reader.reading.resume(&Query::parse(record)).expect("a place");
-        reader
-    }
-}
 
 fn lesson(text: &str) -> Rc<Lesson> {
     Rc::new(source(text).lesson)

@@ -2,8 +2,10 @@
 //! sample of them, but they also cover the comparisons and the answers to questions.
 
 use super::ScenarioText;
+use crate::web::lab::state::reader::moves::rest_at;
 use crate::web::lab::state::{LabState, open_session};
 use miniz_oxide::inflate::decompress_to_vec;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use quorarium_core::presets;
 use quorarium_core::session::bookmark::Bookmark;
@@ -16,6 +18,7 @@ fn open(address: &str) -> (LabState, ScenarioText) {
     query.take(&|parameter| {
         parameter.name() == "picture" || QUESTION_PARAMETERS.contains(&parameter.name())
     });
+    let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
     let (link, problems) = Link::parse(&query.to_string());
 
     let text = match &link.source {
@@ -31,6 +34,9 @@ fn open(address: &str) -> (LabState, ScenarioText) {
 
     let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
     lab.open_text(&text, &link, problems);
+    if let Some(stop) = stop {
+        rest_at(&mut lab, stop);
+    }
     (lab, text)
 }
 
@@ -85,4 +91,9 @@ fn every_lab_link_of_a0462045_opens_at_its_state() {
 #[test]
 fn every_lab_link_of_3de75edd_opens_at_its_state() {
     assert_eq!(open_lab_links("3de75edd"), 18);
+}
+
+#[test]
+fn every_lab_link_of_e58df450_opens_at_its_state() {
+    assert_eq!(open_lab_links("e58df450"), 8);
 }

@@ -1,0 +1,239 @@
+//! The work that a release has saved at every question and goal, and its solution of every goal, still open in today's course.
+
+use super::reader::Reader;
+use super::{COURSE, released_files};
+use crate::support::program::folder;
+use flate2::Compression;
+use flate2::read::GzDecoder;
+use flate2::write::GzEncoder;
+use quorarium::lesson::collection::{Collection, assemble};
+use quorarium::lesson::passage::Kind;
+use quorarium::lesson::player::{ShownBlock, perform, statements};
+use quorarium::lesson::progress::last_part::LastPart;
+use quorarium::lesson::prose::plain;
+use quorarium::lesson::reading::Run;
+use quorarium::lesson::solution::Solution;
+use quorarium::lesson::{Block, Lesson};
+use quorarium::session::Session;
+use quorarium::session::fleet::FleetSession;
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::Read;
+use std::rc::Rc;
+
+/// The texts of an archive, by their paths.
+type Work = BTreeMap<String, String>;
+
+type Lessons = BTreeMap<String, Rc<Lesson>>;
+
+const SOLUTION: &str = "solution.scenario";
+
+fn by_id(course: &Collection) -> Lessons {
+    let lessons = course.lessons.iter().map(|(_, source)| &source.lesson);
+    lessons.map(|lesson| (lesson.id.clone(), Rc::new(lesson.clone()))).collect()
+}
+
+/// Does every question and goal of a part, and saves the work before, during and after each of them.
+fn work_through<R: Run>(lesson: &Rc<Lesson>, part: usize, work: &mut Work) {
+    let place = format!("{}/{}", lesson.id, part + 1);
+    let mut save = |reader: &Reader<R>, moment: &str| {
+        let record = reader.reading.record(&reader.run).to_string();
+        if !record.is_empty() {
+            let saved = LastPart { lesson: lesson.id.clone(), part, path: None, work: record };
+            let path = format!("{place}/{:02}-{moment}.txt", reader.reading.at());
+            work.insert(path, saved.to_string());
+        }
+    };
+
+    let mut reader = Reader::<R>::open(lesson, part);
+    loop {
+        match reader.reading.passage().kind {
+            Kind::Question(_) => {
+                save(&reader, "question");
+                reader.reading.choose(1);
+                save(&reader, "choice");
+            }
+            Kind::Answer(_) => save(&reader, "answer"),
+            _ => {}
+        }
+
+        // The solution is played by hand, because there is nothing to hand in after Show me.
+        while let Some(block) = reader.reading.open_goal() {
+            let Block::Do(goal) = &lesson.parts[part].blocks[block] else { panic!("{place}") };
+            reader.reading.player.hint(block);
+            reader.reading.catch_up(&reader.run);
+            save(&reader, &format!("goal-{block}"));
+
+            for (index, (_, line)) in statements(&goal.solution).enumerate() {
+                perform(&mut reader.run, line).unwrap();
+                reader.reading.player.update_goals(&mut reader.run);
+                reader.reading.catch_up(&reader.run);
+                if index == 0 {
+                    save(&reader, &format!("goal-{block}-begun"));
+                }
+            }
+            assert_ne!(reader.reading.open_goal(), Some(block), "{place}");
+            save(&reader, &format!("goal-{block}-reached"));
+        }
+
+        if !reader.go_on() {
+            break;
+        }
+    }
+    work.extend(reader.reading.solution().map(|text| (format!("{place}/{SOLUTION}"), text.into())));
+}
+
+fn work_of(lessons: &Lessons) -> Work {
+    let mut work = Work::new();
+    for lesson in lessons.values() {
+        for part in (0..lesson.parts.len()).filter(|part| lesson.parts[*part].exercise().is_none())
+        {
+            match lesson.has_fleet(part) {
+                true => work_through::<FleetSession>(lesson, part, &mut work),
+                false => work_through::<Session>(lesson, part, &mut work),
+            }
+        }
+    }
+    work
+}
+
+fn pack(work: &Work, file: File) {
+    let mut archive = tar::Builder::new(GzEncoder::new(file, Compression::best()));
+    for (path, text) in work {
+        let mut header = tar::Header::new_gnu();
+        header.set_size(text.len() as u64);
+        header.set_mode(0o644);
+        archive.append_data(&mut header, path, text.as_bytes()).unwrap();
+    }
+    archive.into_inner().unwrap().finish().unwrap();
+}
+
+fn unpack(file: File) -> Work {
+    let mut work = Work::new();
+    for entry in tar::Archive::new(GzDecoder::new(file)).entries().unwrap() {
+        let (mut entry, mut text) = (entry.unwrap(), String::new());
+        entry.read_to_string(&mut text).unwrap();
+        work.insert(String::from_utf8(entry.path_bytes().into()).unwrap(), text);
+    }
+    work
+}
+
+/// What a record shows in one version of its lesson.
+#[derive(Debug, PartialEq)]
+struct Opened {
+    /// The question that is on the screen together with its answer.
+    revealed: Option<String>,
+    /// The words of each choice that the reader has made, by their question.
+    choices: BTreeMap<String, String>,
+    /// Whether each goal is reached, and the number of its hints that are shown.
+    goals: Vec<(bool, usize)>,
+    /// The state of the reader's attempt at those goals.
+    attempt: Option<u64>,
+}
+
+impl Opened {
+    fn of(lesson: &Rc<Lesson>, saved: &LastPart) -> Opened {
+        match lesson.has_fleet(saved.part) {
+            true => Opened::on::<FleetSession>(lesson, saved),
+            false => Opened::on::<Session>(lesson, saved),
+        }
+    }
+
+    fn on<R: Run>(lesson: &Rc<Lesson>, saved: &LastPart) -> Opened {
+        let Reader { reading, run } = Reader::<R>::resumed(lesson, saved.part, &saved.work);
+        let question = |block: usize| match &lesson.parts[saved.part].blocks[block] {
+            Block::Predict(question) => question,
+            other => panic!("{other:?} is not a question"),
+        };
+
+        let mut choices = BTreeMap::new();
+        for (block, seen) in reading.player.seen().iter().enumerate() {
+            if let ShownBlock::Question(shown) = seen
+                && let Some(choice) = shown.chosen
+            {
+                let question = question(block);
+                choices.insert(plain(&question.ask), plain(&question.choices[choice].says));
+            }
+        }
+
+        Opened {
+            revealed: reading.stop().iter().find_map(|passage| match passage.kind {
+                Kind::Answer(block) => Some(plain(&question(block).ask)),
+                _ => None,
+            }),
+            choices,
+            goals: reading.shown().goals().map(|(_, goal)| (goal.is_reached, goal.hints)).collect(),
+            attempt: reading.has_own_run().then(|| run.fingerprint()),
+        }
+    }
+}
+
+fn questions(lesson: &Lesson, part: usize) -> Vec<String> {
+    let asked = lesson.parts[part].blocks.iter().filter_map(|block| match block {
+        Block::Predict(question) => Some(plain(&question.ask)),
+        _ => None,
+    });
+    asked.collect()
+}
+
+/// Describes what a record loses between the lesson that wrote it and today's, if it loses anything.
+fn loss(saved: &LastPart, old: &Rc<Lesson>, new: &Rc<Lesson>) -> Option<String> {
+    let (mut before, after) = (Opened::of(old, saved), Opened::of(new, saved));
+
+    // A choice is dropped along with its question, and no other answer takes its place.
+    let remaining = questions(new, saved.part);
+    before.choices.retain(|question, _| remaining.contains(question));
+    before.revealed.take_if(|question| !remaining.contains(question));
+    (before != after).then(|| format!("{before:?} became {after:?}"))
+}
+
+fn assert_opens_today(work: &Work, released: &Lessons) {
+    let today = by_id(&COURSE);
+    let mut losses = Vec::new();
+    for (path, text) in work {
+        let id = path.split('/').next().unwrap();
+        let lost = if path.ends_with(SOLUTION) {
+            let grade = Solution::read(text).unwrap().grade_any(today[id].clone());
+            let is_solved = grade.as_ref().is_ok_and(|reached| !reached.contains(&false));
+            (!is_solved).then(|| format!("{grade:?}"))
+        } else {
+            loss(&LastPart::read(text).unwrap(), &released[id], &today[id])
+        };
+        losses.extend(lost.map(|lost| format!("{path}: {lost}")));
+    }
+    assert!(losses.is_empty(), "{}", losses.join("\n"));
+}
+
+/// Checks that no question and no goal of these lessons is missing from the work.
+fn assert_is_complete(work: &Work, lessons: &Lessons) {
+    let count = |ending: &str| work.keys().filter(|path| path.ends_with(ending)).count();
+    let parts = || lessons.values().flat_map(|lesson| &lesson.parts);
+    let blocks = || parts().flat_map(|part| &part.blocks);
+    let is_goal = |block: &Block| matches!(block, Block::Do(_));
+
+    let questions = blocks().filter(|block| matches!(block, Block::Predict(_))).count();
+    assert_eq!([count("-choice.txt"), count("-answer.txt")], [questions; 2]);
+    assert_eq!(count("-reached.txt"), blocks().filter(|block| is_goal(block)).count());
+    assert_eq!(count(SOLUTION), parts().filter(|part| part.blocks.iter().any(is_goal)).count());
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn the_work_and_the_solutions_of_e58df450_open() {
+    let released = by_id(&assemble(&released_files("e58df450", "lessons")));
+    let work = unpack(File::open("tests/data/frozen/work-e58df450.tar.gz").unwrap());
+
+    assert_is_complete(&work, &released);
+    assert_opens_today(&work, &released);
+}
+
+/// The archive that this test leaves in its folder is the sample for the next release.
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn every_question_and_goal_of_today_can_be_archived() {
+    let (lessons, path) = (by_id(&COURSE), folder("archive").join("work.tar.gz"));
+    pack(&work_of(&lessons), File::create(&path).unwrap());
+    println!("{}", path.display());
+
+    assert_is_complete(&unpack(File::open(path).unwrap()), &lessons);
+}
