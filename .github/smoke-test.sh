@@ -34,6 +34,12 @@ if [[ $OSTYPE == linux* ]]; then
   fi
 fi
 
+# The runner has Visual Studio's libraries, so a program that needs one would start here, but not on a clean Windows.
+if [[ $OSTYPE == msys* || $OSTYPE == cygwin* ]] && grep -ail 'vcruntime[0-9_]*\.dll' ./*.exe; then
+  echo "These programs need the Visual C++ runtime. Check crt-static in .cargo/config.toml." >&2
+  exit 1
+fi
+
 ./quorarium --version
 ./quorarium run raft/figure-8
 ./quorarium render raft/figure-8 --format png > figure.png
