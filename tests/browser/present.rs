@@ -241,6 +241,11 @@ fn a_clicker_steps_blanks_the_screen_and_opens_scenarios() {
         page.keys(Key::Right + "").await?;
         assert!(!page.is_true("document.querySelector('.black')").await?);
         assert_eq!(page.step().await?, step, "the click that ends the black does nothing else");
+        for is_black in [true, false] {
+            page.keys(".").await?;
+            assert_eq!(page.is_true("document.querySelector('.black')").await?, is_black);
+        }
+        assert_eq!(page.step().await?, step, "a remote's period takes no step");
         page.shifted("3").await?;
         page.until("the third accident", "location.hash.includes('scenario=isolated-leader')")
             .await?;

@@ -39,7 +39,8 @@ impl Command {
             "Enter" | "ArrowRight" | "ArrowDown" => Command::Next,
             "ArrowLeft" | "ArrowUp" => Command::Previous,
             "Backspace" => Command::Return,
-            "b" | "B" => Command::Black,
+            // Many remotes send a period for their "blank screen" button.
+            "b" | "B" | "." => Command::Black,
             "z" | "Z" => Command::Freeze,
             _ => return None,
         })
@@ -59,8 +60,8 @@ impl Command {
 
 /// The action of a key during a presentation. `is_covered` is true while a sheet or a panel is open.
 pub(super) fn key_action(key: &Key, is_covered: bool, shows_address: bool) -> Option<UiAction> {
-    // An open sheet or panel gets every key except the two that a presentation remote sends.
-    let is_remote = matches!(key.name, "PageDown" | "PageUp");
+    // An open sheet or panel gets every key except those that a presentation remote sends.
+    let is_remote = matches!(key.name, "PageDown" | "PageUp" | ".");
     if (is_covered && !is_remote) || (key.on_button && matches!(key.name, "Enter" | " ")) {
         return None;
     }
