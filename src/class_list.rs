@@ -8,6 +8,7 @@ mod plain;
 mod table;
 
 pub use columns::names;
+pub use heading::is_heading;
 pub use name::{Listed, normalized};
 pub use table::lines;
 

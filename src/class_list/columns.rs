@@ -251,10 +251,12 @@ impl Layout<'_> {
         let cells = self.columns.iter().map(|column| row.cell(*column));
         let name = cells.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ");
         let is_canvas = |header: &Row| header.cells.iter().any(|it| key(it) == CANVAS_HEADING);
+        // Canvas says how its grades are posted in a row without a name or an ID.
+        let is_posting_policy = name.is_empty() && !row.cells.iter().any(is_data);
         let is_skipped = is_total(&name)
             || row.cell(0).starts_with('#') && name.starts_with('#') && !row.text.ends_with('#')
             || self.header.is_some_and(|header| header.cells == row.cells)
-            || is_preview(&name) && self.header.is_some_and(is_canvas);
+            || (is_preview(&name) || is_posting_policy) && self.header.is_some_and(is_canvas);
         (!is_skipped).then_some(name)
     }
 
@@ -278,8 +280,15 @@ impl Layout<'_> {
             let Some(mut written) = self.name(&row) else { continue };
             let (name, cells) = (normalized(&written), row.cells.len());
             if !name.contains(char::is_alphanumeric) {
-                if row.cells.iter().any(is_data) {
+                if row.text.contains(char::is_alphanumeric) {
                     doubt("this row is skipped, because it has no name");
+                }
+                continue;
+            }
+            if is_total(row.cell(0)) {
+                // A student's user name could be such a word too.
+                if name.contains(char::is_alphabetic) {
+                    doubt("this row is skipped, because it begins like a total");
                 }
                 continue;
             }

@@ -227,3 +227,26 @@ fn every_encoding_of_a_name_gets_the_sheet_of_its_usual_spelling() {
         assert_eq!(seeds(&read(spellings.join("\n"), &[]).1), names.map(|it| it.2));
     }
 }
+
+#[test]
+fn a_row_without_a_name_gets_a_warning_and_a_total_is_no_student() {
+    let unnamed = "Username,Name\nada,Ada Lovelace\nliwei,\njm,José Müller\nbo,\n";
+    for line in [3, 5] {
+        assert_reads(unnamed, &[], TWO, &format!(":{line}: warning: this row is skipped"));
+    }
+    assert_reads("ID,Name\n1,Ada Lovelace\n2,José Müller\nTotal,2\n", &[], TWO, "");
+    assert_reads(
+        "ID,Name\n1,Ada Lovelace\n2,José Müller\nTotal:,2 students\n",
+        &[],
+        TWO,
+        "like a total",
+    );
+}
+
+#[test]
+fn a_question_mark_means_lost_letters_only_in_a_name() {
+    let is_damaged =
+        |first: &str| read(format!("{first}\nAda Lovelace\n"), &[]).2.contains("lost letters");
+    assert!(!is_damaged("What is your name?"));
+    assert!(is_damaged("Maria Jos?"));
+}

@@ -97,7 +97,12 @@ fn is_damaged(written: &str) -> bool {
     let (bytes, _, has_other_letters) = WINDOWS_1252.encode(written);
     let is_encoded_twice =
         !written.is_ascii() && !has_other_letters && str::from_utf8(&bytes).is_ok();
-    is_encoded_twice || written.contains(['?', char::REPLACEMENT_CHARACTER])
+
+    // A form's heading is a question, such as "What is your name?". A lost letter can end a name too, as in "Jos?".
+    let question = written.trim_end().strip_suffix('?');
+    let asks_for_name = |text: &&str| text.split(' ').any(class_list::is_heading);
+    let text = question.filter(asks_for_name).unwrap_or(written);
+    is_encoded_twice || text.contains(['?', char::REPLACEMENT_CHARACTER])
 }
 
 /// A different file name for each student, made of letters, digits and hyphens.

@@ -59,7 +59,22 @@ impl Grid {
 
     /// Puts each line into its row or among the unread lines. Returns the rows that the lines have named.
     fn fill(&mut self, (mut next, column): Place, lines: &[String]) -> Vec<usize> {
-        let kinds = Vec::from_iter(lines.iter().map(|line| self.kind_of(line)));
+        let mut kinds = Vec::from_iter(lines.iter().map(|line| self.kind_of(line)));
+
+        // Among lines such as `S1: 1 2`, one such as `Page 4` is the text around them. A node may only have lost its colon.
+        let is_named = |kind: &Line| matches!(kind, Line::Named(_));
+        let has_colons =
+            lines.iter().zip(&kinds).any(|(line, kind)| is_named(kind) && has_colon(line));
+        for (line, kind) in lines.iter().zip(&mut kinds).filter(|_| has_colons) {
+            let is_stranger = |node: &str| is_title(node) && self.row_named(node).is_none();
+            if let Line::Named(statements) = kind
+                && !line.contains([':', '=', '\t'])
+                && statements.iter().filter_map(node_of).any(is_stranger)
+            {
+                *kind = Line::Other;
+            }
+        }
+
         let mut names = Vec::new();
         for kind in &kinds {
             if let Line::Named(statements) = kind {
@@ -134,9 +149,6 @@ impl Grid {
             meant_variables(word).next().is_some()
                 || self.layout.values.iter().any(|name| name.eq_ignore_ascii_case(word))
         };
-        // A word such as `A` or `S1` is a node.
-        let is_title =
-            |word: &&str| word.len() > 2 && !word.ends_with(|sign: char| sign.is_ascii_digit());
         let others = Vec::from_iter(words.iter().copied().filter(|word| !is_label(word)));
 
         let has_cells =
@@ -151,7 +163,7 @@ impl Grid {
         !is_row
             && !others.is_empty()
             && (others.iter().all(is_variable)
-                || has_cells && begins_table && others.iter().all(is_title))
+                || has_cells && begins_table && others.iter().all(|word| is_title(word)))
     }
 
     /// Pasted lines without their list markers, their table borders and their heading.
@@ -213,6 +225,16 @@ fn read(line: &str) -> Option<Vec<Statement>> {
     let given = |line: &str| parse_line(&format!("given {line}"));
     let statements = parse_line(&line).or_else(|_| given(&line));
     statements.or_else(|_| given(&line.replacen('\t', ": ", 1))).ok().filter(|_| has_name)
+}
+
+/// True if a colon ends the name at the start of a line.
+fn has_colon(line: &str) -> bool {
+    line.split_whitespace().take(2).any(|word| word.ends_with(':'))
+}
+
+/// False for a word such as `A` or `S1`, which is a node.
+fn is_title(word: &str) -> bool {
+    word.len() > 2 && !word.ends_with(|sign: char| sign.is_ascii_digit())
 }
 
 /// True for a statement that gives a node a whole log.

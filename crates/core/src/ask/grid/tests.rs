@@ -246,3 +246,13 @@ fn a_row_of_indexes_is_a_heading_only_above_named_rows() {
     grid.paste((0, Column::Name), "1 2 3\n1 2");
     assert_eq!(text(&mut grid), "cluster raft A B; given A log=[1 2 3]; given B log=[1 2]");
 }
+
+#[test]
+fn a_page_number_among_logs_with_colons_is_no_node() {
+    for stray in ["Page 4", "Slide 12", "Figure 7"] {
+        let mut grid = grid("cluster raft 2");
+        grid.paste((0, Column::Name), &format!("S1: 1 1 2\nS2 1 1\n\n{stray}"));
+        assert_eq!(grid.unread, [stray]);
+        assert_eq!(text(&mut grid), "cluster raft S1 S2; given S1 log=[1 1 2]; given S2 log=[1 1]");
+    }
+}
