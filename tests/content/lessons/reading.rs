@@ -5,6 +5,7 @@ use super::{COURSE, released_files, source};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::passage::{Kind, Passage};
 use quorarium::lesson::player::{Player, ShownBlock, perform};
+use quorarium::lesson::progress::last_part::LastPart;
 use quorarium::lesson::prose::Prose;
 use quorarium::lesson::reading::{Heading, Reading, Run};
 use quorarium::lesson::{Block, Lesson, overview};
@@ -361,4 +362,59 @@ fn a_long_way_skips_its_idle_middle_but_not_the_election_at_its_start() {
 
     assert!(is_skipped(session.position() / 2));
     assert!(session.key_moments().len() >= 2 && !session.key_moments().into_iter().any(is_skipped));
+}
+
+#[test]
+fn a_choice_follows_its_question_and_a_new_question_is_asked_first() {
+    let text = include_str!("../../data/frozen/own-e58df450.md");
+    let chosen = |reader: &Reader<Session>| {
+        reader.reading.player.seen().iter().find_map(|block| match block {
+            ShownBlock::Question(asked) => Some(asked.predict.choices[asked.chosen?].holds.clone()),
+            _ => None,
+        })
+    };
+    let reworded =
+        text.replace("Will the next leader have the booking?", "Is the seat still Ann's?");
+    let moved = text.replace("```predict", "```headline\nA is down.\n```\n```predict");
+    let translated = reworded.replace("minutes", "lang = \"de\"\nminutes");
+
+    for choice in [Some(0), Some(1), None] {
+        let mut reader = Reader::<Session>::open(&lesson(text), 0);
+        reader.go_until(|kind| matches!(kind, Kind::Question(_)));
+        choice.into_iter().for_each(|choice| reader.reading.choose(choice));
+        reader.go_on();
+
+        for same in [text, &moved, &translated] {
+            let reopened = reader.reopened_in(&lesson(same));
+            assert!(matches!(reopened.reading.passage().kind, Kind::Answer(_)));
+            assert_eq!(chosen(&reopened), chosen(&reader));
+        }
+        for replaced in [
+            reworded.clone(),
+            reworded.replace("```predict", "```headline\nA is down.\n```\n```predict"),
+        ] {
+            let reopened = reader.reopened_in(&lesson(&replaced));
+            assert!(matches!(reopened.reading.passage().kind, Kind::Question(_)));
+            assert_eq!(chosen(&reopened), None);
+        }
+    }
+}
+
+#[test]
+fn the_answer_to_a_question_that_e58df450_replaced_opens_at_the_new_question() {
+    let saved = LastPart::read(include_str!("../../data/frozen/last-part-3de75edd.txt")).unwrap();
+    let reader =
+        Reader::<Session>::resumed(&built_in_named(&saved.lesson), saved.part, saved.work.trim());
+    assert!(matches!(reader.reading.passage().kind, Kind::Question(_)));
+}
+
+#[test]
+fn a_frozen_record_that_lists_its_question_keeps_its_choice() {
+    let record = include_str!("../../data/frozen/asked-record-format1.txt");
+    let own = lesson(include_str!("../../data/frozen/own-e58df450.md"));
+    let mut fresh = Reader::<Session>::open(&own, 0);
+    fresh.go_until(|kind| matches!(kind, Kind::Question(_)));
+    fresh.reading.choose(1);
+    fresh.go_on();
+    assert_eq!(Reader::<Session>::resumed(&own, 0, record.trim()).screen(), fresh.screen());
 }

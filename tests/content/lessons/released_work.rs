@@ -14,6 +14,7 @@ use quorarium::lesson::prose::plain;
 use quorarium::lesson::reading::Run;
 use quorarium::lesson::solution::Solution;
 use quorarium::lesson::{Block, Lesson};
+use quorarium::link::Query;
 use quorarium::session::Session;
 use quorarium::session::fleet::FleetSession;
 use std::collections::BTreeMap;
@@ -225,6 +226,32 @@ fn the_work_and_the_solutions_of_e58df450_open() {
 
     assert_is_complete(&work, &released);
     assert_opens_today(&work, &released);
+}
+
+/// Releases before e58df450 numbered their captions, and did not say which questions they had asked.
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn no_answer_of_3de75edd_opens_at_the_answer_to_another_question() {
+    let (released, today) =
+        (by_id(&assemble(&released_files("3de75edd", "lessons"))), by_id(&COURSE));
+    let mut replaced = 0;
+    for (path, text) in work_of(&released).iter().filter(|(path, _)| path.ends_with("-answer.txt"))
+    {
+        let mut saved = LastPart::read(text).unwrap();
+        let (old, new) = (&released[&saved.lesson], &today[&saved.lesson]);
+        let asked = questions(old, saved.part);
+        if questions(new, saved.part).starts_with(&asked) {
+            continue;
+        }
+
+        let mut record = Query::parse(&saved.work);
+        record.take(&|added| ["passage", "index", "asked", "language"].contains(&added.name()));
+        saved.work = format!("{record}&caption=1");
+        let revealed = Opened::of(new, &saved).revealed;
+        assert!(revealed.is_none_or(|question| asked.contains(&question)), "{path}");
+        replaced += 1;
+    }
+    assert!(replaced >= 26, "{replaced}");
 }
 
 /// The archive that this test leaves in its folder is the sample for the next release.

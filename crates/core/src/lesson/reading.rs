@@ -2,6 +2,7 @@
 //!
 //! Going back plays the script again from the start of the part, so a passage has the same picture however the reader comes to it.
 
+mod asked;
 mod record;
 mod run;
 mod text;

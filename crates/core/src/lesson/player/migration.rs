@@ -16,7 +16,7 @@ const RELEASED_QUESTIONS: [(u64, [usize; 2]); 2] = [
     (13_074_091_155_999_596_590, [4, 7]), // two-phase-commit-blocking/1
 ];
 
-/// The parts of the built-in lessons whose questions are not those of an earlier release, so that its choices mean nothing there.
+/// The parts of the built-in lessons whose questions e58df450 replaced, so that the choices of an earlier release mean nothing there.
 /// In all other parts, new questions only follow the old ones. A test compares each release's lessons with today's.
 const OTHER_QUESTIONS: &[(&str, &[usize])] = &[
     ("quorums", &[3]),
@@ -50,7 +50,9 @@ impl Player {
 
         let record = &mut record.clone();
         let listed = OTHER_QUESTIONS.iter().find(|(lesson, _)| *lesson == self.lesson.id);
-        if listed.is_some_and(|(_, numbers)| numbers.contains(&(self.part + 1))) {
+        let is_replaced = listed.is_some_and(|(_, numbers)| numbers.contains(&(self.part + 1)));
+        // Records have had the index of their passage since that release.
+        if is_replaced && record.get("index").is_none() {
             record.take(&|field| field.name().starts_with("choice") || field.name() == "verdict");
         }
 

@@ -31,7 +31,7 @@ pub enum ShownBlock {
 
 impl ShownBlock {
     /// True if the run has moved in this block.
-    pub(super) fn has_moved(&self) -> bool {
+    pub(in crate::lesson) fn has_moved(&self) -> bool {
         match self {
             ShownBlock::Moves(is_done) => *is_done,
             ShownBlock::Question(question) => question.outcome.is_some(),

@@ -25,9 +25,7 @@ impl Reading {
 
         record.push("passage", &self.digest(&self.passage()).to_string());
         record.push("index", &self.at.to_string());
-        for Answer { block, choice } in &self.answers {
-            record.push("answer", &format!("{block} {choice}"));
-        }
+        self.record_questions(&mut record);
         record.push("taken-over", &(self.is_in_what_if && self.attempt.is_none()).to_string());
         record
     }
@@ -41,12 +39,24 @@ impl Reading {
         }
 
         let is_same_script = record.parsed("script") == Some(self.player.script_digest());
-        let migrated = self.player.migrate(record, R::from_text);
-        let record = migrated.as_ref().unwrap_or(record);
+        let asked = self.asked_in(record, is_same_script);
+        let mut record = self.player.migrate(record, R::from_text).unwrap_or(record.clone());
+        if let Some(asked) = &asked {
+            // The player's own list has the choices by their positions, which may mean something else now.
+            record.take(&|parameter| parameter.name().starts_with("choice"));
+            for Answer { block, choice } in &asked.answers {
+                record.push(&format!("choice{block}"), &choice.to_string());
+            }
+        }
+
+        let record = &record;
         let saved_run = self.take_up::<R>(record);
         let has_saved_run = saved_run.is_some();
         let mut run = saved_run.or_else(|| self.enter())?;
-        self.answers = self.answers_in(record, is_same_script);
+        self.answers = match &asked {
+            Some(asked) => asked.answers.clone(),
+            None => self.answers_in(record, is_same_script),
+        };
 
         let has_come_to = |passage: &Passage| self.player.has_come_to(passage);
         self.at = self.passages.iter().rposition(has_come_to).unwrap_or_default();
@@ -57,9 +67,21 @@ impl Reading {
         // The oldest records lack this key, and others have it although the reader had not acted yet.
         let is_in_what_if =
             has_strayed && record.parsed("taken-over").unwrap_or(!self.is_own_run(index));
+        // A rewrite may have moved the reader's words beyond the state at which they acted.
+        let index = if is_in_what_if { index.min(self.at) } else { index };
+
+        let was_asked = |block: usize| match &asked {
+            Some(asked) => asked.blocks.contains(&block),
+            None => is_same_script || self.answers.iter().any(|answer| answer.block == block),
+        };
+        // A reader gets to a new question before its answer. If their words are gone, they may have been at the old answer.
+        let is_guess = named.is_none() && !has_strayed;
+        let answered =
+            self.answered_at(index).or(if is_guess { self.answered_last() } else { None });
+        let unasked = answered.filter(|block| !was_asked(*block));
+        let index = unasked.and_then(|block| self.asking(block)).unwrap_or(index);
         if is_in_what_if {
-            // A rewrite may have moved the reader's words beyond the state at which they acted.
-            (self.at, self.is_in_what_if) = (index.min(self.at), true);
+            (self.at, self.is_in_what_if) = (index, true);
             self.show();
             return Some(run);
         }
@@ -101,7 +123,7 @@ impl Reading {
         record
     }
 
-    /// The reader's choices. Those ahead of the run are known only by their blocks, which a rewrite moves.
+    /// The choices in a record that does not list its questions. Those ahead of the run are known only by their blocks, which a rewrite moves.
     fn answers_in(&self, record: &Query, is_same_script: bool) -> Vec<Answer> {
         let listed = record.values("answer").into_iter().filter(|_| is_same_script);
         let listed = listed.filter_map(|text| {
