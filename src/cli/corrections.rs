@@ -7,8 +7,9 @@ type Correction = (&'static str, fn(&Script) -> bool);
 
 /// The corrections that can change a run, by the anchor of their section, newest first. Each section comes with words that
 /// the release before it did not accept, so a script that has one is not affected by that section or by the older ones.
-const SECTIONS: [(&str, &[Correction], &[&str]); 6] = [
-    ("corrections-since-3de75edd", SINCE_3DE75EDD, &[]),
+const SECTIONS: [(&str, &[Correction], &[&str]); 7] = [
+    ("corrections-since-e58df450", SINCE_E58DF450, &[]),
+    ("corrections-since-3de75edd", SINCE_3DE75EDD, &["invite"]),
     (
         "corrections-since-e84b297b",
         SINCE_E84B297B,
@@ -31,6 +32,13 @@ const NEW_IN_E84B297B: &[&str] = &[
 
 const NEW_IN_958BF616: &[&str] =
     &["backup", "corrupt", "restore", "tell", "commit-quorum", "election-quorum"];
+
+const SINCE_E58DF450: &[Correction] = &[
+    ("`holds`", |script| script.has(&["holds"]) && script.has(&["paxos", "multi-paxos"])),
+    ("assumed promises", |script| {
+        script.has(&["given"]) && script.has(&["paxos", "multi-paxos"]) && script.has(&["promised"])
+    }),
+];
 
 const SINCE_3DE75EDD: &[Correction] = &[
     ("`hold all`", |script| script.has(&["hold"]) && script.has(&["all"])),

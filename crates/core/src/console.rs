@@ -9,7 +9,6 @@ mod complete;
 mod etcdctl;
 mod kubectl;
 mod read;
-mod split;
 mod zkcli;
 
 use crate::language::tr;
@@ -19,6 +18,7 @@ use crate::scenario::command::joined;
 use crate::scenario::statement::RECIPE;
 use crate::services::contract::Service;
 use crate::services::layer;
+pub use crate::services::shell::{quoted, quoted_for_zkcli, without_prompt};
 use crate::services::transcript::{Entry, Transcript};
 use crate::services::zookeeper::ZooKeeper;
 use crate::sim::world::World;
@@ -26,7 +26,6 @@ use call::{Call, not_simulated};
 use etcdctl::Etcdctl;
 use kubectl::KubectlLine;
 use read::seconds;
-pub use split::{quoted, quoted_for_zkcli, without_prompt};
 use std::any::Any;
 use zkcli::ZkCli;
 

@@ -53,14 +53,14 @@ fn each_decision_holds_once_at_its_quorum() {
         "C counts a quorum of votes for E. 3 of 5",
         "E starts epoch 1. 3 of 5",
         "E leads: a quorum has its history. 3 of 5",
-        "E commits 1.1. 3 of 5",
+        "E commits x←1 (1.1). 3 of 5",
         "C votes for D, whose ID is higher. 2 of 5",
         "C counts a quorum of votes for D. 3 of 5",
         "E steps down.",
         "D starts epoch 2. 3 of 5",
         "D leads: a quorum has its history. 3 of 5",
-        "D commits 2.1. 3 of 5",
-        "E discards 1.2.",
+        "D commits x←3 (2.1). 3 of 5",
+        "E discards x←2 (1.2).",
     ];
     assert_eq!(holds(STALE_WRITE), expected);
 }

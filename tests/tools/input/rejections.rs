@@ -49,6 +49,7 @@ fn an_error_that_a_correction_can_cause_points_to_the_upgrading_page() {
     let page = std::fs::read_to_string("docs/upgrading.md").unwrap().to_lowercase();
     let third = Some("corrections since 958bf616");
     let fourth = Some("corrections since e84b297b");
+    let seventh = Some("corrections since e58df450");
 
     for (command, text, section) in [
         ("run", EARLY_MEMBER, Some("simulated systems")),
@@ -64,6 +65,7 @@ fn an_error_that_a_correction_can_cause_points_to_the_upgrading_page() {
         ("run", "cluster etcd 3\ncrash A\nrestart A\nrequest get a to A\nexpect not safe", third),
         ("run", "cluster two-phase-commit 3\nexpect C1.decision = commit", fourth),
         ("run", "cluster raft 3\ngiven A log=[1]\nexpect A.currentTerm = 0", fourth),
+        ("run", "cluster paxos 3\nexpect not holds(\"Agreement\")", seventh),
         ("run", &format!("{RAFT}request x=1\nexpect not safe"), None),
         ("run", "cluster etcd 3\nexpect not safe", None),
         ("run", "cluster multi-raft stores=3 ranges=2\ncrsh s1", None),

@@ -1,10 +1,10 @@
 //! Takes a line apart: the tool that it addresses, its command, its arguments, its flags and its servers.
 
-use super::split::{self, SHELL_SYNTAX};
 use super::{Form, Line, LineKind, Plan, Terminal};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::scenario::word::unknown;
+use crate::services::shell::{self, SHELL_SYNTAX};
 use crate::services::words::without_usage;
 
 /// A command with its arguments and flags.
@@ -136,12 +136,12 @@ impl<'w> Terminal<'w> {
     /// Splits a line, and removes what precedes the command: a prompt, variables and the tool's name. Returns the terminal that
     /// runs the tool, if the line names one.
     pub(super) fn split(&self, line: &str) -> Result<(Option<Terminal<'w>>, Vec<String>), String> {
-        let line = split::without_prompt(line);
+        let line = shell::without_prompt(line);
         let first = line.split_whitespace().next().unwrap_or_default();
         if self.tool.syntax().has_own_prompt && first != "sudo" && self.running(first).is_none() {
-            return Ok((None, split::as_zkcli(line)?));
+            return Ok((None, shell::as_zkcli(line)?));
         }
-        let (mut words, mut at) = (split::as_shell(line)?, 0);
+        let (mut words, mut at) = (shell::as_shell(line)?, 0);
         while let Some(word) = words.get(at) {
             let is_prefix = matches!(&**word, "sudo" | "env" | "export");
             match flag_of_variable(word).transpose()? {

@@ -1,8 +1,8 @@
 //! Completes the last word of a line with commands, flags, and the keys, paths, leases and objects that exist.
 
 use super::call::slots;
-use super::split::{quoted, quoted_for_zkcli};
 use super::{Call, Form, Terminal};
+use crate::services::shell::{quoted, quoted_for_zkcli};
 
 impl Terminal<'_> {
     /// Returns the part of the line before its last word, and the candidates for that word. A candidate ends in a space if

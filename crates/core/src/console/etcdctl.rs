@@ -8,13 +8,13 @@ use crate::console::{
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Operation;
-use crate::protocol::service::Payload;
 use crate::protocol::time::Micros;
 use crate::services::etcd::Etcd;
 use crate::services::etcd::client::{Client, Output};
 use crate::services::etcd::command::{Error, Keys, Op, Outcome, Request, Watch};
-use crate::services::etcd::parse::{from_operation, is_plain_end, words_of};
+use crate::services::etcd::parse::{is_plain_end, words_of};
 use crate::services::etcd::server::Server;
+use crate::services::etcd::spelling::{SECOND, request_in, spell, ttl_text, with_keys};
 use crate::services::etcd::view::View;
 use crate::services::transcript::Transcript;
 use std::any::Any;
@@ -72,8 +72,6 @@ static SYNTAX: Syntax = Syntax {
         member update,migrate,mk,mkdir,rmdir,role,setdir,snapshot status,update,updatedir,user,version",
 };
 
-const SECOND: u64 = 1_000_000;
-
 pub(crate) struct Etcdctl;
 
 impl Tool for Etcdctl {
@@ -124,39 +122,7 @@ impl Tool for Etcdctl {
     }
 
     fn spell(&self, operation: &Operation) -> Option<String> {
-        let flag = |name: &str, value: u64| match value {
-            0 => String::new(),
-            _ => format!(" --{name}={value}"),
-        };
-        let command = match Request::of(&request_in(operation)?) {
-            Request::Op(Op::Put { key, value, lease }) => {
-                let (pair, lease) =
-                    (format!("{} {}", quoted(key), quoted(value)), flag("lease", *lease));
-                match key.starts_with('-') || value.starts_with('-') {
-                    true => format!("put{lease} -- {pair}"),
-                    false => format!("put {pair}{lease}"),
-                }
-            }
-            Request::Op(Op::Get { keys, revision, is_serializable, is_keys_only }) => {
-                let keys_only = if *is_keys_only { " --keys-only" } else { "" };
-                let consistency = if *is_serializable { " --consistency=s" } else { "" };
-                with_keys(
-                    "get",
-                    keys,
-                    &format!("{}{keys_only}{consistency}", flag("rev", *revision)),
-                )
-            }
-            Request::Op(Op::Delete(keys)) => with_keys("del", keys, ""),
-            Request::Grant(_, ttl) => format!("lease grant {}", ttl_text(*ttl)),
-            Request::KeepAlive(id) => format!("lease keep-alive --once {id}"),
-            Request::Revoke(id) => format!("lease revoke {id}"),
-            Request::Compact(revision) => format!("compaction {revision}"),
-            Request::Watch(Watch { keys, from, requires_leader: false }) if !has_dash(keys) => {
-                with_keys("watch", keys, &flag("rev", *from))
-            }
-            Request::Watch(_) | Request::Txn(_) | Request::Unwatch => return None,
-        };
-        Some(format!("etcdctl {command}"))
+        Some(format!("etcdctl {}", spell(operation)?))
     }
 
     fn print(&self, output: &dyn Any, terminal: &Terminal) -> Vec<Line> {
@@ -258,11 +224,6 @@ pub(super) fn newest<'w>(terminal: &Terminal<'w>) -> Option<&'w Server> {
     members.iter().filter_map(|it| server(it, terminal)).max_by_key(|it| it.applied)
 }
 
-/// The request in a client's command, unless the command is for a recipe.
-fn request_in(operation: &Operation) -> Option<Payload> {
-    from_operation(operation).filter(|it| it.open::<Request>().is_some())
-}
-
 /// An ID that neither an existing lease nor a recent grant uses. Real etcd generates lease IDs on the server.
 fn free_lease_id(terminal: &Terminal) -> u64 {
     let existing = newest(terminal).map_or(&[][..], |it| &it.store.leases);
@@ -317,30 +278,10 @@ fn on_keys(call: &mut Call, terminal: &Terminal) -> Result<Plan, String> {
     plan
 }
 
-fn has_dash(keys: &Keys) -> bool {
-    keys.0.starts_with('-') || keys.end().is_some_and(|it| it.starts_with('-'))
-}
-
-/// Writes a command with its keys and its flags.
-fn with_keys(command: &str, keys: &Keys, flags: &str) -> String {
-    let first = quoted(keys.prefix().unwrap_or(&keys.0));
-    let end = keys.end().map_or_else(String::new, |it| format!(" {}", quoted(it)));
-    let prefix = if keys.prefix().is_some() { " --prefix" } else { "" };
-    match has_dash(keys) {
-        true => format!("{command}{prefix}{flags} -- {first}{end}"),
-        false => format!("{command} {first}{end}{prefix}{flags}"),
-    }
-}
-
 fn lease_id(id: &str) -> Result<u64, String> {
     id.parse().map_err(|_| {
         tr!("\"{id}\" is not a lease ID: the simulation uses small decimal numbers, which `lease list` shows", id)
     })
-}
-
-/// etcdctl has only whole seconds, so any other TTL keeps its unit.
-fn ttl_text(ttl: Micros) -> String {
-    if ttl.0.is_multiple_of(SECOND) { (ttl.0 / SECOND).to_string() } else { ttl.to_string() }
 }
 
 fn reply(request: &Request, outcome: &Outcome, revision: u64) -> Vec<Line> {

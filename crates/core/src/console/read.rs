@@ -1,13 +1,13 @@
 //! Checks a typed line, translates it into a statement, and explains what is wrong with it.
 
 use super::call::{listed, not_simulated, slots};
-use super::split::SHELL_SYNTAX;
 use super::{Call, Form, LineKind, Plan, Rejection, Terminal};
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::scenario::command::joined;
 use crate::scenario::statement::KUBECTL;
 use crate::scenario::word::{did_you_mean, distance};
+use crate::services::shell::SHELL_SYNTAX;
 
 /// The commands that every terminal has, because they control the simulation.
 const COMMON: &[Form] = &[

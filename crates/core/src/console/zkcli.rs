@@ -1,8 +1,6 @@
 //! zkCli's syntax and output, for the console.
 
-use crate::console::{
-    Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, quoted, quoted_for_zkcli,
-};
+use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated};
 use crate::language::tr;
 use crate::protocol::command::Operation;
 use crate::services::transcript::Transcript;
@@ -12,6 +10,7 @@ use crate::services::zookeeper::client::{Client, Output};
 use crate::services::zookeeper::command::{Error, Op, Outcome, Read, Request};
 use crate::services::zookeeper::handle::State;
 use crate::services::zookeeper::parse::{Command, Extra, from_operation, is_keyword};
+use crate::services::zookeeper::spelling::{deleted_subtree, is_below, spell};
 use crate::services::zookeeper::tree::{Tree, Znode, name_of};
 use crate::services::zookeeper::watches::Event;
 use std::any::Any;
@@ -118,31 +117,7 @@ impl Tool for ZkCli {
     }
 
     fn spell(&self, operation: &Operation) -> Option<String> {
-        let Command { needs: None, request, extra } = from_operation(operation)? else {
-            return None;
-        };
-        let flag = |is_set: bool, flag: &'static str| if is_set { flag } else { "" };
-        let version = |it: &Option<u64>| it.map_or_else(String::new, |it| format!(" -v {it}"));
-        Some(match &request {
-            Request::Write(Op::Create { path, data, is_ephemeral, is_sequential }) => {
-                let command = ["create", flag(*is_sequential, " -s"), flag(*is_ephemeral, " -e")];
-                line(command.concat(), &[&**path, data][..1 + usize::from(!data.is_empty())])
-            }
-            Request::Write(Op::Set { path, data, version: it }) => {
-                line(format!("set{}", version(it)), &[path, data])
-            }
-            Request::Write(Op::Delete { path, version: it }) => {
-                line(format!("delete{}", version(it)), &[path])
-            }
-            Request::Read { read, path, watch } => {
-                let verb = ["get", "stat", "ls"][*read as usize];
-                let extra = flag(extra.is_some(), if *read == Read::Get { " -s" } else { " -R" });
-                line([verb, extra, flag(*watch, " -w")].concat(), &[path])
-            }
-            Request::Multi(ops) => line("deleteall".to_string(), &[deleted_subtree(ops)?]),
-            Request::Sync => "sync /".to_string(),
-            _ => return None,
-        })
+        spell(operation)
     }
 
     fn print(&self, output: &dyn Any, terminal: &Terminal) -> Vec<Line> {
@@ -223,32 +198,6 @@ fn paths(terminal: &Terminal) -> Vec<String> {
         next += 1;
     }
     all
-}
-
-fn is_below(path: &str, root: &str) -> bool {
-    path.strip_prefix(root).is_some_and(|rest| rest.starts_with('/'))
-}
-
-/// The root of the subtree that these operations delete, if that is all they do.
-fn deleted_subtree(ops: &[Op]) -> Option<&str> {
-    let (Op::Delete { path: root, version: None }, rest) = ops.split_last()? else { return None };
-    let is_part =
-        |op: &Op| matches!(op, Op::Delete { path, version: None } if is_below(path, root));
-    rest.iter().all(is_part).then_some(root)
-}
-
-/// Writes a command for zkCli's prompt or, if an argument cannot be quoted there, for a shell.
-fn line(mut command: String, arguments: &[&str]) -> String {
-    if arguments.iter().any(|it| it.starts_with('-')) {
-        command += " --";
-    }
-    match arguments.iter().copied().map(quoted_for_zkcli).collect::<Option<Vec<_>>>() {
-        Some(words) => format!("{command} {}", words.join(" ")),
-        None => {
-            let words: Vec<_> = arguments.iter().copied().map(quoted).collect();
-            format!("{} {command} {}", SYNTAX.names[0], words.join(" "))
-        }
-    }
 }
 
 fn reply(Command { request, extra, .. }: &Command, outcome: &Outcome) -> Vec<Line> {

@@ -91,6 +91,11 @@ pub trait Service: Clone + 'static {
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(client: ClientId, operation: &Operation) -> Option<String>;
+    /// A command as it is typed into the service's own tool, if that differs from a scenario's words.
+    #[doc(hidden)]
+    fn as_typed(_: &Operation) -> Option<String> {
+        None
+    }
     /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
     #[doc(hidden)]
     fn caveat(_: &Self::Ghost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {

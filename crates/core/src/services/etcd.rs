@@ -38,6 +38,7 @@ pub(super) mod profile;
 mod recovery;
 mod rules;
 pub(crate) mod server;
+pub(crate) mod spelling;
 pub mod store;
 pub mod view;
 mod watchers;
@@ -272,6 +273,14 @@ impl Service for Etcd {
                 Some(tr!("An operator runs \"{client} {operation}\".", client, operation))
             }
             _ => recipe::Command::of(operation).map(|it| it.told(client)),
+        }
+    }
+
+    fn as_typed(operation: &Operation) -> Option<String> {
+        // A write such as x=1 looks the same in every protocol.
+        match operation {
+            Operation::Service(_) => spelling::spell(operation),
+            _ => None,
         }
     }
 

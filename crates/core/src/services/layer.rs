@@ -534,6 +534,10 @@ impl<S: Service> AnyService for Layer<S> {
         S::told(client, operation)
     }
 
+    fn as_typed(&self, operation: &Operation) -> Option<String> {
+        S::as_typed(operation)
+    }
+
     fn server_of(&self, client: &dyn AnyNode) -> Option<NodeId> {
         Node::<S>::of(client)?.process.own_server()
     }

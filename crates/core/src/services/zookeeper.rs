@@ -33,6 +33,7 @@ pub(super) mod profile;
 mod recipe;
 mod rules;
 mod server;
+pub(crate) mod spelling;
 mod tracker;
 pub(crate) mod tree;
 mod view;
@@ -199,14 +200,15 @@ impl Service for ZooKeeper {
 
     /// A client sends a command only once it has a session.
     fn told(client: ClientId, operation: &Operation) -> Option<String> {
-        Some(match recipes::Command::of(operation) {
-            Some(command) => command.told(client),
-            None => tr!(
-                "{client} is told to run \"{command}\".",
-                client,
-                command = written(&operation.to_string())
-            ),
-        })
+        if let Some(command) = recipes::Command::of(operation) {
+            return Some(command.told(client));
+        }
+
+        // A write such as x=1 looks the same in every protocol, and a sync has lost the path that was typed.
+        let own = written(&operation.to_string());
+        let is_of_zkcli = matches!(operation, Operation::Service(_)) && own != "sync";
+        let typed = if is_of_zkcli { spelling::spell(operation) } else { None };
+        Some(tr!("{client} is told to run \"{command}\".", client, command = typed.unwrap_or(own)))
     }
 
     fn start(out: &mut Outbox) -> ZooKeeper {

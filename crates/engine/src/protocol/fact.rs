@@ -5,6 +5,7 @@ use super::command::{in_sentence, written};
 use super::inspect::Variable;
 use super::rule::{Counts, Rule};
 use super::value::Value;
+use crate::translation::msg;
 use crate::translation::{is_translating, lookup, substitute, tr};
 use crate::wording::{and_list, sentences};
 use std::panic::Location;
@@ -104,7 +105,16 @@ impl Citation {
 
     /// The sentence of the step: "C grants its vote to B." Empty if there is nothing to say.
     pub fn what(&self) -> String {
-        if self.is_unsent { String::new() } else { self.fill(self.rule.what) }
+        if self.is_unsent {
+            return String::new();
+        }
+
+        // A rule that counts replies names the sender of one that it has counted already.
+        let mut facts = self.facts.iter();
+        if facts.any(|(name, sender)| *name == "duplicate" && *sender != Value::None) {
+            return self.fill(msg!("{me} does not count {duplicate}'s reply a second time."));
+        }
+        self.fill(self.rule.what)
     }
 
     /// The reason, with the numbers compared.

@@ -58,6 +58,11 @@ pub trait AnyService {
     fn parse(&self, client: ClientId, words: &[&str]) -> Result<Operation, (usize, String)>;
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String>;
+    /// A command as it is typed into the service's own tool, if that differs from a scenario's words.
+    #[doc(hidden)]
+    fn as_typed(&self, _: &Operation) -> Option<String> {
+        None
+    }
     /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
     #[doc(hidden)]
     fn caveat(&self, _: &AnyGhost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {

@@ -52,13 +52,18 @@ pub(super) fn check_values(
 
 /// The acceptors whose promises for a proposal would have made its proposer adopt another value.
 pub(super) fn dissenters(accepted: &[Accepted], proposal: Ballot) -> NodeSet {
-    // A proposal in between may have brought the new value, and it would outrank the earlier report.
-    let first_rival = |earlier: &Accepted| {
-        let rivals =
-            accepted.iter().filter(|later| later.n > earlier.n && later.value != earlier.value);
-        rivals.map(|rival| rival.n).min()
+    let Some(Accepted { value, .. }) = accepted.iter().find(|own| own.n == proposal) else {
+        return NodeSet::EMPTY;
     };
-    let dissenting = accepted.iter().filter(|earlier| first_rival(earlier) == Some(proposal));
+
+    // A proposal in between may have had the same value, and it would outrank the earlier report.
+    let is_outranked = |report: &Accepted| {
+        let mut between = accepted.iter().filter(|other| report.n < other.n && other.n < proposal);
+        between.any(|other| other.value == *value)
+    };
+    let dissenting = accepted
+        .iter()
+        .filter(|report| report.n < proposal && report.value != *value && !is_outranked(report));
     dissenting.map(|earlier| earlier.acceptor).collect()
 }
 

@@ -125,6 +125,12 @@ impl TraceLine {
 
 /// A reason without a sentence belongs to the sentence before it.
 fn add(sentences: &mut Vec<Sentence>, what: &str, why: &str, rule: Option<&'static Rule>) {
+    // A node with several roles can come to the same conclusion in each of them.
+    let is_said = |earlier: &Sentence| earlier.what == what && earlier.why == why;
+    if !what.is_empty() && sentences.iter().any(is_said) {
+        return;
+    }
+
     match sentences.last_mut() {
         Some(last) if what.is_empty() => {
             last.why = format!("{} {why}", last.why).trim().to_string()

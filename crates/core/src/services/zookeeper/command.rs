@@ -84,9 +84,7 @@ impl fmt::Display for Request {
             Request::Write(Op::Set { path, .. }) => ("set", path),
             Request::Write(Op::Delete { path, .. }) => ("delete", path),
             Request::Write(Op::Check { path, .. }) => ("check", path),
-            Request::Read { read, path, .. } => {
-                (["get", "exists", "children"][*read as usize], path)
-            }
+            Request::Read { read, path, .. } => (["get", "exists", "ls"][*read as usize], path),
             Request::Multi(_) => return f.write_str("multi"),
             Request::Sync => return f.write_str("sync"),
             Request::Ping => return f.write_str("ping"),

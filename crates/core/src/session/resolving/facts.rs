@@ -322,13 +322,18 @@ impl Observed for Context {
     }
 
     fn has_held(&self, property: &str) -> Result<bool, String> {
+        // A protocol's own invariant sees more than what the nodes apply, such as a chosen value that no node has learned.
+        let invariants = self.invariants();
+        let own = invariants.iter().find(|invariant| invariant.name == property);
+        if own.is_some_and(|invariant| invariant.broken.is_some()) {
+            return Ok(false);
+        }
+
         if let Some(verdict) = history_has(self.world(), self.first_world(), property) {
             return verdict;
         }
-
-        let invariants = self.invariants();
-        if let Some(invariant) = invariants.iter().find(|invariant| invariant.name == property) {
-            return Ok(invariant.broken.is_none());
+        if own.is_some() {
+            return Ok(true);
         }
         if property == DURABILITY.name && self.world().protocol().recovery().is_some() {
             return Ok(true);

@@ -81,12 +81,13 @@ impl MultiPaxos {
         };
 
         // The acceptors form a set, so a duplicated message cannot count twice.
+        let duplicate = proposal.accepted_by.contains(acceptor).then_some(acceptor);
         proposal.accepted_by.insert(acceptor);
 
         // If a majority has replied before, this reply must not commit the slot a second time.
         let learned = self.decided.has(slot).then_some(slot);
         let count = learned.is_none().then_some(proposal.accepted_by.len());
-        out.cite(&COUNT_ACCEPTED, facts![whose, slot, count, needed, learned]);
+        out.cite(&COUNT_ACCEPTED, facts![whose, slot, count, needed, learned, duplicate]);
         if learned.is_none() {
             let proposal = proposal.clone();
             self.commit_if_chosen(slot, proposal, needed, out);

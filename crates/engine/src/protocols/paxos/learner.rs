@@ -88,6 +88,7 @@ impl Learner {
         out: &mut Outbox<Paxos>,
     ) {
         // The acceptors form a set, so a duplicated message cannot count twice.
+        let duplicate = self.accepts.acceptors(&proposal).contains(acceptor).then_some(acceptor);
         let acceptors = self.record(acceptor, &proposal, out);
         let accepts = acceptors.len();
         let needed = accepts_needed(out);
@@ -95,7 +96,7 @@ impl Learner {
         // A server that has just counted this message as a proposer has already explained it.
         if !counted_as_proposer {
             let proposal = Numbered(&proposal);
-            out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
+            out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed, duplicate]);
         }
 
         // A later proposer can miss a value that only a minority has accepted, and get another

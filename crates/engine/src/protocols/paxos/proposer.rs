@@ -327,11 +327,12 @@ impl Proposer {
         };
 
         // The acceptors form a set, so a duplicated message cannot count twice.
+        let duplicate = acceptors.contains(acceptor).then_some(acceptor);
         acceptors.insert(acceptor);
         let accepts = acceptors.len();
         let needed = accepts_needed(out);
         let proposal = Numbered(&proposal);
-        out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
+        out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed, duplicate]);
 
         // Every later Phase 1 includes an acceptor of this majority, so the value can no longer
         // change, and the proposer has no reason to retry.

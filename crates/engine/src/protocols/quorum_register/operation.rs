@@ -163,9 +163,10 @@ impl QuorumRegister {
         }
 
         // The replies are a set of replicas, so a duplicate cannot count twice toward the quorum.
+        let duplicate = pending.replied.contains(replica).then_some(replica);
         pending.replied.insert(replica);
         let needed = pending.needed(out.cluster());
-        out.cite(&COUNT_REPLY, facts![replica, have = pending.replied.len(), needed]);
+        out.cite(&COUNT_REPLY, facts![replica, have = pending.replied.len(), needed, duplicate]);
         self.advance(pending, out);
     }
 
@@ -186,9 +187,10 @@ impl QuorumRegister {
         let Some(mut pending) = self.take_pending(replica, call, &is_in_phase, out) else { return };
 
         // The replies are a set of replicas, so a duplicate cannot count twice toward the quorum.
+        let duplicate = pending.replied.contains(replica).then_some(replica);
         pending.replied.insert(replica);
         let needed = pending.needed(out.cluster());
-        out.cite(&COUNT_ACK, facts![replica, have = pending.replied.len(), needed]);
+        out.cite(&COUNT_ACK, facts![replica, have = pending.replied.len(), needed, duplicate]);
         self.advance(pending, out);
     }
 

@@ -221,11 +221,12 @@ impl Raft {
         }
 
         // The votes are a set of servers, so a duplicated reply cannot fake a majority.
+        let duplicate = votes_granted.contains(voter).then_some(voter);
         votes_granted.insert(voter);
         let voters = *votes_granted;
         let votes = Share(self.config(), voters);
         let needed = self.quorum_sizes(Election, out);
-        out.cite(&COUNT_VOTE, facts![voter, term, votes, needed]);
+        out.cite(&COUNT_VOTE, facts![voter, term, votes, needed, duplicate]);
         self.lead_if_elected(out);
     }
 

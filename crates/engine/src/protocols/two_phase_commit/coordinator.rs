@@ -234,6 +234,7 @@ impl Coordinator {
     ) -> Option<Record> {
         // The votes are sets of participants, so a duplicate cannot count twice. They need not be
         // persisted, because a coordinator that crashes before it decides simply aborts.
+        let duplicate = (self.yes | self.no).contains(voter).then_some(voter);
         if is_yes {
             self.yes.insert(voter);
         } else {
@@ -243,7 +244,7 @@ impl Coordinator {
         let possible_yes_votes = (all - self.no).len();
         let is_decided = self.yes.len() >= self.needed || possible_yes_votes < self.needed;
         let missing = if is_decided { NodeSet::EMPTY } else { self.missing(all) };
-        out.cite(&COUNT_VOTE, facts![voter, vote = vote_name(is_yes), missing]);
+        out.cite(&COUNT_VOTE, facts![voter, vote = vote_name(is_yes), missing, duplicate]);
 
         // `needed` is the number of participants, unless the unanimity rule is switched off. A
         // majority would not do: a participant that has not voted yes may abort its part, and the
@@ -311,9 +312,10 @@ impl Coordinator {
     ) -> Option<Record> {
         // The participant has logged the decision, so the coordinator can stop resending to it.
         // This need not be persisted: after a crash, the coordinator resends to every participant.
+        let duplicate = self.acks.contains(participant).then_some(participant);
         self.acks.insert(participant);
         let missing = self.missing(participants(out.cluster()));
-        out.cite(&COUNT_ACK, facts![participant, missing]);
+        out.cite(&COUNT_ACK, facts![participant, missing, duplicate]);
 
         self.end_if_acknowledged(decision, out)
     }

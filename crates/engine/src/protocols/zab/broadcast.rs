@@ -170,9 +170,9 @@ impl Zab {
         };
 
         // The ACKs are a set of servers, so no server can count twice toward the quorum.
+        let before = *acks;
         acks.insert(server);
-        let count = acks.len();
-        self.explain_ack(server, zxid, count, (oldest < index).then_some(oldest), out);
+        self.explain_ack(server, zxid, before, (oldest < index).then_some(oldest), out);
 
         self.try_to_commit(out);
     }
@@ -182,16 +182,18 @@ impl Zab {
         &self,
         server: NodeId,
         zxid: Zxid,
-        count: usize,
+        before: NodeSet,
         older: Option<u64>,
         out: &mut Outbox<Self>,
     ) {
+        let duplicate = before.contains(server).then_some(server);
+        let count = (before | server.into()).len();
         let needed = Zab::quorum(out);
         let (copies, earlier) = match count < needed {
             true => (Some(count), None),
             false => (None, older.map(|index| self.stable.history.zxid(index))),
         };
-        out.cite(&COUNT_ACK, facts![server, zxid, copies, needed, earlier]);
+        out.cite(&COUNT_ACK, facts![server, zxid, copies, needed, earlier, duplicate]);
     }
 
     /// Reports an ACK, or the leader's own fsync, for a proposal that is already committed.

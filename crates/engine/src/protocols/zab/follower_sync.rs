@@ -9,7 +9,9 @@ use super::state::{OnSynced, Phase, Role};
 use super::zookeeper_follower::Incoming;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
+use crate::protocol::headline::Named;
 use crate::protocol::outbox::{Outbox, When};
+use crate::translation::msg;
 
 impl Zab {
     /// Handles NEWLEADER, on which the follower adopts the leader's history (step f.2.1). In the
@@ -118,7 +120,10 @@ impl Zab {
         let history = &self.stable.history;
         let dropped = history.zxids(kept + 1, history.len());
         let first = history.get(kept + 1).map(|transaction| transaction.zxid);
-        out.cite(&DROP_UNKNOWN, facts![dropped, first, leader]);
+        let entry =
+            history.get(kept + 1).map(|lost| Named(&lost.command, msg!("entry"), Some(kept + 1)));
+        let is_alone = history.len() == kept + 1;
+        out.cite(&DROP_UNKNOWN, facts![dropped, first, leader, entry, is_alone]);
         out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
     }
 

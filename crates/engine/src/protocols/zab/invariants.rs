@@ -25,7 +25,7 @@ invariants! {
     "Total Order", "Zab §III-A",
         "If a server delivers transaction X before transaction Y, then every server that delivers Y delivers X first.",
         total_order;
-    "Agreement", "Zab §III-A",
+    "Agreement", "Zab §III-A, with Total Order",
         "For any two servers, one server's sequence of delivered transactions is a prefix of the other's.",
         agreement;
     "Local Primary Order", "Zab §III-A",

@@ -269,10 +269,11 @@ fn commits(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
     let entry = Named(&leader.stable.history.get(index)?.command, msg!("entry"), Some(index));
 
     let asserts = claims![is committed(zxid), is quorum(servers)];
-    let moment = cited.moment(msg!("{me} commits {zxid}."), asserts);
+    let moment = cited.moment(msg!("{me} commits {entry} ({zxid})."), asserts);
+    let moment = moment.with_facts(now.cluster(), facts![entry]);
     let moment = decided_by(moment, step, msg!("{sender}'s ACK completes the quorum."));
     let moment = match step.has_guarantees {
-        true => moment.with_facts(now.cluster(), facts![entry]).with_caption(
+        true => moment.with_caption(
             msg!("A quorum has stored {entry}, so every later leader will have it."),
             claims![is stored(quorum, zxid), is permanent(zxid)],
         ),
@@ -289,7 +290,11 @@ fn discards(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
         .previous
         .is_some_and(|it| it.rule == &DROP_UNKNOWN && it.fact("first") == cited.fact("first"));
 
-    let moment = cited.moment(msg!("{me} discards {dropped}."), claims![is discarded(me, dropped)]);
+    let says = match cited.fact("is_alone") == Some(&Value::Bool(true)) {
+        true => msg!("{me} discards {entry} ({dropped})."),
+        false => msg!("{me} discards {dropped}, starting with {entry}."),
+    };
+    let moment = cited.moment(says, claims![is discarded(me, dropped)]);
     let moment = moment.holding(!is_repeat);
     let moment = moment.with_caption(msg!("{me}'s history must match {leader}'s."), &[]);
     Some(match now.ghost.is_delivered(first) {

@@ -149,6 +149,7 @@ impl Zab {
 
         // The history stays on the server's disk, so its ACK counts even if it disconnects. In
         // contrast, `synced` holds only the followers that are still connected.
+        let duplicate = leading.acknowledged.contains(server).then_some(server);
         leading.acknowledged.insert(server);
         if leading.connected.contains(server) {
             leading.synced.insert(server);
@@ -158,7 +159,7 @@ impl Zab {
         let is_prospective = leading.phase == Phase::Synchronization;
         let copies = (is_prospective && acks < needed).then_some(acks);
         let established = (!is_prospective).then_some(epoch);
-        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies, needed, established]);
+        out.cite(&COUNT_ACK_LEADER, facts![server, epoch, copies, needed, established, duplicate]);
 
         // A prospective leader becomes established if this ACK completes a quorum.
         if is_prospective {

@@ -331,10 +331,11 @@ impl World {
         self.remark(|cluster| {
             let told =
                 service.and_then(|service| service.told(client, operation)).unwrap_or_else(|| {
+                    let typed = service.and_then(|service| service.as_typed(operation));
                     tr!(
                         "{client} sends {command} to {node}.",
                         client,
-                        command = in_sentence(&operation.to_string()),
+                        command = in_sentence(&typed.unwrap_or_else(|| operation.to_string())),
                         node = cluster.name(to)
                     )
                 });

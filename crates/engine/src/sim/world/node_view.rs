@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::protocol::headline::Count;
-use crate::protocol::inspect::{BallotRow, LogCell, NodeView};
+use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::protocol::membership::Standing;
 use crate::protocol::window::Window;
 
 impl World {
@@ -23,12 +24,31 @@ impl World {
     }
 
     fn view_of(&self, node: NodeId, process: &dyn AnyNode, window: &Window) -> NodeView {
-        let view = process.view_in(self.cluster(), window);
+        let mut view = process.view_in(self.cluster(), window);
         let certificates = process.certificates(&self.environment);
         let may_differ = self.members().is_some() || !self.cluster().founders().contains(node);
-        let standing =
-            (may_differ && view.members.is_some()).then(|| self.membership().standing(node));
+        let standing = (may_differ && view.members.is_some()).then(|| self.standing_of(node));
+
+        // A new voter takes itself for a learner until it receives the configuration, but the quorum needs it already.
+        let mut roles = self.protocol.profile().roles.iter();
+        if standing == Some(Standing::Voter)
+            && view.glyph == Glyph::Eye
+            && let Some((glyph, role)) = roles.find(|(glyph, _)| *glyph == Glyph::Circle)
+        {
+            (view.glyph, view.role, view.doing) = (*glyph, role, String::new());
+        }
         NodeView { certificates, standing, ..view }
+    }
+
+    /// What a node is in the configuration that matters now. Where leaders disagree, it is a voter if any of them counts it.
+    fn standing_of(&self, node: NodeId) -> Standing {
+        let standing = self.membership().standing(node);
+        let counts_it = |leader: NodeId| {
+            self.host(leader).process.as_ref().is_some_and(|process| process.status().leads)
+                && self.membership_at(leader).standing(node) == Standing::Voter
+        };
+        let is_voter = standing == Standing::Voter || self.cluster().nodes().any(counts_it);
+        if is_voter { Standing::Voter } else { standing }
     }
 
     /// The node as it would restart from its disk, if it is down or has writes that are not fsynced yet.

@@ -4,7 +4,7 @@ use crate::language::tr;
 
 /// Precedes a character that a shell would interpret, such as `$` or `|`. No shell runs here, so the reader of a line
 /// rejects a word with this mark unless it ignores that word anyway.
-pub(super) const SHELL_SYNTAX: char = '\0';
+pub(crate) const SHELL_SYNTAX: char = '\0';
 
 const OPERATORS: &str = "|&;<>()`";
 
@@ -35,7 +35,7 @@ pub fn without_prompt(line: &str) -> &str {
 }
 
 /// Splits a line by a shell's rules for quotes, backslashes and comments.
-pub(super) fn as_shell(line: &str) -> Result<Vec<String>, String> {
+pub(crate) fn as_shell(line: &str) -> Result<Vec<String>, String> {
     let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
     let mut letters = line.chars();
     while let Some(mut letter) = letters.next() {
@@ -90,7 +90,7 @@ fn expands(rest: &str, is_quoted: bool) -> bool {
 }
 
 /// Splits a line as zkCli's prompt does. A quote counts only at the start of a word, and there are no escapes or comments.
-pub(super) fn as_zkcli(line: &str) -> Result<Vec<String>, String> {
+pub(crate) fn as_zkcli(line: &str) -> Result<Vec<String>, String> {
     let (mut words, mut rest) = (Vec::new(), line.trim_start());
     while let Some(first) = rest.chars().next() {
         let (word, after) = match opening(first, true) {
