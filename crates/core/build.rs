@@ -34,6 +34,7 @@ fn main() {
     let empty = Vec::new();
     let parts = course.get("part").and_then(toml::Value::as_array).unwrap_or(&empty);
     let (mut entries, mut abouts, mut asked) = (String::new(), String::new(), String::new());
+    let mut translated = Vec::new();
     let (mut terms, mut files) = (Vec::new(), Vec::<(String, String)>::new());
     for part in parts {
         let text = |name: &str| part.get(name).and_then(toml::Value::as_str).unwrap_or_default();
@@ -47,7 +48,19 @@ fn main() {
             text("title"),
             text("says")
         );
+        let file_names = Vec::from_iter(
+            fs::read_dir(folder.join(text("folder")))
+                .into_iter()
+                .flatten()
+                .flatten()
+                .map(|file| file.file_name()),
+        );
         for lesson in lessons {
+            for name in file_names.iter().filter_map(|name| name.to_str()?.strip_suffix(".md")) {
+                if let Some((_, tag)) = name.split_once(&format!("-{}.", lesson.id)) {
+                    translated.push((lesson.id.clone(), tag.to_string()));
+                }
+            }
             let _ = write!(
                 entries,
                 "Entry {{ id: {:?}, title: {:?}, minutes: {}, parts: {} }},",
@@ -64,6 +77,7 @@ fn main() {
         entries.push_str("] },");
     }
     terms.sort();
+    translated.sort();
     let taught = slices(terms.iter().map(|((name, _), first)| taught(name, *first, &files)));
     let terms: Vec<_> = terms.iter().map(|(term, _)| term).collect();
     let paths = paths(&course);
@@ -74,6 +88,9 @@ fn main() {
          pub static ABOUT: &[&str] = &[{abouts}];\n\
          /// The titles of its parts and the words that people ask with, in the same order.\n\
          pub static ASKED: &[&str] = &[{asked}];\n\
+         /// The id of each translated lesson, with the tag of each of its languages.\n\
+         #[doc(hidden)]\n\
+         pub static TRANSLATED: &[(&str, &str)] = &{translated:?};\n\
          /// Every term that a lesson explains, by name.\n\
          pub static TERMS: &[(&str, &str)] = &{terms:?};\n\
          /// For each term, the positions of the lessons that link to it, starting with the one that defines it.\n\

@@ -1,11 +1,14 @@
 //! Language files on the command line: what `check` says about them, and their compiled form for the page.
 
 use super::input::{Input, Limits};
+use super::lessons::files::Lessons;
 use super::output::{save_with_folder, say};
 use super::{Failure, folder};
 use quorarium_core::language::file::File;
 use quorarium_core::language::is_tag;
-use std::path::Path;
+use quorarium_core::lesson::GlossaryTerm;
+use quorarium_core::lesson::collection::Collection;
+use std::path::{Path, PathBuf};
 
 /// The name of a TOML file without its extension.
 pub fn toml_stem(path: &Path) -> Option<String> {
@@ -50,12 +53,31 @@ pub fn check(path: &Path, limits: Limits) -> Result<u8, Failure> {
     Ok(0)
 }
 
-/// Writes each language file of a folder as the page fetches it.
-pub fn compile(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure> {
+/// Writes each language file of a folder as the page fetches it. Search shows the definitions of the glossary, so each gets those
+/// that the translations among `lessons` have.
+pub fn compile(
+    folder: &Path,
+    lessons: &[PathBuf],
+    out: &Path,
+    limits: Limits,
+) -> Result<(), Failure> {
+    let course = if lessons.is_empty() { None } else { Some(Lessons::read(lessons, limits)?) };
     let paths = folder::files(folder).map_err(|error| Failure::of_path(folder, error))?;
     for path in paths.iter().filter(|path| is_named_after_language(path)) {
         let file = out.join(folder::file_name(&path.with_extension("bin")));
-        save_with_folder(&file, read(path, limits)?.compiled())?;
+        let glossary = course.iter().flat_map(|course| glossary(&course.collection, path));
+        save_with_folder(&file, read(path, limits)?.compiled_with(glossary.collect()))?;
     }
     Ok(())
+}
+
+/// The English definitions that a course translates into the language of a file, each with its translation.
+fn glossary(course: &Collection, file: &Path) -> Vec<(String, String)> {
+    let lessons = course.translations.iter().map(|(_, source)| &source.lesson);
+    let lessons = lessons.filter(|lesson| toml_stem(file).is_some_and(|tag| lesson.lang == tag));
+    let row = |term: &GlossaryTerm| {
+        let english = course.terms.iter().find(|english| english.name == term.name)?;
+        Some((english.says.clone(), term.says.clone()))
+    };
+    lessons.flat_map(|lesson| &lesson.terms).filter_map(row).collect()
 }

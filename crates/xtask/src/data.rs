@@ -64,7 +64,7 @@ impl Data {
                 generate(&["list-experiments", "content/experiments"], &out.join("list.bin"))
             }),
             Data::Languages => filled(page, "languages", |out| {
-                generate(&["compile-languages", "content/languages"], out)
+                generate(&["compile-languages", "--lessons", "lessons", "content/languages"], out)
             }),
             Data::Summaries => filled(page, "summaries", |out| {
                 generate(&["compile-summaries", "content/summaries"], out)

@@ -5,6 +5,8 @@ use rust_stemmers::{Algorithm, Stemmer};
 /// Words are written in lowercase and separated by spaces. Accents and endings do not matter in synonyms.
 pub struct Language {
     pub stemmer: Stemmer,
+    /// True if it writes no spaces, so that the words below have to be found inside a text.
+    pub joins_words: bool,
     /// Spellings that stand for an accented letter, each with the plain letter.
     pub digraphs: &'static [(&'static str, &'static str)],
     /// Words that say nothing about what the reader is looking for.
@@ -18,15 +20,21 @@ pub struct Language {
     pub synonyms: &'static str,
 }
 
-/// The language with this tag, if the search has a stemmer for it.
+/// The language with this tag, if the search knows its words.
 pub fn language(tag: &str) -> Option<Language> {
     // Each stemmer is created from a constant, so that the compiler can leave out the other languages' algorithms.
-    [("de", german()), ("es", spanish())].into_iter().find(|it| it.0 == tag).map(|it| it.1)
+    match tag {
+        "de" => Some(german()),
+        "es" => Some(spanish()),
+        "zh" => Some(chinese()),
+        _ => None,
+    }
 }
 
 pub fn english() -> Language {
     Language {
         stemmer: Stemmer::create(Algorithm::English),
+        joins_words: false,
         digraphs: &[],
         fillers: "a about actually after all also am an and any are as at be been before being between but by can cannot could \
             d did didn do does doesn don during each explain explained for from get gets go goes got happen happened happens has \
@@ -64,6 +72,7 @@ pub fn english() -> Language {
 fn german() -> Language {
     Language {
         stemmer: Stemmer::create(Algorithm::German),
+        joins_words: false,
         digraphs: &[("ae", "a"), ("oe", "o"), ("ue", "u")],
         fillers: "ab aber als am an auch auf aus bedeutet bei beim bitte braucht da dann das dass dem den der des die diese dieser \
             du durch ein eine einem einen einer eines er erkläre es für funktionieren funktioniert geben geht geschieht gibt \
@@ -89,6 +98,7 @@ fn german() -> Language {
 fn spanish() -> Language {
     Language {
         stemmer: Stemmer::create(Algorithm::Spanish),
+        joins_words: false,
         digraphs: &[],
         fillers: "a al como con cual cuales cuando de debe del donde el en entre es esta este esto explica funciona funcionan \
             haber hace hacer hay la las le lo los me mi mis necesito no o ocurre para pasa pero por porque puede pueden puedo que \
@@ -106,5 +116,28 @@ fn spanish() -> Language {
             term mandato, candidate candidato, follower seguidor, state estado, clock reloj, many cuántos, odd impar, \
             number número, size tamaño, rule regla, snapshot instantánea, lease concesión, byzantine bizantino, \
             impossible imposible, heartbeat latido, 2 dos, 3 tres, 4 cuatro, 5 cinco",
+    }
+}
+
+fn chinese() -> Language {
+    Language {
+        // Chinese has no endings, and this stemmer leaves it alone.
+        stemmer: Stemmer::create(Algorithm::English),
+        joins_words: true,
+        digraphs: &[],
+        fillers: "的 了 吗 呢 是 在 和 与 或 有 会 能 要 把 被 对 从 后 时 中 我 它 都 还 就 不 没有 一个 这个 什么 为什么 为何 怎么 怎么办 \
+            怎样 如何 多少 哪个 哪些 是否 如果 可以 需要 应该 发生 意思 请问 解释 工作 之后 以后 时候 之间",
+        questions: "什么 为什么 为何 怎么办 哪个 是否 如果 吗",
+        requests: "我",
+        synonyms: "crash 崩溃 宕机 故障 挂了 挂掉 失效, node 节点 服务器, leader 领导者 领导人 主节点, follower 跟随者 追随者 从节点, \
+            candidate 候选人 候选者, election 选举 选主 选出, vote 投票 选票, term 任期, majority 多数派 多数 大多数 过半, \
+            quorum 法定人数 法定多数, consensus 共识, consistency 一致性, linearizability 线性一致性 线性一致, log 日志, entry 条目, \
+            index 索引, replication 复制, replica 副本, commit 提交, heartbeat 心跳, timeout 超时, partition 分区, network 网络, \
+            brain 脑裂, snapshot 快照, compaction 压缩, lease 租约, member 成员, change 变更, configuration 配置, joint 联合, \
+            write 写入, read 读取, stale 过期 陈旧, lose 丢失, message 消息, disk 磁盘, persist 持久化, restart 重启, \
+            safety 安全性, liveness 活性, availability 可用性, tolerance 容错, latency 延迟, throughput 吞吐量, lock 锁, \
+            transaction 事务, byzantine 拜占庭, proposer 提议者, acceptor 接受者, learner 学习者, proposal 提案, promise 承诺, \
+            epoch 纪元, livelock 活锁, client 客户端, cluster 集群, compare 区别 比较 对比, failover 故障转移, lab 实验室, \
+            lesson 课程, shard 分片, session 会话, broadcast 广播, clock 时钟, odd 奇数, protocol 协议 算法",
     }
 }

@@ -2,7 +2,7 @@
 
 use super::documents::{Document, Kind};
 use super::score::max;
-use super::words::{Analyzer, Word, fold, split};
+use super::words::{Analyzer, Word, fold};
 
 const FORMAT: &str = "quorarium passages 1";
 
@@ -62,7 +62,9 @@ pub(super) fn best<'a>(
     analyzer: &Analyzer,
 ) -> Option<Passage<'a>> {
     let words = |text: &str| -> Vec<Word> {
-        split(text)
+        analyzer
+            .split(text)
+            .into_iter()
             .map(fold)
             .filter(|it| !analyzer.is_filler(it))
             .map(|it| analyzer.word(&it))

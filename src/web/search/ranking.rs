@@ -12,9 +12,13 @@ use super::protocols::{Spellings, agreement};
 use super::score::{DESCRIPTION, HEADING, KEYWORD, Matches, NAME, Phrase, SUBJECT, max, shares};
 use super::vocabulary::{Term, Vocabulary};
 use quorarium_core::language::INSTALLED;
+use quorarium_core::lesson::course::TRANSLATED;
 
 /// A result must reach this fraction of the best score.
 const CUTOFF: f32 = 0.3;
+
+/// The factor for a lesson in the reader's language, which comes before an English one that matches about as well.
+const TRANSLATED_FIRST: f32 = 1.25;
 
 const RESULTS_MAX: usize = 12;
 
@@ -37,6 +41,8 @@ struct Entry {
     document: Document,
     phrases: Vec<Phrase>,
     protocols: Vec<&'static str>,
+    /// True for a lesson that the reader can take in their own language.
+    is_translated: bool,
 }
 
 /// A document that matches a query.
@@ -64,7 +70,9 @@ impl Index {
             let names = format!("{title} {subject} {description} {about} {}", questions.join(" "));
             let protocols = spellings.named_in(&names);
             let phrases = phrases(&document, &mut vocabulary);
-            entries.push(Entry { document, phrases, protocols });
+            let lesson = document.address.strip_prefix("#/learn/");
+            let is_translated = lesson.is_some_and(|id| TRANSLATED.contains(&(id, tag)));
+            entries.push(Entry { document, phrases, protocols, is_translated });
         }
 
         Index { vocabulary, spellings, entries, errors }
@@ -150,6 +158,7 @@ impl Index {
             };
 
             let priority = form.priority(document.kind, is_request);
+            let priority = if entry.is_translated { TRANSLATED_FIRST * priority } else { priority };
             found.push(Found {
                 document,
                 title: matches.question(&shares).unwrap_or(&document.title),

@@ -313,6 +313,20 @@ fn german_questions_find_their_answers() {
 }
 
 #[test]
+fn chinese_questions_find_their_answers() {
+    let cases = [
+        ("什么是任期", "term", 3),
+        ("领导者崩溃了怎么办", "raft-overview", 3),
+        ("脑裂", "split-brain", 3),
+        ("什么是脑裂？", "split-brain", 3),
+        ("Raft如何复制日志", "raft-replication", 3),
+        ("为什么需要多数派", "majority", 3),
+        ("五分钟理解Paxos", "paxos-overview", 1),
+    ];
+    assert_eq!(missed("zh", &cases), [""; 0]);
+}
+
+#[test]
 fn spanish_questions_find_their_answers() {
     assert_eq!(missed("es", SPANISH), [""; 0]);
 }

@@ -1,6 +1,6 @@
 //! The words of all documents, and how closely each word of a query matches them.
 
-use super::words::{Analyzer, SYNONYM, Word, fold, split};
+use super::words::{Analyzer, SYNONYM, Word, fold};
 use quorarium_core::scenario::word::distance;
 use std::collections::BTreeMap;
 
@@ -27,6 +27,7 @@ impl Vocabulary {
 
     /// Adds the words of a text, and returns their positions.
     pub fn add(&mut self, text: &str) -> Vec<usize> {
+        let words = self.analyzer.split(text);
         let position = |word: &str| {
             *self.positions.entry(fold(word)).or_insert_with_key(|text| {
                 if self.analyzer.is_filler(text) {
@@ -36,12 +37,13 @@ impl Vocabulary {
                 Some(self.words.len() - 1)
             })
         };
-        split(text).filter_map(position).collect()
+        words.into_iter().filter_map(position).collect()
     }
 
     /// The words of a query that occur in some document.
     pub fn terms(&self, query: &str) -> Vec<Term> {
-        let words: Vec<String> = split(query).map(fold).filter(|it| !it.is_empty()).collect();
+        let words = self.analyzer.split(query).into_iter().map(fold);
+        let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
 
         let mut terms = Vec::new();
         for (at, word) in words.iter().enumerate() {

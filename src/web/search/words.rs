@@ -10,6 +10,9 @@ pub const SYNONYM: f32 = 0.8;
 /// The shortest word that is looked for inside longer words, such as German compounds.
 const PART_MIN: usize = 5;
 
+/// The most characters of a word in the dictionary of a language without spaces.
+const KNOWN_WORD_MAX: usize = 6;
+
 /// A word in the forms in which it is compared.
 pub struct Word {
     /// The word in lowercase and without accents.
@@ -42,6 +45,10 @@ pub fn split(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric() && !is_accent(it)).filter(|it| !it.is_empty())
 }
 
+fn is_ideograph(letter: char) -> bool {
+    ('\u{3400}'..='\u{9fff}').contains(&letter)
+}
+
 /// True for an accent that is typed as a character of its own.
 fn is_accent(letter: char) -> bool {
     ('\u{300}'..='\u{36f}').contains(&letter)
@@ -68,17 +75,24 @@ pub fn fold(word: &str) -> String {
 }
 
 /// Analyzes words in English and in the reader's language, because questions mix the two.
+#[derive(Default)]
 pub struct Analyzer {
     /// Each language, with the meaning of the stems that have synonyms.
     languages: Vec<(Language, BTreeMap<String, &'static str>)>,
     fillers: BTreeSet<String>,
+    /// The known words of a language without spaces.
+    dictionary: BTreeSet<&'static str>,
 }
 
 impl Analyzer {
     pub fn new(tag: &str) -> Analyzer {
-        let mut analyzer = Analyzer { languages: Vec::new(), fillers: BTreeSet::new() };
+        let mut analyzer = Analyzer::default();
         for language in [english()].into_iter().chain(language(tag)) {
             analyzer.fillers.extend(split(language.fillers).map(fold));
+            if language.joins_words {
+                analyzer.dictionary.extend(split(language.fillers).chain(split(language.synonyms)));
+            }
+
             let mut meanings = BTreeMap::new();
             for group in language.synonyms.split(',') {
                 let first = split(group).next().unwrap_or_default();
@@ -93,6 +107,43 @@ impl Analyzer {
         analyzer
     }
 
+    /// The words of a text, also where it has no spaces between them.
+    pub fn split<'t>(&self, text: &'t str) -> Vec<&'t str> {
+        let mut words = Vec::new();
+        for mut rest in split(text) {
+            while !rest.is_empty() {
+                let (word, after) = rest.split_at(self.first_word(rest));
+                words.push(word);
+                rest = after;
+            }
+        }
+        words
+    }
+
+    /// The length in bytes of the word with which a run of letters begins.
+    fn first_word(&self, letters: &str) -> usize {
+        if !letters.starts_with(is_ideograph) {
+            return letters.find(is_ideograph).unwrap_or(letters.len());
+        }
+        if let Some(length) = self.longest_known(letters) {
+            return length;
+        }
+
+        // Most words that the dictionary lacks have two characters.
+        let mut starts = letters.char_indices().map(|(start, _)| start).skip(1);
+        let second = starts.next().unwrap_or(letters.len());
+        let rest = &letters[second..];
+        match rest.starts_with(is_ideograph) && self.longest_known(rest).is_none() {
+            true => starts.next().unwrap_or(letters.len()),
+            false => second,
+        }
+    }
+
+    fn longest_known(&self, letters: &str) -> Option<usize> {
+        let ends = letters.char_indices().map(|(start, letter)| start + letter.len_utf8());
+        ends.take(KNOWN_WORD_MAX).filter(|end| self.dictionary.contains(&letters[..*end])).last()
+    }
+
     /// True if the search ignores this folded word.
     pub fn is_filler(&self, text: &str) -> bool {
         self.fillers.contains(text)
@@ -102,7 +153,7 @@ impl Analyzer {
     pub fn has_any(&self, query: &str, list: fn(&Language) -> &'static str) -> bool {
         let listed = self.languages.iter().flat_map(|(it, _)| split(list(it)));
         let listed: Vec<String> = listed.map(fold).collect();
-        split(query).any(|word| listed.contains(&fold(word)))
+        self.split(query).into_iter().any(|word| listed.contains(&fold(word)))
     }
 
     /// Analyzes a folded word.

@@ -123,9 +123,16 @@ impl File {
     /// The file as the page fetches it: its rows, sorted by their English text.
     #[doc(hidden)]
     pub fn compiled(&self) -> Vec<u8> {
-        let mut rows = self.translations().clone();
+        self.compiled_with(BTreeMap::new())
+    }
+
+    /// The same with further rows, which come from translated lessons. The file's own rows win.
+    #[doc(hidden)]
+    pub fn compiled_with(&self, mut rows: BTreeMap<String, String>) -> Vec<u8> {
+        let own = self.translations();
         let covered =
-            coverage::covered(&progress(&rows), self.is_earlier_format, &self.released).join(" ");
+            coverage::covered(&progress(own), self.is_earlier_format, &self.released).join(" ");
+        rows.extend(own.clone());
         rows.insert(COVERED.to_string(), covered);
         postcard::to_allocvec(&rows.into_iter().collect::<Vec<_>>()).unwrap_or_default()
     }

@@ -26,6 +26,13 @@ const RARE_TERMS: &[Case] = &[
     ("Does ZAB always make progress?", "#zab-does-zab-always-make-progress", 1),
     ("Must a quorum be a majority in Raft?", "#raft-must-a-quorum-be-a-majority", 1),
     ("raft.doubt-refusal", "#raft.doubt-refusal", 1),
+    (
+        "raft: a follower has lost contact with the leader, but not with the other nodes",
+        "partial-partitions/1",
+        3,
+    ),
+    ("should a leader step down after it grants a vote", "#raft.step-down", 3),
+    ("does a follower have to catch up before it becomes the leader", "raft-who-may-lead", 3),
 ];
 
 #[derive(Deserialize)]
