@@ -22,12 +22,12 @@ mod languages;
 mod lessons;
 mod manual;
 mod measure;
+mod notes;
 mod output;
 #[cfg(feature = "png")]
 mod png;
 mod practice;
 mod render;
-mod rows_note;
 mod run;
 mod serve;
 mod strict;
@@ -118,7 +118,12 @@ enum Command {
     },
     /// Compile a folder of language files into the format that the web app loads.
     #[command(hide = true)]
-    CompileLanguages { folder: PathBuf, out: PathBuf },
+    CompileLanguages {
+        folder: PathBuf,
+        out: PathBuf,
+        #[arg(long)]
+        lessons: Vec<PathBuf>,
+    },
     /// Build the summaries and the comparison table that the web app loads.
     #[command(hide = true, alias = "compile-handouts")]
     CompileSummaries { folder: PathBuf, out: PathBuf },
@@ -209,8 +214,8 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
             "llms" => reference::llms(),
             _ => reference::markdown(),
         }),
-        Command::CompileLanguages { folder, out } => {
-            languages::compile(&folder, &out, limits).map(|()| 0)
+        Command::CompileLanguages { folder, out, lessons } => {
+            languages::compile(&folder, &lessons, &out, limits).map(|()| 0)
         }
         Command::CompileSummaries { folder, out } => summaries::compile(&folder, &out).map(|()| 0),
         Command::CompileManual { checkout, out } => manual::compile(&checkout, &out).map(|()| 0),

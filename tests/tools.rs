@@ -9,6 +9,7 @@ mod figures;
 mod handouts;
 mod input;
 mod manual;
+mod notes;
 mod own_node;
 mod own_process;
 mod practice;

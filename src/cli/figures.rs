@@ -6,7 +6,7 @@ mod options;
 use super::input::{Input, Limits, built_in};
 use super::output::say;
 use super::strict::Strict;
-use super::{Failure, compare, exit_code, folder, run};
+use super::{Failure, compare, exit_code, folder, notes, run};
 use find::Figure;
 use quorarium_core::catalog::{entries, find_protocol, words};
 use quorarium_core::exercise::catalog::find_exercise_lesson;
@@ -72,6 +72,7 @@ fn check_figure(
     let wrong = |message: &str| page.failure(1, &[at_start(Diagnostic::impossible(message))]);
     strict.report(page, &options::warnings(text, *line as u32))?;
     strict.report(page, script_warning(page, *line).as_slice())?;
+    note_resting_stop(page, *line, text);
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
         let is_built_in = query.get("course").or(query.get("file")).is_none();
@@ -104,6 +105,19 @@ fn check_figure(
                 .map_or(Ok(()), |it| Err(input.failure(1, std::slice::from_ref(it))))
         }
         _ => run::check_story(&input, limits, strict),
+    }
+}
+
+/// Notes a `stop` option with a number that the figure's story does not have.
+fn note_resting_stop(page: &Input, first: usize, text: &str) {
+    let Some((line, number)) = options::resting_stop(text) else { return };
+    let named = figure::name(text).map(|name| Query::split(name).0);
+    let built_in = built_in().find(|(name, ..)| Some(&**name) == named);
+
+    // The other checks report a text that does not open.
+    let story = built_in.as_ref().map_or(text, |found| found.1);
+    if let Ok(opened) = open_with_capacity(story, LAB_STEPS_MAX) {
+        notes::on_resting_stop(&format!("{}:{}", page.name, first + line), number, &opened.session);
     }
 }
 

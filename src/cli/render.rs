@@ -6,7 +6,7 @@ use super::fleet::{end_of, is_fleet};
 use super::input::{Input, Limits};
 use super::output::{self, warn};
 use super::strict::Strict;
-use super::{Failure, measure, png, rows_note, run};
+use super::{Failure, measure, notes, png, run};
 use clap::ValueEnum;
 use quorarium_core::compare::{self, report};
 use quorarium_core::experiment::{self, Experiment};
@@ -214,7 +214,7 @@ fn session(arguments: &Arguments, input: &Input, limits: Limits) -> Result<Sessi
     }
     let draws_cluster = !arguments.history && arguments.space_time.is_none();
     if draws_cluster && matches!(arguments.format(), Format::Svg | Format::Png | Format::Gif) {
-        rows_note::print(&input.name, &mut session, story::layout_width(arguments));
+        notes::on_rows(&input.name, &mut session, story::layout_width(arguments));
     }
     if let Some(step) = arguments.at {
         let last = session.last_step();

@@ -1,6 +1,7 @@
 //! `quorarium run`: runs scenarios and checks their expectations.
 
 use super::input::{Input, Limits};
+use super::notes;
 use super::output::with_field;
 use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
@@ -123,7 +124,8 @@ pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), 
         0 => input.name.clone(),
         above => format!("{}:{}", input.name, above + 1),
     };
-    super::rows_note::print(&place, &mut session, super::rows_note::FIGURE_WIDTH);
+    notes::on_rows(&place, &mut session, notes::FIGURE_WIDTH);
+    notes::on_invitations(&place, &mut session);
     if missing.is_empty() { Ok(()) } else { Err(input.failure(1, &missing)) }
 }
 

@@ -360,3 +360,34 @@ fn a_comparison_of_lines_is_accessible_light_and_dark_wide_and_narrow() {
         Ok(())
     });
 }
+
+#[test]
+fn a_link_and_an_embed_have_the_picture_that_a_lesson_has_handed_over() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1366, 650).await?;
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        let parts = "return ['.plain-stage', '.stage .timer', '.stage .logs-title text'].map(part => document.querySelectorAll(part).length)";
+
+        page.open("#/learn/raft-figure-8/2").await?;
+        page.press_button("Open in lab").await?;
+        page.until("the lab", "location.hash.includes('picture=plain')").await?;
+        page.settle().await?;
+        let seen: [usize; 3] = page.evaluate(parts).await?.convert()?;
+        assert!(seen[0] == 1 && seen[2] > 1, "the logs have indexes: {seen:?}");
+
+        page.press("[data-do='sheet share']").await?;
+        let link = page.link_to_this_step().await?;
+        page.press_labeled(".sheet button", "Embed").await?;
+        let embed = "return document.querySelector('.sheet textarea').value.match(/src=\"[^#]*([^\"]*)/)[1].replaceAll('&amp;', '&')";
+        let embed: String = page.evaluate(embed).await?.convert()?;
+
+        for address in [page.rest(&link), &embed] {
+            page.open("#/learn").await?;
+            page.open(address).await?;
+            page.until("the plain picture", "document.querySelector('.plain-stage .log-row')").await?;
+            assert_eq!(page.evaluate(parts).await?.convert::<[usize; 3]>()?, seen, "{address}");
+        }
+        page.assert_no_console_errors().await
+    });
+}

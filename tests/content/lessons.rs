@@ -14,7 +14,7 @@ mod overviews;
 mod paths;
 mod pictures;
 mod playing;
-mod reader;
+pub mod reader;
 mod reading;
 mod released_work;
 mod resuming;

@@ -3,6 +3,7 @@
 //! A sweep takes more steps and more parts of lessons as its budget grows. `TEST_PICTURES=WORD` takes all the runs whose
 //! names contain the word, and no others. The first picture with each run's complaints is saved in `target/shots/pictures/`.
 
+mod captions;
 mod colors;
 mod contrast;
 mod description;

@@ -20,6 +20,7 @@ pub use view::View;
 pub use view::names;
 
 use crate::language::tr;
+use crate::scenario::drawing::PictureChoice;
 use route::Route;
 
 /// The maximum length of a link. Browsers accept far more, but mail programs, chats and proxies truncate or reject
@@ -180,6 +181,13 @@ impl Link {
             "from" => {
                 let address = Some(format!("#{value}")).filter(|it| Route::parse(it).opens_labs());
                 self.from = Some(address.ok_or(tr!("is not a page that opens runs in a lab"))?);
+            }
+            // The pages that have these parameters take their valid values out first.
+            "stop" if figure::RestingStop::parse(&value).is_none() => {
+                return Err(tr!("should be stop=last or the number of a stop, counted from 1"));
+            }
+            "picture" if PictureChoice::of_viewer(&value).is_none() => {
+                return Err(tr!("should be picture=plain or picture=full"));
             }
             _ => return Err(tr!("is not a known parameter")),
         }

@@ -19,7 +19,7 @@ pub use charts::{client_history, diagram};
 pub use charts::{fleet, undecided};
 pub use layouts::{ballots, etcd, members, recipes, ring, space_time, stage, timeline};
 #[doc(hidden)]
-pub use layouts::{description, plain, roll_call};
+pub use layouts::{description, invitation, plain, roll_call};
 pub use marks::{consequences, emphasis, quorum};
 pub use markup::{stylesheet, svg};
 pub use parts::{count, layout, message, node, rows, target};

@@ -18,11 +18,25 @@ pub fn warnings(text: &str, first: u32) -> Vec<Diagnostic> {
     (first..).zip(text.lines()).filter_map(warning).collect()
 }
 
+/// The number that a `stop` option has, after the index of its line.
+pub fn resting_stop(text: &str) -> Option<(usize, usize)> {
+    text.lines().enumerate().find_map(|(index, line)| {
+        match name_and_value(line.trim().strip_prefix(OPTION)?)? {
+            ("stop", value) => Some((index, value.parse().ok()?)),
+            _ => None,
+        }
+    })
+}
+
+fn name_and_value(option: &str) -> Option<(&str, &str)> {
+    let (name, value) = option.split_once([':', '='])?;
+    Some((name.trim(), value.trim().trim_matches('"')))
+}
+
 fn problem(option: &str) -> Option<String> {
-    let Some((name, value)) = option.split_once([':', '=']) else {
+    let Some((name, value)) = name_and_value(option) else {
         return Some("expected an option, such as `#| controls: step`".to_string());
     };
-    let (name, value) = (name.trim(), value.trim().trim_matches('"'));
     let choices: &[&str] = match name {
         _ if !NAMES.contains(&name) => return Some(unknown("option", name, &NAMES)),
         "step" | "height" if value.parse::<u64>().is_err() => {

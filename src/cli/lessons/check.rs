@@ -120,7 +120,7 @@ fn check_lessons(
     let (mut total, mut failed) = (CheckReport::default(), !errors.is_empty());
     let mut overlaps = Overlaps::default();
     for (path, source) in assembled.all() {
-        let checked = check(source, tested);
+        let checked = check(path, source, tested);
         let mut warnings = warnings(source);
         warnings.extend(checked.iter().flat_map(|proof| proof.warnings.clone()));
         warnings.iter().for_each(|it| warn(lessons.quote(path, &labeled(it))));
@@ -218,14 +218,19 @@ fn exercises(source: &Source) -> usize {
 }
 
 /// Checks one lesson. The tests of exercises take a while, so a spinner runs meanwhile.
-fn check(source: &Source, tested: &mut Tested) -> Result<CheckReport, Vec<Diagnostic>> {
+fn check(path: &str, source: &Source, tested: &mut Tested) -> Result<CheckReport, Vec<Diagnostic>> {
     let spinner =
         progress(None, "exercises are being tested").with_position(exercises(source) as u64);
     if exercises(source) > 0 {
         spinner.enable_steady_tick(Duration::from_millis(100));
     }
-    let outcome = check_with(source, tested);
+    let mut notes = Vec::new();
+    let outcome = check_with(source, tested, &mut notes);
     spinner.finish_and_clear();
+
+    for Diagnostic { line, message, .. } in notes {
+        warn(format!("{path}:{line}: note: {message}"));
+    }
     outcome
 }
 

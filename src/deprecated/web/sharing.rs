@@ -69,8 +69,11 @@ impl LabState {
         made: Result<Link, &'static str>,
     ) -> Option<(bool, String)> {
         let fragment = made.and_then(|link| link.address(page, &self.path()).ok_or(TOO_LONG));
-        let (shared, local) = self.panel_parameters();
-        let fragment = fragment.map(|it| it + shared);
+        let parameters = self.parameters();
+        let [shared, local] = [parameters.shared, parameters.local].map(|query| {
+            String::from_iter(query.parameters().iter().map(|added| format!("&{}", added.text())))
+        });
+        let fragment = fragment.map(|address| address + &shared);
         self.sharing.address.text = Some(fragment.clone().map(|it| format!("{page}{it}")));
         let entry = (self.needs_new_entry(), fragment.ok()? + &local);
         self.enter_branch();

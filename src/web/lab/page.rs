@@ -241,6 +241,9 @@ impl Playable for LabPage {
             None => Some(action),
         };
         let Some(action) = action else { return Ok(()) };
+
+        // A new run starts like the first one, because some labs take no request until they have elected a leader.
+        self.starts_fresh |= action == UiAction::Reset;
         match action {
             UiAction::Text(text) => self.want(Wanted::Text(Ok(ScenarioText::Given(text)))),
             UiAction::ToLesson if let Some(lesson) = &self.lab.state.sharing.from_lesson => {

@@ -55,6 +55,7 @@ use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::View;
 use quorarium_core::protocol::erased::AnyProtocol;
 use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::plain::renamed;
 use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::section::SectionKind;
@@ -181,6 +182,12 @@ impl LabState {
     pub fn next_command(&self) -> String {
         let sent = self.run.shown.scene.requests;
         self.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
+    }
+
+    /// A generated sentence or a label, with a lesson's names for its values.
+    #[doc(hidden)]
+    pub fn reworded(&self, text: &str) -> String {
+        renamed(text, &self.run.session().renamed_words())
     }
 
     /// The scene on the stage and its time. During a transition, this is the scene before the step.
@@ -357,7 +364,7 @@ impl LabState {
             UiAction::Lie(place) => self.lie(place),
             UiAction::SetUp(line) => self.set_up(line),
             UiAction::Reset => match run.session().restarted() {
-                Ok(session) => self.stash_and_open(session),
+                Ok(session) => self.start_over(session),
                 Err(message) => self.refusal = message,
             },
             UiAction::BringBack => self.bring_back(),
@@ -392,10 +399,16 @@ impl LabState {
         }
     }
 
+    /// Shows a run that has not begun yet.
+    fn start_over(&mut self, session: Session) {
+        self.stash_and_open(session);
+        self.play_at_first_action();
+    }
+
     /// Starts a new run whose setup differs in one line.
     fn set_up(&mut self, line: String) {
         match READER.get().map(|it| (it.with_setup_line)(self.run.session(), &line)) {
-            Some(Ok(session)) => self.stash_and_open(session),
+            Some(Ok(session)) => self.start_over(session),
             Some(Err(message)) => self.refusal = message,
             None => self.waiting.push(UiAction::SetUp(line)),
         }

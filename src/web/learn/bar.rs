@@ -56,6 +56,9 @@ impl LessonPart {
             _ if reading.has_open_goal() => self.help_with_goal(),
             Kind::Answer(_) if run.is_replaying => (tr!("Skip"), LessonCommand::Continue),
             Kind::Question(_) => (tr!("Run and see"), LessonCommand::Continue),
+            _ if is_end && self.goes_on_in_english() => {
+                (tr!("Next lesson (in English)"), LessonCommand::NextPart)
+            }
             _ if is_end => (tr!("Next"), LessonCommand::NextPart),
             _ => (tr!("Continue"), LessonCommand::Continue),
         };

@@ -140,6 +140,7 @@ impl FleetLesson {
         let has_strayed = reading.player.has_strayed(session);
         let origin = reading.origin().filter(|_| !has_strayed);
         Some(RunState {
+            protocol: None,
             facts: session.fleet(),
             // The buttons of these goals perform actions rather than set options, so none of them stays selected.
             options: Vec::new(),

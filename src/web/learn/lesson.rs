@@ -121,8 +121,9 @@ impl LabLesson {
         let (session, reading) = (state.run.session(), &self.part.reading);
         RunState {
             facts: session.facts(),
+            protocol: Some(session.protocol()),
             options: session.options(),
-            headline: state.on_stage().0.headline.clone(),
+            headline: state.reworded(&state.on_stage().0.headline),
             marks: &state.node_marks,
             is_replaying: self.is_replaying(),
             is_running: state.playback.is_running(),
@@ -171,7 +172,8 @@ impl Playable for LabLesson {
     fn class(&self) -> String {
         let left_out = Control::ALL.iter().filter(|control| !self.offered().contains(control));
         let left_out = String::from_iter(left_out.map(|control| format!(" no-{}", control.name())));
-        format!("{} {}{left_out}", self.part.class(), self.picture_classes())
+        let pinned = if self.part.points_at_picture() { " pins-picture" } else { "" };
+        format!("{} {}{left_out}{pinned}", self.part.class(), self.picture_classes())
     }
 
     fn view(&self) -> Html {

@@ -4,10 +4,11 @@ use super::part::LessonPart;
 use crate::web::action::LessonCommand;
 use crate::web::browser::location;
 use crate::web::player::header::{Toolbar, labeled};
+use crate::web::site::lab_address;
 use crate::web::widgets::icon;
 use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::lesson::Place;
-use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::course::{TRANSLATED, lessons};
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
@@ -72,6 +73,18 @@ impl LessonPart {
             ),
             None => (self.address_of_list(), tr!("all lessons").to_string()),
         }
+    }
+
+    /// True if this is a translation of a built-in lesson, and the lesson after it has none.
+    pub(super) fn goes_on_in_english(&self) -> bool {
+        let next = self.place_in_course().and_then(|place| place.next);
+        let lacks_translation =
+            |(id, _): (String, _)| !TRANSLATED.contains(&(&id, &self.lesson.lang));
+        self.is_built_in_translation() && next.is_some_and(lacks_translation)
+    }
+
+    fn is_built_in_translation(&self) -> bool {
+        matches!(self.source, LessonSource::Ours(_)) && self.lesson.lang != ENGLISH
     }
 
     /// The address of the reader's path, or else of the course's list of lessons.
@@ -188,8 +201,19 @@ impl LessonPart {
     }
 
     /// Draws the links from the summary of a built-in lesson to its reference page and its practice topics.
-    pub(super) fn see_also(&self) -> Html {
-        html! { if matches!(self.source, LessonSource::Ours(_)) { { self.reference() }{ self.practice() } } }
+    pub(super) fn see_also(&self, protocol: Option<&str>) -> Html {
+        html! { if matches!(self.source, LessonSource::Ours(_)) { { self.lab(protocol) }{ self.reference() }{ self.practice() } } }
+    }
+
+    /// Draws the link from a translation to its protocol's lab, which is where its reader can go on in their own language.
+    fn lab(&self, protocol: Option<&str>) -> Html {
+        let target = self.page.embedding().map(|_| "_blank");
+        let Some(protocol) = protocol else { return Html::default() };
+        html! {
+            if self.is_built_in_translation() {
+                <div class="to-translated-lab"><a class="btn" href={lab_address(protocol)} {target}>{ icon::icon(icon::STAGE) }{ tr!("Try it yourself in the lab") }</a></div>
+            }
+        }
     }
 
     /// Draws the link to the reference page for the lesson's protocol.

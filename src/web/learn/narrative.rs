@@ -74,7 +74,7 @@ impl LessonPart {
     fn what_if(&self, run: &RunState, medium: Medium) -> Html {
         let is_open = run.what_if.as_ref().is_some_and(|words| !words.is_final);
         let line = match &run.what_if {
-            Some(words) => self.lesson.with_names(&words.line),
+            Some(words) => words.line.clone(),
             None => tr!("You have changed the run. Click Play to see what happens.").to_string(),
         };
         html! {
@@ -105,7 +105,7 @@ impl LessonPart {
             }
             Heading::Generated => {
                 let words = run.what_if.as_ref().map_or(&run.headline, |words| &words.headline);
-                marked(&self.lesson.with_names(words))
+                marked(words)
             }
             Heading::Summary => marked(tr!("Summary")),
             _ => Title { words: self.title().to_string(), html: self.title().into() },
@@ -218,7 +218,7 @@ impl LessonPart {
             Block::Remember(points) => html! {
                 <>
                     <ol class="points">{ for points.iter().map(|point| html! { <li>{ text(point) }</li> }) }</ol>
-                    { self.see_also() }
+                    { self.see_also(run.protocol) }
                 </>
             },
             _ => Html::default(),

@@ -63,6 +63,8 @@ pub struct LessonPart {
 /// The state of the run that the lesson's text depends on.
 pub struct RunState<'a> {
     pub facts: &'a dyn Facts,
+    /// The protocol of a single cluster.
+    pub protocol: Option<&'static str>,
     pub options: Vec<(&'static OptionSpec, OptionValue)>,
     /// The generated headline.
     pub headline: String,
@@ -127,6 +129,15 @@ impl LessonPart {
             _ => "",
         };
         format!("app lab led {layout}{mode}")
+    }
+
+    /// True if the text of this stop grows step by step, and is no use without the picture: an argument, or a goal with its hints.
+    pub(super) fn points_at_picture(&self) -> bool {
+        let reading = &self.reading;
+        let has_argument =
+            reading.stop().iter().any(|passage| matches!(passage.kind, Kind::Item { .. }));
+        let has_hint = reading.shown().goals().any(|(_, goal)| !goal.is_reached && goal.hints > 0);
+        (has_argument || has_hint) && !reading.is_in_what_if()
     }
 
     /// True if this part hides a detail because a later part introduces it.

@@ -141,22 +141,31 @@ impl Span {
 /// The text's panel, if that scrolls by itself.
 fn panel() -> Option<Element> {
     let panel = browser::find(".led > .narrative")?;
-    let style = gloo_utils::window().get_computed_style(&panel).ok()??;
-    (style.get_property_value("overflow-y").ok()? == "auto").then_some(panel)
+    has_style(&panel, "overflow-y", "auto").then_some(panel)
 }
 
-/// The panel, or else the window above the bar.
+fn has_style(element: &Element, property: &str, value: &str) -> bool {
+    let style = gloo_utils::window().get_computed_style(element).ok().flatten();
+    style.is_some_and(|style| style.get_property_value(property).is_ok_and(|own| own == value))
+}
+
+/// The panel, or else the window between a pinned picture and the bar.
 fn visible() -> Span {
     panel().as_ref().map(Span::of).unwrap_or_else(|| {
         let height = f64::from(gloo_utils::document_element().client_height());
         let bar = Span::find(".lesson-bar").filter(|bar| (bar.bottom - height).abs() < 2.0);
-        Span { top: 0.0, bottom: bar.map_or(height, |bar| bar.top) }
+        let pinned =
+            browser::find(".led > .scene").filter(|scene| has_style(scene, "position", "sticky"));
+        let top = pinned.map_or(0.0, |scene| f64::from(scene.client_height()));
+        Span { top, bottom: bar.map_or(height, |bar| bar.top) }
     })
 }
 
-/// How many pixels of the text are below the visible area.
+/// How many pixels of the text are below the visible area. The later steps of an argument are only numbers so far.
 fn hidden_below() -> f64 {
-    Span::find(".led #caption").map_or(0.0, |text| text.bottom - visible().bottom)
+    let text = Span::find(".led #caption .present:not(:last-child)")
+        .or_else(|| Span::find(".led #caption"));
+    text.map_or(0.0, |text| text.bottom - visible().bottom)
 }
 
 /// Scrolls as little as shows an element. Of one that is too tall, this shows the top.

@@ -16,7 +16,7 @@ use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::language::{msg, tr};
 use quorarium_core::link::Query;
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::session::bookmark::Bookmark;
 use yew::prelude::*;
 
@@ -148,7 +148,7 @@ fn with_story(player: &Player) -> Option<Callback<Html, Html>> {
         step: Html::default(),
         picture: Query::split(&location::fragment())
             .1
-            .take_value("picture", PictureKind::of_viewer),
+            .take_value("picture", PictureChoice::of_viewer),
     };
 
     let remote = player.remote.clone();

@@ -9,7 +9,7 @@ use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::open::open_shared;
 use std::io::{Cursor, Write};
@@ -32,7 +32,7 @@ pub struct Story {
     pub stem: String,
     /// The picture of the page's present step, with its buttons.
     pub step: Html,
-    pub picture: Option<PictureKind>,
+    pub picture: Option<PictureChoice>,
 }
 
 impl Story {

@@ -14,7 +14,7 @@ use quorarium_core::handout::{self, Handout, Options};
 use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Query};
 use quorarium_core::live::style_sheets;
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::capacity::LAB_STEPS_MAX;
 use quorarium_core::session::open::open_with_capacity;
@@ -96,7 +96,7 @@ async fn load(protocol: String, query: String) -> Result<Handout, String> {
     let mut opened = open_with_capacity(text.words(), LAB_STEPS_MAX).map_err(|it| it.sentence())?;
     opened
         .session
-        .override_picture(Query::parse(&query).take_value("picture", PictureKind::of_viewer));
+        .override_picture(Query::parse(&query).take_value("picture", PictureChoice::of_viewer));
     match opened.problems.first() {
         Some(problem) => Err(problem.sentence()),
         None => Handout::of(opened.session).ok_or_else(no_story),

@@ -76,7 +76,8 @@ fn every_mistake_in_an_exercise_is_reported_on_its_line() {
         let made = files(&[(PATH, &*text)]);
         let mut errors: Vec<_> = made.wrong.iter().map(|(_, it)| it.clone()).collect();
         if errors.is_empty() {
-            errors = check_with(&made.lessons[0].1, tested).err().unwrap_or_default();
+            errors =
+                check_with(&made.lessons[0].1, tested, &mut Vec::new()).err().unwrap_or_default();
         }
         let line = 1 + text[..text.find(place).unwrap()].matches('\n').count() as u32;
         if !errors.iter().any(|it| it.line == line && it.message.contains(message)) {
@@ -101,7 +102,7 @@ fn a_starter_comes_from_edits_or_from_the_previous_part() {
 fn the_same_code_and_tests_are_run_once() {
     let (source, tested) = (source(LESSON), &mut Tested::default());
     for _ in 0..2 {
-        check_with(&source, tested).unwrap();
+        check_with(&source, tested, &mut Vec::new()).unwrap();
         assert_eq!(tested.runs(), 4);
     }
 }

@@ -219,7 +219,7 @@ fn a_log_that_ends_before_the_first_index_in_view_does_not_look_empty() {
     let write = "request x=1\nsettle\n";
     let blocks = format!(
         "```scenario\ncluster raft 3\npicture plain with indexes\ntimeout A\nsettle\n{write}crash C\n{}```\nC is behind.\n",
-        write.repeat(8)
+        write.repeat(16)
     );
     assert_eq!(words_at_the_end(&blocks, "log-2"), "C 2 earlier");
 }

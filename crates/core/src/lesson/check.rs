@@ -106,12 +106,17 @@ impl Guesses {
 
 /// Plays every part, and reports each claim that does not hold with its line in the file.
 pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
-    check_with(source, &mut Tested::default())
+    check_with(source, &mut Tested::default(), &mut Vec::new())
 }
 
-/// Like [`check`], but it does not repeat the tests of exercises that were checked before.
+/// Like [`check`], but it does not repeat the tests of exercises that were checked before. It adds to `notes` the advice that
+/// fails nothing, such as that on an invitation which no line can show.
 #[doc(hidden)]
-pub fn check_with(source: &Source, tested: &mut Tested) -> Result<CheckReport, Vec<Diagnostic>> {
+pub fn check_with(
+    source: &Source,
+    tested: &mut Tested,
+    notes: &mut Vec<Diagnostic>,
+) -> Result<CheckReport, Vec<Diagnostic>> {
     let lesson = Rc::new(source.lesson.clone());
     let mut proof = CheckReport::default();
     let (mut wrong, mut complaints) = (Vec::new(), Vec::new());
@@ -148,6 +153,7 @@ pub fn check_with(source: &Source, tested: &mut Tested) -> Result<CheckReport, V
                 let stopped = play(&mut player, &mut *session, &mut pictures, &mut wrong);
                 if stopped.is_none() {
                     wrong.extend(pictures.errors(at));
+                    notes.extend(pictures.notes.drain(..).map(|note| placed(source, note)));
                     proof
                         .warnings
                         .extend(pictures.warnings(at).map(|it| placed(source, it).into_warning()));
@@ -227,6 +233,7 @@ fn play(
         }
         look(player, session, &mut looked, wrong);
         pictures.observe(player, session);
+        pictures.note_invitation(player, session);
         let done = match player.pending() {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(session),
             Pending::Goals => solve(player, session, wrong),

@@ -30,7 +30,7 @@ impl Lesson {
         })
     }
 
-    /// A value or a generated sentence, with the names that the picture displays.
+    /// A value, with the names that the picture displays.
     #[doc(hidden)]
     pub fn with_names(&self, text: &str) -> String {
         renamed(text, self.names())

@@ -5,6 +5,8 @@ pub(super) mod certificates;
 #[doc(hidden)]
 pub mod description;
 pub mod etcd;
+#[doc(hidden)]
+pub mod invitation;
 pub mod members;
 #[doc(hidden)]
 pub mod plain;

@@ -6,6 +6,7 @@ use super::spelling::lowercase;
 use super::statement::{AnnotationKind, Statement};
 use super::token::{self, TokenReader, opens_quote};
 use super::word::{Word, node_name};
+use std::collections::BTreeMap;
 use std::fmt;
 
 pub(super) const PICTURE_USAGE: &str =
@@ -59,6 +60,27 @@ pub struct PictureChoice {
 
 impl PictureChoice {
     const PLAIN: PictureChoice = PictureChoice { kind: PictureKind::Plain, parts: Parts::PLAIN };
+
+    /// A viewer's choice, which adds no part to those that the picture has anyway.
+    pub fn of_kind(kind: PictureKind) -> PictureChoice {
+        PictureChoice { kind, parts: Parts::default() }
+    }
+
+    /// Reads a viewer's choice in an address: `full`, or `plain` and the parts that it adds, as in `plain,indexes,people`.
+    pub fn of_viewer(text: &str) -> Option<PictureChoice> {
+        let mut words = text.split(',');
+        let mut choice = PictureChoice::of_kind(PictureKind::of_viewer(words.next()?)?);
+        for word in words {
+            choice.parts.set(Part::named(word)?, true);
+        }
+        Some(choice)
+    }
+
+    /// The text that [`PictureChoice::of_viewer`] reads.
+    pub fn in_address(self) -> String {
+        let added = Part::NAMED.iter().filter(|(part, _)| self.parts.has(*part));
+        added.fold(self.kind.word().to_string(), |text, (_, word)| format!("{text},{word}"))
+    }
 
     /// Parses the words after `picture`.
     pub(crate) fn parse(text: &str) -> Result<PictureChoice, String> {
@@ -121,11 +143,15 @@ impl fmt::Display for PictureChoice {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Naming {
     /// Nodes and clients, each with its display name.
-    pub names: Vec<(String, String)>,
+    pub names: BTreeMap<String, String>,
+    /// The same the other way around.
+    owners: BTreeMap<String, String>,
     /// Labels, each with its nodes.
     pub groups: Vec<(String, Vec<String>)>,
+    /// A lesson's words, each with its display name. Only the run can tell which of them are nodes or clients.
+    pub of_lesson: BTreeMap<String, String>,
     /// The picture that the viewer wants, whatever the scenario says.
-    pub viewers_choice: Option<PictureKind>,
+    pub viewers_choice: Option<PictureChoice>,
 }
 
 impl Naming {
@@ -138,8 +164,12 @@ impl Naming {
         if self.is_empty() { PictureChoice::default() } else { PictureChoice::PLAIN }
     }
 
+    pub fn is_name_or_label(&self, word: &str) -> bool {
+        self.owners.contains_key(word) || self.groups.iter().any(|(label, _)| label == word)
+    }
+
     pub fn name_of(&self, own: &str) -> Option<&str> {
-        self.names.iter().find(|it| it.0 == own).map(|it| it.1.as_str())
+        self.names.get(own).map(String::as_str)
     }
 
     /// Checks one of the three statements against the earlier ones, and records it. Other statements are ignored.
@@ -172,12 +202,14 @@ impl Naming {
             // A period before an ordinary space, as in "St. Louis", would end a generated sentence.
             let name = name.replace(". ", ".\u{a0}");
 
-            if let Some((owner, taken)) = self.names.iter().find(|it| it.0 == own || it.1 == name) {
+            let by_name = self.owners.get(&name).map(|owner| (owner, &name));
+            if let Some((owner, taken)) = self.names.get_key_value(&own).or(by_name) {
                 return Err(Diagnostic::invalid(format!(
                     "{owner} is already called {taken}: give each node one name of its own"
                 )));
             }
-            self.names.push((own, name));
+            self.owners.insert(name.clone(), own.clone());
+            self.names.insert(own, name);
             rest = after.trim_start_matches(',').trim_start();
         }
         Ok(())

@@ -40,14 +40,18 @@ fn string_length(text: &str, quote: char) -> usize {
 
 /// The string in typographic quotes at the start of a text, in straight quotes.
 fn straightened(text: &str, opening: char) -> Option<String> {
+    // Searching the line from every other character too would take quadratic time.
     let closers = closing_quotes(opening);
+    if closers.is_empty() {
+        return None;
+    }
+
     let marks = |text: &str| -> Vec<char> {
         text.chars().take(3).take_while(|it| *it == opening || closers.contains(it)).collect()
     };
     let count = if marks(text).len() == 3 { 3 } else { 1 };
     let width = |text: &str| marks(text).iter().take(count).map(|it| it.len_utf8()).sum::<usize>();
     let body = &text[width(text)..];
-    let searched = if count == 3 { body } else { body.lines().next()? };
     // Quotes and apostrophes inside the string are prose. The closing one is followed by TOML's own punctuation.
     let ends_value = |after: &str| match after.trim_start_matches([' ', '\t', '\u{a0}']) {
         after if after.starts_with(',') => {
@@ -55,7 +59,8 @@ fn straightened(text: &str, opening: char) -> Option<String> {
         }
         after => after.is_empty() || after.starts_with([']', '}', '#', '=', '\n']),
     };
-    let (end, _) = searched.match_indices(closers).find(|(at, _)| {
+    let stops = body.match_indices(|letter| letter == '\n' || closers.contains(&letter));
+    let (end, _) = stops.take_while(|(_, stop)| count == 3 || *stop != "\n").find(|(at, _)| {
         marks(&body[*at..]).len() >= count && ends_value(&body[at + width(&body[*at..])..])
     })?;
     let (inside, opened, closed) = (&body[..end], width(text), width(&body[end..]));

@@ -17,7 +17,7 @@ use quorarium_core::language::tr;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::PictureChoice;
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
@@ -77,7 +77,7 @@ pub fn visit(
     if is_alone && let Some(tab) = query.take_value("story", StoryTab::parse) {
         state.show_story(tab);
     }
-    state.choose_picture(query.take_value("picture", PictureKind::of_viewer));
+    state.choose_picture(query.take_value("picture", PictureChoice::of_viewer));
     let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
     let has_question = query.get("ask").is_some()
         && state.run.shown.scene.service.is_none()
@@ -184,15 +184,15 @@ impl Ready {
 pub fn snapshot(state: &LabState) -> Snapshot {
     let ((link, text), sharing) = (state.link(), &state.sharing);
     let bare = state.run.session().to_whole_scenario();
-    let (own, local) = state.panel_parameters();
+    let parameters = state.parameters();
     Snapshot {
         path: state.path(),
         abridged: text.as_ref().filter(|text| **text != bare).map(|_| bare.clone()),
         whole: Some(state.own_text().unwrap_or(bare)),
         text,
         link,
-        own: Query::parse(own),
-        local: Query::parse(&local),
+        own: parameters.shared,
+        local: parameters.local,
         replaces: Some(sharing.saving.text.clone()),
         keep: match sharing.from.as_deref() {
             _ if sharing.saving.is_typed || state.console.has_commands() => Keep::AddressAndStorage,
@@ -202,7 +202,7 @@ pub fn snapshot(state: &LabState) -> Snapshot {
         is_new_entry: state.needs_new_entry(),
         too_long: None,
         // A question of "Can this happen?" is about the current step.
-        is_story: own.is_empty() && !state.run.session().stops().is_empty(),
+        is_story: !state.has_question() && !state.run.session().stops().is_empty(),
     }
 }
 

@@ -141,11 +141,9 @@ impl LabParts<'_> {
             if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
             }
-            let lesson = state.sharing.from_lesson.as_ref().map(|origin| origin.player.lesson());
-            let headline = &match (state.introduction(), lesson) {
-                (Some((headline, _)), _) => headline,
-                (None, Some(lesson)) => lesson.with_names(headline),
-                (None, None) => headline.clone(),
+            let headline = &match state.introduction() {
+                Some((headline, _)) => headline,
+                None => state.reworded(headline),
             };
 
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.

@@ -30,8 +30,18 @@ impl LabState {
         let has_leader = scene.leader().is_some();
         self.fresh = Some(Fresh { actions: session.world().actions(), has_leader });
         let is_still = self.playback.reduced_motion || session.next_due().is_none();
-        if !is_still && !self.playback.is_playing {
+        if is_still {
+            self.play_at_first_action();
+        } else if !self.playback.is_playing {
             self.apply(UiAction::TogglePlay);
+        }
+    }
+
+    /// Lets the reader's next action start playback. The page around an embed and a lecturer decide for themselves what plays.
+    pub(super) fn play_at_first_action(&mut self) {
+        let is_led = self.sharing.is_embedded || self.view_options.is_presenting;
+        if !is_led && !self.playback.reduced_motion {
+            self.playback.await_action();
         }
     }
 
@@ -82,6 +92,7 @@ impl LabState {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::web::lab::state::{SEED, fresh_text};
     use quorarium_core::link::ready::READY_LABS;
     use quorarium_core::session::open::open_scenario;
 
@@ -106,6 +117,35 @@ mod tests {
         assert!(!plays("cluster raft 5\n", |lab| lab.playback.reduced_motion = true));
         assert!(!plays("cluster raft 5\n", |lab| lab.view_options.is_presenting = true));
         assert!(!plays("cluster paxos 3\n", |_| {}));
+    }
+
+    #[test]
+    fn a_quiet_lab_plays_its_first_request_also_after_a_reset() {
+        for (protocol, statement) in [
+            ("paxos", "propose P1 tea"),
+            ("pbft", "request x=1"),
+            ("two-phase-commit", "propose C1 commit"),
+            ("register", "request x=1 to A"),
+            ("quorum-register", "request x=1 to A"),
+        ] {
+            let plays = |prepare, actions: &[UiAction]| {
+                let mut lab = fresh(&fresh_text(protocol, SEED, &[]), prepare);
+                let request = |lab: &mut LabState| lab.apply(UiAction::Statement(statement.into()));
+                for action in actions {
+                    request(&mut lab);
+                    lab.apply(action.clone());
+                }
+                request(&mut lab);
+                lab.playback.is_playing
+            };
+
+            for actions in [&[][..], &[UiAction::Reset]] {
+                assert!(plays(|_| {}, actions), "{protocol} after {actions:?}");
+                assert!(!plays(|lab| lab.playback.reduced_motion = true, actions), "{protocol}");
+                assert!(!plays(|lab| lab.view_options.is_presenting = true, actions), "{protocol}");
+                assert!(!plays(|lab| lab.sharing.is_embedded = true, actions), "{protocol}");
+            }
+        }
     }
 
     #[test]

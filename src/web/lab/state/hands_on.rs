@@ -162,7 +162,7 @@ impl LabState {
     pub(crate) fn what_if_words(&self) -> Option<WhatIfWords> {
         let open = |line: &str| WhatIfWords {
             headline: tr!("What happens now?").to_string(),
-            line: line.to_string(),
+            line: self.reworded(line),
             is_final: false,
         };
         match self.hands_on.what_if.as_ref()? {
@@ -171,8 +171,8 @@ impl LabState {
                 Some(open(&told.account))
             }
             Progress::Played { told, end, .. } => (*end == self.run.place()).then(|| WhatIfWords {
-                headline: told.headline.clone(),
-                line: format!("{} {}", told.account, told.cause).trim_end().to_string(),
+                headline: self.reworded(&told.headline),
+                line: self.reworded(format!("{} {}", told.account, told.cause).trim_end()),
                 is_final: true,
             }),
         }

@@ -285,6 +285,11 @@ impl Playback {
         self.is_idle = true;
     }
 
+    /// Lets the next action start playback.
+    pub(super) fn await_action(&mut self) {
+        self.is_idle = !self.is_playing;
+    }
+
     /// Starts or pauses playback, or the replay in progress.
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;

@@ -16,7 +16,7 @@ use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use quorarium_core::lesson::player::Player;
 use quorarium_core::link::Link;
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::{PictureChoice, PictureKind};
 
 use address::Address;
 use branch_edits::BranchEdits;
@@ -176,7 +176,7 @@ impl LabState {
             LabTask::SwitchPicture => {
                 let other =
                     if self.has_plain_picture() { PictureKind::Full } else { PictureKind::Plain };
-                self.choose_picture(Some(other));
+                self.choose_picture(Some(PictureChoice::of_kind(other)));
                 (self.view_options.view, self.view_options.sheet) =
                     (quorarium_core::link::View::Stage, None);
             }
@@ -195,9 +195,9 @@ impl LabState {
     }
 
     /// Overrides the scenario's picture, or lets the scenario decide.
-    pub(crate) fn choose_picture(&mut self, kind: Option<PictureKind>) {
-        if std::mem::replace(&mut self.view_options.picture, kind) != kind {
-            self.run.session_mut().override_picture(kind);
+    pub(crate) fn choose_picture(&mut self, choice: Option<PictureChoice>) {
+        if std::mem::replace(&mut self.view_options.picture, choice) != choice {
+            self.run.session_mut().override_picture(choice);
             // Only the plain picture has display names, and the sentences must agree with it.
             self.run.refresh(self.playback.is_playing);
         }

@@ -8,7 +8,7 @@ pub use quorarium_core::link::View;
 use quorarium_core::protocol::cluster::{NodeId, NodeSet};
 use quorarium_core::protocol::profile::Workload;
 use quorarium_core::render::target::Target;
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::drawing::PictureChoice;
 
 impl Panel {
     /// The most informative panel for a target.
@@ -28,7 +28,7 @@ pub struct ViewOptions {
     /// Whether the space-time view fades everything outside the current step's causal past.
     pub shows_past: bool,
     /// The picture that the address or the View menu asks for, whatever the scenario chooses.
-    pub(crate) picture: Option<PictureKind>,
+    pub(crate) picture: Option<PictureChoice>,
     /// Whether the present stop shows the clients' history, if the story has such stops.
     pub(crate) is_at_history: Option<bool>,
     /// The index of the node that was selected last. It may no longer be selected.

@@ -15,7 +15,6 @@ use crate::web::player::page::Destination;
 use quorarium_core::lesson::player::{Player, statements};
 use quorarium_core::lesson::prose::resolve_target;
 use quorarium_core::render::target::Target;
-use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 
 impl LabLesson {
@@ -303,7 +302,7 @@ impl LabLesson {
             let (mut state, address) = (lab.state, part.address());
             state.playback.end_replay(&mut state.run);
             state.hands_on = HandsOn::default();
-            state.choose_picture(lab.drawing.chosen.is_plain().then_some(PictureKind::Plain));
+            state.choose_picture(lab.drawing.chosen.as_viewers_choice());
             // A goal may depend on its manual timers, and the lesson takes the attempt back.
             if !part.reading.is_at_goal() {
                 state.asked_for = None;

@@ -136,7 +136,7 @@ impl LabLesson {
         if state.playback.is_replaying() && !reading.is_in_what_if() {
             invited = state.hands_on.invited.take();
         }
-        invited.iter_mut().for_each(|invited| invited.label = lesson.with_names(&invited.label));
+        invited.iter_mut().for_each(|invited| invited.label = state.reworded(&invited.label));
 
         let hands_on = &mut state.hands_on;
         (hands_on.invited, hands_on.has_bubbles, hands_on.withheld) =

@@ -1,7 +1,9 @@
-//! Checks that what a `picture` block names is in the picture at some point while the block applies.
+//! Checks that what a `picture` block names is in the picture at some point while the block applies, and that the
+//! picture can show each invitation.
 
 use crate::lesson::Block;
-use crate::lesson::player::{PlayError, Player, ShownBlock};
+use crate::lesson::player::{Pending, PlayError, Player, ShownBlock};
+use crate::render::layouts::invitation;
 use crate::render::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
@@ -9,7 +11,10 @@ use crate::session::showing::scene::Scene;
 
 /// The `picture` blocks of a part that have applied so far.
 #[derive(Default)]
-pub(super) struct Pictures(Vec<Applied>);
+pub(super) struct Pictures {
+    applied: Vec<Applied>,
+    pub notes: Vec<PlayError>,
+}
 
 struct Applied {
     block: usize,
@@ -26,19 +31,19 @@ impl Pictures {
     pub fn observe(&mut self, player: &Player, session: &dyn Simulation) {
         let Some(picture) = player.picture() else { return };
         let Some(scene) = session.scene() else { return };
-        if let Some(last) = self.0.last_mut() {
+        if let Some(last) = self.applied.last_mut() {
             last.no_subject = last.no_subject.take().and(no_subject(&last.emphasis, &scene));
             last.no_count = last.no_count.take().and(last.emphasis.absence(&scene));
         }
 
         let is_current = |seen: &ShownBlock| matches!(seen, ShownBlock::Plain(Block::Picture(it)) if std::ptr::eq(it, picture));
         if let Some(block) = player.seen().iter().position(is_current)
-            && self.0.last().is_none_or(|last| last.block != block)
+            && self.applied.last().is_none_or(|last| last.block != block)
             && let Ok(emphasis) = picture.emphasis()
             && emphasis.check(&scene).is_ok()
         {
             let no_subject = no_subject(&emphasis, &scene);
-            self.0.push(Applied {
+            self.applied.push(Applied {
                 block,
                 no_subject,
                 no_count: emphasis.absence(&scene),
@@ -47,13 +52,26 @@ impl Pictures {
         }
     }
 
+    /// Looks at the move that the waiting script hands to the reader.
+    pub fn note_invitation(&mut self, player: &Player, session: &dyn Simulation) {
+        if let Pending::Moves(block) = player.pending()
+            && let Some(session) = session.as_session()
+            && let Some(invited) = player.invited_move(session)
+        {
+            for message in invitation::notes(&invited, &player.description(session), session) {
+                let error = Diagnostic::of_line(1, message);
+                self.notes.push(PlayError { part: player.part(), block: Some(block), error });
+            }
+        }
+    }
+
     pub fn errors(&self, part: usize) -> impl Iterator<Item = PlayError> {
-        self.0.iter().filter_map(move |it| Some(it.report(part, it.no_subject.as_ref()?)))
+        self.applied.iter().filter_map(move |it| Some(it.report(part, it.no_subject.as_ref()?)))
     }
 
     /// Earlier releases accept a count or an index that is not in the picture, so it is no error.
     pub fn warnings(&self, part: usize) -> impl Iterator<Item = PlayError> {
-        self.0.iter().filter_map(move |it| Some(it.report(part, it.no_count.as_ref()?)))
+        self.applied.iter().filter_map(move |it| Some(it.report(part, it.no_count.as_ref()?)))
     }
 }
 

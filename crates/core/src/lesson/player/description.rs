@@ -100,9 +100,11 @@ impl Player {
             reserved: Reserved::default(),
             variables: if is_covered { Vec::new() } else { choices(VARIABLE) },
             fields: self.named_fields(),
+            named_indexes: self.named_indexes(),
             highlighted: choices(NODE),
             hidden_nodes,
             people: self.lesson.people(),
+            invited_client: self.invited_client(session),
             words: self.lesson.names().to_vec(),
             cited_entries: Vec::new(),
         }
@@ -201,6 +203,12 @@ impl Player {
 
         reserved.include(session, parts.has(Part::Clients));
         reserved.parts = reserved.parts.and(parts);
+        if parts.has(Part::Indexes) {
+            let scene = session.scene();
+            let ends =
+                scene.members().filter_map(|node| Some(node.latest_view()?.log.last()?.index));
+            reserved.last_index = ends.fold(reserved.last_index, u64::max);
+        }
         reserved.absent.retain(|name| hidden_nodes.contains(name));
         if !variables.is_empty() && !reserved.variables.contains(&variables) {
             reserved.variables.push(variables);

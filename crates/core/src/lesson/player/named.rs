@@ -4,7 +4,7 @@ use super::{Outcome, Player, ShownBlock};
 use crate::lesson::Block;
 use crate::lesson::prose::{Inline, LinkTarget, Text, plain, targets};
 use crate::scenario::subject::Subject;
-use crate::session::showing::plain_settings::field_names;
+use crate::session::showing::plain_settings::{field_names, named_indexes};
 
 impl Player {
     /// The blocks about the present state of the run.
@@ -41,17 +41,26 @@ impl Player {
         }
     }
 
-    /// The words in those blocks and in the feedback that may be fields of a message, with the latest text first.
-    pub(super) fn named_fields(&self) -> Vec<String> {
+    /// The texts of those blocks, the latest first, and then the feedback.
+    fn present_texts(&self) -> impl Iterator<Item = &Text> {
         let texts = self.since_last_move().iter().rev().flat_map(|block| match block {
             ShownBlock::Plain(Block::Headline(text)) => vec![text],
             ShownBlock::Plain(Block::Prose(prose)) => prose.texts(),
             ShownBlock::Question(question) => vec![&question.predict.ask],
             _ => Vec::new(),
         });
+        texts.chain(self.feedback())
+    }
 
+    /// The indexes of the logs that those texts name.
+    pub(super) fn named_indexes(&self) -> Vec<u64> {
+        self.present_texts().flat_map(|text| named_indexes(&plain(text))).collect()
+    }
+
+    /// The words in those texts that may be fields of a message.
+    pub(super) fn named_fields(&self) -> Vec<String> {
         let mut names = Vec::new();
-        for text in texts.chain(self.feedback()) {
+        for text in self.present_texts() {
             names.extend(field_names(&plain(text)));
             names.extend(text.iter().filter_map(|inline| match inline {
                 Inline::Code(code) => Some(plain(code)),

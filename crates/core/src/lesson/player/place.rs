@@ -8,7 +8,7 @@ use crate::protocol::command::Operation;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
-use crate::session::moves::InvitedMove;
+use crate::session::moves::{InvitedMove, Move};
 use crate::session::{Session, Simulation};
 use crate::sim::action::Action;
 
@@ -88,6 +88,21 @@ impl Player {
     /// The move with which the waiting script begins, if its author hands that to the reader.
     pub(in crate::lesson) fn invited_move(&self, session: &Session) -> Option<InvitedMove> {
         let Pending::Moves(block) = self.pending() else { return None };
+        self.move_in(block, session)
+    }
+
+    /// The display name of the client whose request the reader is about to send.
+    pub(super) fn invited_client(&self, session: &Session) -> Option<String> {
+        let unseen = self.seen.len() - usize::from(matches!(self.pending(), Pending::Moves(_)));
+        let next =
+            (unseen..self.blocks().len()).find(|block| !self.blocks()[*block].is_setting())?;
+        match self.move_in(next, session)?.action {
+            Move::Request { client, .. } => Some(session.display_name(&client.to_string())),
+            _ => None,
+        }
+    }
+
+    fn move_in(&self, block: usize, session: &Session) -> Option<InvitedMove> {
         let Block::Scenario(text) = &self.blocks()[block] else { return None };
 
         let mut lines = statements(text).map(|(_, line)| parse_statement(line).ok());

@@ -9,7 +9,7 @@ use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::target::Target;
 use crate::render::{Frame, Shape};
-use crate::scenario::drawing::PictureKind;
+use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::subject::Subject;
 use crate::session::Session;
@@ -119,6 +119,16 @@ impl Description {
         self.off_script(Parts::BASIC.and(Parts::of(&[Part::Answers])))
     }
 
+    /// The choice with which a lab, or a link to it, draws the parts of this picture too. The full picture needs none.
+    pub fn as_viewers_choice(&self) -> Option<PictureChoice> {
+        let own = self.plain.as_ref()?.settings.parts;
+        let mut choice = PictureChoice::of_kind(PictureKind::Plain);
+        for (part, _) in Part::NAMED.iter().filter(|(part, _)| !Parts::PLAIN.has(*part)) {
+            choice.parts.set(*part, own.has(*part));
+        }
+        Some(choice)
+    }
+
     /// Displays these words under other names, and draws these clients as people.
     pub(crate) fn set_names(&mut self, words: Vec<(String, String)>, people: Vec<String>) {
         if let Some(Plain { settings, .. }) = &mut self.plain {
@@ -149,6 +159,8 @@ impl Description {
             settings.parts.set(Part::Count, false);
             settings.reserved.absent.clear();
             settings.variables.clear();
+            settings.named_indexes.clear();
+            settings.invited_client = None;
             settings.highlighted.clear();
             settings.hidden_nodes.clear();
         }

@@ -71,8 +71,7 @@ pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
     scene.extras.settings.parts.set(Part::Indexes, has_indexes);
     session.add_plain_contents(scene);
 
-    let names = scene.extras.contents.names.iter().map(|name| words::named(scene, name));
-    scene.extras.contents.names = names.collect();
+    scene.extras.contents.words = session.renamed_words();
     scene.extras.contents.node_marks = mentions::marks(scene);
     PAINTER
 }

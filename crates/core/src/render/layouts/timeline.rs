@@ -13,6 +13,7 @@ pub mod scale;
 pub mod stops;
 
 use super::stage;
+use crate::language::displayed;
 use crate::language::{lookup, tr};
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
@@ -156,9 +157,11 @@ fn with_leaders(
     draw: &dyn Fn(TimelineData) -> Timeline,
 ) -> Timeline {
     let leads = |(glyph, _): &(Glyph, &str)| *glyph == Glyph::Hexagon;
+    // A label can be the name alone, which no placeholder would replace.
+    let names = Vec::from_iter(scene.names().iter().map(|name| displayed(name)));
     draw(TimelineData {
         has_leaders: scene.roles.iter().any(leads) || !scene.proposers().is_empty(),
-        names: &scene.names(),
+        names: &names,
         records: &session.records(),
         proposers: &scene.proposers(),
         vocabulary: scene.vocabulary,

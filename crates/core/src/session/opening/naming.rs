@@ -19,8 +19,12 @@ pub(super) fn read(scenario: &Scenario, cluster: &Cluster) -> Result<Naming, Dia
         if naming.is_empty() {
             continue;
         }
+
+        // The earlier lines have been checked already, and there can be thousands of them.
+        let mut added = Naming::default();
+        added.read(statement)?;
         let problem =
-            mismatch(&naming, &nodes, cluster).or_else(|| misuse(&naming, &nodes, statement));
+            mismatch(&added, &nodes, cluster).or_else(|| misuse(&naming, &nodes, statement));
         if let Some(message) = problem {
             return Err(Diagnostic::of_line(line, message));
         }
@@ -72,9 +76,7 @@ fn mismatch(naming: &Naming, nodes: &[String], cluster: &Cluster) -> Option<Stri
 /// The advice for a statement in which a display name or a label looks like a node's name.
 fn misuse(naming: &Naming, nodes: &[String], statement: &Statement) -> Option<String> {
     // A role such as `primary` counts too, because it would silently stand for another node.
-    let names = naming.names.iter().map(|(_, name)| name);
-    let aliases = Vec::from_iter(names.chain(naming.groups.iter().map(|(label, _)| label)));
-    let is_alias = |name: &String| !nodes.contains(name) && aliases.contains(&name);
+    let is_alias = |name: &String| !nodes.contains(name) && naming.is_name_or_label(name);
     if !statement.clone().nodes_mut().iter().any(|it| is_alias(&it.text)) {
         return None;
     }

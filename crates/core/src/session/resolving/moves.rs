@@ -103,14 +103,37 @@ impl Move {
         Some(sides)
     }
 
+    /// The same, if one line can stand for it: all of its links are connected, and each runs from one side to the other.
+    #[doc(hidden)]
+    pub fn two_sides(&self) -> Option<[NodeSet; 2]> {
+        let (Move::Cut(links) | Move::Heal(links)) = self else { return None };
+        let ends = || links.iter().flat_map(|(from, to)| [(*from, *to), (*to, *from)]);
+        let across = |side: NodeSet| -> NodeSet {
+            ends().filter(|(end, _)| side.contains(*end)).map(|(_, other)| other).collect()
+        };
+
+        // Some links between the sides may be cut already, so a side can take several rounds to find.
+        let mut near = NodeSet::from(links.first()?.0);
+        while across(across(near)) != near {
+            near = across(across(near));
+        }
+
+        let far = across(near);
+        let is_covered = ends().all(|(end, _)| (near | far).contains(end));
+        if !is_covered || !(near & far).is_empty() {
+            return None;
+        }
+        Some(if near.len() <= far.len() { [near, far] } else { [far, near] })
+    }
+
     /// The node that it cuts off from several others.
     fn isolated(&self) -> Option<NodeId> {
-        let [few, many] = self.sides()?;
+        let [few, many] = self.two_sides()?;
         few.iter().next().filter(|_| few.len() == 1 && many.len() > 1)
     }
 
     fn is_one_link(&self) -> bool {
-        self.sides().is_some_and(|[_, many]| many.len() == 1)
+        self.two_sides().is_some_and(|[_, many]| many.len() == 1)
     }
 
     /// Its name on a button.

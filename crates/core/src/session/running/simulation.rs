@@ -53,6 +53,11 @@ pub trait Simulation {
     /// A hash of the current state.
     fn fingerprint(&self) -> u64;
 
+    /// The session, if this is a single cluster.
+    #[doc(hidden)]
+    fn as_session(&self) -> Option<&Session> {
+        None
+    }
     /// Adds a lesson's display names to those of the scenario.
     #[doc(hidden)]
     fn add_names(&mut self, _names: &[(String, String)]) {}
@@ -64,6 +69,9 @@ pub trait Simulation {
 }
 
 impl Simulation for Session {
+    fn as_session(&self) -> Option<&Session> {
+        Some(self)
+    }
     fn add_names(&mut self, names: &[(String, String)]) {
         self.add_display_names(names);
     }

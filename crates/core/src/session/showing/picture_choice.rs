@@ -17,30 +17,49 @@ impl Session {
     /// True if the scenario says anything about its picture, or the viewer wants the plain one.
     #[doc(hidden)]
     pub fn chooses_picture(&self) -> bool {
-        self.naming.viewers_choice == Some(PictureKind::Plain)
-            || self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
+        self.viewers_kind() == Some(PictureKind::Plain) || self.has_drawing_lines()
+    }
+
+    fn has_drawing_lines(&self) -> bool {
+        self.annotations().iter().any(|(_, kind, _)| kind.is_drawing())
+    }
+
+    fn viewers_kind(&self) -> Option<PictureKind> {
+        Some(self.naming.viewers_choice?.kind)
     }
 
     /// Ignores what the scenario says about its picture.
     #[doc(hidden)]
     pub fn use_full_picture(&mut self) {
-        self.override_picture(Some(PictureKind::Full));
+        self.override_picture(Some(PictureChoice::of_kind(PictureKind::Full)));
     }
 
     /// Draws the cluster with the full or the plain picture, whatever the scenario says, or lets the scenario decide again.
     #[doc(hidden)]
-    pub fn override_picture(&mut self, kind: Option<PictureKind>) {
-        self.naming.viewers_choice = kind;
+    pub fn override_picture(&mut self, choice: Option<PictureChoice>) {
+        self.naming.viewers_choice = choice;
     }
 
-    /// Adds display names for those of these words that are nodes or clients, unless the scenario has named them.
+    /// Adds a lesson's display names. Those of the scenario come first.
     pub(crate) fn add_display_names(&mut self, names: &[(String, String)]) {
-        for (own, name) in names {
-            let exists = self.world().cluster().node(own).is_some() || client_of(own).is_some();
-            if exists && self.naming.name_of(own).is_none() {
-                self.naming.names.push((own.clone(), name.clone()));
-            }
-        }
+        self.naming.of_lesson = names.iter().cloned().collect();
+    }
+
+    fn is_node_or_client(&self, word: &str) -> bool {
+        self.world().cluster().node(word).is_some() || client_of(word).is_some()
+    }
+
+    /// The nodes and clients that a lesson names.
+    fn named_by_lesson(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.naming.of_lesson.iter().filter(|(word, _)| self.is_node_or_client(word))
+    }
+
+    /// A lesson's names for values and other words. A finished sentence cannot tell the node A from the article, so nodes and
+    /// clients get theirs only through placeholders.
+    #[doc(hidden)]
+    pub fn renamed_words(&self) -> Vec<(String, String)> {
+        let words = self.naming.of_lesson.iter().filter(|(word, _)| !self.is_node_or_client(word));
+        words.map(|(word, name)| (word.clone(), name.clone())).collect()
     }
 
     /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
@@ -48,16 +67,21 @@ impl Session {
     pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
         let chosen = self.authors_picture(caption);
         match self.naming.viewers_choice {
-            Some(PictureKind::Full) => PictureChoice::default(),
-            Some(kind) if chosen.kind == PictureKind::Full => {
-                PictureChoice { kind, parts: FOR_EXPLORING }
+            None => chosen,
+            Some(PictureChoice { kind: PictureKind::Full, .. }) => PictureChoice::default(),
+            // A lesson's names choose no parts, and a link to its run does not have them.
+            Some(wanted) if chosen.kind == PictureKind::Full || !self.has_drawing_lines() => {
+                PictureChoice { parts: wanted.parts.and(FOR_EXPLORING), ..wanted }
             }
-            _ => chosen,
+            Some(wanted) => PictureChoice { parts: chosen.parts.and(wanted.parts), ..chosen },
         }
     }
 
     fn authors_picture(&self, caption: Option<&str>) -> PictureChoice {
-        let mut choice = self.naming.implied_picture();
+        let mut choice = match self.named_by_lesson().next() {
+            Some(_) => PictureChoice { kind: PictureKind::Plain, parts: Parts::PLAIN },
+            None => self.naming.implied_picture(),
+        };
 
         let mut is_past_caption = false;
         let mut is_history = false;
@@ -96,7 +120,7 @@ impl Session {
     /// True if the author shows the clients' history at stops of its own, so that it need not stand below the cluster.
     #[doc(hidden)]
     pub fn has_history_stops(&self) -> bool {
-        self.naming.viewers_choice != Some(PictureKind::Full)
+        self.viewers_kind() != Some(PictureKind::Full)
             && self.pictures().iter().any(|picture| picture.kind == PictureKind::History)
     }
 
@@ -104,18 +128,21 @@ impl Session {
     #[doc(hidden)]
     pub fn use_display_names(&self) -> NameScope {
         // The full picture has room only for the short names, and the sentences must agree with it.
-        if self.naming.names.is_empty() || self.picture(None).kind == PictureKind::Full {
+        let mut names = self.naming.names.iter().chain(self.named_by_lesson()).peekable();
+        if names.peek().is_none() || self.picture(None).kind == PictureKind::Full {
             return NameScope::enter(None);
         }
 
         // A list of nodes is recognized only if all of its names are known.
-        let unchanged =
-            self.world().cluster().names().iter().map(|name| (name.clone(), name.clone()));
-        NameScope::enter(Some(self.naming.names.iter().cloned().chain(unchanged).collect()))
+        let unchanged = self.world().cluster().names().iter().map(|name| (name, name));
+        let all = names.chain(unchanged).map(|(own, name)| (own.clone(), name.clone()));
+        NameScope::enter(Some(all.collect()))
     }
 
+    /// The display name of a node or a client.
     pub(crate) fn display_name(&self, name: &str) -> String {
-        self.naming.name_of(name).unwrap_or(name).to_string()
+        let of_lesson = self.naming.of_lesson.get(name).map(String::as_str);
+        self.naming.name_of(name).or(of_lesson).unwrap_or(name).to_string()
     }
 
     /// The label and the nodes of each of the author's groups.

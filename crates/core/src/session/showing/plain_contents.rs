@@ -29,6 +29,8 @@ pub struct PlainContents {
     pub(crate) restarted: NodeSet,
     /// The links on which a message has changed the subject.
     pub(crate) arrows: Vec<(usize, usize)>,
+    /// The words that get another name in a sentence too.
+    pub(crate) words: Vec<(String, String)>,
     /// How each node looks, for a headline that names it.
     pub node_marks: Vec<NodeMark>,
 }

@@ -3,12 +3,14 @@
 use super::reserved::Reserved;
 use super::scene::Scene;
 use crate::language::lookup;
+use crate::protocol::command::Operation;
 use crate::protocol::profile::Picture;
 use crate::scenario::drawing::PictureKind;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::AnnotationKind;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
+use crate::sim::action::Action;
 
 /// A scenario has no text that explains its notation, so its picture has these labels too.
 pub(crate) const LABELS: Parts = Parts::of(&[Part::Remarks, Part::IdleClients, Part::Requests]);
@@ -26,8 +28,12 @@ pub struct PlainSettings {
     pub(crate) highlighted: Vec<String>,
     pub(crate) hidden_nodes: Vec<String>,
     pub(crate) people: Vec<String>,
+    /// The display name of a client that is drawn although it is idle, because its request comes next.
+    pub(crate) invited_client: Option<String>,
     /// Words of the run, each with the word that is displayed in its place.
     pub(crate) words: Vec<(String, String)>,
+    /// The indexes that the caption names.
+    pub(crate) named_indexes: Vec<u64>,
     /// The entries that the text points at.
     pub(crate) cited_entries: Vec<CitedEntry>,
 }
@@ -44,6 +50,39 @@ pub(crate) fn field_names(text: &str) -> impl Iterator<Item = String> {
     let is_field =
         |word: &&str| word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase);
     text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(is_field).map(str::to_string)
+}
+
+/// The indexes that a text names, as in "slot 2", "indexes 1 and 3" or "entries 2 to 4".
+pub(crate) fn named_indexes(text: &str) -> Vec<u64> {
+    const LONGEST_RANGE: usize = 20;
+    let text = text.to_lowercase().replace('–', " to ");
+    let words =
+        text.split_whitespace().map(|word| word.trim_matches(|sign: char| !sign.is_alphanumeric()));
+    let words = Vec::from_iter(words);
+
+    let mut indexes = Vec::new();
+    for (at, noun) in words.iter().enumerate() {
+        let list = match *noun {
+            "slot" | "index" | "entry" => words.get(at + 1..at + 2).unwrap_or_default(),
+            "slots" | "indexes" | "indices" | "entries" => &words[at + 1..],
+            _ => continue,
+        };
+
+        let (mut previous, mut is_range) = (None, false);
+        for word in list {
+            match (word.parse::<u64>(), previous) {
+                (Ok(index), Some(from)) if is_range => {
+                    indexes.extend((from..=index).take(LONGEST_RANGE));
+                }
+                (Ok(index), _) => indexes.push(index),
+                (Err(_), Some(_)) if ["and", "or", "to", "through"].contains(word) => {}
+                _ => break,
+            }
+            is_range = ["to", "through"].contains(word);
+            previous = word.parse().ok().or(previous);
+        }
+    }
+    indexes
 }
 
 impl Scene {
@@ -74,9 +113,16 @@ impl Session {
             .filter(|(at, kind, _)| kind.is_caption() && at.step == self.position());
         let is_at_stop = captions.clone().next().is_some();
         let is_at_question = captions.clone().any(|(_, kind, _)| *kind == AnnotationKind::Question);
+        let named_indexes = captions.clone().flat_map(|(.., text)| named_indexes(text)).collect();
         let fields = captions.flat_map(|(.., text)| field_names(lookup(text))).collect();
 
-        let mut reserved = Reserved::default();
+        // Finding the longest log of a story would take a replay, so each write of a branch is taken to add an entry.
+        let is_write = |action: &Action| matches!(action, Action::Request { operation, .. } if !matches!(operation, Operation::Get { .. }));
+        let branches = self.history().branches().iter();
+        let writes = branches
+            .map(|branch| branch.actions().iter().filter(|(_, action)| is_write(action)).count());
+        let mut reserved =
+            Reserved { last_index: writes.max().unwrap_or(0) as u64, ..Reserved::default() };
         for picture in self.pictures().iter().filter(|picture| picture.kind == PictureKind::Plain) {
             reserved.parts = reserved.parts.and(picture.parts);
         }
@@ -94,6 +140,19 @@ impl Session {
         parts.set(Part::Answers, !is_at_question);
         parts.set(Part::EntryTerms, chosen.has(Part::Terms));
         parts.set(Part::TermColors, chosen.and(reserved.parts).has(Part::Terms));
-        PlainSettings { parts, reserved, fields, ..PlainSettings::default() }
+        PlainSettings { parts, reserved, fields, named_indexes, ..PlainSettings::default() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::named_indexes;
+
+    #[test]
+    fn a_caption_names_single_indexes_lists_and_ranges() {
+        assert_eq!(named_indexes("B proposes x←2 in slot 2, and a no-op in slot 3."), [2, 3]);
+        assert_eq!(named_indexes("Indexes 1, 3 and 7 are on 2 nodes."), [1, 3, 7]);
+        assert_eq!(named_indexes("They execute slots 2 to 4."), [2, 2, 3, 4]);
+        assert_eq!(named_indexes("Entry 1.2 is in a slot, and entries to 3 nodes too."), [0; 0]);
     }
 }

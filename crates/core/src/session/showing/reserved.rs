@@ -15,6 +15,8 @@ pub(crate) struct Reserved {
     /// The number of commands, and the longest of them.
     pub commands: usize,
     pub longest_command: String,
+    /// The last index that any log reaches.
+    pub last_index: u64,
     /// The names of the servers that are started during the run.
     pub started: Vec<String>,
     /// The names of the nodes that no stop draws.

@@ -4,8 +4,8 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::story::StoryTab;
 use quorarium_core::language::msg;
 use quorarium_core::link::ready::KUBERNETES;
-use quorarium_core::link::{Link, View};
-use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::link::{Link, Query, View};
+use quorarium_core::scenario::drawing::PictureChoice;
 
 /// The error for a run that does not fit in a link.
 pub const TOO_LONG: &str =
@@ -28,11 +28,18 @@ pub struct Address {
     moment: Option<Moment>,
 }
 
+/// The parameters of a lab's address besides those of its run.
+pub(crate) struct Parameters {
+    pub shared: Query,
+    /// Those that only the address bar has.
+    pub local: Query,
+}
+
 /// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint, view, Story tab and question.
 type Moment = (String, u64, u64, u64, Looks, Option<StoryTab>, String);
 
 /// The view, whether the clients' history is shown, and the reader's choice of picture.
-type Looks = (View, Option<bool>, Option<PictureKind>);
+type Looks = (View, Option<bool>, Option<PictureChoice>);
 
 impl Address {
     /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
@@ -126,12 +133,23 @@ impl LabState {
         own.map(|it| self.run.session().to_script(Some(&it.written)))
     }
 
-    /// The parameters that the open panels add to the address, each after a `&`: those of a link, and those of the address bar alone.
-    pub(crate) fn panel_parameters(&self) -> (&str, String) {
-        // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
-        let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
-        let picture = self.view_options.picture.map(|kind| format!("&picture={}", kind.word()));
-        (&self.ask.address, story.unwrap_or_default() + &picture.unwrap_or_default())
+    /// The parameters that say what is on the screen besides the run. The address bar, Share and Embed all get them from here.
+    pub(crate) fn parameters(&self) -> Parameters {
+        let mut shared = Query::parse(&self.ask.address);
+        if let Some(choice) = self.view_options.picture {
+            shared = shared.and(Query::parse(&format!("picture={}", choice.in_address())));
+        }
+
+        // A reload keeps the Story panel open, but a link is for the story's readers.
+        let mut local = Query::default();
+        self.view_options.story.iter().for_each(|tab| local.push("story", tab.name()));
+        Parameters { shared, local }
+    }
+
+    /// True if the address has a question of "Can this happen?".
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn has_question(&self) -> bool {
+        !self.ask.address.is_empty()
     }
 
     /// The part of the lab's address before the `?`.
@@ -149,5 +167,35 @@ impl LabState {
     /// Records that the address bar shows the current branch.
     pub(crate) fn enter_branch(&mut self) {
         self.sharing.address.branch = Some(self.run.shown.branch().to_string());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::web::lab::state::open_session;
+    use quorarium_core::scenario::picture_parts::Part;
+
+    #[test]
+    fn a_link_has_the_picture_and_its_parts_but_not_the_story_panel() {
+        let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());
+        lab.choose_picture(PictureChoice::of_viewer("plain,indexes"));
+        lab.view_options.story = StoryTab::parse("text");
+
+        let Parameters { shared, local } = lab.parameters();
+        assert_eq!(
+            [shared.to_string(), local.to_string()],
+            ["picture=plain,indexes", "story=text"]
+        );
+        let parts = lab.run.session().picture(None).parts;
+        assert!([Part::Indexes, Part::Timers, Part::Terms].into_iter().all(|part| parts.has(part)));
+    }
+
+    #[test]
+    fn a_wrong_value_is_not_called_an_unknown_parameter() {
+        for parameter in ["stop=0", "picture=plain,colors"] {
+            let (_, problems) = Link::parse(parameter);
+            assert!(problems[0].contains("should be"), "{problems:?}");
+        }
     }
 }

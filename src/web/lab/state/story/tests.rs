@@ -433,7 +433,7 @@ fn edits_keep_the_full_picture_that_the_address_asks_for() {
     assert!(!is_full(&file(&story)));
 
     let mut lab = lab();
-    lab.view_options.picture = Some(quorarium_core::scenario::drawing::PictureKind::Full);
+    lab.view_options.picture = quorarium_core::scenario::drawing::PictureChoice::of_viewer("full");
     lab.open_text(&ScenarioText::Given(story.clone()), &Link::default(), Vec::new());
     assert!(is_full(&lab));
 

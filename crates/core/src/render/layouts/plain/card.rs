@@ -128,7 +128,7 @@ pub(super) fn draw(
 
 /// Draws the card below the picture, where it names its sender if there is room for that.
 fn in_dock(plan: &Plan, message: &MessageScene, words: &Words, dock: Bounds) -> Option<Shape> {
-    let sender = named(plan.scene, &displayed(plan.scene.name_of(&message.from)));
+    let sender = displayed(plan.scene.name_of(&message.from));
     let with_sender = Words { name: format!("{sender}: {}", words.name), ..words.clone() };
     let words = [&with_sender, words]
         .into_iter()

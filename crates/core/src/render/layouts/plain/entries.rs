@@ -23,7 +23,8 @@ pub(super) struct Needs {
     pub longest: String,
     /// The number of entries in the longest log.
     pub count: usize,
-    /// The width of the longest command alone, and with its term.
+    /// The longest command, and its width alone and with its term.
+    pub command: String,
     pub value_width: i32,
     pub cell_width: i32,
 }
@@ -59,7 +60,7 @@ impl Needs {
         }
         let longest = texts.into_iter().max_by_key(|it| font.box_width(it)).unwrap_or_default();
         let cell_width = font.box_width(&format!("{number}{command}"));
-        Needs { width: font.box_width(&longest), longest, count, value_width, cell_width }
+        Needs { width: font.box_width(&longest), longest, count, command, value_width, cell_width }
     }
 }
 
@@ -100,7 +101,7 @@ pub(super) struct Log<'s> {
     cells: Vec<&'s LogCell>,
     /// The number of earlier entries that a snapshot has replaced, or that the scene leaves out.
     missing: usize,
-    /// The number of cells up to the one that must be in view, which is the subject or else the last.
+    /// The number of cells up to the one that must be in view, which is the subject, a named index or the last.
     end: usize,
     /// The index of the subject, if the tally counts this node's replica of it.
     counted: Option<u64>,
@@ -129,8 +130,10 @@ impl<'s> Log<'s> {
                     as usize
             }),
         };
-        let end =
-            cells.iter().position(|it| Some(it.index) == subject).map_or(cells.len(), |it| it + 1);
+        let named = scene.extras.settings.named_indexes.iter().min().copied();
+        let in_view = subject.or(named.filter(|_| scene.shows(Part::Indexes)));
+        let end = cells.iter().position(|cell| Some(cell.index) == in_view);
+        let end = end.map_or(cells.len(), |position| position + 1);
         let mut holders = scene.count.iter().flat_map(|count| count.in_all_groups().iter());
         let is_counted = holders.any(|holder| scene.nodes[holder.index()].name == node.name);
         let counted = subject.filter(|_| is_counted);
@@ -164,13 +167,15 @@ impl<'s> Log<'s> {
             }
         }
 
+        if self.cells.is_empty() {
+            let ways = [true, false].map(|is_worded| Vec::from_iter(self.before(0, is_worded)));
+            return ways.into_iter().find(|boxes| fits(boxes)).unwrap_or_default();
+        }
+
         // There is always room for one entry and one count.
         let entry = self.cells[..self.end].last().map(|it| self.boxed(it));
         match self.cells.len() - self.end {
-            0 => fold(self.end.saturating_sub(1) + self.missing, false)
-                .into_iter()
-                .chain(entry)
-                .collect(),
+            0 => self.before(self.end.saturating_sub(1), false).into_iter().chain(entry).collect(),
             later => entry.into_iter().chain(fold(later, false)).collect(),
         }
     }
@@ -178,8 +183,23 @@ impl<'s> Log<'s> {
     fn part(&self, first: usize, length: usize, is_worded: bool) -> Vec<Boxed> {
         let entries = self.cells[first..first + length].iter().map(|it| self.boxed(it));
         let later = fold(self.cells.len() - first - length, false);
-        fold(first + self.missing, is_worded).into_iter().chain(entries).chain(later).collect()
+        self.before(first, is_worded).into_iter().chain(entries).chain(later).collect()
     }
+
+    /// The box that stands for everything before one of the cells.
+    fn before(&self, first: usize, is_worded: bool) -> Option<Boxed> {
+        let covered = self.node.latest_view().map_or(0, |view| view.covered);
+        if first == 0 && self.missing > 0 && self.missing as u64 <= covered {
+            return Some(snapshot(is_worded));
+        }
+        fold(first + self.missing, is_worded)
+    }
+}
+
+/// The box for the entries that a snapshot has replaced.
+pub(super) fn snapshot(is_worded: bool) -> Boxed {
+    let text = if is_worded { tr!("snapshot") } else { "snap" };
+    Boxed { class: "cell snapshot".to_string(), text: text.to_string() }
 }
 
 /// The box that counts entries which are left out.

@@ -2,7 +2,7 @@
 
 use super::entries::{self, Log};
 use super::plan::{GAP, Plan};
-use super::words::{hue, name_of, named};
+use super::words::{hue, name_of, reworded};
 use crate::language::{displayed, lookup, tr};
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
@@ -77,8 +77,8 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         }
         _ => {
             // The longer words name the count's term or ballot.
-            let short = format!("{share} {}", named(scene, &counted.subject()));
-            let long = format!("{share} {}", named(scene, &count::subject(scene, counted)));
+            let short = format!("{share} {}", reworded(scene, &counted.subject()));
+            let long = format!("{share} {}", reworded(scene, &count::subject(scene, counted)));
             let is_known = counted.entry.is_some() || scene.shows(Part::Terms);
             let fits = plan.font.width(&long) <= first_line(plan).width() - 2 * GAP;
             if is_known && fits { long } else { short }
@@ -93,7 +93,7 @@ fn of_entry(plan: &Plan, counted: &Count, entry: &LogCell) -> String {
         format!("{} {}", counted.share(), holders.subject())
     };
     let verdict = verdict(plan, plan.scene.is_decided(entry));
-    let (full, short) = (say(name_of(plan.scene, entry)), say(named(plan.scene, &counted.what)));
+    let (full, short) = (say(name_of(plan.scene, entry)), say(reworded(plan.scene, &counted.what)));
     let room = first_line(plan).width() - 2 * GAP;
     let mut ways = [format!("{full}: {verdict}"), format!("{short}: {verdict}")].into_iter();
     ways.find(|words| plan.font.width(words) <= room).unwrap_or(short)
@@ -122,7 +122,12 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
 
     let parts = match trouble(plan) {
         Some((class, words)) => {
-            vec![font.within(class, second_line(plan), Anchor::Start, &named(plan.scene, &words))]
+            vec![font.within(
+                class,
+                second_line(plan),
+                Anchor::Start,
+                &reworded(plan.scene, &words),
+            )]
         }
         None => key(plan),
     };

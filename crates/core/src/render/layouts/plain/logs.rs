@@ -83,7 +83,7 @@ fn heading(plan: &Plan) -> Option<Shape> {
     let scene = plan.scene;
     let font = plan.font;
     let logs = Bounds { bottom: plan.logs.last()?.1.bottom, ..plan.logs.first()?.1 };
-    if let Some(grid) = plan.grid {
+    if let Some(grid) = &plan.grid {
         return Some(font.numbered("indexes", "logs-title", grid.heading(plan, logs)));
     }
 
@@ -121,9 +121,10 @@ fn row(plan: &Plan, index: usize, place: Bounds) -> Shape {
                 Form::rect(width, height, 80),
             ));
         }
-        parts.extend(
-            plan.grid.map_or_else(|| latest(plan, index, place), |it| it.entries(plan, node)),
-        );
+        parts.extend(match &plan.grid {
+            Some(grid) => grid.entries(plan, node),
+            None => latest(plan, index, place),
+        });
     }
 
     let class = if node.up { "log-row" } else { "log-row crashed" };

@@ -3,7 +3,7 @@
 use super::entries::shows_noops;
 use super::plan::Plan;
 use super::route::Route;
-use super::words::{hue, named};
+use super::words::{hue, reworded};
 use super::{card, footer, network};
 use crate::language::tr;
 use crate::protocol::inspect::LogCell;
@@ -220,5 +220,5 @@ fn token(plan: &Plan, message: &MessageScene, at: Point, ahead: Point) -> Shape 
     let from = scene.name_of(&message.from);
     let way = tr!("from {from} to {to}", from, to = scene.name_of(&message.to));
     let words = tr!("{messages}, in flight {way}", messages = message.card.name, way);
-    shape.labelled("button", named(scene, &words))
+    shape.labelled("button", reworded(scene, &words))
 }

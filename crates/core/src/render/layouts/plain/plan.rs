@@ -4,7 +4,7 @@ use super::grid::Grid;
 use super::obstacle::Obstacle;
 use super::variables::Column;
 use super::walls::Walls;
-use super::words::{Type, named};
+use super::words::{Type, named, reworded};
 use super::{columns, entries, footer, ring, rows, variables};
 use crate::render::parts::layout::{Beside, Bounds, Layout, count, outer_radius, tenths};
 use crate::render::parts::node;
@@ -141,7 +141,9 @@ impl<'a> Plan<'a> {
         });
         plan.logs.retain(|(node, _)| *node < scene.nodes.len());
         let is_shown = |caller: &Caller| {
-            scene.shows(Part::Clients) && (scene.shows(Part::IdleClients) || !caller.is_idle())
+            let is_invited = scene.extras.settings.invited_client.as_ref() == Some(&caller.name);
+            scene.shows(Part::Clients)
+                && (scene.shows(Part::IdleClients) || is_invited || !caller.is_idle())
         };
         let clients =
             std::mem::take(&mut plan.callers).into_iter().zip(std::mem::take(&mut plan.clients));
@@ -183,8 +185,7 @@ impl<'a> Plan<'a> {
         }
 
         let callers = contents.clients.iter().map(|client| Caller {
-            name: named(scene, &client.name),
-            outcome: named(scene, &client.outcome),
+            outcome: reworded(scene, &client.outcome),
             command: named(scene, if scene.shows(Part::Requests) { &client.command } else { "" }),
             ..client.clone()
         });

@@ -141,9 +141,12 @@ impl Polygon {
 
         let usual = plan.font.size * if outline.corners.len() > 3 { 20 } else { 24 } / 10;
         let natural = largest(usual, Bounds { bottom: i32::MAX / 2, ..area }).unwrap_or(least);
+
+        // On a phone, a figure has to fit on the screen together with its caption and its buttons.
+        let spacing = if plan.is_narrow() { SPACING } else { SPACING_NATURAL };
         let heights = Heights {
             least: least_height,
-            natural: outline.height(natural, SPACING_NATURAL).max(least_height),
+            natural: outline.height(natural, spacing).max(least_height),
         };
 
         let (scale, margins) = (outline.scales(radius, area), outline.margins(radius));

@@ -3,7 +3,7 @@
 use super::obstacle::{Obstacle, RING_CLIENTS_MAX, RING_NODES_MAX};
 use super::plan::{ClientPlace, GAP, Plan, SHORT_NAME};
 use super::polygon::{self, Polygon};
-use super::{clients, footer, logs, table, two_sides};
+use super::{clients, footer, grid, logs, table, two_sides};
 use crate::protocol::profile::Picture;
 use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
@@ -60,10 +60,15 @@ pub(super) fn arrange(plan: &mut Plan) -> Result<(), Obstacle> {
 fn table_width(plan: &Plan) -> i32 {
     let usual = (tenths(plan.frame.width) * 2 / 5).max(TABLE_LEAST);
     let has_columns = table::has_variables(plan) || plan.scene.shows(Part::Promises);
+    let is_tall_slide = plan.scene.extras.is_on_slide && 2 * plan.frame.height > plan.frame.width;
     match plan.scene.picture {
         _ if !table::is_needed(plan) => 0,
         Picture::Ballots if !has_columns => {
             logs::width_for(plan, 1).max(plan.font.size * 8).min(usual)
+        }
+        // On a 4:3 slide, the width limits the nodes, so they get what the story's entries do not need.
+        _ if is_tall_slide && !has_columns && plan.scene.reserves(Part::Indexes) => {
+            grid::width_for_story(plan).clamp(TABLE_LEAST, usual)
         }
         _ => usual,
     }

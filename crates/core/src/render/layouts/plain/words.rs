@@ -12,6 +12,9 @@ use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
 
+/// The font size of an entry that has had to shrink from the small type, in tenths of a pixel.
+const COMPACT_SIZE: i32 = 120;
+
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Type {
@@ -149,6 +152,34 @@ impl Type {
         Shape::new(key, &*value.class, at, Form::Group { parts })
     }
 
+    /// The type of an entry that has had to shrink, which `plain-pictures.css` sets too.
+    fn smaller(self) -> Type {
+        Type { size: if self == Type::LARGE { Type::SMALL.size } else { COMPACT_SIZE }, ..self }
+    }
+
+    pub fn compact_width(self, lines: &[&str]) -> i32 {
+        let size = self.smaller().size;
+        lines.iter().map(|line| Font::mono(size).width(line)).max().unwrap_or(0) + size * 2 / 3
+    }
+
+    /// Draws one or two lines of smaller type, in a box that is hardly taller than a usual one.
+    pub fn compact(self, key: String, at: Point, class: &str, lines: &[&str], width: i32) -> Shape {
+        let small = self.smaller();
+        let height = self.box_height().max(count(lines.len()) * small.size + small.size / 2);
+        let mut parts = vec![Shape::new(
+            "back",
+            "c",
+            Point::new(0, -height / 2),
+            Form::rect(width, height, 50),
+        )];
+        for (row, line) in (0..).zip(lines) {
+            let middle = Point::new(width / 2, (2 * row + 1 - count(lines.len())) * small.size / 2);
+            let text = small.text("v", middle, Anchor::Middle, line);
+            parts.push(Shape { key: format!("line{row}"), ..text });
+        }
+        Shape::new(key, format!("{class} compact"), at, Form::Group { parts })
+    }
+
     /// A group at the origin, whose parts get their positions as keys.
     pub fn numbered(self, key: impl Into<String>, class: &str, mut parts: Vec<Shape>) -> Shape {
         for (position, part) in parts.iter_mut().enumerate() {
@@ -235,8 +266,14 @@ pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
     }
 }
 
+/// A value, with the author's display names.
 pub(super) fn named(scene: &Scene, text: &str) -> String {
     renamed(text, &scene.extras.settings.words)
+}
+
+/// The same for a phrase, whose nodes and clients have their display names already.
+pub(super) fn reworded(scene: &Scene, text: &str) -> String {
+    renamed(text, &scene.extras.contents.words)
 }
 
 /// The text, with the author's display names in place of whole words. A display name that is there already stays as it is,

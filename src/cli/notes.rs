@@ -1,0 +1,58 @@
+//! Tells an author what a story's picture cannot show well. A note fails nothing, even with `--strict`.
+
+use super::output::warn;
+use quorarium_core::render::description::Description;
+use quorarium_core::render::{invitation, plain};
+use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::session::Session;
+use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::wording::plural;
+
+/// The width in pixels of a figure in a column of documentation.
+pub const FIGURE_WIDTH: u32 = 688;
+
+/// Prints why a plain picture has fallen back to rows, at the first stop where it has, or else at the present step.
+pub fn on_rows(name: &str, session: &mut Session, width: u32) {
+    if !session.chooses_picture() {
+        return;
+    }
+    let reason = |session: &Session| {
+        let description = Description::of_step(session);
+        let picture = (description.kind == PictureKind::Plain)
+            .then(|| description.assemble(session, session.scene()))?;
+        plain::why_rows(&picture.scene, width)
+    };
+
+    let mut steps = Vec::from_iter(session.stops().iter().map(|stop| stop.step));
+    steps.retain(|step| *step <= session.last_step());
+    let at_stop = steps.into_iter().find_map(|step| session.at_step(step, reason));
+    if let Some(reason) = at_stop.or_else(|| reason(session)) {
+        warn(format!("{name}: note: at {width} px, the nodes are drawn in rows, because {reason}"));
+    }
+}
+
+/// Prints what is wrong with the move that each stop invites.
+pub fn on_invitations(name: &str, session: &mut Session) {
+    let of_stop = |session: &Session| {
+        let invited = session.invited_move()?;
+        Some(invitation::notes(&invited, &Description::of_step(session), session))
+    };
+
+    let mut steps = Vec::from_iter(session.stops().iter().map(|stop| stop.step));
+    steps.retain(|step| *step <= session.last_step());
+    steps.dedup();
+    for note in steps.into_iter().filter_map(|step| session.at_step(step, of_stop)).flatten() {
+        warn(format!("{name}: note: {note}"));
+    }
+}
+
+/// Prints a note if a figure rests at a stop that its story does not have.
+pub fn on_resting_stop(name: &str, number: usize, session: &Session) {
+    let stops = session.story(&Bookmark::of(session).branch).len();
+    if number > stops {
+        let has = plural(stops, "stop");
+        warn(format!(
+            "{name}: note: there is no stop {number}, because this figure has {has}: write `stop: last`, or a lower number"
+        ));
+    }
+}
