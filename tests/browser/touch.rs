@@ -14,8 +14,16 @@ impl Page {
 
     /// Puts a finger on a point of the window, moves it to the right and downward, and lifts it.
     pub async fn swipe(&self, (x, y): (i64, i64), by: (i64, i64)) -> WebDriverResult<()> {
-        let way = (1..=4).map(|part| to(x + by.0 * part / 4, y + by.1 * part / 4));
-        self.touch([vec![to(x, y), down()], way.collect(), vec![wait(), up()]].concat()).await
+        self.trace(&Vec::from_iter((0..=4).map(|part| (x + by.0 * part / 4, y + by.1 * part / 4))))
+            .await
+    }
+
+    /// Puts a finger on the first of these points, moves it through the others, and lifts it.
+    pub async fn trace(&self, points: &[(i64, i64)]) -> WebDriverResult<()> {
+        let mut actions = Vec::from_iter(points.iter().map(|(x, y)| to(*x, *y)));
+        actions.insert(1, down());
+        actions.extend([wait(), up()]);
+        self.touch(actions).await
     }
 
     /// Scrolls to an element, and taps it so many times.

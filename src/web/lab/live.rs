@@ -19,7 +19,7 @@ use super::view::rule_source::{self, Sources};
 use super::view::scrolling::Scrolling;
 use super::view::tags::Tag;
 use super::view::turns::Part;
-use super::view::{client_history, dialogs, run_views};
+use super::view::{client_history, dialogs, run_views, touch};
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
@@ -70,6 +70,7 @@ pub struct LiveLab {
     /// True if only an animation frame has passed since the last refresh.
     has_ticked: bool,
     stage_watch: Option<SizeWatch>,
+    _touch_watch: Option<EventListener>,
     focus: Focus,
     pointer: Pointer,
     _listeners: [EventListener; 7],
@@ -121,6 +122,7 @@ impl LiveLab {
             scrolling: Scrolling::default(),
             has_ticked: false,
             stage_watch: None,
+            _touch_watch: None,
             focus: Focus::default(),
             pointer: Pointer::default(),
             handle,
@@ -170,6 +172,9 @@ impl LiveLab {
     fn take_pointer(&mut self, event: &Event) -> bool {
         self.focus.follows_keys &= event.type_() == "pointermove";
         self.state.playback.hovered = pointer::hovered(event, self.state.playback.hovered);
+        if event.type_() == "pointerdown" {
+            self.pointer.guide = self.guide();
+        }
         match self.pointer.point(
             event,
             &self.drawing,
@@ -254,6 +259,7 @@ impl LiveLab {
                     handle.update_if(LiveLab::measure);
                 }
             };
+            self._touch_watch = stage.as_ref().map(touch::watch);
             self.stage_watch = stage.and_then(|stage| SizeWatch::new(stage, resized));
         }
     }
@@ -444,6 +450,7 @@ impl Playable for LiveLab {
         self.follow_hands();
         self.explain();
         self.pointer.can_cut = self.can_cut();
+        self.pointer.is_embedded = self.handle.page.embedding().is_some();
         let (state, handle) = (&mut self.state, &self.handle);
         state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
         if !self.has_ticked {

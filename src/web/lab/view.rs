@@ -3,7 +3,7 @@
 pub(crate) mod drag;
 pub mod headline;
 #[cfg(any(target_arch = "wasm32", test))]
-mod stroke;
+pub(super) mod stroke;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod acts;
@@ -51,6 +51,8 @@ pub(crate) mod tags;
 pub(super) mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod touch;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod turns;
 #[cfg(target_arch = "wasm32")]

@@ -4,8 +4,11 @@ use super::LiveLab;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::dom_events;
 use crate::web::lab::view::pinning::{self, Anchor};
+use crate::web::lab::view::stroke::Cut;
+use crate::web::lab::view::stroke::guide::Guide;
 use crate::web::lab::view::{run_views, tags};
 use quorarium_core::language::lookup;
+use quorarium_core::render::Point;
 use web_sys::{Event, HtmlElement};
 use yew::prelude::*;
 
@@ -68,13 +71,38 @@ impl LiveLab {
         }
     }
 
+    /// The dotted line on the picture, if there is one.
+    pub(super) fn guide(&self) -> Option<Guide> {
+        if self.state.bubble().is_some() {
+            return None;
+        }
+        let invited = self.invited_tags();
+        let (tag, sides) = self.tags.iter().chain(&invited).find_map(|tag| match &tag.anchor {
+            Anchor::Cut(sides) => Some((tag, sides)),
+            _ => None,
+        })?;
+
+        let ends = pinning::dotted_line(&self.drawing.stage.cast::<HtmlElement>()?, sides)?;
+        let tenths = |pixels: f64| (10.0 * pixels / self.drawing.scale()) as i32;
+
+        let [side, rest] = *sides;
+        let members = self.state.run.shown.scene.nodes_where(|node| node.program.is_none());
+        Some(Guide {
+            ends: ends.map(|(x, y)| Point::new(tenths(x), tenths(y))),
+            cut: Cut { side, rest, is_partition: (members - side - rest).is_empty() },
+            statement: tag.action.strip_prefix("do ")?.to_string(),
+        })
+    }
+
     /// Closes the bubble at a press anywhere but on it or on an object. Returns true if it has closed.
     pub(super) fn dismiss_bubble(&mut self, event: &Event) -> bool {
         let pressed =
             || dom_events::element(event.target())?.closest(".bubble, [data-key]").ok()?;
         let closes =
             event.type_() == "pointerdown" && self.state.bubble().is_some() && pressed().is_none();
-        self.state.view_options.selected.take_if(|_| closes);
+        if closes {
+            self.state.view_options.selected = None;
+        }
         closes
     }
 }

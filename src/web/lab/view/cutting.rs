@@ -48,6 +48,9 @@ pub fn preview(
     let (side, rest) = (names(cut.side), names(cut.rest));
     let words = match cut.is_partition {
         true => tr!("Release to cut off {side}", side),
+        false if cut.rest.len() > 1 => {
+            tr!("Release to cut the links between {side} and {rest}", side, rest)
+        }
         false => tr!("Release to cut the link between {side} and {rest}", side, rest),
     };
     shapes.push(tag(words, stroke, frame));

@@ -21,6 +21,9 @@ pub fn of(state: &LabState, drawing: &Drawing) -> Vec<Tag> {
         return Vec::new();
     }
 
+    // Where nothing happens without a request, a crash would show nothing either.
+    let needs_request = state.run.session().next_due().is_none();
+
     // Each tag points at the node that its action names.
     let tag = |Suggestion { icon, verb, action, .. }, first: Option<Target>| {
         let action = action.ok()?;
@@ -28,7 +31,7 @@ pub fn of(state: &LabState, drawing: &Drawing) -> Vec<Tag> {
         let node = scene.nodes.iter().position(|node| is_named(&node.name)).or(scene.leader());
         let targets = first.into_iter().chain([Target::Node(node.unwrap_or_default())]);
         let (anchor, label) = (Anchor::FirstOf(targets.collect()), verb.to_string());
-        Some(Tag { anchor, icon, label, action, is_main: first.is_none() })
+        Some(Tag { anchor, icon, label, action, is_main: first.is_some() == needs_request })
     };
     // A service takes its requests in the console, which its first sentence points out.
     let request = suggestions(state, false).into_iter().next().filter(|_| scene.service.is_none());
@@ -37,25 +40,25 @@ pub fn of(state: &LabState, drawing: &Drawing) -> Vec<Tag> {
     [tag(crash(state), None), write, cut(scene, drawing)].into_iter().flatten().collect()
 }
 
-/// The tag on a link between members. It prefers a steep link, because a finger has to start its stroke sideways.
+/// The tag of a line that cuts off the leader, or else the first member.
 fn cut(scene: &Scene, drawing: &Drawing) -> Option<Tag> {
     let is_member = |place: usize| scene.nodes[place].program.is_none();
-    let links = drawing.shapes.iter().filter_map(|shape| match shape.key.parse() {
-        Ok(Target::Link(from, to)) if is_member(from) && is_member(to) => Some([from, to]),
+    let node = scene.leader().unwrap_or_default();
+    let peers = drawing.shapes.iter().filter_map(|shape| match shape.key.parse() {
+        Ok(Target::Link(from, to)) if from == node && is_member(to) => Some(to),
+        Ok(Target::Link(from, to)) if to == node && is_member(from) => Some(from),
         _ => None,
     });
-    let is_steep = |ends: &[usize; 2]| {
-        let [from, to] = ends.map(|place| drawing.place(Target::Node(place)).unwrap_or_default());
-        from.y.0.abs_diff(to.y.0) > from.x.0.abs_diff(to.x.0)
-    };
+    let peers: NodeSet = peers.map(|place| NodeId(place as u8)).collect();
+    if peers.is_empty() {
+        return None;
+    }
 
-    let ends = links.max_by_key(is_steep)?;
-    let [from, to] = ends.map(|place| &scene.nodes[place].name);
     Some(Tag {
-        anchor: Anchor::Cut(ends.map(|place| NodeSet::from(NodeId(place as u8)))),
+        anchor: Anchor::Cut([NodeId(node as u8).into(), peers]),
         icon: icon::SCISSORS,
         label: tr!("Drag to cut").to_string(),
-        action: format!("do cut {from}-{to}"),
+        action: format!("do isolate {}", scene.nodes[node].name),
         is_main: false,
     })
 }

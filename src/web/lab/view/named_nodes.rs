@@ -8,6 +8,11 @@ use yew::prelude::*;
 /// The most letters that stand inside a shape. A longer name follows its shape.
 const LETTERS_INSIDE: usize = 2;
 
+/// The punctuation that belongs to the following word, and to the preceding one.
+const OPENING: [char; 6] = ['(', '“', '„', '¿', '¡', '（'];
+const CLOSING: [char; 16] =
+    ['.', ',', ':', ';', '?', '!', ')', '”', '。', '，', '、', '：', '；', '？', '！', '）'];
+
 pub fn with_marks(text: &str, marks: &[NodeMark]) -> Html {
     piece(text, 0..text.len(), &mentions(text, marks))
 }
@@ -19,10 +24,18 @@ pub fn piece(text: &str, Range { mut start, end }: Range<usize>, mentions: &[Men
         if start <= range.start && range.end <= end {
             let is_long = mark.name.chars().count() > LETTERS_INSIDE;
             let class = format!("node-name {}{}", mark.class, if is_long { " long" } else { "" });
-            parts.push(
-                html! { <>{ &text[start..range.start] }<span {class}>{ &mark.name }</span></> },
-            );
-            start = range.end;
+
+            // A line may break on either side of a shape, which would leave its punctuation alone.
+            let before = text[start..range.start].trim_end_matches(OPENING);
+            let after = text[range.end..end].trim_start_matches(CLOSING);
+            let (first, last) = (start + before.len(), end - after.len());
+            parts.push(html! {
+                <>
+                    { before }
+                    <span class="unbroken">{ &text[first..range.start] }<span {class}>{ &mark.name }</span>{ &text[range.end..last] }</span>
+                </>
+            });
+            start = last;
         }
     }
     html! { <>{ for parts }{ &text[start..end] }</> }

@@ -84,7 +84,9 @@ pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>,
             Anchor::Cut(sides) => stage.border(sides).map_or(Vec::new(), |ends| {
                 if let Some(line) = element.previous_element_sibling() {
                     stretch(&line, &ends);
+                    // The line ends outside the cluster, where other words may begin.
                     obstacles.push(stage.area(&line));
+                    obstacles.extend(areas("svg text"));
                 }
                 ends.to_vec()
             }),
@@ -103,6 +105,11 @@ pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>,
             obstacles.push(area);
         }
     }
+}
+
+/// The ends of the dotted line between two sides, in the stage's own pixels.
+pub fn dotted_line(stage: &HtmlElement, sides: &[NodeSet; 2]) -> Option<[(f64, f64); 2]> {
+    Some(Stage(stage).border(sides)?.map(|end| (end.x, end.y)))
 }
 
 struct Stage<'a>(&'a HtmlElement);
@@ -148,9 +155,14 @@ impl Stage<'_> {
             false => (to.x - from.x, to.y - from.y),
         };
 
+        // No stroke could start at an end that lies outside the stage.
+        let within = |at: f64, room: i32| at.min(f64::from(room) - MARGIN).max(MARGIN);
         let beyond = |end: Area, sign: f64| {
             let share = sign * OVERHANG / length(x, y).max(1.0);
-            Area::point(end.x + x * share, end.y + y * share)
+            Area::point(
+                within(end.x + x * share, self.0.offset_width()),
+                within(end.y + y * share, self.0.offset_height()),
+            )
         };
         Some([beyond(from, -1.0), beyond(to, 1.0)])
     }

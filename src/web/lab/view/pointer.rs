@@ -1,12 +1,14 @@
 //! Handles pointer gestures: dragging a message, drawing a stroke across links, and swiping.
 
-use super::cutting;
 use super::drag::{self, Dragged};
 use super::drawing::Drawing;
-use super::stroke::Cut;
+use super::stroke::guide::Guide;
+use super::stroke::{Cut, is_loop, whole_length};
+use super::{cutting, touch};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::{browser, dom_events};
+use gloo_events::EventListener;
 use quorarium_core::render::target::Target;
 use quorarium_core::render::{Point, Shape};
 use quorarium_core::session::scene::{MessageEnd, MessageScene, Scene};
@@ -17,6 +19,10 @@ use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 pub struct Pointer {
     /// True if a stroke cuts links, and a click heals them.
     pub can_cut: bool,
+    /// True in an embed, which cannot tell whether the page around it scrolls.
+    pub is_embedded: bool,
+    /// The dotted line that was on the picture at the latest press.
+    pub guide: Option<Guide>,
     drag: Option<Drag>,
     touch: Option<Touch>,
     /// Set when a drag ends, so that the click event that the browser sends next is ignored.
@@ -25,9 +31,23 @@ pub struct Pointer {
 
 /// A drag in progress, and the path that the pointer has taken.
 struct Drag {
-    /// The message being dragged, or `None` if the pointer is drawing a stroke.
+    /// The message on which it began, unless it can only be a stroke.
     message: Option<u64>,
     line: Vec<Point>,
+    /// The dotted line that it may follow, and whether it began on that line's tag.
+    guide: Option<Guide>,
+    is_from_tag: bool,
+    can_cut: bool,
+    touched: Element,
+    /// Keeps the browser from scrolling with its finger.
+    hold: Option<EventListener>,
+}
+
+/// What a drag does if it ends now.
+enum Meaning<'d> {
+    Message(u64),
+    Invited(&'d Guide),
+    Stroke(Option<Cut>),
 }
 
 /// Where a touch began on the step's description, in window pixels.
@@ -39,6 +59,9 @@ const SWIPE: i32 = 40;
 
 /// A shorter stroke, in tenths of a pixel, is a tap on a link by a finger that slipped.
 const STROKE_LEAST: i32 = 160;
+
+/// A longer drag that divides the nodes may be a stroke. Half of this would have dropped the message on which it began.
+const MESSAGE_DRAG_MAX: i32 = 1_200;
 
 impl Touch {
     fn begin(pointer: &PointerEvent) -> Option<Touch> {
@@ -74,12 +97,40 @@ impl Drag {
         self.line.iter().all(|at| far(at) < least)
     }
 
+    fn meaning(&self, shapes: &[Shape], state: &LabState) -> Meaning<'_> {
+        if let Some(guide) = &self.guide
+            && guide.is_followed_by(&self.line, self.is_from_tag)
+        {
+            return Meaning::Invited(guide);
+        }
+
+        let (scene, cluster) = (&state.run.shown.scene, state.run.session().world().cluster());
+        let cut = || Cut::of(&self.line, shapes, scene, cluster);
+        let Some(number) = self.message else { return Meaning::Stroke(cut()) };
+
+        // A ring does not move a message anywhere, so it may start on any.
+        let is_long = whole_length(&self.line) > MESSAGE_DRAG_MAX;
+        if self.can_cut
+            && is_long
+            && (is_heartbeat(number, scene) || is_loop(&self.line))
+            && let Some(cut) = cut().filter(|cut| cut.is_partition)
+        {
+            return Meaning::Stroke(Some(cut));
+        }
+        Meaning::Message(number)
+    }
+
     /// Moves the dragged message with the pointer, or previews the stroke.
     fn show(&self, shapes: &mut Vec<Shape>, drawing: &Drawing, state: &LabState) {
-        let Some(number) = self.message else {
-            let (cut, scene) = (self.cut(shapes, state), &state.run.shown.scene);
-            return cutting::preview(shapes, &self.line, cut, scene, drawing.frame);
+        let cut = match self.meaning(shapes, state) {
+            Meaning::Message(number) => return self.move_message(number, shapes),
+            Meaning::Invited(guide) => Some(guide.cut),
+            Meaning::Stroke(cut) => cut,
         };
+        cutting::preview(shapes, &self.line, cut, &state.run.shown.scene, drawing.frame);
+    }
+
+    fn move_message(&self, number: u64, shapes: &mut [Shape]) {
         let key = Target::Message(number).to_string();
         if let Some(shape) = shapes.iter_mut().find(|shape| shape.key == key) {
             let by = self.by();
@@ -138,7 +189,7 @@ impl Pointer {
             kind if kind == "pointercancel" || !pointer.is_primary() => self.cancel(),
             "pointerdown" => {
                 self.ignores_click = false;
-                self.drag = begin(pointer, drawing, zoom, self.can_cut);
+                self.drag = self.begin(pointer, drawing, zoom, state);
                 self.touch = Touch::begin(pointer);
                 Pointed::Nothing
             }
@@ -147,6 +198,12 @@ impl Pointer {
                 drag.line.extend(place(pointer, drawing, zoom));
                 if drag.is_press() {
                     return Pointed::Nothing;
+                }
+
+                // Chromium leaves a finger that starts sideways to the page, but WebKit takes it as soon as it turns.
+                let by = drag.by();
+                if drag.hold.is_none() && by.x.0.abs() > by.y.0.abs() {
+                    drag.hold = Some(touch::keep(&drag.touched));
                 }
 
                 // The click that ends the drag then goes to the stage, and not to whatever lies under the pointer.
@@ -192,22 +249,60 @@ pub fn claims_escape(event: &Event) -> bool {
     is_claimed
 }
 
-/// The things on the stage on which no stroke starts.
-const NO_STROKE: &str = "[data-key^=node-], .drop-message, button, a, [role=dialog]";
+/// The things on the stage on which no stroke starts, unless the dotted line crosses them.
+const NO_STROKE: &str = "[data-key^=node-], button:not(.move-tag), a, [role=dialog]";
 
-fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64, can_cut: bool) -> Option<Drag> {
-    let stage = drawing.stage.cast::<Element>()?;
-    let target = dom_events::element(pointer.target())?;
-    if pointer.button() != 0 || !stage.contains(Some(&target)) {
-        return None;
+impl Pointer {
+    fn begin(
+        &self,
+        pointer: &PointerEvent,
+        drawing: &Drawing,
+        zoom: f64,
+        state: &LabState,
+    ) -> Option<Drag> {
+        let stage = drawing.stage.cast::<Element>()?;
+        let touched = dom_events::element(pointer.target())?;
+        if pointer.button() != 0 || !stage.contains(Some(&touched)) {
+            return None;
+        }
+
+        let at = place(pointer, drawing, zoom)?;
+        let is_on = |selector| touched.closest(selector).is_ok_and(|found| found.is_some());
+        let guide = self.guide.clone().filter(|_| self.can_cut);
+        let is_on_line = guide.as_ref().is_some_and(|guide| guide.is_under(at));
+
+        // Heartbeats keep passing under the hand of a reader who is aiming at the links.
+        let pressed = dom_events::key_of(pointer.target()).and_then(|key| key.parse().ok());
+        let is_passing = |number: &u64| {
+            state.playback.is_running() && is_heartbeat(*number, &state.run.shown.scene)
+        };
+        let message = pressed.and_then(Target::message);
+        let message = message.filter(|number| !(self.can_cut && is_passing(number)));
+        let starts_stroke = self.can_cut && (is_on_line || !is_on(NO_STROKE));
+        if message.is_none() && !starts_stroke {
+            return None;
+        }
+
+        // The reader of an embed is scrolling through the page around it, so only an invitation takes their finger.
+        let is_invited = is_on_line || is_on(".move-tag");
+        let keeps_finger =
+            is_invited || (!self.is_embedded && (message.is_some() || !touch::can_scroll(&stage)));
+        Some(Drag {
+            message,
+            line: vec![at],
+            guide,
+            is_from_tag: is_on(".cut-here + .move-tag"),
+            can_cut: self.can_cut,
+            hold: keeps_finger.then(|| touch::keep(&touched)),
+            touched,
+        })
     }
-    let pressed = dom_events::key_of(pointer.target()).and_then(|key| key.parse().ok());
-    let message = match pressed {
-        Some(Target::Message(number)) => Some(number),
-        _ if can_cut && target.closest(NO_STROKE).ok()?.is_none() => None,
-        _ => return None,
-    };
-    Some(Drag { message, line: vec![place(pointer, drawing, zoom)?] })
+}
+
+/// True for a heartbeat, and for a message that has arrived and only finishes its movement.
+fn is_heartbeat(number: u64, scene: &Scene) -> bool {
+    let message = scene.messages.iter().find(|message| message.number == number);
+    message.is_none_or(|message| message.card.is_heartbeat)
 }
 
 /// The pointer's position in stage coordinates.
@@ -222,9 +317,10 @@ impl Drag {
     /// Converts the drag to a scenario statement.
     fn statement(&self, drawing: &Drawing, state: &LabState) -> Option<String> {
         let scene = &state.run.shown.scene;
-        match self.message {
-            Some(number) => self.of_message(number, drawing, scene),
-            None => Some(self.cut(&drawing.shapes, state)?.statement(scene)),
+        match self.meaning(&drawing.shapes, state) {
+            Meaning::Message(number) => self.of_message(number, drawing, scene),
+            Meaning::Invited(guide) => Some(guide.statement.clone()),
+            Meaning::Stroke(cut) => Some(cut?.statement(scene)),
         }
     }
 
@@ -248,10 +344,5 @@ impl Drag {
             Dragged::Delay(length) => Some(format!("delay #{number} by {length}")),
             Dragged::Nothing => None,
         }
-    }
-
-    /// What the stroke cuts in a picture.
-    fn cut(&self, shapes: &[Shape], state: &LabState) -> Option<Cut> {
-        Cut::of(&self.line, shapes, &state.run.shown.scene, state.run.session().world().cluster())
     }
 }

@@ -135,6 +135,7 @@ fn controls(state: &LabState) -> Html {
     }
     let place = Place::of(state);
     let is_what_if = state.reader.has_left();
+    let is_invitation = state.hands_on.invited.is_some() && !is_what_if;
     let (label, next) = match (&state.hands_on.invited, place.next()) {
         _ if is_what_if => {
             (html! { <>{ icon(icon::RETURN) }{ tr!("Back to the story") }</> }, Command::Return)
@@ -152,7 +153,7 @@ fn controls(state: &LabState) -> Html {
             <button type="button" class="btn go-back" aria-disabled={(place.previous().is_none() && !is_what_if).then_some("true")} data-do={Command::Back}>
                 { icon(icon::LEFT) }{ tr!("Back") }
             </button>
-            <button type="button" class="btn pri go-on" data-do={next}>{ label }</button>
+            <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
             if state.view_options.can_present {

@@ -1,5 +1,6 @@
 //! Finds what a stroke across the picture cuts: one link, or the partition that matches the stroke best.
 
+pub mod guide;
 #[cfg(test)]
 mod tests;
 
@@ -18,7 +19,7 @@ const PIECES: i32 = 8;
 /// What a stroke cuts: the links between two sets of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cut {
-    /// The smaller side of a partition, or one end of a link.
+    /// The smaller side of a partition, or one end of each link.
     pub side: NodeSet,
     pub rest: NodeSet,
     pub is_partition: bool,
@@ -117,13 +118,26 @@ fn best_side(
     sides.map(|side| (side, errors(side))).min_by_key(|(_, errors)| *errors)
 }
 
+/// The length of a stroke along all of its bends.
+pub fn whole_length(stroke: &[Point]) -> i32 {
+    let of_piece =
+        |piece: &[Point]| length(piece[1].x.0 - piece[0].x.0, piece[1].y.0 - piece[0].y.0);
+    stroke.windows(2).map(of_piece).sum()
+}
+
+/// True if a stroke ends about where it began.
+pub fn is_loop(stroke: &[Point]) -> bool {
+    let [first, .., last] = *stroke else { return false };
+    LOOP_RATIO * whole_length(&[first, last]) < whole_length(stroke)
+}
+
 /// Closes the gap that a hand leaves in a loop.
 fn closed_if_loop(stroke: &[Point]) -> Vec<Point> {
-    let distance = |from: &Point, to: &Point| length(to.x.0 - from.x.0, to.y.0 - from.y.0);
-    let whole: i32 = stroke.windows(2).map(|piece| distance(&piece[0], &piece[1])).sum();
-    let ends = stroke.first().zip(stroke.last());
-    let closing = ends.filter(|(first, last)| LOOP_RATIO * distance(first, last) < whole);
-    stroke.iter().chain(closing.map(|(first, _)| first)).copied().collect()
+    let mut closed = stroke.to_vec();
+    if is_loop(stroke) {
+        closed.push(stroke[0]);
+    }
+    closed
 }
 
 /// Points along a drawn link, which is a line or a single Bézier curve.

@@ -25,8 +25,12 @@ pub fn of_invitation(invited: &InvitedMove, scene: &Scene) -> Vec<Tag> {
         Move::Crash(node) => (at_node(node.index()), tr!("Crash")),
         Move::Restart(node) => (at_node(node.index()), tr!("Restart")),
         Move::Timeout(node) => (at_node(node.index()), tr!("Time out")),
-        Move::Cut(_) if let Some(sides) = invited.action.sides() => {
+        Move::Cut(_) if let Some(sides) = invited.action.two_sides() => {
             (Anchor::Cut(sides), tr!("Drag to cut"))
+        }
+        // No line stands for these links, so the tag is only a button.
+        Move::Cut(_) if let Some(sides) = invited.action.sides() => {
+            (Anchor::Between(sides), &*invited.label)
         }
         Move::Heal(_) if let Some(sides) = invited.action.sides() => {
             (Anchor::Between(sides), tr!("Heal"))
