@@ -188,6 +188,7 @@ fn a_swipe_on_an_embed_scrolls_its_host_unless_it_starts_on_the_invitation() {
 }
 
 #[test]
+#[expect(clippy::disallowed_methods, reason = "a finger need not be exact")]
 fn a_ring_isolates_its_node_from_any_angle() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

@@ -184,7 +184,7 @@ fn rows(session: &Session) -> Vec<Row> {
         .iter()
         .flat_map(|(label, nodes)| nodes.iter().map(|it| (it.as_str(), Some(label.clone()))));
     let members = scene.members().map(|it| (it.name.as_str(), Some(String::new())));
-    let others = ["c1", "c2"].into_iter().chain(naming.names.iter().map(|(own, _)| own.as_str()));
+    let others = ["c1", "c2"].into_iter().chain(naming.names.keys().map(String::as_str));
 
     let mut rows: Vec<Row> = Vec::new();
     for (own, group) in grouped.chain(members).chain(others.map(|it| (it, None))) {
