@@ -137,7 +137,10 @@ fn an_overwritten_entry_goes_back_to_the_crash_of_its_leader() {
 fn a_truncation_an_old_entry_and_a_blocked_participant_begin_with_their_rule() {
     let mut truncated = preset("zab", "truncate");
     truncated.seek(57);
-    assert_answer(&truncated, &["C discards 1.1 and 1.2. 1.1 is not part of the history"]);
+    assert_answer(
+        &truncated,
+        &["C discards 1.1 and 1.2. \"mkdir\" (1.1) is not part of the history"],
+    );
     assert_eq!(causes(&truncated, EventKind::Cut), 1);
 
     let old = run(

@@ -114,7 +114,7 @@ fn every_protocol_reports_its_losses() {
             "A's uncommitted entry is overwritten.",
         ),
         (lab(&overwrite("etcd", "put x")), "A's uncommitted entry is overwritten."),
-        (preset("zab", "truncate"), "C discards 1.1 and 1.2."),
+        (preset("zab", "truncate"), "C discards 1.1 and 1.2, starting with \"mkdir\"."),
         (preset("zookeeper", "paused-holder"), "c1's session expired."),
         (
             lab(

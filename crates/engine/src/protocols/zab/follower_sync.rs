@@ -122,8 +122,7 @@ impl Zab {
         let first = history.get(kept + 1).map(|transaction| transaction.zxid);
         let entry =
             history.get(kept + 1).map(|lost| Named(&lost.command, msg!("entry"), Some(kept + 1)));
-        let is_alone = history.len() == kept + 1;
-        out.cite(&DROP_UNKNOWN, facts![dropped, first, leader, entry, is_alone]);
+        out.cite(&DROP_UNKNOWN, facts![dropped, first, leader, entry]);
         out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
     }
 

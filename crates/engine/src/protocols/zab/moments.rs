@@ -290,7 +290,8 @@ fn discards(now: &Present<Zab>, step: &LastStep) -> Option<KeyMoment> {
         .previous
         .is_some_and(|it| it.rule == &DROP_UNKNOWN && it.fact("first") == cited.fact("first"));
 
-    let says = match cited.fact("is_alone") == Some(&Value::Bool(true)) {
+    let is_alone = cited.fact("dropped")?.to_string() == first.to_string();
+    let says = match is_alone {
         true => msg!("{me} discards {entry} ({dropped})."),
         false => msg!("{me} discards {dropped}, starting with {entry}."),
     };

@@ -233,7 +233,7 @@ rules! {
         "During synchronization, a follower replaces its own history with the leader's history. The follower discards any transaction that the leader lacks, because such a transaction was never committed.",
         ["history := the leader's history", "ZooKeeper: send TRUNC or SNAP before any transactions"],
         what "{me} discards {dropped|nothing}.",
-        why "{first|} is not part of the history that {me} must adopt from {leader}.",
+        why "{entry|} ({first|}) is not part of the history that {me} must adopt from {leader}.",
         claims [is discarded(me, dropped)];
     PERSIST_BEFORE_ACK_LEADER = "persist-before-ack-leader", "Zab, Phase 2, step f.2.1", safety(&["ack_newleader_before_persist"], "Initial History Complete"),
         "A follower acknowledges NEWLEADER only after persisting the leader's history. Otherwise, a crash could lose transactions that the leader relies on (ZOOKEEPER-3911, ZOOKEEPER-4646).",
