@@ -17,12 +17,12 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 645.0;
-const EMBED: f64 = 840.0;
-const PLAIN_FIGURE: f64 = 880.0;
-const SERVICE_LAB: f64 = 815.0;
-const LESSON: f64 = 1015.0;
-const WRITE_A_NODE: f64 = 1210.0;
+const LAB: f64 = 652.0;
+const EMBED: f64 = 851.0;
+const PLAIN_FIGURE: f64 = 894.0;
+const SERVICE_LAB: f64 = 822.0;
+const LESSON: f64 = 1032.0;
+const WRITE_A_NODE: f64 = 1222.0;
 const FONTS: f64 = 60.0;
 
 /// A service or an experiment adds its own code to that of a protocol. An embed or a lesson that

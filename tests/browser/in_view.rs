@@ -57,7 +57,7 @@ fn a_proof_and_a_hint_keep_their_picture_on_a_phone() {
     browser.run(async |page| {
         page.as_still_phone().await?;
         let has_picture =
-            "document.querySelector('.scene .stage').getBoundingClientRect().top >= 0";
+            "(({ top, height }) => top >= 0 && height > 250)(document.querySelector('.scene .stage').getBoundingClientRect())";
 
         page.open("#/learn/paxos-keep-the-value/4").await?;
         page.continue_until("li.present:nth-child(2)").await?;

@@ -3,9 +3,10 @@
 use std::f64::consts::TAU;
 use std::fs;
 
+use miniz_oxide::inflate::decompress_to_vec;
 use quorarium::lesson::collection::lesson_stem;
 use quorarium::lesson::{Block, compile};
-use quorarium::link::Link;
+use quorarium::link::{Link, Source};
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -81,21 +82,20 @@ impl Page {
 
     /// The first cut of the run in the address. The words on the screen are no help, because they move on while the lab plays.
     async fn first_cut(&self) -> WebDriverResult<String> {
-        let is_found = "(() => {
-            const packed = /[?&]s=1([\\w-]+)/.exec(location.hash)?.[1].replaceAll('-', '+').replaceAll('_', '/') ?? '';
-            const bytes = new Blob([Uint8Array.from(atob(packed), letter => letter.charCodeAt(0))]);
-            new Response(bytes.stream().pipeThrough(new DecompressionStream('deflate-raw'))).text()
-                .then(text => window.firstCut = /(partition|isolate|cut) .*/.exec(text)?.[0], () => {});
-            return window.firstCut;
-        })()";
-        self.evaluate("window.firstCut = null").await?;
-        self.until("a cut in the address", is_found).await?;
-        self.evaluate("window.firstCut").await?.convert()
+        self.until("a run in the address", "/[?&]s=/.test(location.hash)").await?;
+        let query: String = self.evaluate("return location.hash.split('?')[1]").await?.convert()?;
+        let Some(Source::Packed(bytes)) = Link::parse(&query).0.source else { panic!("{query}") };
+
+        let text = String::from_utf8(decompress_to_vec(&bytes).unwrap()).unwrap();
+        let start = ["partition ", "cut "].iter().find_map(|verb| text.find(verb));
+        Ok(text[start.expect(&text)..].lines().next().unwrap().to_string())
     }
 
+    /// Checks that the first cut separates one of five nodes from the others.
     async fn assert_cut_off(&self, name: &str, gesture: &str) -> WebDriverResult<()> {
         let cut = self.first_cut().await?;
-        let is_alone = cut == format!("isolate {name}")
+        let links = Vec::from_iter(cut.split(' ').skip(1));
+        let is_alone = links.len() == 4 && links.iter().all(|link| link.contains(name))
             || cut.starts_with(&format!("partition {name} |"))
             || cut.ends_with(&format!("| {name}"));
         assert!(is_alone, "{gesture} was to cut off {name}, but made `{cut}`");
