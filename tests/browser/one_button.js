@@ -19,7 +19,9 @@ function judgeLayout() {
     for (const other of regions.slice(index + 1)) {
       const [a, b] = [box(one), box(other)];
       const overlap = Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top);
-      if (overlap > 1) problems.push(`.${one.className} overlaps .${other.className}`);
+      // On a phone, the text of an argument or a hint scrolls under its pinned picture.
+      const isPinned = [one, other].some(region => region.matches(".pins-picture > .scene") && getComputedStyle(region).position === "sticky");
+      if (overlap > 1 && !isPinned) problems.push(`.${one.className} overlaps .${other.className}`);
     }
   });
 

@@ -12,8 +12,9 @@ use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
 
-/// The font size of an entry that has had to shrink from the small type, in tenths of a pixel.
-const COMPACT_SIZE: i32 = 120;
+/// The font size of an entry that has had to shrink from the small type, in tenths of a pixel. On a slide of 1024 by 768,
+/// it is 18 pixels high, which is the least that the back of a lecture hall can read.
+const COMPACT_SIZE: i32 = 127;
 
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -159,13 +160,13 @@ impl Type {
 
     pub fn compact_width(self, lines: &[&str]) -> i32 {
         let size = self.smaller().size;
-        lines.iter().map(|line| Font::mono(size).width(line)).max().unwrap_or(0) + size * 2 / 3
+        lines.iter().map(|line| Font::mono(size).width(line)).max().unwrap_or(0) + size * 9 / 20
     }
 
     /// Draws one or two lines of smaller type, in a box that is hardly taller than a usual one.
     pub fn compact(self, key: String, at: Point, class: &str, lines: &[&str], width: i32) -> Shape {
         let small = self.smaller();
-        let height = self.box_height().max(count(lines.len()) * small.size + small.size / 2);
+        let height = self.box_height().max(count(lines.len()) * small.size + small.size / 3);
         let mut parts = vec![Shape::new(
             "back",
             "c",
