@@ -39,7 +39,7 @@ fn every_name_has_a_value_and_every_fact_is_used() {
         let protocol = rule.id.split('.').next().unwrap();
         let place = [protocol].into_iter().chain(facts[1..].iter().copied()).collect();
         let left = unused.entry(place).or_insert_with(|| facts[1..].iter().copied().collect());
-        // Any rule's sentence gives way to the one about a duplicate.
+        // `Citation::what` uses `duplicate` for every rule that counts replies.
         left.retain(|name| {
             *name != "duplicate" && !used.contains(name) && !is_translated(rule, name)
         });
