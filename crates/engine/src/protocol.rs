@@ -34,6 +34,8 @@ pub mod list;
 pub mod membership;
 pub mod options;
 pub mod outbox;
+#[doc(hidden)]
+pub mod outcome;
 pub mod phases;
 pub mod profile;
 #[doc(hidden)]
@@ -283,6 +285,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     #[doc(hidden)]
     fn task(_now: &Present<Self>) -> Option<Task> {
         None
+    }
+    /// What its users see, if that is more than a log or a chosen value. The most important outcome comes first.
+    #[doc(hidden)]
+    fn outcomes(_now: &Present<Self>) -> Vec<outcome::Outcome> {
+        Vec::new()
     }
     /// The entries that the cluster has ever committed or chosen, in order. An entry has no number if its ballot does not
     /// matter, and is not marked as committed while no node has learned that it is chosen.

@@ -23,6 +23,7 @@ use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::outbox::{Effect, Request, When};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
 use crate::protocol::service::{Instruction, Payload};
@@ -85,6 +86,18 @@ pub trait Service: Clone + 'static {
     #[doc(hidden)]
     fn task(_now: &Present<Self>) -> Option<Task> {
         None
+    }
+
+    /// What the clients see. The most important outcome comes first. `cuts` are the directions in which no message arrives.
+    #[doc(hidden)]
+    fn outcomes(_now: &Present<Self>, _cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
+        Vec::new()
+    }
+
+    /// How long it may take until a session, a lease or an eviction that is pending now has its effect.
+    #[doc(hidden)]
+    fn patience(_now: &Present<Self>) -> Micros {
+        Micros::ZERO
     }
 
     /// Reads the words of a client's command. An error has the position of the word that is wrong.

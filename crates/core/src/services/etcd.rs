@@ -33,6 +33,7 @@ mod membership;
 mod message;
 mod moments;
 mod mutex;
+mod outcomes;
 pub mod parse;
 pub(super) mod profile;
 mod recovery;
@@ -59,6 +60,7 @@ use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
 use crate::protocol::service::{Instruction, Payload, Program};
@@ -241,6 +243,14 @@ impl Service for Etcd {
 
     fn headline(now: &Present<Self>, own: Said, below: &dyn Fn() -> Said) -> Said {
         headlines::with_raft(now, own, below)
+    }
+
+    fn outcomes(now: &Present<Self>, cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
+        outcomes::all(now, cuts)
+    }
+
+    fn patience(now: &Present<Self>) -> Micros {
+        outcomes::patience(now)
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

@@ -19,6 +19,7 @@ use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::membership::{Configuration, Membership};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::Effect;
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::rule::Rule;
@@ -460,6 +461,19 @@ impl<S: Service> AnyProtocol for Layer<S> {
 
     fn task(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Option<Task> {
         S::task(&self.moment(ghost, witness, &[]))
+    }
+
+    fn outcomes(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        cuts: &[(NodeId, NodeId)],
+    ) -> Vec<Outcome> {
+        S::outcomes(&self.moment(ghost, witness, cuts), cuts)
+    }
+
+    fn patience(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Micros {
+        S::patience(&self.moment(ghost, witness, &[]))
     }
 
     fn headlines(&self) -> Vec<&'static str> {

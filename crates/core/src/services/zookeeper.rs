@@ -27,6 +27,7 @@ mod headlines;
 mod invariants;
 mod message;
 mod moments;
+mod outcomes;
 pub(crate) mod parse;
 mod past;
 pub(super) mod profile;
@@ -55,6 +56,7 @@ use crate::protocol::inspect::Inspect;
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::options::{OptionKind, OptionSpec};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
 use crate::protocol::service::{Instruction, Payload, Program};
@@ -185,6 +187,14 @@ impl Service for ZooKeeper {
         below: Option<KeyMoment>,
     ) -> Option<KeyMoment> {
         moments::find(now, step, below)
+    }
+
+    fn outcomes(now: &Present<Self>, _: &[(NodeId, NodeId)]) -> Vec<Outcome> {
+        outcomes::all(now)
+    }
+
+    fn patience(now: &Present<Self>) -> Micros {
+        outcomes::patience(now)
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

@@ -294,7 +294,8 @@ impl Cluster {
     }
 
     /// The initial members that count toward a quorum.
-    pub(crate) fn voters(&self) -> NodeSet {
+    #[doc(hidden)]
+    pub fn voters(&self) -> NodeSet {
         if self.parts.is_empty() {
             return self.founders();
         }

@@ -21,6 +21,7 @@ use super::lies::{Choice, Field, Liar};
 use super::membership::{Configuration, Membership};
 use super::options::Settings;
 use super::outbox::Environment;
+use super::outcome::Outcome;
 use super::profile::Profile;
 use super::recovery::Recovery;
 use super::refusals::Refusals;
@@ -217,6 +218,16 @@ pub trait AnyProtocol: Sync {
     #[doc(hidden)]
     fn task(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Option<Task> {
         None
+    }
+    /// What its users see, if that is more than a log or a chosen value.
+    #[doc(hidden)]
+    fn outcomes(&self, _: &AnyGhost, _: &dyn Witness, _cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
+        Vec::new()
+    }
+    /// How long it may take until a timer that is running now has its effect, if that is much longer than an election.
+    #[doc(hidden)]
+    fn patience(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Micros {
+        Micros::ZERO
     }
     /// The entries that the cluster has ever committed or chosen, in order.
     fn decided(&self, _ghost: &AnyGhost) -> Vec<LogCell> {
@@ -496,6 +507,14 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
     fn task(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Option<Task> {
         P::task(&Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
+    }
+    fn outcomes(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        cuts: &[(NodeId, NodeId)],
+    ) -> Vec<Outcome> {
+        P::outcomes(&Present { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts })
     }
     fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
         P::decided(ghost.read())

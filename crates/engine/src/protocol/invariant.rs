@@ -2,6 +2,8 @@
 
 mod titles;
 
+#[doc(hidden)]
+pub use titles::in_plain_words;
 pub use titles::title;
 
 use super::Protocol;

@@ -27,6 +27,7 @@ pub(super) mod message;
 pub(super) mod moments;
 mod node;
 pub(super) mod options;
+pub(super) mod outcome;
 pub(super) mod participant;
 mod presumed_abort;
 mod profile;

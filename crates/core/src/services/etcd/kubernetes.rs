@@ -21,6 +21,7 @@ mod watch_cache;
 
 pub use api_server::ApiServer;
 pub use component::Component;
+pub(super) use controllers::EVICTION;
 pub use kubectl::Kubectl;
 pub use rules::RULES;
 

@@ -12,6 +12,7 @@ use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words}
 use crate::protocol::inspect::Variable;
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
 use crate::protocol::waiting::Task;
@@ -209,6 +210,73 @@ impl Observer {
                 &[RECIPE, "release"],
             ),
         )
+    }
+
+    /// Who holds the lock, and who only believes so.
+    pub(crate) fn outcome<S: Service>(&self, now: &Present<S>) -> Option<Outcome> {
+        let kind = self.lock.as_ref()?.kind;
+        let Holding { holders, believers } = self.now();
+        let list = |nodes: NodeSet| now.nodes.witness.cluster().translated_list(nodes.iter());
+        let holder = &list(holders);
+
+        let (says, still) = match (kind, holders.len()) {
+            (Kind::Election | Kind::Controller, 0) => {
+                (tr!("No client is elected.").into(), tr!("No client is elected.").into())
+            }
+            (Kind::Controller, _) => (
+                tr!("{holder} is the controller.", holder),
+                tr!("{holder} is still the controller.", holder),
+            ),
+            (Kind::Election, _) => (
+                tr!("{holder} wins the clients' election.", holder),
+                tr!("{holder} still leads the clients.", holder),
+            ),
+            (_, 0) => (tr!("The lock is free.").into(), tr!("The lock is still free.").into()),
+            (_, 1) => (
+                tr!("{holder} holds the lock.", holder),
+                tr!("{holder} still holds the lock.", holder),
+            ),
+            _ => (
+                tr!("{holders} share the lock.", holders = holder),
+                tr!("{holders} still share the lock.", holders = holder),
+            ),
+        };
+
+        let mistaken = believers - holders;
+        let reason = if let Some(late) = &self.late {
+            let client = now.nodes.name(late.client);
+            match late.is_taken {
+                true => tr!(
+                    "The resource accepted a late write from {client}, which had lost the lock.",
+                    client
+                ),
+                false => tr!(
+                    "The resource rejected a late write from {client}, because of its old fencing token.",
+                    client
+                ),
+            }
+        } else if let Some(client) = mistaken.iter().next() {
+            let client = now.nodes.name(client);
+            match kind {
+                Kind::Election | Kind::Controller => {
+                    tr!("{client} still believes that it is elected.", client)
+                }
+                _ => tr!("{client} still believes that it holds the lock.", client),
+            }
+        } else if let Some(client) = (holders - believers)
+            .iter()
+            .find(|node| now.nodes.get(*node).is_some() && now.with_quorum.is_empty())
+        {
+            tr!(
+                "{client} cannot be sure of that, so it stops using the lock, which no other client can get either.",
+                client = now.nodes.name(client)
+            )
+        } else if now.with_quorum.is_empty() && !holders.is_empty() {
+            tr!("Without a majority, the lock cannot pass to another client.").into()
+        } else {
+            String::new()
+        };
+        Some(Outcome::new(says).or_still(still).because(reason))
     }
 
     /// The headline's facts if an earlier holder wrote after a later one.

@@ -65,6 +65,8 @@ pub struct Ghost {
     pub has_read_the_past: Option<NodeId>,
     /// The last expiry or stale read, with its step.
     pub consequence: Option<(u64, Rc<Consequence>)>,
+    /// The clients that have had a session expire.
+    pub(super) expired: NodeSet,
     /// The digest of the tree after each transaction.
     digests: SharedVec<(Zxid, u64)>,
     past: Past,
@@ -148,6 +150,8 @@ impl Ghost {
         self.has_read_the_past = None;
         if let Some(expiry) = expiry(changes).filter(|_| packet.xid == EXPIRY_XID) {
             self.consequence = Some((nodes.witness.now().0, Rc::new(expiry)));
+            let client = nodes.witness.cluster().client(packet.session.client);
+            self.expired = self.expired | client.into_iter().collect();
         }
         for change in changes {
             self.check_change(change, packet.xid == EXPIRY_XID, nodes);

@@ -15,7 +15,7 @@ const PHASES: &[&str] =
     &[msg!("Send Prepare"), msg!("Collect votes"), msg!("Log the decision"), msg!("Announce it")];
 
 /// The running participants that satisfy a condition.
-fn running<P: Host>(now: &Present<P>, holds: impl Fn(&Participant) -> bool) -> NodeSet {
+pub fn running<P: Host>(now: &Present<P>, holds: impl Fn(&Participant) -> bool) -> NodeSet {
     let matching = now.running().filter(|(_, node)| node.participant().is_some_and(&holds));
     matching.map(|(node, _)| node).collect()
 }

@@ -21,6 +21,7 @@ use crate::protocol::inspect::{Glyph, Inspect, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::refusals::Refusals;
@@ -190,6 +191,10 @@ impl Protocol for TwoPhaseCommit {
 
     fn rounds(now: &Present<Self>, _focus: Focus) -> Vec<Round> {
         super::rounds::all(now)
+    }
+
+    fn outcomes(now: &Present<Self>) -> Vec<Outcome> {
+        Vec::from_iter(super::outcome::of(now))
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

@@ -11,6 +11,7 @@ use crate::protocol::inspect::{Inspect, LogCell, NodeView};
 use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
+use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::refusals::Refusals;
@@ -178,6 +179,10 @@ impl Protocol for TwoPhaseCommitRaft {
 
     fn rounds(now: &Present<Self>, focus: Focus) -> Vec<Round> {
         super::group::rounds(now, focus)
+    }
+
+    fn outcomes(now: &Present<Self>) -> Vec<Outcome> {
+        Vec::from_iter(crate::protocols::two_phase_commit::outcome::of(now))
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

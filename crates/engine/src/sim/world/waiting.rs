@@ -1,6 +1,7 @@
 //! What a world is waiting for, and the messages that never show up in flight.
 
 use super::*;
+use crate::protocol::outcome::Outcome;
 use crate::protocol::waiting::{Focus, Round, Task};
 
 #[doc(hidden)]
@@ -13,6 +14,21 @@ impl World {
     /// The unfinished work that is neither an election, an entry nor a client's call.
     pub fn task(&self) -> Option<Task> {
         self.protocol.task(&self.ghost, &self.witness())
+    }
+
+    /// What the users see, if that is more than a log or a chosen value.
+    pub fn outcomes(&self) -> Vec<Outcome> {
+        // To the other nodes, a paused node is like one that is cut off.
+        let cluster = self.cluster();
+        let paused = cluster.nodes().filter(|node| self.host(*node).paused);
+        let silent = paused.flat_map(|node| cluster.nodes().map(move |peer| (node, peer)));
+        let cuts = Vec::from_iter(self.links.cuts().chain(silent));
+        self.protocol.outcomes(&self.ghost, &self.witness(), &cuts)
+    }
+
+    /// How long it may take until a timer that is running now has its effect, if that is much longer than an election.
+    pub fn patience(&self) -> Micros {
+        self.protocol.patience(&self.ghost, &self.witness())
     }
 
     /// The messages that wait for a node's fsync, each with its receiver and the step that made it.

@@ -18,6 +18,9 @@ const MONITOR_PERIOD: Micros = Micros::from_millis(500);
 const GRACE_PERIOD: Micros = Micros::from_millis(5_000);
 const TOLERATION: Micros = Micros::from_millis(30_000);
 
+/// How long the pods of a failed node wait for their eviction.
+pub(in crate::services::etcd) const EVICTION: Micros = Micros(GRACE_PERIOD.0 + TOLERATION.0);
+
 #[derive(Clone, Default)]
 pub struct Controllers {
     nodes: Vec<Health>,
