@@ -275,3 +275,91 @@ fn skip_finds_the_next_election_under_load_and_after_a_violation() {
         );
     }
 }
+
+#[test]
+fn lost_messages_are_not_a_split_vote() {
+    let lossy = "cluster raft 5; seed 7; run until leader != none; set loss 90%; run 2s";
+    for (scenario, share) in [("cluster raft 3; set loss 100%; run 3s", 100), (lossy, 90)] {
+        let text =
+            check(scenario, &format!("The network loses {share}% of the messages."), &["Set loss"]);
+        assert!(!text.contains("Split vote"), "{text}");
+    }
+}
+
+#[test]
+fn a_slow_disk_and_a_missing_node_are_both_named() {
+    for (fault, named) in [("crash C", "C is down."), ("isolate C", "C is cut off.")] {
+        let scenario = format!("cluster zab 3; run 1s; set disk A 500ms; {fault}; run 10s");
+        let text = check(&scenario, "A's disk is slow: an fsync takes 500 ms.", &[]);
+        assert!(
+            text.contains(named) && text.contains("init-limit") && !text.contains("deposes"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_remedy_that_saves_the_write_comes_before_one_that_loses_it() {
+    let manual = "3; timeout A; run 40ms; timers manual";
+    let cases = [
+        (
+            format!("cluster raft {manual}; set loss 100%"),
+            "The network loses 100%",
+            "Set loss to 0% and send a heartbeat from A",
+        ),
+        (
+            format!("cluster multi-paxos {manual}; set loss A-B 100%; set loss A-C 100%"),
+            "The link from A to B loses messages. The link from A to C loses messages.",
+            "Repair the link",
+        ),
+    ];
+    for (setup, opening, remedy) in cases {
+        let scenario = format!("{setup}; request x=1; run 500ms");
+        check(&scenario, opening, &[remedy]);
+        let outcome = &why(&scenario, Subject::Cluster).remedies[0].outcome;
+        assert!(outcome.starts_with("The entry is then c"), "{outcome}");
+    }
+}
+
+#[test]
+fn a_client_is_told_about_the_node_that_it_has_asked() {
+    let cases = [
+        (
+            "cluster multi-paxos 3; timeout A; run 40ms; request x=1 to A; deliver A->C Accept; crash A; timeout C; \
+            run until leader = C",
+            1,
+            "c1 sent x←1 to A, which is down.",
+        ),
+        (
+            "cluster etcd 3; timeout A; run 1s; cut A-C; request put /k 1 to C; run 900ms",
+            1,
+            "c1 sent \"put /k 1\" to C, which is cut off from the leader, A.",
+        ),
+        (
+            "cluster etcd 3; timeout A; run 1s; request watch /a as c2 to C; run 100ms; isolate C; request put /a 1 to A; run 1s",
+            2,
+            "c2's watch has fallen behind. It is served by C, which cannot reach a majority",
+        ),
+    ];
+    for (scenario, client, opening) in cases {
+        let text = why(scenario, Subject::Client(ClientId(client))).to_string();
+        assert!(text.starts_with(opening), "{text}");
+    }
+}
+
+#[test]
+fn a_long_timer_is_no_stall_and_skip_leads_to_its_end() {
+    let scenario = "cluster etcd 3; kubernetes nodes=2; run 1s; kubectl apply web replicas=2; run until running[web] = 2; \
+        crash n1; run 500ms";
+    let why = why(scenario, Subject::Cluster);
+    assert_eq!(why.outlook, Outlook::Ends);
+    assert!(why.to_string().contains("gives a failed node 35 s to come back"), "{why}");
+
+    let mut session = open_inline(scenario);
+    let headlines = [(); 4].map(|()| {
+        let step = session.next_key_moment().unwrap_or_default();
+        while session.position() < step && session.step() {}
+        session.headline().1
+    });
+    assert!(headlines.contains(&"Both pods are running.".to_string()), "{headlines:?}");
+}

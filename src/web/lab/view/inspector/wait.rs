@@ -3,7 +3,7 @@
 use crate::web::widgets::memo::memo;
 use quorarium_core::language::tr;
 use quorarium_core::render::{Point, roll_call};
-use quorarium_core::session::why_not::{Fate, Remedy, Row, WhyNot};
+use quorarium_core::session::why_not::{Fate, Outlook, Remedy, Row, Wait, WhyNot};
 use yew::prelude::*;
 
 /// Draws everything but the remedies. `hue` is the color of the check marks.
@@ -59,9 +59,16 @@ pub fn marked_sentence(fate: Fate, says: &str, names: &[&str], hue: &str) -> Htm
     }
 }
 
-/// Draws the first remedy as a button with its outcome, and the others as links.
-pub fn remedies(all: &[Remedy]) -> Html {
-    let Some((first, others)) = all.split_first() else { return Html::default() };
+/// Draws the first remedy as a button with its outcome, and the others as links. A service's own work needs only time, but
+/// that can be minutes of playback.
+pub fn remedies(why: &WhyNot) -> Html {
+    if why.outlook == Outlook::Ends && matches!(why.wait, Wait::Task(..)) {
+        return html! {
+            <div class="remedies"><button type="button" class="btn" data-do="skip">{ tr!("Skip to the next key moment") }</button></div>
+        };
+    }
+
+    let Some((first, others)) = why.remedies.split_first() else { return Html::default() };
     let link = |(index, remedy): (usize, &Remedy)| {
         html! {
             <>

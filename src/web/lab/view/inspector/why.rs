@@ -94,7 +94,7 @@ impl Memo for WhyPanel {
                 <>
                     { headline(Order::HeadlineFirst) }
                     { wait::explanation(why_not, &self.names, &self.hue) }
-                    if self.offers_remedies { { wait::remedies(&why_not.remedies) } }
+                    if self.offers_remedies { { wait::remedies(why_not) } }
                     { headline(Order::WaitFirst) }
                 </>
             },

@@ -3,10 +3,11 @@
 use super::cause::{names, stopped};
 use super::fate::Fate;
 use super::roll_call::RollCall;
+use super::trial::PATIENCE;
 use super::wait::{Wait, cell_at, committed_at, has_entry};
 use super::{Outlook, WhyNot, churn, client};
 use crate::language::{fill_in, lookup, msg, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, written};
 use crate::protocol::headline::{Count, CountKind, in_words};
 use crate::protocol::inspect::LogCell;
@@ -59,10 +60,26 @@ pub(super) fn lost_election(history: &History, node: NodeId) -> Option<WhyNot> {
     Some(why)
 }
 
+/// Explains what a service's client is missing although it waits for no reply, such as the events of a watch.
+pub(super) fn trouble(world: &World, client: Option<ClientId>) -> Option<WhyNot> {
+    let node = client.map(|client| world.cluster().client(client));
+    let mut outcomes = world.outcomes().into_iter();
+    let outcome = outcomes
+        .find(|outcome| outcome.is_trouble && node.is_none_or(|node| node == outcome.client))?;
+
+    let wait = Wait::Task(Task::new("", ""), outcome.client);
+    Some(WhyNot { answer: vec![outcome.says, outcome.reason], ..plain(&wait, String::new(), None) })
+}
+
 /// A holder that is down or paused cannot release its lock, which is then the reason for the wait.
 fn of_task(world: &World, task: &Task) -> String {
     let holder = task.holder.and_then(|(client, _)| world.cluster().client(client));
-    let Some(holder) = holder.filter(|it| !world.host(*it).is_awake()) else { return task.says() };
+    let Some(holder) = holder.filter(|it| !world.host(*it).is_awake()) else {
+        // A wait for a long timer looks like a stall, unless the service says what it is waiting for.
+        let outcome = world.outcomes().into_iter().next().filter(|_| world.patience() > PATIENCE);
+        let reason = outcome.map(|outcome| outcome.reason).unwrap_or_default();
+        return format!("{} {reason}", task.says()).trim_end().to_string();
+    };
 
     let node = world.cluster().name(holder);
     match world.host(holder).paused {

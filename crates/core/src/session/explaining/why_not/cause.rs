@@ -159,7 +159,7 @@ fn setting(world: &World, name: &str) -> Option<String> {
     })
 }
 
-fn slow_disk(world: &World, node: NodeId) -> String {
+pub(super) fn slow_disk(world: &World, node: NodeId) -> String {
     let running = world.host(node).disk.syncing.as_ref().map(|it| it.due - it.began);
     let time = running.unwrap_or(world.sync_time(node)).in_prose();
     tr!("{node}'s disk is slow: an fsync takes {time}.", node = world.cluster().name(node), time)

@@ -1,7 +1,7 @@
 //! Explains a cluster whose leader keeps changing. Each election succeeds, so no other wait lasts.
 
 use super::answer::leader_role;
-use super::cause::fault;
+use super::cause::{fault, slow_disk};
 use super::retries::{Retries, Timeout};
 use super::wait::lacks_leader;
 use crate::language::tr;
@@ -28,6 +28,9 @@ const RECENT_TIMEOUTS: u64 = 5;
 
 /// A leader that lasts this long is stable.
 const CALM: Micros = Micros::from_millis(5_000);
+
+/// A new leader and its follower wait for about this many fsyncs, one after the other, before they can go on.
+const FSYNCS_TO_SYNCHRONIZE: u64 = 4;
 
 /// The most steps that are taken to see whether more elections follow.
 const STEPS_MAX: usize = 10_000;
@@ -78,22 +81,49 @@ pub(super) fn answer(world: &World) -> String {
 
 /// Says why the followers time out, given the timer that fires and the actions that have ended it.
 pub(super) fn cause(world: &World, retries: &Retries, remedy: &[Action]) -> Vec<String> {
+    let fired = retries.timeout.as_ref();
     let mut sentences = Vec::new();
     let mut source = None;
+    let mut has_conflict = false;
     for action in remedy {
-        let fired = retries.timeout.as_ref();
         match fired.and_then(|timeout| conflict(world, timeout, action)) {
             Some(conflict) => {
                 sentences.push(conflict);
+                has_conflict = true;
                 source = source.or(fired.filter(|_| matches!(action, Action::Set { .. })));
             }
             None => sentences.extend(fault(world, action)),
         }
     }
+
+    // Bringing back a node can be a way around a slow one, which is still why each attempt fails.
+    let slowest = world
+        .voters()
+        .iter()
+        .filter(|node| world.host(*node).is_awake())
+        .max_by_key(|node| world.sync_time(*node));
+    if let (Some(timeout), Some(node), false) = (fired, slowest, has_conflict)
+        && world.sync_time(node).0 * FSYNCS_TO_SYNCHRONIZE >= timeout.lengths.start().0
+    {
+        sentences.insert(0, timeout.conflict(&slow_disk(world, node), false));
+        source = fired;
+    }
     sentences.extend(source.map(Timeout::source));
 
-    // A node that is paused or down starts no election, whatever it hears.
-    if !remedy.is_empty() && remedy.iter().all(|it| matches!(it, Action::Heal(_))) {
+    // A node deposes the leader only if it is running, and if its own messages still reach some other node.
+    let is_heard = |node| {
+        world
+            .cluster()
+            .others(node)
+            .any(|peer| world.host(peer).is_awake() && !world.links().is_cut(node, peer))
+    };
+    let is_half_cut =
+        |node: NodeId| is_heard(node) && world.links().cuts().any(|(_, to)| to == node);
+    if !remedy.is_empty()
+        && remedy.iter().all(|it| matches!(it, Action::Heal(_)))
+        && source.is_none()
+        && retries.restless.iter().any(is_half_cut)
+    {
         let role = leader_role(world);
         sentences
             .push(tr!("A node that cannot hear from the {role} times out, and deposes it.", role));

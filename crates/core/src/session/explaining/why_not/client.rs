@@ -2,7 +2,7 @@
 
 use super::answer::leader_role;
 use super::cause::names;
-use super::wait::{Wait, committed_at};
+use super::wait::{Wait, committed_at, working_leader};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::{CallId, in_sentence};
@@ -34,7 +34,7 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
     let client = call.client;
     let command = &in_sentence(&state.operation.brief());
     if world.cluster().has_programs() {
-        return tr!("{client} is waiting for the result of {command}.", client, command);
+        return of_service(world, client, command);
     }
 
     if is_committed(world, call) {
@@ -67,6 +67,14 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
             },
         };
     }
+
+    // A new leader may finish the entry, but only the node that the client has asked would reply.
+    if world.status(state.target).is_none()
+        && Wait::Client(call).round(world).is_some_and(|round| round.counter != state.target)
+    {
+        let node = world.cluster().name(state.target);
+        return tr!("{client} sent {command} to {node}, which is down.", client, command, node);
+    }
     if let Some(round) = Wait::Client(call).round(world) {
         let node = world.cluster().name(round.counter);
         let reached = world.reachable_voters(round.counter) | round.count.in_all_groups();
@@ -86,6 +94,24 @@ pub(super) fn fate(history: &History, call: CallId) -> String {
     in_flight(world, call).unwrap_or_else(|| unattended(history, call, state, command))
 }
 
+/// A service's client can ask any server, and that server may be unable to pass the request on.
+fn of_service(world: &World, client: ClientId, command: &str) -> String {
+    let asked = world
+        .clients()
+        .asked(client)
+        .filter(|node| world.status(*node).is_some() && world.voters().contains(*node));
+    match (asked, working_leader(world)) {
+        (Some(asked), Some(leader)) if !world.reachable_voters(leader).contains(asked) => tr!(
+            "{client} sent {command} to {node}, which is cut off from the leader, {leader}.",
+            client,
+            command,
+            node = world.cluster().name(asked),
+            leader = world.cluster().name(leader)
+        ),
+        _ => tr!("{client} is waiting for the result of {command}.", client, command),
+    }
+}
+
 pub(super) fn is_committed(world: &World, call: CallId) -> bool {
     world.protocol().profile().is_led()
         && world.observer().committed().any(|command| command.call() == Some(call))
@@ -99,6 +125,11 @@ fn messages(world: &World, call: CallId) -> impl Iterator<Item = &Packet> {
         Body::Reply { sequence, .. } => (packet.to, sequence) == own,
         _ => false,
     })
+}
+
+/// True if a call's request or its reply is going to arrive.
+pub(super) fn is_in_flight(world: &World, call: CallId) -> bool {
+    messages(world, call).any(|packet| !packet.doomed)
 }
 
 fn in_flight(world: &World, call: CallId) -> Option<String> {

@@ -131,6 +131,16 @@ impl Search<'_> {
         plans.push(with(requests));
         plans.dedup();
 
+        // If all timers run, a follower may time out and discard the write before the leader's heartbeat saves it.
+        let automatic = Fix::Do(Action::TimersManual(false));
+        if repairs.contains(&automatic) && self.wait.can_fail(self.world) {
+            let others = Vec::from_iter(repairs.iter().filter(|fix| **fix != automatic).cloned());
+
+            // A leader may resend only what has stayed unacknowledged since its previous heartbeat.
+            let twice = |timeout: Fix| [&others[..], &[timeout.clone(), timeout]].concat();
+            plans.extend(fix::timeouts(self.world).into_iter().map(twice));
+        }
+
         [Micros::ZERO, SETTLING].into_iter().find_map(|settling| {
             let search = Search { settling, ..self };
             let success = plans.iter().find_map(|plan| search.attempt(plan.clone()))?;
@@ -230,7 +240,9 @@ impl Search<'_> {
         };
 
         let statements = actions.iter().filter_map(statement).collect();
-        let words = and_list(actions.iter().filter_map(|action| fix::label(world, action)));
-        Remedy { words, outcome, statements, actions }
+        let mut labels =
+            Vec::from_iter(actions.iter().filter_map(|action| fix::label(world, action)));
+        labels.dedup();
+        Remedy { words: and_list(labels), outcome, statements, actions }
     }
 }

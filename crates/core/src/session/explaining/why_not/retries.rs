@@ -1,10 +1,11 @@
 //! Reads from the run why its nodes keep starting over: which timers fire, and how each attempt fails.
 
 use super::answer::can_elect;
-use super::cause::names;
+use super::cause::{fault, names};
 use super::churn::{self, range_in_prose};
 use super::fix::{self, Fix};
 use super::journeys::Leg;
+use super::losses::Losses;
 use super::wait::Wait;
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
@@ -15,6 +16,7 @@ use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::waiting::{Focus, Purpose, Round};
 use crate::sim::action::Action;
 use crate::sim::event::Event;
+use crate::sim::history::History;
 use crate::sim::local::Local;
 use crate::sim::world::World;
 use std::collections::BTreeMap;
@@ -64,6 +66,10 @@ pub(super) struct Retries {
     /// A timeout of the option that fires most often.
     pub timeout: Option<Timeout>,
     pub pattern: Option<Pattern>,
+    /// The actions that would end the loss of so many messages.
+    losses: Vec<Action>,
+    /// The nodes that keep timing out.
+    pub restless: NodeSet,
 }
 
 #[derive(Default)]
@@ -76,13 +82,16 @@ struct Tally {
 }
 
 impl Retries {
-    pub fn read(world: &World, wait: &Wait) -> Retries {
+    pub fn read(history: &History, wait: &Wait) -> Retries {
+        let world = history.world();
+
         // The first copy stays one step behind, and so still has the timer that has just fired.
         let (mut before, mut after) = (world.unwatched(), world.unwatched());
-        let mut tally = Tally::default();
+        let (mut tally, mut losses) = (Tally::default(), Losses::default());
         for _ in 0..STEPS_MAX {
             let Some(event) = after.advance(false) else { break };
             tally.timeouts.extend(Timeout::of(&before, &after, &event));
+            losses.note(&after, &event);
             if event.changed {
                 tally.note_rounds(&after);
             }
@@ -96,11 +105,29 @@ impl Retries {
             tally.timeouts.iter().filter(|other| other.option.name == one.option.name).count()
         };
         let timeout = tally.timeouts.iter().max_by_key(frequency).cloned();
-        Retries { timeout, pattern: tally.pattern(world, wait) }
+        let losses = losses.repairs(history);
+        let restless = tally.timeouts.iter().map(|timeout| timeout.node).collect();
+
+        // Nodes that do not hear each other compete as a matter of course. Only timeouts that are never random add to that.
+        let is_fixed = timeout
+            .as_ref()
+            .is_some_and(|timeout| timeout.lengths.start() == timeout.lengths.end());
+        let pattern = match tally.pattern(world, wait, restless) {
+            Some(Pattern::SplitVote(_) | Pattern::Duel(_)) if !losses.is_empty() && !is_fixed => {
+                None
+            }
+            pattern => pattern,
+        };
+        Retries { timeout, pattern, losses, restless }
     }
 
-    /// The pattern in sentences, with its name first.
+    /// What the failed attempts show, in sentences: the losses, and then the pattern with its name first.
     pub fn cause(&self, world: &World) -> Vec<String> {
+        let losses = self.losses.iter().filter_map(|action| fault(world, action));
+        losses.chain(self.pattern_in_words(world)).collect()
+    }
+
+    fn pattern_in_words(&self, world: &World) -> Vec<String> {
         let (Some(pattern), Some(timeout)) = (self.pattern, &self.timeout) else {
             return Vec::new();
         };
@@ -136,8 +163,16 @@ impl Retries {
         }
     }
 
-    /// The plans that would break the pattern, with the best one first.
+    /// The plans that would end the losses or break the pattern, with the best one first.
     pub fn plans(&self, world: &World) -> Vec<Vec<Fix>> {
+        let mut plans = self.plans_against_pattern(world);
+        if !self.losses.is_empty() {
+            plans.insert(0, fix::possible(world, self.losses.iter().cloned()));
+        }
+        plans
+    }
+
+    fn plans_against_pattern(&self, world: &World) -> Vec<Vec<Fix>> {
         let (Some(pattern), Some(timeout)) = (self.pattern, &self.timeout) else {
             return Vec::new();
         };
@@ -193,9 +228,7 @@ impl Tally {
         }
     }
 
-    fn pattern(&self, world: &World, wait: &Wait) -> Option<Pattern> {
-        let restless: NodeSet = self.timeouts.iter().map(|timeout| timeout.node).collect();
-
+    fn pattern(&self, world: &World, wait: &Wait, restless: NodeSet) -> Option<Pattern> {
         // No reply arrives while the reader delivers the messages, however patient the nodes are.
         if world.network_manual() {
             return None;

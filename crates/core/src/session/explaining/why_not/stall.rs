@@ -98,7 +98,7 @@ impl StallWatch {
             _ => it.leader != world.leader() || !Wait::all(world).contains(&it.wait),
         });
         if self.found.is_none() {
-            self.found = self.search(world);
+            self.found = self.search(history);
         }
 
         self.stall = self.found.as_ref().and_then(|Found { wait, retries, remedies, .. }| {
@@ -121,7 +121,8 @@ impl StallWatch {
         });
     }
 
-    fn search(&mut self, world: &World) -> Option<Found> {
+    fn search(&mut self, history: &History) -> Option<Found> {
+        let world = history.world();
         self.next_check_at = world.now() + BETWEEN_CHECKS;
         let mut hopeless = None;
         for wait in Wait::all(world) {
@@ -129,7 +130,7 @@ impl StallWatch {
                 Trial::Ends(end) => self.next_check = self.next_check.max(end.steps()),
                 Trial::Unknown => self.next_check = u64::MAX,
                 Trial::Lasts => {
-                    let retries = Retries::read(world, &wait);
+                    let retries = Retries::read(history, &wait);
                     let remedies = remedy::find(world, &wait, &retries);
 
                     // If the remedy begins by letting time pass, the cluster still has work to do.

@@ -8,16 +8,16 @@ use crate::sim::event::{Event, EventKind};
 use crate::sim::world::World;
 
 /// A wait that lasts this long is a stall.
-const PATIENCE: Micros = Micros::from_millis(10_000);
+pub(super) const PATIENCE: Micros = Micros::from_millis(10_000);
 
 /// A trial also runs at least this many steps, so that long timeouts do not look like a stall.
-const STEPS_MIN: u64 = 400;
+pub(super) const STEPS_MIN: u64 = 400;
 
 /// A wait is also a stall once the nodes have started over this many times, however short their timeouts are.
 const RESTARTS_MAX: usize = 500;
 
 /// A trial gives up after this many steps.
-const STEPS_MAX: u64 = 40_000;
+pub(super) const STEPS_MAX: u64 = 40_000;
 
 /// Routine steps rarely end a wait, so only one in this many is examined.
 const ROUTINE_STEPS: u64 = 64;
@@ -33,7 +33,7 @@ pub(super) enum Trial {
 /// Performs the actions on a copy of the world, and then lets it run.
 pub(super) fn run(world: &World, actions: &[Action], wait: &Wait) -> Trial {
     // The limits count from before the actions, so that letting time pass is no remedy by itself.
-    let deadline = world.now() + PATIENCE;
+    let deadline = world.now() + patience(world, wait);
     let last_step = world.steps() + STEPS_MIN;
 
     let mut world = Box::new(world.unwatched());
@@ -57,6 +57,14 @@ pub(super) fn run(world: &World, actions: &[Action], wait: &Wait) -> Trial {
         restarts += usize::from(is_restart(wait, &world, &event));
     }
     Trial::Unknown
+}
+
+/// A service's own work may hang on a long timer, such as that of an eviction or a lease.
+fn patience(world: &World, wait: &Wait) -> Micros {
+    match wait {
+        Wait::Task(..) => PATIENCE.max(world.patience()),
+        _ => PATIENCE,
+    }
 }
 
 /// True if a step begins another election, or another attempt at the task that is waited for.

@@ -164,8 +164,7 @@ impl Wait {
     }
 
     fn of_node(world: &World, node: NodeId) -> Option<Wait> {
-        let mut clients = world.clients().iter().map(|(id, _)| id);
-        if let Some(client) = clients.find(|id| world.cluster().client(*id) == Some(node)) {
+        if let Some(client) = client_at(world, node) {
             return Wait::of_client(world, client);
         }
 
@@ -318,6 +317,11 @@ fn ranked_rounds(world: &World, focus: Focus) -> Vec<Round> {
     rounds
 }
 
+/// The client that runs on a node, in a service.
+pub(super) fn client_at(world: &World, node: NodeId) -> Option<ClientId> {
+    world.clients().iter().map(|(id, _)| id).find(|id| world.cluster().client(*id) == Some(node))
+}
+
 pub(super) fn has_leaders(world: &World) -> bool {
     world.protocol().profile().leadership().has_leader
 }
@@ -326,16 +330,26 @@ pub(super) fn lacks_leader(world: &World) -> bool {
     has_leaders(world) && working_leader(world).is_none()
 }
 
-/// The latest leader, if it can exchange messages with a quorum that has not moved past it.
+/// The latest leader that can exchange messages with a quorum that has not moved past it. An earlier one can have such a quorum
+/// only if the quorums need not intersect.
 pub(super) fn working_leader(world: &World) -> Option<NodeId> {
-    let leader = world.leader().filter(|it| world.host(*it).is_awake())?;
     let epoch = |node| world.status(node).map(|it| it.epoch);
-    let followers =
-        world.reachable_voters(leader).iter().filter(|voter| epoch(*voter) <= epoch(leader));
-    world
-        .membership_at(leader)
-        .has_quorum(QuorumKind::Commit, followers.collect())
-        .then_some(leader)
+    let works = |leader: &NodeId| {
+        let followers =
+            world.reachable_voters(*leader).iter().filter(|voter| epoch(*voter) <= epoch(*leader));
+        world.host(*leader).is_awake()
+            && world.membership_at(*leader).has_quorum(QuorumKind::Commit, followers.collect())
+    };
+
+    let latest = world.leader().filter(works);
+    if latest.is_some() || world.cluster().quorums_intersect() {
+        return latest;
+    }
+    let leaders = world
+        .cluster()
+        .nodes()
+        .filter(|node| world.status(*node).is_some_and(|status| status.leads));
+    leaders.filter(works).max_by_key(|node| epoch(*node))
 }
 
 /// The entry at an index of a node's log, which is on its disk while the node is down.
