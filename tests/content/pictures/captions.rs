@@ -18,6 +18,7 @@ use quorarium::render::{Form, Frame, Shape, still};
 use quorarium::scenario::picture_parts::Part;
 use quorarium::session::Session;
 use quorarium::session::bookmark::Bookmark;
+use quorarium::session::why_not::{Span, Wording};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -314,8 +315,9 @@ fn no_lesson_shows_the_own_name_of_a_client_that_it_has_renamed() {
             for action in ["crash leader", "isolate leader"] {
                 let mut tried = run.copy();
                 if perform(&mut tried, action).is_ok() {
-                    let told = tried.play_out(None, None, true);
-                    shown.extend([told.headline, told.account, told.cause]);
+                    let span = tried.play_out(Span { from: run.position(), probe: None }, None);
+                    let told = tried.what_if(span, Wording::Technical);
+                    shown.extend(told.details.into_iter().chain([told.headline]));
                 }
             }
             leaks.extend(

@@ -1,249 +1,324 @@
-//! Whatever a reader crashes or cuts off in a core lesson, the what-if ends with a true sentence.
+//! Whatever a reader does at a stop, the what-if says what matters, and every sentence of it is true.
+
+mod relevance;
+mod routes;
+mod truth;
 
 use super::checker::{Checker, Findings};
 use super::runs::visit;
-use super::texts::Text;
 use crate::support::files::files_below;
-use quorarium::lesson::course::is_core;
+use quorarium::lesson::course::{Overview, is_core};
 use quorarium::lesson::player::{Player, perform};
 use quorarium::lesson::reading::Reading;
 use quorarium::lesson::{Lesson, compile};
-use quorarium::protocol::assertion::Assertion;
-use quorarium::protocol::value::Value;
-use quorarium::scenario::parse::parse_statement;
+use quorarium::presets::LECTURES;
 use quorarium::session::Session;
-use quorarium::session::moves::Move;
 use quorarium::session::open::open_scenario;
-use quorarium::session::why_not::{Ending, WhatIf};
+use quorarium::session::why_not::{Span, WhatIf, Wording};
+use quorarium::sim::world::World;
 use quorarium::web::lab::state::{LabState, fresh_text};
 use std::collections::BTreeMap;
 use std::fs;
 use std::rc::Rc;
 
 /// The length of a frame in which a what-if is watched, in milliseconds.
-const FRAME_MS: u32 = 100;
+const FRAME_MS: u32 = 50;
 
-/// A stall must outlast this many further steps.
-const STALL_STEPS: usize = 1_000;
-
-/// Performs a line, releases what a script has held back, and plays to the outcome.
-fn what_if(
-    session: &mut Session,
-    line: &str,
-    asked: Option<&str>,
-    names_terms: bool,
-) -> Option<WhatIf> {
-    let statement = parse_statement(line).unwrap();
-    let action = Move::of(&statement, session.world());
-    session.perform(&statement).ok()?;
-    session.unstaging().iter().for_each(|line| perform(session, line).unwrap());
-    Some(session.play_out(action.as_ref(), asked, names_terms))
+/// A stop at which a reader acts.
+struct Stop {
+    name: String,
+    session: Session,
+    /// The lesson's player there, which knows the next write and the words that have been taught.
+    player: Option<Player>,
 }
 
-/// The sentence, with the claim that the protocol's oracle has to accept.
-fn claim(told: &WhatIf, session: &Session) -> Option<Text> {
-    const ELECTED_IN: &[Assertion] = &[Assertion::new("is", "elected", &["node", "number"])];
-    const ELECTED: &[Assertion] = &[Assertion::new("is", "elected", &["node"])];
-    const COMMITTED: &[Assertion] = &[Assertion::new("is", "committed", &["place"])];
-    const CHOSEN: &[Assertion] = &[Assertion::new("is", "chosen", &["place", "command"])];
+/// A what-if that has been played.
+struct Played {
+    session: Session,
+    before: World,
+    span: Span,
+    told: WhatIf,
+    /// The lesson's display names, each with the name that it stands for.
+    names: Vec<(String, String)>,
+}
 
-    let (world, protocol) = (session.world(), session.protocol());
-    let (asserts, facts) = match &told.ending {
-        // Any other sentence about an election is the protocol's own headline, which is checked at its step.
-        Ending::Elected(node) if told.headline != session.headline().1 => {
-            let (name, number) =
-                (world.cluster().name(*node), world.status(*node).unwrap().epoch.number);
-            let number = match protocol {
-                "multi-paxos" => Value::Word(format!("{number}.{name}")),
-                _ => Value::from_text(&number.to_string()),
-            };
-            let facts = vec![("node", Value::Word(name.to_string())), ("number", number)];
-            (if protocol == "zab" { ELECTED } else { ELECTED_IN }, facts)
+impl Stop {
+    fn of_scenario(text: &str) -> Stop {
+        let opened = open_scenario(&text.replace("; ", "\n")).unwrap();
+        assert_eq!(opened.problems, [], "{text}");
+        Stop { name: text.to_string(), session: opened.session, player: None }
+    }
+
+    /// The stop of a lesson's part at which a headline with these words first appears, or else its first stop.
+    fn of_lesson(id: &str, part: usize, headline: &str) -> Stop {
+        let lesson = lessons_named(id).next().unwrap();
+        let (player, mut session) = Player::enter(lesson, part - 1).unwrap();
+        let mut reading = Reading::new(player);
+        for passage in 0..reading.passages().len() {
+            session = reading.go_to(passage, &mut session).unwrap_or(session);
+            let shown = reading.shown();
+            let has_words =
+                |block| shown.headline_of(block).is_some_and(|words| words.contains(headline));
+            if headline.is_empty() || reading.passage().blocks().any(has_words) {
+                return Stop { name: format!("{id}/{part}"), session, player: Some(shown.clone()) };
+            }
         }
-        Ending::Decided(cell) => {
-            assert!(!told.headline.contains(" 0 of "), "{told:?}");
-            let place = match protocol {
-                "zab" => Value::Word(cell.number.clone()),
-                _ => Value::from_text(&cell.index.to_string()),
-            };
-            let facts = vec![("place", place), ("command", Value::from_text(&cell.label))];
-            (if protocol == "multi-paxos" { CHOSEN } else { COMMITTED }, facts)
+        panic!("{id}/{part} has no headline with {headline:?}");
+    }
+
+    /// Performs the statements of a line, and plays to their outcome. Returns `None` if one of them is impossible here.
+    fn what_if(&self, line: &str) -> Option<Played> {
+        let mut session = self.session.copy();
+        let (before, from) = (session.world().clone(), session.position());
+        line.split("; ").try_for_each(|statement| perform(&mut session, statement)).ok()?;
+        session.unstaging().iter().for_each(|line| perform(&mut session, line).unwrap());
+
+        let player = self.player.as_ref();
+        let asked = player.and_then(|player| match session.proposers().is_empty() {
+            true => player.next_write(&session),
+            false => player.next_value(&session),
+        });
+        let is_overview = |player: &Player| {
+            Overview::ALL.iter().any(|overview| overview.id == player.lesson().id)
+        };
+        let wording =
+            if player.is_some_and(is_overview) { Wording::Everyday } else { Wording::Technical };
+
+        let span = session.play_out(Span { from, probe: None }, asked.as_deref());
+        let told = session.what_if(span, wording);
+        let names = player.into_iter().flat_map(|player| player.lesson().names());
+        Some(Played {
+            session,
+            before,
+            span,
+            told,
+            names: names.map(|(own, shown)| (shown.clone(), own.clone())).collect(),
+        })
+    }
+
+    /// The state after a what-if, from which the reader goes on.
+    fn after(&self, line: &str, played: &Played) -> Stop {
+        Stop {
+            name: format!("{}, {line}", self.name),
+            session: played.session.copy(),
+            player: self.player.clone(),
         }
-        _ => return None,
+    }
+}
+
+impl Played {
+    fn sentences(&self) -> Vec<&str> {
+        [&self.told.headline].into_iter().chain(&self.told.details).map(String::as_str).collect()
+    }
+
+    fn text(&self) -> String {
+        self.sentences().join(" ")
+    }
+
+    /// The milliseconds for which it plays at normal speed. No deciding step may be skipped.
+    fn watch(&self) -> u32 {
+        let mut lab = LabState::new(self.session.copy());
+        lab.replay_outcome(self.span.from + 1, &self.told);
+        let skipped = quorarium::session::watching::skipped_in_what_if(
+            &self.session,
+            self.span.from,
+            &self.told.deciding_steps,
+        );
+        for step in &self.told.deciding_steps {
+            assert!(
+                !skipped.iter().any(|stretch| stretch.contains(&(step - 1))),
+                "step {step} of {:?}",
+                self.told
+            );
+        }
+
+        let mut watched = 0;
+        while lab.playback.is_moving() {
+            watched += FRAME_MS;
+            lab.tick(watched.into());
+        }
+        watched
+    }
+}
+
+fn lessons() -> impl Iterator<Item = Rc<Lesson>> {
+    lessons_named("")
+}
+
+fn lessons_named(end: &str) -> impl Iterator<Item = Rc<Lesson>> {
+    let read = |file| compile::read(&fs::read_to_string(file).unwrap()).ok();
+    // A translation has its language in its name.
+    let is_wanted = move |file: &std::path::PathBuf| {
+        let stem = file.file_stem().unwrap().to_string_lossy();
+        stem.ends_with(end) && !stem.contains('.')
     };
-    Some(Text { words: told.headline.clone(), ..Text::of("a what-if", asserts, &facts) })
+    files_below("lessons", "md")
+        .into_iter()
+        .filter(is_wanted)
+        .filter_map(read)
+        .map(|source| Rc::new(source.lesson))
 }
 
-/// Checks all that is said from a step on, and what the ending promises about the future.
-fn check(told: &WhatIf, session: &Session, from: u64, checker: &mut Checker) {
-    let last = session.position();
-    visit(session, from + 1..=last, |before, world, event| {
-        checker.step(before, world, event);
-        if event.step == last {
-            checker.texts(before, world, event, claim(told, session).as_slice());
-        }
-    });
+/// The stops of a part at which an action is a what-if, each with the index of its first passage.
+fn stops_of_part(lesson: &Rc<Lesson>, part: usize) -> Vec<Stop> {
+    let Ok((player, mut session)) = Player::enter(lesson.clone(), part) else { return Vec::new() };
+    let mut reading = Reading::new(player);
+    let mut stops: Vec<Stop> = Vec::new();
 
-    let mut later = session.world().clone();
-    match &told.ending {
-        Ending::Stalled(wait) => {
-            (0..STALL_STEPS).take_while(|_| later.advance(false).is_some()).count();
-            assert!(!wait.is_over(&later), "{told:?}");
+    let mut next = Some(0);
+    while let Some(passage) = next {
+        session = reading.go_to(passage, &mut session).unwrap_or(session);
+        let is_new =
+            stops.last().is_none_or(|last| last.session.fingerprint() != session.fingerprint());
+        if is_new && !reading.is_at_goal() {
+            let name = format!("{}/{}, passage {passage}", lesson.id, part + 1);
+            stops.push(Stop {
+                name,
+                session: session.copy(),
+                player: Some(reading.shown().clone()),
+            });
         }
-        Ending::Answered(client) => assert!(later.clients().get(*client).unwrap().heard.is_some()),
-        _ => {}
+        next = reading.next();
     }
-    assert!(told.headline.ends_with('.') && !told.headline.contains('{'), "{told:?}");
-    assert_eq!(session.unstaging(), [""; 0], "the cluster is still frozen");
+    stops
 }
 
-/// The milliseconds that the way from a step to the present one takes at normal speed.
-fn watch(session: &mut Session, from: u64) -> u32 {
-    let spare = || open_scenario("cluster raft 1").unwrap().session;
-    let mut lab = LabState::new(std::mem::replace(session, spare()));
-    lab.replay_outcome(from);
-
-    let mut watched = 0;
-    while lab.playback.is_moving() {
-        watched += FRAME_MS;
-        lab.tick(watched.into());
+fn stops_of_lectures() -> Vec<Stop> {
+    let mut stops = Vec::new();
+    for lecture in LECTURES {
+        let mut session = open_scenario(lecture.text).unwrap().session;
+        let mut steps = Vec::from_iter(
+            session.stops().iter().flat_map(|stop| stop.captions()).map(|caption| caption.step),
+        );
+        steps.dedup();
+        for step in steps {
+            session.seek(step);
+            let name = format!("{}/{} at {step}", lecture.protocol, lecture.name);
+            stops.push(Stop { name, session: session.copy(), player: None });
+        }
     }
-    *session = lab.replace(spare());
-    watched
+    stops
 }
 
 #[derive(Default)]
 struct Sweep {
     findings: Findings,
+    faults: Vec<String>,
     durations: Vec<u32>,
-    /// The number of times that each protocol has ended with each sentence, and an example.
-    sentences: BTreeMap<(&'static str, String), (usize, String)>,
+    /// The number of times that each answer was given, and an example.
+    answers: BTreeMap<(&'static str, String), (usize, String)>,
 }
 
 impl Sweep {
-    fn part(&mut self, lesson: &Rc<Lesson>, part: usize) {
-        let (player, mut session) = Player::enter(lesson.clone(), part).unwrap();
-        let mut reading = Reading::new(player);
-        let mut tried = None;
-
-        let mut next = Some(0);
-        while let Some(passage) = next {
-            session = reading.go_to(passage, &mut session).unwrap_or(session);
-            let stop = session.fingerprint();
-            if !reading.is_at_goal() && tried.replace(stop) != Some(stop) {
-                for name in session.scene().names() {
-                    for line in [format!("crash {name}"), format!("isolate {name}")] {
-                        self.try_out(&mut reading, &mut session, &line);
-                        assert_eq!(
-                            (reading.at(), session.fingerprint()),
-                            (passage, stop),
-                            "{}, {line}",
-                            lesson.id
-                        );
-                    }
-                }
+    /// Plays a crash, an isolation and a cut link at each node, each of those undone again, and two crashes in a row.
+    fn stop(&mut self, stop: &Stop) {
+        let names = stop.session.world().cluster().names().to_vec();
+        for (index, name) in names.iter().enumerate() {
+            let next = &names[(index + 1) % names.len()];
+            let moves = [
+                (format!("crash {name}"), vec![format!("restart {name}"), format!("crash {next}")]),
+                (format!("isolate {name}"), vec![format!("heal {name}-*")]),
+                (format!("cut {name}-{next}"), vec![format!("heal {name}-{next}")]),
+            ];
+            for (first, seconds) in moves {
+                let Some(played) = self.try_out(stop, &first) else { continue };
+                let later = stop.after(&first, &played);
+                seconds.iter().for_each(|second| drop(self.try_out(&later, second)));
             }
-            next = reading.next();
         }
     }
 
-    fn try_out(&mut self, reading: &mut Reading, session: &mut Session, line: &str) {
-        let (shown, from) = (reading.shown(), session.position());
-        let asked = shown.next_write(session).or_else(|| shown.next_value(session));
-        let names_terms = shown.description(session).names_terms();
-        let Some(told) = what_if(session, line, asked.as_deref(), names_terms) else { return };
+    fn try_out(&mut self, stop: &Stop, line: &str) -> Option<Played> {
+        let played = stop.what_if(line)?;
+        let (run, text) = (format!("{}, {line}", stop.name), played.text());
 
-        let run =
-            format!("{}/{}, passage {}, {line}", shown.lesson().id, shown.part() + 1, reading.at());
-        check(&told, session, from, &mut Checker::new(&mut self.findings, &run));
-        self.durations.push(watch(session, from));
-        let example = format!("{} {} ({run})", told.account, told.cause);
-        self.sentences.entry((session.protocol(), told.headline)).or_insert((0, example)).0 += 1;
+        let mut checker = Checker::new(&mut self.findings, &run);
+        let last = played.session.position();
+        let claims = truth::claims(&played);
+        visit(&played.session, played.span.from + 1..=last, |before, world, event| {
+            checker.step(before, world, event);
+            if event.step == last {
+                checker.texts(before, world, event, &claims);
+            }
+        });
 
-        reading.follow_action();
-        if let Some(run) = reading.return_to_story(session) {
-            *session = run;
+        let faults = truth::faults(&played).into_iter().chain(relevance::faults(&played));
+        self.faults.extend(faults.map(|fault| format!("{fault}\n    {text}\n    {run}")));
+        assert_eq!(played.session.unstaging(), [""; 0], "the cluster is still frozen");
+        self.durations.push(played.watch());
+        self.answers.entry((played.session.protocol(), text)).or_insert((0, run)).0 += 1;
+        Some(played)
+    }
+
+    fn finish(mut self) {
+        for ((protocol, text), (count, example)) in &self.answers {
+            println!("{protocol}, {count} times: {text} ({example})");
         }
+        self.durations.sort_unstable();
+        let count = self.durations.len();
+        let [median, most, all] =
+            [50, 95, 100].map(|percent| self.durations[(count - 1) * percent / 100]);
+        println!("{count} what-ifs: median {median} ms, 95% within {most} ms, longest {all} ms");
+
+        assert!(
+            self.faults.is_empty(),
+            "{} faults:\n{}",
+            self.faults.len(),
+            self.faults.join("\n")
+        );
+        self.findings.assert_all_true();
     }
 }
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
-fn a_crash_or_a_cut_at_any_stop_of_a_core_lesson_ends_with_a_true_sentence() {
+fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
     let mut sweep = Sweep::default();
-    for file in files_below("lessons", "md") {
-        let Ok(source) = compile::read(&fs::read_to_string(file).unwrap()) else { continue };
-        let lesson = Rc::new(source.lesson);
-        if is_core(&lesson.id) {
-            (0..lesson.parts.len()).for_each(|part| sweep.part(&lesson, part));
-        }
+    for lesson in lessons().filter(|lesson| is_core(&lesson.id)) {
+        let stops = (0..lesson.parts.len()).flat_map(|part| stops_of_part(&lesson, part));
+        stops.for_each(|stop| sweep.stop(&stop));
     }
-
-    for ((protocol, headline), (count, example)) in &sweep.sentences {
-        println!("{protocol}, {count} times: {headline} {example}");
-    }
-    sweep.durations.sort_unstable();
-    let count = sweep.durations.len();
-    let [median, most, all] =
-        [50, 95, 100].map(|percent| sweep.durations[(count - 1) * percent / 100]);
-    println!("{count} what-ifs: median {median} ms, 95% within {most} ms, longest {all} ms");
-    sweep.findings.assert_all_true();
+    sweep.finish();
 }
 
 #[test]
-fn each_kind_of_ending_has_its_sentence() {
-    let raft = "cluster raft 3; timers manual; network manual; timeout A; settle";
-    let paxos = "cluster paxos proposers=2 acceptors=3; propose P1 tea; settle";
-    let cases = [
-        (raft, "crash A", "term 2", "You crashed A, and then the cluster ran on."),
-        (
-            raft,
-            "isolate C",
-            "x←1 is committed, and 2 of 3 nodes have it.",
-            "You cut off C, and then c1 sent a write.",
-        ),
-        (
-            &format!("{raft}; crash B"),
-            "crash A",
-            "No leader can be elected.",
-            "You crashed A, and then the cluster ran on.",
-        ),
-        (paxos, "crash A1", "tea", "You crashed A1, and then P2 proposed Z."),
-        (
-            "cluster register 1",
-            "crash A",
-            "c1 gets no result.",
-            "You crashed A, and then c1 sent a write.",
-        ),
-    ];
-
-    for (scenario, line, headline, account) in cases {
-        let mut session = open_scenario(&scenario.replace("; ", "\n")).unwrap().session;
-        let told = what_if(&mut session, line, None, true).unwrap();
-        assert!(
-            told.headline.contains(headline) && told.account == account,
-            "{scenario}, {line}: {told:?}"
-        );
-    }
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_fault_at_any_stop_of_a_lecture_gets_a_true_and_relevant_answer() {
+    let mut sweep = Sweep::default();
+    stops_of_lectures().iter().for_each(|stop| sweep.stop(stop));
+    sweep.finish();
 }
 
 #[test]
-fn a_what_if_is_true_in_every_protocol() {
-    let mut findings = Findings::default();
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_fault_in_any_lab_gets_a_true_and_relevant_answer() {
+    let mut sweep = Sweep::default();
     for protocol in super::PROTOCOLS {
-        let text = format!("{}run 1s", fresh_text(protocol, 1, &[]));
-        for node in open_scenario(&text).unwrap().session.scene().members() {
-            let mut session = open_scenario(&text).unwrap().session;
-            let (from, line) = (session.position(), format!("crash {}", node.name));
-            let told = what_if(&mut session, &line, None, true).unwrap();
-            println!("{protocol}: {} {} {}", told.headline, told.account, told.cause);
-            check(
-                &told,
-                &session,
-                from,
-                &mut Checker::new(&mut findings, &format!("{protocol}, {line}")),
-            );
+        sweep.stop(&Stop::of_scenario(&format!("{}run 1s", fresh_text(protocol, 1, &[]))));
+    }
+    sweep.finish();
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_crash_or_an_isolation_in_any_other_lesson_gets_a_whole_answer() {
+    let mut answers = 0;
+    for lesson in lessons().filter(|lesson| !is_core(&lesson.id)) {
+        for part in 0..lesson.parts.len() {
+            let Some(stop) = stops_of_part(&lesson, part).pop() else { continue };
+            let first = &stop.session.world().cluster().names()[0];
+            for line in ["crash leader".to_string(), format!("isolate {first}")] {
+                let Some(played) = stop.what_if(&line) else { continue };
+                let is_whole = |sentence: &&str| sentence.ends_with('.') && !sentence.contains('{');
+                assert!(
+                    played.sentences().iter().all(is_whole),
+                    "{}, {line}: {}",
+                    stop.name,
+                    played.text()
+                );
+                answers += 1;
+            }
         }
     }
-    findings.assert_all_true();
+    assert!(answers > 200, "{answers}");
 }

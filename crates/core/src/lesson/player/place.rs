@@ -58,12 +58,20 @@ impl Player {
         let is_sent = |command: &str| {
             let wanted = command.parse::<Operation>().ok();
             let mut actions = session.history().branches().iter().flat_map(|it| it.actions());
-            actions.any(|(_, it)| matches!(it, Action::Request { operation, .. } if Some(operation) == wanted.as_ref()))
+            actions.any(|(_, action)| match (action, &wanted) {
+                // Each person books in their own name, so a seat is taken whoever has asked for it.
+                (
+                    Action::Request { operation: Operation::Put { key, .. }, .. },
+                    Some(Operation::Put { key: seat, value }),
+                ) if session.has_display_name(value) => key == seat,
+                (Action::Request { operation, .. }, Some(wanted)) => operation == wanted,
+                _ => false,
+            })
         };
         self.lesson.layout()?.writes.iter().find(|it| !is_sent(it)).cloned()
     }
 
-    /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one.
+    /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one that is not chosen.
     #[doc(hidden)]
     pub fn next_value(&self, session: &Session) -> Option<String> {
         let blocks = self.lesson.parts.iter().flat_map(|part| &part.blocks);
@@ -82,7 +90,9 @@ impl Player {
                 session.history().branches().iter().flat_map(|branch| branch.actions());
             !actions.any(|(_, action)| matches!(action, Action::Propose { value, .. } if value.to_string() == **wanted))
         };
-        values.iter().find(is_new).or(values.last()).cloned()
+        let chosen = session.world().global("chosen").map(|value| value.to_string());
+        let other = values.iter().rfind(|value| chosen.as_ref() != Some(*value));
+        values.iter().find(is_new).or(other).or(values.last()).cloned()
     }
 
     /// The move with which the waiting script begins, if its author hands that to the reader.

@@ -141,11 +141,6 @@ impl Description {
         self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))
     }
 
-    /// True if the picture numbers the terms, ballots or epochs.
-    pub fn names_terms(&self) -> bool {
-        self.shows(Part::Terms) && self.emphasis.hidden_badges.is_empty()
-    }
-
     /// Adds some parts, and removes all that the author chose for one stop.
     fn off_script(mut self, added: Parts) -> Description {
         if self.kind == PictureKind::History {

@@ -10,6 +10,7 @@ mod client;
 mod fate;
 mod fix;
 mod journeys;
+mod losses;
 mod probe;
 mod remedy;
 mod retries;
@@ -21,12 +22,14 @@ mod wait;
 mod what_if;
 
 pub use fate::{Fate, Mark};
+#[doc(hidden)]
+pub use probe::Writer;
 pub use remedy::Remedy;
 pub use roll_call::{RollCall, Row};
 pub use stall::{Stall, StallWatch};
 pub use wait::Wait;
 #[doc(hidden)]
-pub use what_if::{Ending, WhatIf};
+pub use what_if::{Span, WhatIf, Wording};
 
 use crate::language::tr;
 use crate::protocol::cluster::ClientId;
@@ -82,7 +85,7 @@ pub enum Outlook {
     /// The election or the entry is lost, so nothing is waiting anymore.
     Over,
     Ends,
-    /// It lasts for at least ten simulated seconds.
+    /// It lasts for at least ten simulated seconds, and beyond any longer timer of a service.
     Stalled,
     /// The run is too busy to look that far ahead.
     Unknown,
@@ -94,8 +97,18 @@ impl Session {
     pub fn why_not(&self, subject: Subject) -> Option<WhyNot> {
         let world = self.explainable_world()?;
         let Some(wait) = Wait::of(world, subject) else {
-            let Subject::Node(node) = subject else { return None };
-            return answer::lost_election(self.history(), world.cluster().nodes().nth(node)?);
+            return match subject {
+                Subject::Node(place) => {
+                    let node = world.cluster().nodes().nth(place)?;
+                    match wait::client_at(world, node) {
+                        Some(client) => answer::trouble(world, Some(client)),
+                        None => answer::lost_election(self.history(), node),
+                    }
+                }
+                Subject::Client(client) => answer::trouble(world, Some(client)),
+                Subject::Headline | Subject::Cluster => answer::trouble(world, None),
+                Subject::Entry(..) | Subject::BlockedClient => None,
+            };
         };
 
         let mut why = answer::of(self.history(), &wait);
@@ -116,7 +129,7 @@ impl Session {
             }
             Trial::Lasts => {
                 why.outlook = Outlook::Stalled;
-                let retries = Retries::read(world, &wait);
+                let retries = Retries::read(self.history(), &wait);
                 why.remedies = remedy::find(world, &wait, &retries);
 
                 let cause = cause::of(self.history(), &wait, &retries, &why.remedies);
@@ -138,7 +151,10 @@ impl Session {
     #[doc(hidden)]
     pub fn is_waiting(&self, subject: Subject) -> bool {
         let Some(world) = self.explainable_world() else { return false };
-        let Some(wait) = Wait::of(world, subject) else { return false };
+        let Some(wait) = Wait::of(world, subject) else {
+            return world.cluster().has_programs()
+                && self.why_not(subject).is_some_and(|why| matches!(why.wait, Wait::Task(..)));
+        };
         let Some(round) = wait.round(world).filter(|_| matches!(subject, Subject::Node(_))) else {
             return true;
         };

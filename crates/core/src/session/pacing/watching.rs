@@ -42,9 +42,12 @@ const STORY_MS_MAX: u64 = 20_000;
 /// How much of the end of a long way to a lesson's stop is shown, in real milliseconds, not counting holds.
 const ENDING_MS: u64 = 8_000;
 
-/// How much of the way to a what-if's outcome is shown, in real milliseconds without holds, and how many of its key moments.
-const OUTCOME_MS: u64 = 6_000;
-const OUTCOME_MOMENTS: usize = 2;
+/// The way to a what-if's outcome is shown whole if it takes no longer than this, in real milliseconds with its holds.
+const WHAT_IF_MS: u64 = 12_000;
+
+/// On a longer way, how much is shown before the step that the headline is about, and before any other step that matters.
+const DECIDING_MS: u64 = 4_000;
+const GLIMPSE_MS: u64 = 1_500;
 
 /// How much is shown before a key moment on such a way, which is enough for a request and its replies.
 const LEAD_UP_MS: u64 = 3_000;
@@ -60,6 +63,9 @@ const ACCIDENTAL_IDLE: Micros = Micros::from_millis(2_000);
 
 /// The most steps that are searched for a key moment to skip to.
 const SKIPPED_MAX: usize = 2_000;
+
+/// The same while a service waits for a long timer, such as that of an eviction.
+const SKIPPED_IN_A_WAIT_MAX: usize = 40_000;
 
 /// The shortest latency of the default network.
 pub const LATENCY: Micros = Micros(500);
@@ -114,14 +120,34 @@ pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
     (step as u64).max(from)
 }
 
-/// The step from which the way to a what-if's outcome is shown at normal speed, so that all of it takes about ten seconds.
+/// The stretches that a what-if fast-forwards on its way from a step to the current one: idle time, and on a long way all but the
+/// lead-up to the `deciding` steps and to the end. The first deciding step is the most important one.
 #[doc(hidden)]
-pub fn start_of_outcome(session: &Session, from: u64) -> u64 {
-    // Playback holds at each key moment, and a duel has many of them.
-    let mut moments =
-        session.key_moments().into_iter().rev().filter(|step| *step <= session.position());
-    let last_skipped = moments.nth(OUTCOME_MOMENTS).unwrap_or_default();
-    start_of_last(OUTCOME_MS, session, from).max(last_skipped)
+pub fn skipped_in_what_if(session: &Session, from: u64, deciding: &[u64]) -> Vec<Range<u64>> {
+    let last = session.position();
+    let mut moments = session.key_moments();
+    moments.retain(|step| (from + 1..=last).contains(step));
+
+    let (idle, watched) = skipped_in_story(session, from);
+    if watched + HOLD_MS * moments.len() as u64 <= WHAT_IF_MS {
+        return idle;
+    }
+
+    let records = session.records().into_iter().flatten().take(last as usize);
+    let shown = timetable(records, &[], 1);
+    let lead_up = |step: u64, length: u64, holds: usize| {
+        let start = shown[step.min(last) as usize].saturating_sub(length);
+        let by_time = shown.partition_point(|at| *at <= start).saturating_sub(1) as u64;
+
+        // Playback holds at each key moment, and a duel has many of them.
+        let mut earlier = moments.iter().rev().filter(|moment| **moment < step);
+        by_time.max(earlier.nth(holds).copied().unwrap_or_default())..step
+    };
+
+    let (main, others) = deciding.split_first().unwrap_or((&last, &[]));
+    let glimpses = others.iter().chain([&last]).map(|step| lead_up(*step, GLIMPSE_MS, 0));
+    let kept = Vec::from_iter(glimpses.chain([lead_up(*main, DECIDING_MS, 1)]));
+    all_except(session, from, &kept)
 }
 
 /// The stretches that a story fast-forwards on its way from a step to the current one: most of every idle period, and the start
@@ -185,8 +211,14 @@ pub fn skipped_in_lesson(session: &Session, from: u64) -> Vec<Range<u64>> {
     let mut kept = Vec::from_iter(moments.map(|step| lead_up(step, LEAD_UP_MS)));
     kept.push(lead_up(last, ENDING_MS));
 
+    all_except(session, from, &kept)
+}
+
+/// The stretches from a step to the current one that are neither `kept` nor an intervention.
+fn all_except(session: &Session, from: u64, kept: &[Range<u64>]) -> Vec<Range<u64>> {
+    let records = session.records().into_iter().flatten().take(session.position() as usize);
     let mut skipped: Vec<Range<u64>> = Vec::new();
-    for (before, record) in (0..).zip(&records).skip(from as usize) {
+    for (before, record) in (0..).zip(records).skip(from as usize) {
         if record.is_intervention() || kept.iter().any(|stretch| stretch.contains(&before)) {
             continue;
         }
@@ -209,7 +241,11 @@ impl Session {
     #[doc(hidden)]
     pub fn next_key_moment(&self) -> Option<u64> {
         let mut ahead = self.world().clone();
-        for _ in 0..SKIPPED_MAX {
+        let patience = self.now() + ahead.patience();
+        for searched in 0..SKIPPED_IN_A_WAIT_MAX {
+            if searched >= SKIPPED_MAX && ahead.now() >= patience {
+                break;
+            }
             let event = self.context.history.step_ahead(&mut ahead)?;
 
             // No key moments are recorded under load or after a violation, so the plain outcomes count there.

@@ -157,7 +157,8 @@ impl Move {
     }
 
     /// Tells the reader that they have made it, in a clause without a period.
-    pub(in crate::session) fn told(&self, world: &World) -> String {
+    #[doc(hidden)]
+    pub fn told(&self, world: &World) -> String {
         let name = |node: &NodeId| world.cluster().name(*node);
         match self {
             Move::Crash(node) => tr!("You crashed {name}", name = name(node)),

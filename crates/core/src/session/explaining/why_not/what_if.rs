@@ -1,174 +1,146 @@
-//! Plays on after a reader's action until something is decided or stuck, and says what has happened.
+//! Plays on after a reader's action until the cluster has settled, and says what has changed.
 //!
-//! The words say "and then", never "because": a message that the story had held back may be the real cause.
+//! The answer depends only on the recorded run and a [`Span`] of it. It is therefore the same for a reader and a presenter,
+//! and after a reload.
 
+mod change;
+mod clients;
+mod drops;
+mod finding;
+mod nodes;
+mod probing;
+mod progress;
+mod proposals;
+mod settling;
+mod writes;
+
+use super::Subject;
 use super::answer::can_elect;
-use super::retries::Retries;
-use super::trial::{self, Trial};
-use super::wait::{
-    Wait, cell_at, committed_at, has_entry, has_leaders, lacks_leader, working_leader,
-};
-use super::{cause, remedy};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::{Reply, written};
-use crate::protocol::inspect::LogCell;
+use super::wait::lacks_leader;
+use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::session::moves::Move;
-use crate::sim::world::World;
-
-/// The most waits that may end without news, such as the wait for a no-op.
-const WAITS_MAX: usize = 6;
+use crate::sim::action::Action;
+use change::Change;
+use finding::{Finding, Weight};
 
 /// A stall is shown for this long or for this many steps, which is enough for a failed election or a retry.
 const STALL_SHOWN: Micros = Micros::from_millis(400);
 const STALL_STEPS: u64 = 40;
 
-/// The most steps of a proposal that are shown, which is enough for a rejected attempt and a successful one.
-const PROPOSAL_STEPS: u64 = 80;
+/// The most steps for which the last messages are followed, so that the final picture is calm.
+const CALMING_STEPS: u64 = 20;
 
-/// The most sentences of a stall's cause. The Why panel has the rest.
-const CAUSES_MAX: usize = 2;
+/// The most steps for which overdue timers are held back, which is enough for both phases of a proposal.
+const EXCHANGE_STEPS: u64 = 80;
 
-/// How a what-if has ended.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Ending {
-    Elected(NodeId),
-    /// This entry is committed or chosen.
-    Decided(LogCell),
-    /// This client has its result.
-    Answered(ClientId),
-    /// This wait does not end by itself.
-    Stalled(Wait),
-    /// The protocol's own headline says it: a violation, a finished task, or what still holds.
-    Headline,
+/// The steps of a run that a what-if is about. They end at the session's present step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Span {
+    /// The last step before the reader's actions.
+    pub from: u64,
+    /// The step of the request that was sent only to test the cluster.
+    pub probe: Option<u64>,
+}
+
+/// The words that the reader knows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Wording {
+    /// Everyday words, for a lesson that has yet to teach what "committed" means.
+    Everyday,
+    #[default]
+    Technical,
 }
 
 /// What the reader is told.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct WhatIf {
-    pub ending: Ending,
-    /// The outcome, in one sentence.
+    /// The most important outcome, in one sentence.
     pub headline: String,
-    /// What the reader did, and what was done to see its effect.
-    pub account: String,
-    /// The cause of a stall. It is empty after any other ending.
-    pub cause: String,
+    /// At most two further sentences.
+    pub details: Vec<String>,
+    /// The steps at which these things happened, starting with the most important one. Playback must not skip them.
+    pub deciding_steps: Vec<u64>,
+    /// The question that Why? should ask, if the answer is about something that does not happen.
+    pub wait: Option<Subject>,
 }
 
 impl Session {
-    /// Plays on from the reader's `action`, on a cluster that runs by itself. If nothing is decided, a client sends what the
-    /// author has `asked` for. `names_terms` is false until the reader has learned about terms, ballots or epochs.
+    /// Lets a cluster that runs by itself settle after the reader's actions. If they have no visible effect, a client sends what
+    /// the author has `asked` for, which the returned span records.
     #[doc(hidden)]
-    pub fn play_out(
-        &mut self,
-        action: Option<&Move>,
-        asked: Option<&str>,
-        names_terms: bool,
-    ) -> WhatIf {
-        let mut ending = self.follow_waits(action);
+    pub fn play_out(&mut self, mut span: Span, asked: Option<&str>) -> Span {
+        self.seek(self.last_step());
+        let start = self.position();
+        self.deliver_before_overdue_timers();
+        let ahead = settling::look_ahead(self.world());
+        self.step_to(ahead.last_change);
 
-        let is_request = matches!(action, Some(Move::Request { .. } | Move::Propose { .. }));
-        let is_open = matches!(ending, None | Some(Ending::Stalled(_)));
-        let probe = (is_open && !is_request).then(|| self.send_probe(asked)).flatten();
-        if probe.is_some() {
-            ending = self.follow_waits(probe.as_ref());
+        let mut settles = ahead.settles;
+        if span.probe.is_none() && settles && self.needs_probe(span) {
+            span.probe = self.send_probe(asked);
+            let ahead = settling::look_ahead(self.world());
+            self.step_to(ahead.last_change);
+            settles = ahead.settles;
         }
 
-        if let (None, Some(Move::Propose { .. })) = (&ending, probe.as_ref().or(action)) {
-            self.finish_proposal();
-        }
-
-        let ending = ending.unwrap_or(Ending::Headline);
-        if matches!(ending, Ending::Stalled(_)) {
+        let is_stuck = !progress::can_decide(self.world()) || lacks_leader(self.world());
+        if settles && (is_stuck || self.position() == start) {
             self.show_stall();
         }
+        if settles {
+            let last = self.position() + CALMING_STEPS;
+            while self.position() < last && !self.world().in_flight().is_empty() && self.step() {}
+        }
+        span
+    }
 
+    /// Compares the start of a span with the present step, to which [`Session::play_out`] has played it.
+    #[doc(hidden)]
+    pub fn what_if(&self, span: Span, wording: Wording) -> WhatIf {
         let _names = self.use_display_names();
-        let mut causes = Vec::new();
-        if let Ending::Stalled(wait) = &ending {
-            let retries = Retries::read(self.world(), wait);
-            let remedies = remedy::find(self.world(), wait, &retries);
-            causes = cause::of(self.history(), wait, &retries, &remedies);
-            causes.truncate(CAUSES_MAX);
-        }
-
-        WhatIf {
-            headline: headline(self.world(), &ending, names_terms)
-                .unwrap_or_else(|| self.headline().1),
-            account: account(self.world(), action, probe.as_ref()),
-            cause: causes.join(" "),
-            ending,
-        }
+        let settles = settling::look_ahead(self.world()).elections == 0;
+        finding::tell(findings(&Change::new(self, span, wording), settles))
     }
 
-    fn send_probe(&mut self, asked: Option<&str>) -> Option<Move> {
+    /// A script may have held a timer back for longer than its length. If it fired at once, the reader would blame their own
+    /// action for the timeout.
+    fn deliver_before_overdue_timers(&mut self) {
         let world = self.world();
+        let mut timers =
+            world.cluster().nodes().flat_map(|node| world.host(node).timers.iter().flatten());
+        if !timers.any(|timer| timer.due <= world.now())
+            || self.act(Action::TimersManual(true)).is_err()
+        {
+            return;
+        }
+
+        let last = self.position() + EXCHANGE_STEPS;
+        while self.position() < last && self.step() {}
+        let _ = self.act(Action::TimersManual(false));
+    }
+
+    fn step_to(&mut self, step: u64) {
+        while self.position() < step && self.step() {}
+    }
+
+    fn needs_probe(&self, span: Span) -> bool {
         // Without a leader or the quorum to elect one, a request would show nothing new.
+        let world = self.world();
         if lacks_leader(world) && world.leader().is_none() && !can_elect(world) {
-            return None;
+            return false;
         }
 
-        let statement = self.probe(asked)?;
-        let probe = Move::of(&statement, world);
-        self.perform(&statement).ok().and(probe)
+        let change = Change::new(self, span, Wording::Technical);
+        let shows_effect = |finding: &Finding| finding.is_news() || finding.is_about_a_write();
+        !change.has_request() && !findings(&change, true).iter().any(shows_effect)
     }
 
-    /// Runs to the first wait that ends with news. If there is none, this returns one that lasts.
-    fn follow_waits(&mut self, action: Option<&Move>) -> Option<Ending> {
-        let sender = match action {
-            Some(Move::Request { client, .. }) => Some(*client),
-            _ => None,
-        };
-
-        for _ in 0..WAITS_MAX {
-            if self.has_just_violated() {
-                return Some(Ending::Headline);
-            }
-
-            let mut waits = Wait::all(self.world());
-            // An election is the news, even if a stale leader's entry is waiting too.
-            waits.sort_by_key(|wait| *wait != Wait::Leader);
-            let mut lasting = Vec::new();
-            let ended =
-                waits.into_iter().find_map(|wait| match trial::run(self.world(), &[], &wait) {
-                    Trial::Ends(end) => Some((wait, end.steps())),
-                    Trial::Lasts => {
-                        lasting.push(wait);
-                        None
-                    }
-                    Trial::Unknown => None,
-                });
-
-            let Some((wait, last_step)) = ended else {
-                // A client that was already stuck in the story says nothing about the reader's action.
-                lasting.retain(
-                    |wait| !matches!(wait, Wait::Client(call) if Some(call.client) != sender),
-                );
-                let answered = sender.and_then(|client| answer_of(self.world(), client));
-                return answered.or(lasting.into_iter().next().map(Ending::Stalled));
-            };
-
-            while self.position() < last_step && !self.has_just_violated() && self.step() {}
-            if let Some(ending) = news_of(self.world(), &wait).filter(|_| !self.has_just_violated())
-            {
-                return Some(ending);
-            }
-        }
-        None
-    }
-
-    /// Once a value is chosen, the cluster waits for nothing, but a later proposal still has to find that value.
-    fn finish_proposal(&mut self) {
-        let last_step = self.position() + PROPOSAL_STEPS;
-        while self.position() < last_step && !self.has_just_violated() && self.step() {}
-    }
-
-    fn has_just_violated(&self) -> bool {
-        self.record(self.position()).is_some_and(|record| record.broke)
+    fn send_probe(&mut self, asked: Option<&str>) -> Option<u64> {
+        let step = self.position() + 1;
+        self.perform(&self.probe(asked)?).ok()?;
+        Some(step)
     }
 
     /// Lets the cluster try for a while, so that the reader sees it fail.
@@ -181,108 +153,43 @@ impl Session {
     }
 }
 
-/// The news at the end of a wait, unless it has failed or is only about a no-op.
-fn news_of(world: &World, wait: &Wait) -> Option<Ending> {
-    match wait {
-        _ if !wait.has_succeeded(world) => None,
-        Wait::Leader | Wait::Candidate(_) | Wait::StableLeader => {
-            working_leader(world).map(Ending::Elected)
-        }
-        // A later entry may have been decided together with the oldest one, and the picture is about that.
-        Wait::Entry(cell) => {
-            let decided = (cell.index..).map_while(|index| committed_at(world, index));
-            decided.filter(|cell| !cell.is_noop()).last().map(Ending::Decided)
-        }
-        Wait::Client(call) => answer_of(world, call.client),
-        Wait::Task(..) => Some(Ending::Headline),
+/// Everything that can be said, in the order of its importance to the reader.
+fn findings(change: &Change, settles: bool) -> Vec<Finding> {
+    let mut all = Vec::from_iter(progress::broken_guarantee(change));
+    let is_broken = !all.is_empty();
+    all.extend(progress::obstacle(change, settles));
+
+    let of_clients = match change.after.protocol().profile().workload {
+        _ if change.has_log_of_writes() => writes::findings(change),
+        // There is no single chosen value or decision to report anymore.
+        _ if is_broken => Vec::new(),
+        Workload::Proposals(_) => proposals::findings(change),
+        _ => clients::findings(change),
+    };
+
+    // A lock or a chosen value is the reader's subject even if it has not changed, whereas an old entry is not.
+    let (first, later): (Vec<_>, Vec<_>) = of_clients
+        .into_iter()
+        .partition(|finding| finding.is_news() || !change.has_log_of_writes());
+    let is_leader_named = first.iter().any(|finding| finding.names_leader);
+    let mut of_touched = nodes::defeats(change);
+    of_touched.extend(drops::finding(change));
+    match first.first().is_some_and(Finding::is_news) {
+        true => all.extend(first.into_iter().chain(of_touched)),
+        false => all.extend(of_touched.into_iter().chain(first)),
     }
-}
 
-/// The ending for a client that has its result. In a protocol with a log, the news about a write is its entry.
-fn answer_of(world: &World, client: ClientId) -> Option<Ending> {
-    let state = world.clients().get(client)?;
-    let command = state.operation.to_string();
-    let entry = || world.decided().into_iter().rfind(|cell| cell.label == command);
-
-    match state.heard.as_ref()? {
-        Reply::NotLeader(_) => None,
-        Reply::Done
-            if has_leaders(world)
-                && let Some(cell) = entry() =>
-        {
-            Some(Ending::Decided(cell))
-        }
-        _ => Some(Ending::Answered(client)),
+    all.extend(nodes::findings(change, settles, is_leader_named));
+    let majority = if settles { progress::majority(change, all.is_empty()) } else { None };
+    match all.is_empty() {
+        true => all.extend(majority.into_iter().chain(later)),
+        false => all.extend(later.into_iter().chain(majority)),
     }
-}
 
-/// The sentence for an ending, unless the protocol's own headline says it.
-fn headline(world: &World, ending: &Ending, names_terms: bool) -> Option<String> {
-    let decided = lookup(world.protocol().profile().vocabulary.decided);
-
-    Some(match ending {
-        // Each protocol has its own words for a new term, ballot, epoch or view.
-        Ending::Elected(_) if names_terms => return None,
-        Ending::Elected(node) => {
-            tr!("{leader} is elected as the leader.", leader = world.cluster().name(*node))
-        }
-        Ending::Decided(cell) => {
-            let voters = world.voters();
-            // The observer's record of an entry may lack the number under which the nodes store it.
-            let mut copies = voters.iter().filter_map(|node| cell_at(world, node, cell.index));
-            let stored = copies.find(|copy| copy.committed && copy.label == cell.label);
-            let have = voters
-                .iter()
-                .filter(|node| has_entry(world, *node, stored.as_ref().unwrap_or(cell)))
-                .count();
-            let command = written(cell.name());
-            tr!(
-                "{command} is {decided}, and {have} of {all} nodes have it.",
-                command,
-                decided,
-                have,
-                all = voters.len()
-            )
-        }
-        Ending::Answered(client) => match world.clients().get(*client)?.heard.as_ref()? {
-            Reply::Done => tr!("{client}'s write succeeds.", client),
-            Reply::Value(Some(value)) => tr!("{client} reads {value}.", client, value),
-            _ => tr!("{client} gets a reply.", client),
-        },
-        Ending::Stalled(Wait::Leader) if world.leader().is_none() => {
-            tr!("No leader can be elected.").into()
-        }
-        Ending::Stalled(Wait::Leader) => tr!("No leader can reach a quorum.").into(),
-        Ending::Stalled(Wait::StableLeader) => tr!("The leader keeps changing.").into(),
-        Ending::Stalled(Wait::Entry(cell)) if !cell.is_noop() => {
-            tr!("{command} cannot be {decided}.", command = written(cell.name()), decided)
-        }
-        Ending::Stalled(Wait::Client(call)) => {
-            tr!("{client} gets no result.", client = call.client)
-        }
-        Ending::Stalled(Wait::Task(task, _)) if task.holder.is_none() => {
-            lookup(task.pending).into()
-        }
-        Ending::Stalled(_) | Ending::Headline => return None,
-    })
-}
-
-/// Says what the reader did, and what was done to see its effect.
-fn account(world: &World, action: Option<&Move>, probe: Option<&Move>) -> String {
-    let action =
-        action.map_or_else(|| tr!("You changed the run").to_string(), |action| action.told(world));
-    match probe {
-        Some(Move::Request { client, .. }) => {
-            tr!("{action}, and then {client} sent a write.", action, client)
-        }
-        Some(Move::Propose { proposer, value }) => {
-            tr!(
-                "{action}, and then {proposer} proposed {value}.",
-                action,
-                proposer = world.cluster().name(*proposer),
-                value
-            )
-        }
-        _ => tr!("{action}, and then the cluster ran on.", action),
+    // The protocol's own headline is true in every state.
+    if all.is_empty() {
+        all.push(Finding::new(change.session.headline().1, Weight::Background));
     }
+    all.extend(probing::finding(change));
+    all
 }

@@ -1,0 +1,44 @@
+//! What has come of a message that the reader has dropped.
+
+use super::super::wait::{has_leaders, working_leader};
+use super::change::Change;
+use super::finding::{Finding, Weight};
+use crate::language::tr;
+use crate::sim::event::EventKind;
+
+/// Says how the follower at one end of the last dropped message has recovered. Any other effect has a finding of its own.
+pub(super) fn finding(change: &Change) -> Option<Finding> {
+    let world = change.after;
+    let is_drop = |kind, by_hand| kind == EventKind::Lose && by_hand;
+    let (step, _) = change.records().rfind(|(_, record)| is_drop(record.kind, record.by_hand))?;
+    let message = change.session.history().trace(step, step).pop()?.event.message?;
+    let (from, to) = message.from.node().zip(message.to.node())?;
+
+    let leader = working_leader(world).filter(|_| has_leaders(world))?;
+    let follower =
+        [from, to].into_iter().find(|node| *node != leader && world.voters().contains(*node))?;
+    let length = |node| world.node_view(node).and_then(|view| Some(view.log.last()?.index));
+    let has_recovered =
+        world.reachable_voters(leader).contains(follower) && length(follower) >= length(leader);
+    if !has_recovered
+        || ![from, to].contains(&leader)
+        || working_leader(&change.before) != Some(leader)
+    {
+        return None;
+    }
+
+    let (node, leader) = (change.name(follower), change.name(leader));
+    let says = match world.is_connection((from, to)) {
+        true => tr!(
+            "The lost message breaks {node}'s connection, so {node} reconnects and synchronizes with {leader}.",
+            node,
+            leader
+        ),
+        false => tr!(
+            "The lost message does no harm, because {leader} keeps contacting {node} until it is up to date.",
+            leader,
+            node
+        ),
+    };
+    Some(Finding::new(says, Weight::Essential).at(step))
+}
