@@ -78,7 +78,7 @@ fn eight_notes_take_eight_presses_and_a_detour_three_more() {
                 page.act("do crash leader").await?;
                 page.sees("h1.big", "There is no leader").await?;
                 page.keys(Key::PageDown).await?;
-                page.sees("h1.big", "wins term 2").await?;
+                page.sees("h1.big", "is the new leader").await?;
                 page.screenshot("story-detour").await?;
                 page.keys(Key::PageUp).await?;
                 page.sees("h1.big", note).await?;

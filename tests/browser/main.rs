@@ -114,6 +114,7 @@ mod typed;
 mod typed_history;
 mod uses;
 mod wcag;
+mod what_ifs;
 mod why;
 mod workers;
 mod write;

@@ -282,12 +282,12 @@ fn a_touch_leads_to_a_what_if_and_back_to_the_story() {
         page.sees(".bubble p", "A's role is follower, and its log has 1 entry.").await?;
         assert_eq!(page.accessibility_violations().await?, [""; 0]);
         page.press_labeled(".bubble button", "Cut off").await?;
-        page.sees("#caption", "seat3←Ben is committed, and 2 of 3 nodes have it.").await?;
-        page.sees("#caption", "You cut off A, and then Ben sent a write.").await?;
+        page.sees("#caption", "Two of three nodes are still a majority.").await?;
+        page.sees("#caption", "Ben sends seat3←Ben, which is confirmed.").await?;
 
         page.press_node(2).await?;
         page.press_labeled(".bubble button", "Crash").await?;
-        page.sees("#caption", "No leader can reach a quorum.").await?;
+        page.sees("#caption", "Nothing new can be decided: no node can reach a majority.").await?;
         assert_eq!(page.accessibility_violations().await?, [""; 0]);
 
         page.press_labeled(CONTINUE, "Back to the story").await?;

@@ -74,3 +74,27 @@ impl Story {
         }
     }
 }
+
+/// The most steps that are searched for the outcome of a detour.
+const ACT_STEPS: usize = 200;
+
+/// Lets a detour go on by itself up to its next election, commit or breach. False, and back where it was, if there is none soon.
+#[deprecated(
+    note = "it stops at the first news, whereas presenter mode plays a detour until the cluster has settled"
+)]
+pub fn go_to_outcome(session: &mut Session) -> bool {
+    let from = session.position();
+    for _ in 0..ACT_STEPS {
+        if !session.step() {
+            break;
+        }
+        if session
+            .record(session.position())
+            .is_some_and(|it| it.elected || it.committed || it.broke)
+        {
+            return true;
+        }
+    }
+    session.seek(from);
+    false
+}

@@ -71,10 +71,16 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
             return open_when(links::visit(state, &protocol, Query::parse(&query), &set_up)?);
         }
         Task::Came(link, problems, text) => {
-            return open(state, Ready { link: Some(link), problems, text, stop: None });
+            return open(
+                state,
+                Ready { link: Some(link), problems, text, stop: None, what_if: None },
+            );
         }
         Task::Read(text) => {
-            return open(state, Ready { link: None, problems: Vec::new(), text, stop: None });
+            return open(
+                state,
+                Ready { link: None, problems: Vec::new(), text, stop: None, what_if: None },
+            );
         }
         Task::MomentChanged => {
             return after(if state.wants_address() { 0 } else { 500 }, Task::MakeAddress(revision));

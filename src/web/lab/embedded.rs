@@ -67,7 +67,7 @@ impl Playable for EmbeddedLab {
         let Some(embedding) = self.page.lab.handle.page.embedding() else { return Html::default() };
         let options = &embedding.options;
         let offers_actions =
-            embedding.asks_for_faults() || options.has_faults && !state.reader.is_reading();
+            embedding.asks_for_faults() || options.has_faults && !state.is_reading();
 
         // The nodes are unknown until the compressed scenario in the URL has been read.
         let unread = state.sharing.is_opening && options.is_packed();

@@ -236,7 +236,7 @@ impl LiveLab {
 
         let options = &state.view_options;
         let has_caption_line =
-            !state.reader.is_reading() && !options.is_presenting && options.view != View::Tables;
+            !state.is_reading() && !options.is_presenting && options.view != View::Tables;
         state.inquiry.stalls = if has_caption_line { self.stalls } else { Stalls::Never };
 
         let is_asked =
@@ -330,7 +330,7 @@ impl Playable for LiveLab {
     }
 
     fn steps(&self) -> Option<Steps<'_>> {
-        let LabState { run, playback, view_options, reader, .. } = &self.state;
+        let LabState { run, playback, view_options, .. } = &self.state;
         let (is_replaying, has_panel) = (playback.is_replaying(), view_options.panel.is_some());
         Some(Steps {
             session: run.session(),
@@ -339,7 +339,7 @@ impl Playable for LiveLab {
             is_replaying,
             hold: playback.hold(),
             has_panel,
-            is_reading: reader.is_reading(),
+            is_reading: self.state.is_reading(),
             diagram: self.state.shown_diagram(),
         })
     }
@@ -413,7 +413,7 @@ impl Playable for LiveLab {
     fn is_busy(&self) -> bool {
         self.state.sharing.is_opening
             || !self.state.waiting.is_empty()
-            || self.state.hands_on.awaits_outcome()
+            || self.state.excursion.awaits_outcome()
     }
 
     fn expect_hosts_action(&mut self) {

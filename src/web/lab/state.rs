@@ -11,6 +11,9 @@ mod captions;
 // Natively, only tests use the console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod console;
+// Natively, only tests leave a script.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod excursion;
 pub mod explained;
 mod first_clicks;
 // Natively, no page opens a fresh lab.
@@ -47,7 +50,8 @@ use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use ask::Ask;
 use console::Console;
-use hands_on::{HandsOn, LastAction};
+use excursion::Excursion;
+use hands_on::HandsOn;
 use inquiry::{Inquiry, Topic};
 use playback::Playback;
 use quorarium_core::catalog::{custom, is_custom};
@@ -66,6 +70,7 @@ use quorarium_core::session::reader::{self as parser, READER};
 use quorarium_core::session::scene::Scene;
 use quorarium_core::session::{Session, trust};
 use quorarium_core::sim::event::EventKind;
+use quorarium_core::sim::history::HistoryPoint;
 use reader::Reader;
 use recording::READ_ONLY;
 use run::LabRun;
@@ -92,6 +97,8 @@ pub struct LabState {
     pub story: Story,
     /// The position in the run's story.
     pub(crate) reader: Reader,
+    /// Whether the reader has left the script of a story or a lesson.
+    pub(crate) excursion: Excursion,
     pub(crate) hands_on: HandsOn,
     /// The reason why the last action was rejected.
     pub refusal: String,
@@ -162,6 +169,7 @@ impl LabState {
             sharing: Sharing::default(),
             story: Story::default(),
             reader: Reader::default(),
+            excursion: Excursion::OnScript,
             hands_on: HandsOn::default(),
             refusal: String::new(),
             asked_for: None,
@@ -442,32 +450,24 @@ impl LabState {
         }
     }
 
-    /// Performs a statement. In presenter mode and in a story, a statement that changes the run is performed on a detour, so
-    /// that the author's branch stays unchanged.
+    /// Performs a statement. One that changes a script's run is performed on a detour, so that the author's branch stays unchanged.
     pub(super) fn perform(&mut self, statement: &Statement) {
-        let (run, playback) = (&mut self.run, &mut self.playback);
-        let scenario = run.session().to_scenario();
+        let scenario = self.run.session().to_scenario();
         crash::note(Notes { scenario, action: statement.to_string() });
-        let position = run.session().position();
-        // At an earlier step, an action starts a branch anyway.
-        let would_extend_story = self.reader.has_left()
-            && run.departure.is_none()
-            && position == run.session().last_step();
-        let is_detour = (self.view_options.is_presenting || would_extend_story)
-            && run.bookmark.is_none()
-            && changes(statement);
-        let detour = if is_detour { run.begin_detour() } else { None };
+        let start = HistoryPoint::of(self.run.session().world());
+        let position = start.step;
+        let detour = if changes(statement) { self.protect_script() } else { None };
+
+        let (run, playback) = (&mut self.run, &mut self.playback);
         // The action should happen at the displayed time, so the simulation first catches up with the clock. At an earlier
         // step, catching up would start a new branch, so the action happens at the step's own time.
         let waited = playback.clock.saturating_sub(run.session().now());
         if position == run.session().last_step() && waited > Micros::ZERO {
             let _ = run.session_mut().perform(&Statement::Run(waited));
         }
-        let action =
-            changes(statement).then(|| LastAction(Move::of(statement, run.session().world())));
+        let action = Move::of(statement, run.session().world());
         match run.session_mut().perform(statement) {
             Ok(()) => {
-                self.hands_on.last_action = action;
                 self.view_options.selected.take_if(|target| self.hands_on.bubble == Some(*target));
                 run.forget_after(position);
                 self.sharing.address.forget_moment();
@@ -482,7 +482,9 @@ impl LabState {
                 if matches!(statement, Statement::Switch { .. } | Statement::Branch { .. }) {
                     playback.is_playing = false;
                     run.forget_after(0);
-                    run.bookmark = None;
+                    self.stay();
+                } else if changes(statement) {
+                    self.note_move(start, action);
                 }
             }
             Err(refusal) => {
@@ -495,6 +497,8 @@ impl LabState {
                 }
             }
         }
+
+        let (run, playback) = (&mut self.run, &mut self.playback);
         // A rejected action leaves the clock alone, unless it took some steps before it was rejected.
         if self.refusal.is_empty() || run.session().position() != position {
             playback.cut_to(run);
@@ -532,7 +536,7 @@ impl LabState {
         self.view_options.is_at_history = None;
         self.fresh = None;
         self.reader = Reader::default();
-        self.hands_on.end_what_if();
+        self.excursion = Excursion::OnScript;
         self.console.forget_run();
         self.ask.is_stale = true;
         self.view_options.is_exploring &= !self.run.session().world().has_code();

@@ -56,4 +56,6 @@ pub(super) mod touch;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod turns;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod what_if;
+#[cfg(target_arch = "wasm32")]
 pub(super) mod words;

@@ -19,7 +19,7 @@ impl LessonPart {
         html! {
             <nav class="lesson-bar" aria-label={tr!("Lesson navigation")}>
                 <button type="button" class="btn go-back" aria-disabled={is_first.then_some("true")} data-do={LessonCommand::Back}>
-                    { icon(icon::LEFT) }<span>{ tr!("Back") }</span>
+                    { icon(icon::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
                 </button>
                 { self.main_button(run) }
                 <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || reading.has_open_goal()} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>

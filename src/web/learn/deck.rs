@@ -53,7 +53,7 @@ impl Deck for LessonDeck {
                 part.has_long_setup().then_some("dense"),
                 lesson.picture_classes()
             ),
-            words: match is_on_detour(lesson) {
+            words: match is_on_detour(lesson) && run.what_if.is_none() {
                 true => deck::step_words(&lesson.lab.state),
                 false => {
                     html! { <div class="said"><h1 class={classes!("big", title.size())}>{ title.html.clone() }</h1></div> }
@@ -93,7 +93,7 @@ impl Deck for LessonDeck {
 
     fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
         let Some(lesson) = find::<LabLesson>(page) else { return Ok(()) };
-        let waits = !lesson.is_exploring()
+        let waits = !lesson.lab.state.is_lecturers_detour()
             && lesson.part.reading.next().is_some()
             && !lesson.is_replaying();
         match action {
@@ -158,7 +158,7 @@ impl LessonDeck {
         let texts = part.reading.stop().iter().flat_map(left_off).chain(own.flat_map(Prose::texts));
 
         let place = if is_translating() { part.place() } else { part.place().to_ascii_lowercase() };
-        let ahead = match lesson.is_exploring() {
+        let ahead = match lesson.lab.state.is_lecturers_detour() {
             true => deck::next_step(state),
             false => self.next_click(part, is_frozen),
         };
@@ -196,5 +196,5 @@ impl LessonDeck {
 
 /// True if the author's words no longer describe the picture. A goal is meant to be tried, so it keeps its heading.
 fn is_on_detour(lesson: &LabLesson) -> bool {
-    lesson.is_exploring() && !lesson.part.reading.has_open_goal()
+    lesson.lab.state.is_lecturers_detour() && !lesson.part.reading.has_open_goal()
 }

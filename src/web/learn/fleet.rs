@@ -150,6 +150,7 @@ impl FleetLesson {
             is_running: clock.is_running(),
             invited: None,
             what_if: None,
+            has_moves: false,
             has_movement: origin.is_some_and(|origin| origin.position < session.fleet().now().0),
         })
     }

@@ -127,10 +127,11 @@ impl LabLesson {
             marks: &state.node_marks,
             is_replaying: self.is_replaying(),
             is_running: state.playback.is_running(),
-            has_movement: state.hands_on.has_what_if()
+            has_movement: state.excursion.is_what_if()
                 || (self.has_movement && !reading.player.has_strayed(session)),
             invited: state.hands_on.invited.as_ref(),
             what_if: state.what_if_words(),
+            has_moves: state.excursion.has_moves(),
         }
     }
 
@@ -203,7 +204,7 @@ impl Playable for LabLesson {
         // The text announces itself, so the lab speaks only of what the reader does to the cluster.
         let root = self.lab.root();
         let state = &self.lab.state;
-        let is_narrated = (self.part.reading.is_acting() || state.run.bookmark.is_some())
+        let is_narrated = (self.part.reading.is_acting() || state.excursion.has_left())
             && state.what_if_words().is_none();
         Root {
             announcements: if is_narrated { root.announcements.clone() } else { Html::default() },
@@ -223,6 +224,7 @@ impl Playable for LabLesson {
         let mut work = self.part.reading.record(self.lab.state.run.session());
         if work.get("run").is_some() {
             work.push("replaying", &self.is_replaying().to_string());
+            work = work.and(self.lab.state.record_what_if());
         }
         Some(self.lab.unfinished()?.and(work))
     }
@@ -232,6 +234,11 @@ impl Playable for LabLesson {
             self.arrive(Some(run), false);
             if work.parsed("replaying") == Some(true) {
                 self.lab.state.apply(UiAction::End);
+            }
+            if let Some(record) = work.parsed::<String>(LabState::WHAT_IF)
+                && self.part.reading.is_in_what_if()
+            {
+                self.lab.state.resume_what_if(&record);
             }
         }
         self.lab.resume(work);

@@ -5,6 +5,7 @@
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::lab::view::named_nodes::with_marks;
+use crate::web::lab::view::what_if::notes;
 use crate::web::language::authored;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{lookup, tr};
@@ -56,10 +57,11 @@ impl LessonPart {
         let passages =
             passages.filter(|(_, passage)| !matches!(passage.kind, Kind::Item { item: 1.., .. }));
 
-        let text = match reading.is_in_what_if() {
-            true => self.what_if(run, medium),
-            false => passages.map(passage).collect(),
-        };
+        let text =
+            match reading.is_in_what_if() || (run.what_if.is_some() && !reading.has_open_goal()) {
+                true => self.what_if(run, medium),
+                false => passages.map(passage).collect(),
+            };
         html! {
             <section class="narrative" aria-labelledby="part" tabindex={(!self.has_line && medium == Medium::Page).then_some("0")}>
                 <div id="caption" aria-live="polite">{ text }</div>
@@ -80,7 +82,7 @@ impl LessonPart {
         html! {
             <div key={format!("what-if {is_open}")} class="passage" aria-live={is_open.then_some("off")}>
                 if medium == Medium::Page { { self.heading(run) } }
-                <p><b>{ tr!("What if?") }</b>{ " " }{ with_marks(&line, run.marks) }</p>
+                <p>if is_open || !line.is_empty() { <b>{ tr!("What if?") }</b>{ " " } }{ with_marks(&line, run.marks) }{ run.what_if.as_ref().map(notes) }</p>
             </div>
         }
     }
@@ -94,6 +96,7 @@ impl LessonPart {
 
         let heading = match (self.reading.heading(), self.reading.passage().kind) {
             _ if self.reading.is_in_what_if() => Heading::Generated,
+            _ if run.what_if.is_some() && !self.reading.has_open_goal() => Heading::Generated,
             // The author's headline would give away the answer that the run is about to show.
             (_, Kind::Answer(block)) if run.is_replaying => Heading::Question(block),
             (heading, _) => heading,

@@ -7,7 +7,7 @@ use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
-use crate::web::lab::state::hands_on::WhatIfWords;
+use crate::web::lab::state::excursion::what_if::WhatIfWords;
 use crate::web::player::Remote;
 use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
@@ -76,6 +76,8 @@ pub struct RunState<'a> {
     pub has_movement: bool,
     pub invited: Option<&'a InvitedMove>,
     pub(crate) what_if: Option<WhatIfWords>,
+    /// True if the reader has made moves that Undo can take back.
+    pub has_moves: bool,
 }
 
 impl LessonPart {

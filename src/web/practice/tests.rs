@@ -231,7 +231,7 @@ fn show_me_can_be_paused_and_played_again_without_leaving_the_story() {
         moves::run(&mut lab, moves::Command::TogglePlay);
         frames.by_ref().take(frames_played).for_each(|at| lab.tick(at));
         moves::follow(&mut lab);
-        assert!(lab.reader.is_reading());
+        assert!(lab.is_reading());
         lab.run.session().position()
     };
     let paused = step_after_click(1_000);

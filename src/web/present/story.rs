@@ -1,35 +1,15 @@
-//! What a presentation needs from a story: its text for the audience, and the outcome of a detour.
+//! What a presentation needs from a story: its text for the audience.
 
+#[cfg(any(test, target_arch = "wasm32"))]
 use quorarium_core::session::Session;
 
 pub use crate::deprecated::web::story::*;
-
-/// The most steps that are searched for the outcome of a detour.
-const ACT_STEPS: usize = 200;
 
 /// A story without its speaker notes, comments and checks, so that its link fits into a QR code.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn for_audience(session: &Session) -> String {
     let text = session.to_whole_scenario();
     text.split_inclusive('\n').filter(|line| !line.starts_with("aside ")).collect()
-}
-
-/// Lets a detour go on by itself up to its next election, commit or breach. False, and back where it was, if there is none soon.
-pub fn go_to_outcome(session: &mut Session) -> bool {
-    let from = session.position();
-    for _ in 0..ACT_STEPS {
-        if !session.step() {
-            break;
-        }
-        if session
-            .record(session.position())
-            .is_some_and(|it| it.elected || it.committed || it.broke)
-        {
-            return true;
-        }
-    }
-    session.seek(from);
-    false
 }
 
 #[cfg(test)]

@@ -14,7 +14,6 @@ use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
-use crate::web::lab::state::reader::detour;
 use crate::web::lab::state::reader::moves;
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
 use crate::web::player::{Playable, Remote, find};
@@ -44,12 +43,13 @@ struct LabDeck {
 impl Deck for LabDeck {
     fn slide(&mut self, page: &mut dyn Playable, _: Option<&str>, _: bool) -> Option<Slide> {
         let lab = find::<LiveLab>(page)?;
-        moves::hand_over_to_presenter(&mut lab.state);
+        lab.state.hand_over_to_presenter();
+        moves::follow(&mut lab.state);
         let (state, place) = (&lab.state, Place::of(&lab.state));
         let extras = match place.cues.is_empty() {
             true => Extras {
                 words: step_words(state),
-                is_stepping: !state.playback.is_playing,
+                is_stepping: !state.playback.is_playing && state.what_if_words().is_none(),
                 ..Extras::default()
             },
             false => Extras {
@@ -143,7 +143,7 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
             return Ok(());
         }
         let state = &mut lab.state;
-        let (is_detour, options) = (state.run.bookmark.is_some(), &state.view_options);
+        let (is_detour, options) = (state.is_lecturers_detour(), &state.view_options);
         match action {
             // The inspector would cover the slide, so a click only picks the node for Crash. A right click opens it.
             UiAction::Press(node @ Target::Node(_))
@@ -174,26 +174,27 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
 /// Carries out a command that concerns a detour. If the command turns the slide instead, this returns its direction and stride.
 pub fn run_on_lab(state: &mut LabState, command: &Command) -> Option<(bool, Stride)> {
     state.refusal.clear();
-    if let (Command::Return, Some(bookmark)) = (command, &state.run.bookmark) {
-        state.apply(UiAction::go_to(bookmark));
+    if matches!(command, Command::Return) && state.is_lecturers_detour() {
+        state.go_back();
     }
     let (is_forward, is_page) = command.turn()?;
     let stride = if is_page { Stride::Page } else { Stride::Arrow };
     // The lecturer has moved on, and a panel or a sheet would cover the next stop.
     let options = &mut state.view_options;
     (options.panel, options.sheet, options.selected) = (None, None, None);
-    if state.run.bookmark.is_none() {
+    if !state.is_lecturers_detour() {
         return Some((is_forward, stride));
     }
     explore(state, is_forward, stride);
     None
 }
 
-/// Moves on a detour. The page keys go forward to the outcome or back to the bookmarked stop, and other keys move by one step.
+/// Moves on a detour. The page keys go forward to the outcome, or back to the script, and other keys move by one step.
 fn explore(state: &mut LabState, is_forward: bool, stride: Stride) {
-    match (stride, &state.run.bookmark) {
-        (Stride::Page, _) if is_forward => detour::play_on(state),
-        (Stride::Page, Some(stop)) => state.apply(UiAction::go_to(stop)),
+    match stride {
+        Stride::Page if !is_forward || state.shown_answer().is_some() => state.go_back(),
+        Stride::Page if state.playback.end_replay(&mut state.run) => {}
+        Stride::Page => state.play_out(),
         _ => {
             if is_forward && state.run.session().next_due().is_none() {
                 state.let_run();

@@ -1,35 +1,56 @@
 //! Puts the tags and the bubble on a lab's picture, and plays a what-if once its code is here.
 
 use super::LiveLab;
-use crate::web::browser::lazy::NOT_LOADED;
+use crate::web::browser::lazy::{NOT_LOADED, lazy};
 use crate::web::dom_events;
+use crate::web::lab::state::LabState;
+use crate::web::lab::view::bubble::bubble;
 use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::stroke::Cut;
 use crate::web::lab::view::stroke::guide::Guide;
-use crate::web::lab::view::{run_views, tags};
+use crate::web::lab::view::tags;
 use quorarium_core::language::lookup;
+use quorarium_core::live::style_sheets;
 use quorarium_core::render::Point;
+use quorarium_core::render::description::Description;
+use quorarium_core::render::target::Target;
 use web_sys::{Event, HtmlElement};
 use yew::prelude::*;
+
+/// The code that a reader needs from their first touch on.
+#[derive(Clone, Copy)]
+pub(crate) struct Code {
+    bubble: fn(&LabState, &Description, Target) -> Option<Html>,
+    play_what_if: fn(&mut LabState),
+}
+
+// A what-if is built from the same code as the Why panel's answers, so the two share a chunk.
+lazy!(CODE: Code, hands_on in views, style_sheets!("bubble.css"), Code { bubble, play_what_if: LabState::play_what_if });
 
 impl LiveLab {
     /// Downloads the code for a bubble or a what-if as soon as the reader wants one.
     pub(super) fn follow_hands(&mut self) {
-        let (state, picture) = (&mut self.state, &self.drawing.chosen);
+        let state = &mut self.state;
         state.hands_on.is_from_host = false;
-        let awaits_outcome = state.hands_on.awaits_outcome();
+
+        // After a presentation, a lab without a script has nothing to return to.
+        let has_script = state.reader.is_on() || self.appearance.picture.is_some();
+        if !has_script && !state.view_options.is_presenting && state.excursion.has_left() {
+            state.stay();
+        }
+
+        let awaits_outcome = state.excursion.awaits_outcome();
         if !awaits_outcome && state.bubble().is_none() {
             return;
         }
-
-        match self.handle.load(run_views::CODE) {
-            Some(look) if awaits_outcome => {
-                (look.play_what_if)(state, picture.names_terms());
+        match self.handle.load(CODE) {
+            Some(code) if awaits_outcome => {
+                (code.play_what_if)(state);
                 // The page has chosen its picture and its words before there was an outcome.
                 self.handle.update_if(|_| true);
             }
-            None if self.handle.has_failed(run_views::CODE) => {
-                state.hands_on.end_what_if();
+            None if self.handle.has_failed(CODE) => {
+                state.give_up_outcome();
                 state.refusal = lookup(NOT_LOADED).to_string();
             }
             _ => {}
@@ -47,9 +68,9 @@ impl LiveLab {
 
     /// The bubble, or else the tags.
     pub(super) fn pinned(&self) -> Html {
-        match self.state.bubble().zip(self.handle.loaded(run_views::CODE)) {
-            Some((target, look)) => {
-                (look.bubble)(&self.state, &self.drawing.chosen, target).unwrap_or_default()
+        match self.state.bubble().zip(self.handle.loaded(CODE)) {
+            Some((target, code)) => {
+                (code.bubble)(&self.state, &self.drawing.chosen, target).unwrap_or_default()
             }
             None => html! { <>{ tags::view(&self.tags) }{ tags::view(&self.invited_tags()) }</> },
         }
@@ -57,7 +78,7 @@ impl LiveLab {
 
     /// Moves them to their places, after the picture has been drawn.
     pub(super) fn pin(&self) {
-        let bubble = self.state.bubble().filter(|_| self.handle.loaded(run_views::CODE).is_some());
+        let bubble = self.state.bubble().filter(|_| self.handle.loaded(CODE).is_some());
         let anchors: Vec<Anchor> = match bubble {
             Some(target) => vec![Anchor::FirstOf(vec![target])],
             None => {

@@ -3,7 +3,7 @@
 use super::LiveLab;
 use crate::web::browser::lazy::{Loading, lazy, load_protocols};
 use crate::web::browser::{deployment, files, location, set_theme};
-use crate::web::lab::state::reader::moves::rest_at;
+use crate::web::lab::state::reader::moves::{rest_at, resume_what_if};
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::story::StoryTab;
 use crate::web::lab::state::{LabState, SEED, fresh_text};
@@ -48,6 +48,8 @@ pub struct Ready {
     pub problems: Vec<String>,
     pub text: Result<ScenarioText, String>,
     pub stop: Option<RestingStop>,
+    /// The record of a what-if, which a reload or the browser's Back restores.
+    pub what_if: Option<String>,
 }
 
 fn open(lab: &mut LiveLab, wanted: Wanted) {
@@ -79,6 +81,7 @@ pub fn visit(
     }
     state.choose_picture(query.take_value("picture", PictureChoice::of_viewer));
     let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
+    let what_if = query.take_value(LabState::WHAT_IF, |text| Some(text.to_string()));
     let has_question = query.get("ask").is_some()
         && state.run.shown.scene.service.is_none()
         && !is_custom(protocol);
@@ -105,7 +108,11 @@ pub fn visit(
         let protocol = protocol.to_string();
         return Some(Box::pin(async move {
             let stop = stop.filter(|_| link.step.is_none());
-            Ready { stop, ..ready(Some(link), problems, text_of(&protocol, source).await).await }
+            Ready {
+                stop,
+                what_if,
+                ..ready(Some(link), problems, text_of(&protocol, source).await).await
+            }
         }));
     }
     let is_lost = !problems.is_empty();
@@ -163,7 +170,7 @@ pub async fn ready(
     {
         text = Err(problem);
     }
-    Ready { link, problems, text, stop: None }
+    Ready { link, problems, text, stop: None, what_if: None }
 }
 
 impl Ready {
@@ -174,6 +181,7 @@ impl Ready {
             Ok(text) => {
                 state.open_text(&text, &self.link.unwrap_or_default(), self.problems);
                 self.stop.into_iter().for_each(|stop| rest_at(state, stop));
+                self.what_if.iter().for_each(|record| resume_what_if(state, record));
             }
             Err(problem) => state.not_opened(problem),
         }

@@ -42,7 +42,7 @@ impl LabParts<'_> {
     pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
         let (state, playback) = (self.state, &self.state.playback);
         let controls = || self.lab.reader().map(|it| (it.controls)(state)).unwrap_or_default();
-        if state.reader.is_reading() {
+        if state.is_reading() {
             return html! { <footer class="dock story-bar">{ controls() }</footer> };
         }
         let rest = || html! { <>{ status(state) }if has_acts { { acts(state, !self.lab.has_story) } }{ controls() }</> };
@@ -82,7 +82,7 @@ impl LabParts<'_> {
             memo(Picture { shapes: shapes.clone(), frame: drawing.frame, label, role: "group" })
         };
         let stage = html! {
-            <div class={classes!("stage", drawing.plain_height().map(|_| "plain-stage"), drawing.is_history.then_some("replaced"), self.state.hands_on.has_what_if().then_some("what-if"))} ref={drawing.stage.clone()}>
+            <div class={classes!("stage", drawing.plain_height().map(|_| "plain-stage"), drawing.is_history.then_some("replaced"), self.state.excursion.is_what_if().then_some("what-if"))} ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, drawing.description.clone()) }
                 { self.drop_button().unwrap_or_default() }
@@ -137,7 +137,7 @@ impl LabParts<'_> {
     pub fn words(&self) -> Html {
         let (state, headline) = (self.state, &self.state.on_stage().0.headline);
         self.in_turn(Part::Words, || {
-            let is_told = state.reader.is_reading() || state.what_if_words().is_some();
+            let is_told = state.is_reading() || state.what_if_words().is_some();
             if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
             }
@@ -148,7 +148,7 @@ impl LabParts<'_> {
 
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.
             let has_notes = !state.reader.is_on() && state.view_options.shown_story().is_none()
-                && (state.run.departure.is_some() || !state.run.session().stops().is_empty());
+                && (state.has_departed() || !state.run.session().stops().is_empty());
             html! {
                 <div class={if has_notes { "claim noted" } else { "claim" }}>
                     <p class="headline" data-length={headline::length(headline).to_string()}>{ with_marks(headline, &state.node_marks) }</p>

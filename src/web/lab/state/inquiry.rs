@@ -107,15 +107,11 @@ impl LabState {
         }
     }
 
-    pub(super) fn open_target(&mut self, target: Target) {
-        if !self.toggle_bubble(target) {
-            self.view_options.open(target);
-            self.set_topic(Topic::Selected);
-            self.inquiry.opened = Some(target);
-        }
-
-        // Playback pauses, or the message would be delivered before the reader could inspect it.
-        self.playback.is_playing &= !matches!(target, Target::Message(_));
+    /// Opens the inspector, or the Why panel if it turns out that the target is waiting.
+    pub(super) fn inspect(&mut self, target: Target) {
+        self.view_options.open(target);
+        self.set_topic(Topic::Selected);
+        self.inquiry.opened = Some(target);
     }
 
     pub(super) fn close(&mut self) {
@@ -150,6 +146,12 @@ impl LabState {
         let mut all =
             Vec::from_iter(target.and_then(|it| self.subject_of(it)).map(Question::WhyNot));
         all.extend(target.and_then(Question::about));
+
+        // In a what-if, the headline is its answer.
+        if let Some(told) = self.shown_answer().filter(|_| self.inquiry.topic != Topic::Step) {
+            all.extend(told.wait.map(Question::WhyNot));
+            all.extend(told.deciding_steps.first().map(|step| Question::Why(About::Step(*step))));
+        }
 
         if self.inquiry.topic != Topic::Step && !self.playback.is_running() {
             let stall =

@@ -5,15 +5,12 @@
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod cues;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod detour;
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod moves;
 #[cfg(test)]
 mod tests;
 
 use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
-use quorarium_core::session::bookmark::Bookmark;
 
 #[derive(Default)]
 // Natively, only tests use the reader.
@@ -23,10 +20,6 @@ pub(crate) struct Reader {
     is_on: bool,
     /// The branch on which the story begins. It may go on to other endings on later branches.
     first_branch: String,
-    /// Where the reader left the story, for a what-if or for the lab.
-    left: Option<Bookmark>,
-    /// True if the lab's own controls have taken the place of the story's.
-    is_in_lab: bool,
     /// The index of the cue that is shown, or else of the next one on this branch. Several cues may share a step, so the step
     /// alone does not say.
     at: usize,
@@ -46,26 +39,16 @@ impl Reader {
         Reader { first_branch, ..Reader::default() }
     }
 
-    /// True if the story's captions and its bar take the place of the lab's own.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub fn is_reading(&self) -> bool {
-        self.is_on && !self.is_in_lab
-    }
-
     /// True if the run was opened as a story, even if the reader has left it since.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn is_on(&self) -> bool {
         self.is_on
     }
 
     /// Makes the story follow a branch to its new name.
     pub fn follow_rename(&mut self, old: &str, new: &str) {
-        let names = self.left.iter_mut().map(|it| &mut it.branch).chain([&mut self.first_branch]);
-        names.filter(|name| *name == old).for_each(|name| *name = new.to_string());
-    }
-
-    pub fn has_left(&self) -> bool {
-        self.left.is_some()
+        if self.first_branch == old {
+            self.first_branch = new.to_string();
+        }
     }
 }
 

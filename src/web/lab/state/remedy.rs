@@ -32,7 +32,10 @@ impl LabState {
         if self.view_options.asks_why() {
             self.close();
         }
-        self.playback.toggle(&mut self.run);
+        match self.excursion.has_moves() {
+            true => self.play_out(),
+            false => self.playback.toggle(&mut self.run),
+        }
     }
 
     /// The remedy that a button stands for, as found at the current step.

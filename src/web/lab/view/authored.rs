@@ -21,13 +21,13 @@ fn describe(state: &mut LabState, emphasis: Emphasis) -> Description {
     if let Some(origin) = &state.sharing.from_lesson {
         origin.player.lesson().lend_names(&mut description);
     }
-    if state.hands_on.has_what_if() && state.reader.is_reading() {
+    if state.excursion.is_what_if() && state.is_reading() {
         description = description.for_what_if();
-    } else if (state.reader.has_left() || state.run.departure.is_some()) && !state.is_recording() {
+    } else if (state.excursion.has_left() || state.has_departed()) && !state.is_recording() {
         description = description.for_acting();
     }
 
-    let has_history_stops = state.run.session().has_history_stops() && !state.reader.has_left();
+    let has_history_stops = state.run.session().has_history_stops() && !state.excursion.has_left();
     state.view_options.is_at_history =
         has_history_stops.then_some(is_history(description.kind, state));
     description

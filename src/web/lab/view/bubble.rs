@@ -5,14 +5,16 @@ use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{displayed, tr};
 use quorarium_core::lesson::Control;
-use quorarium_core::protocol::cluster::NodeId;
+use quorarium_core::protocol::cluster::{ClientId, NodeId};
 use quorarium_core::protocol::inspect::LogCell;
+use quorarium_core::protocol::timers::{TimerKind, TimerSpec};
 use quorarium_core::render::description::Description;
 use quorarium_core::render::node::role_name;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::moves::Move;
 use quorarium_core::session::scene::NodeScene;
+use quorarium_core::session::why_not::Writer;
 use yew::prelude::*;
 
 struct Button {
@@ -32,7 +34,7 @@ pub fn bubble(state: &LabState, picture: &Description, target: Target) -> Option
     let (sentence, mut buttons) = match target {
         Target::Node(place) => {
             let node = state.run.node(place)?;
-            (describe(node, picture), of_node(state, place, node))
+            (describe(node, picture), of_node(state, picture, place, node))
         }
         Target::Message(number) => of_message(state, number)?,
         Target::Link(from, to) => of_link(state, from, to)?,
@@ -76,23 +78,19 @@ fn describe(node: &NodeScene, picture: &Description) -> String {
     }
 }
 
-fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Vec<Button> {
+fn of_node(state: &LabState, picture: &Description, place: usize, node: &NodeScene) -> Vec<Button> {
     let (scene, name, id) = (&state.run.shown.scene, &node.name, NodeId(place as u8));
     let power = match node.up {
         true => button(Control::Crash, icon::POWER, tr!("Crash"), format!("crash {name}")),
         false => button(Control::Heal, icon::POWER, tr!("Restart"), format!("restart {name}")),
     };
 
-    // A node at the edge of a partition can still be cut off from its own side.
+    // A node at the edge of a partition can still be cut off from its own side. One that has lost half of its links can
+    // be reconnected too.
     let cluster = state.run.session().world().cluster();
-    let mut peers = cluster.others(id).filter(|peer| cluster.are_linked(id, *peer)).peekable();
-    let has_peers = peers.peek().is_some();
-    let links = match peers.all(|peer| scene.cuts.contains(&(place, peer.index()))) {
-        true => button(Control::Heal, icon::HEAL, tr!("Reconnect"), format!("heal {name}-*")),
-        false => {
-            button(Control::Partition, icon::SCISSORS, tr!("Cut off"), format!("isolate {name}"))
-        }
-    };
+    let peers = cluster.others(id).filter(|peer| cluster.are_linked(id, *peer));
+    let (cut, whole): (Vec<_>, Vec<_>) =
+        peers.partition(|peer| scene.cuts.contains(&(place, peer.index())));
 
     let proposal = (node.up && scene.proposers().contains(&place)).then(|| {
         let is_own =
@@ -101,7 +99,56 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Vec<Button> {
         invited(state, is_own)
             .unwrap_or_else(|| button(Control::Request, icon::PEN, tr!("Propose"), usual))
     });
-    proposal.into_iter().chain([power]).chain(has_peers.then_some(links)).collect()
+    let mut buttons = Vec::from_iter(proposal);
+    if node.up && picture.shows(Part::Logs) && state.hands_on.withheld.is_empty() {
+        buttons.extend(write(state, Writer { to: Some(id), ..Writer::default() }));
+    }
+    buttons.push(power);
+    if !whole.is_empty() {
+        buttons.push(button(
+            Control::Partition,
+            icon::SCISSORS,
+            tr!("Cut off"),
+            format!("isolate {name}"),
+        ));
+    }
+    if cut.len() >= whole.len().max(1) {
+        buttons.push(button(Control::Heal, icon::HEAL, tr!("Reconnect"), format!("heal {name}-*")));
+    }
+    buttons.extend(timeout(state, id));
+    buttons
+}
+
+/// The button that fires the timer with which a node gives up waiting.
+fn timeout(state: &LabState, node: NodeId) -> Option<Button> {
+    let world = state.run.session().world();
+    let leads = world.status(node)?.leads;
+    if state.hands_on.hides_timers || leads || world.cluster().program(node).is_some() {
+        return None;
+    }
+
+    let gives_up = |spec: &TimerSpec| {
+        spec.watches_leader
+            || spec.kind == TimerKind::Election
+            || (spec.kind == TimerKind::Timeout && spec.label.is_none())
+    };
+    let armed = (0..world.protocol().timer_count())
+        .filter(|timer| world.host(node).timers[*timer].is_some());
+    let spec = armed
+        .map(|timer| world.protocol().profile().timer(world.protocol().timer(timer).name))
+        .find(gives_up)?;
+    let statement = format!("timeout {} {}", world.cluster().name(node), spec.name);
+    Some(button(Control::Suggested, icon_of(&Move::Timeout(node)), tr!("Time out"), statement))
+}
+
+/// The button that sends the lesson's next request.
+fn write(state: &LabState, writer: Writer) -> Option<Button> {
+    let asked = state.asked_for.as_deref();
+    let is_read = asked.is_some_and(|command| command.starts_with("get "));
+    let request =
+        state.run.session().next_write(Writer { is_exact: !state.is_example, ..writer }, asked)?;
+    let verb = if is_read { tr!("Read") } else { tr!("Write") };
+    Some(button(Control::Request, icon::PEN, verb, request.to_string()))
 }
 
 fn of_client(state: &LabState, place: usize) -> Option<(String, Vec<Button>)> {
@@ -112,14 +159,8 @@ fn of_client(state: &LabState, place: usize) -> Option<(String, Vec<Button>)> {
     };
 
     let is_own = |action: &Move| matches!(action, Move::Request { client: sender, .. } if sender.to_string() == client.name);
-    let asked = state.asked_for.as_deref();
-    let verb = if asked.is_some_and(|command| command.starts_with("get ")) {
-        tr!("Read")
-    } else {
-        tr!("Write")
-    };
-    let usual = state.run.session().next_write(Some(&client.name), asked);
-    let usual = usual.map(|request| button(Control::Request, icon::PEN, verb, request.to_string()));
+    let id = client.name.strip_prefix('c').and_then(|number| number.parse().ok()).map(ClientId);
+    let usual = write(state, Writer { client: id, ..Writer::default() });
     Some((sentence, Vec::from_iter(invited(state, is_own).or(usual))))
 }
 

@@ -2,11 +2,11 @@
 
 use super::named_nodes::piece;
 use super::tags::icon_of;
+use super::what_if::{notes, undo_button};
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::hands_on::WhatIfWords;
 use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
@@ -53,7 +53,7 @@ fn key_action(state: &LabState, key: &Key) -> Option<UiAction> {
     // The row of stops is a slider, but its keys would skip the answers to questions.
     let is_taken = key.shift || key.on.is_some() || (key.on_slider && options.panel.is_some());
     let is_forward = match key.name {
-        _ if options.sheet.is_some() || !state.reader.is_reading() => return None,
+        _ if options.sheet.is_some() || !state.is_reading() => return None,
         "PageDown" => true,
         "PageUp" => false,
         _ if is_taken => return None,
@@ -76,32 +76,25 @@ fn key_action(state: &LabState, key: &Key) -> Option<UiAction> {
 
 /// The classes of the page.
 pub fn class(state: &LabState) -> &'static str {
-    let hides_counts = state.reader.is_reading() && Place::of(state).hides_counts();
+    let hides_counts = state.is_reading() && Place::of(state).hides_counts();
     if hides_counts { " has-story no-tally" } else { " has-story" }
 }
 
 fn words(state: &LabState) -> Html {
     let place = Place::of(state);
-    let words = match state.what_if_words() {
-        Some(WhatIfWords { headline, line, .. }) => Words {
-            lead_in: tr!("What if?").to_string(),
-            headline,
-            detail: line,
-            is_authored: true,
-        },
-        None => Words::at(&place, state),
-    };
-    html! { <div class="claim story-claim">{ caption(words, &place, &state.node_marks, false) }</div> }
+    let words = Words::of_what_if(state).unwrap_or_else(|| Words::at(&place, state));
+    html! { <div class="claim story-claim">{ caption(words, &place, state, false) }</div> }
 }
 
 /// The words, in the largest size at which they fit the band around them. On a slide, they are the page's heading.
 pub fn caption(
     Words { lead_in, headline, detail, is_authored }: Words,
     place: &Place,
-    marks: &[NodeMark],
+    state: &LabState,
     is_slide: bool,
 ) -> Html {
     let (tag, class) = if is_slide { ("h1", "big headline") } else { ("p", "headline") };
+    let (marks, what_if) = (&state.node_marks, state.what_if_words());
     let letters = width_in_letters(&headline);
     let length = LENGTHS.into_iter().find(|it| *it >= letters);
     // Only a caption that is longer than all known lengths may have to be scrolled.
@@ -109,7 +102,7 @@ pub fn caption(
     let length = length.unwrap_or(LENGTHS[LENGTHS.len() - 1]).to_string();
     html! {
         <div class={if is_authored { "story-words authored" } else { "story-words" }}>
-            <p class="lead-in">if place.is_asking() { <b>{ tr!("Question") }</b> }{ lead_in }</p>
+            <p class="lead-in">if place.is_asking() { <b>{ tr!("Question") }</b> }{ lead_in }{ what_if.as_ref().map(notes) }</p>
             <div class="story-headline" {tabindex} dir={is_right_to_left(&headline).then_some("rtl")}><@{tag} {class} data-length={length}>{ with_whole_terms(&headline, marks) }</@></div>
             if !is_authored || !detail.is_empty() { <p class="story-detail" dir={is_right_to_left(&detail).then_some("rtl")}>{ detail }</p> }
         </div>
@@ -130,11 +123,12 @@ fn with_whole_terms(caption: &str, marks: &[NodeMark]) -> Html {
 
 /// The buttons of the bar, or the way back from the lab.
 fn controls(state: &LabState) -> Html {
-    if !state.reader.is_reading() {
-        return way_back(Command::Return.into());
+    if !state.is_reading() {
+        let undo = state.excursion.has_moves().then(|| undo_button(Command::Undo.into()));
+        return html! { <>{ undo }{ way_back(Command::Return.into()) }</> };
     }
     let place = Place::of(state);
-    let is_what_if = state.reader.has_left();
+    let is_what_if = state.excursion.has_left();
     let is_invitation = state.hands_on.invited.is_some() && !is_what_if;
     let (label, next) = match (&state.hands_on.invited, place.next()) {
         _ if is_what_if => {
@@ -151,7 +145,7 @@ fn controls(state: &LabState) -> Html {
     html! {
         <div class="story-controls" role="group" aria-label={tr!("Story")}>
             <button type="button" class="btn go-back" aria-disabled={(place.previous().is_none() && !is_what_if).then_some("true")} data-do={Command::Back}>
-                { icon(icon::LEFT) }{ tr!("Back") }
+                { icon(icon::LEFT) }{ if state.excursion.has_moves() { tr!("Undo") } else { tr!("Back") } }
             </button>
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }

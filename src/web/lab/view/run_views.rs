@@ -3,7 +3,6 @@
 pub mod space_time;
 pub mod tables;
 
-use super::bubble::bubble;
 use super::inspector;
 use super::inspector::past::PastPanel;
 use super::roll_marks;
@@ -15,10 +14,8 @@ use crate::web::widgets::svg::Picture;
 use quorarium_core::language::tr;
 use quorarium_core::link::View;
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::description::Description;
 use quorarium_core::render::layout::Layout;
 use quorarium_core::render::space_time::Arrangement;
-use quorarium_core::render::target::Target;
 use quorarium_core::render::timeline::{self, Timeline, stops};
 use quorarium_core::render::{Frame, Shape, quorum, space_time as diagram};
 use quorarium_core::session::causal_past::{CausalPast, causal_past, is_noticed};
@@ -46,12 +43,10 @@ pub struct Look {
     /// Brings the answer and the stall line up to date.
     pub(crate) explain: fn(&mut LabState),
     pub(crate) perform_remedy: fn(&mut LabState, Option<usize>),
-    pub(crate) bubble: fn(&LabState, &Description, Target) -> Option<Html>,
-    pub(crate) play_what_if: fn(&mut LabState, bool),
     pub(super) roll_marks: roll_marks::Code,
 }
 
-pub const STYLE: &str = style_sheets!("views.css", "why.css", "bubble.css");
+pub const STYLE: &str = style_sheets!("views.css", "why.css");
 
 lazy!(CODE: Look, views, STYLE, Look {
     prepare,
@@ -59,8 +54,6 @@ lazy!(CODE: Look, views, STYLE, Look {
     panel: inspector::panel,
     explain: LabState::explain,
     perform_remedy: LabState::perform_remedy,
-    bubble,
-    play_what_if: LabState::play_what_if,
     roll_marks: roll_marks::CODE,
 });
 

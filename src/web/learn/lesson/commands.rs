@@ -25,7 +25,7 @@ impl LabLesson {
             _ if self.lab.ends_drag(&action) => {}
             _ if self.lab.state.is_invited(&action) => self.go_on(),
             UiAction::Reset => self.run(LessonCommand::Restart),
-            UiAction::TogglePlay if is_acting || self.is_exploring() => {
+            UiAction::TogglePlay if is_acting || self.lab.state.is_lecturers_detour() => {
                 if self.part.reading.is_in_what_if() && !self.is_replaying() {
                     self.lab.state.let_run();
                 }
@@ -33,7 +33,7 @@ impl LabLesson {
                 self.lab.state.respond_to_play();
             }
             UiAction::TogglePlay if self.is_replaying() => return self.lab.apply(action),
-            UiAction::StepBy(_) if is_acting || self.is_exploring() => {
+            UiAction::StepBy(_) if is_acting || self.lab.state.is_lecturers_detour() => {
                 return self.lab.apply(action);
             }
             // Play never leaves the part.
@@ -54,11 +54,6 @@ impl LabLesson {
         Ok(())
     }
 
-    /// True while the lecturer tries something that the script does not have.
-    pub fn is_exploring(&self) -> bool {
-        self.is_presenting() && self.lab.state.run.bookmark.is_some()
-    }
-
     /// False where an action is an attempt at a goal, a lecturer's detour, or a part of an embed's free play.
     fn plays_what_ifs(&self) -> bool {
         !self.part.reading.is_at_goal()
@@ -67,7 +62,7 @@ impl LabLesson {
     }
 
     fn try_out(&mut self, line: String) {
-        if self.lab.state.begin_what_if(line) {
+        if self.lab.state.try_out(line) {
             self.glide = None;
             self.part.reading.follow_action();
             self.part.turned(true);
@@ -156,6 +151,7 @@ impl LabLesson {
 
     pub fn go_back(&mut self) {
         match self.part.reading.previous::<Session>() {
+            _ if self.lab.state.excursion.has_moves() => self.lab.state.undo(),
             _ if self.part.reading.is_in_what_if() => self.return_to_story(),
             Some(previous) => self.go_to(previous, false),
             None => self.part.leave(false, self.is_presenting()),
@@ -182,8 +178,7 @@ impl LabLesson {
             self.figure.iter_mut().for_each(Figure::clear);
         }
         (state.view_options.panel, state.view_options.selected) = (None, None);
-        state.run.bookmark = None;
-        state.hands_on.end_what_if();
+        state.stay();
         self.looked_at = None;
 
         self.move_to_stop(plays);
@@ -213,7 +208,7 @@ impl LabLesson {
     }
 
     fn replay(&mut self) {
-        if self.lab.state.hands_on.has_what_if() {
+        if self.lab.state.excursion.is_what_if() {
             self.lab.state.replay_what_if();
         } else if self.run_state().has_movement {
             self.lab.state.apply(UiAction::End);
@@ -302,6 +297,7 @@ impl LabLesson {
             let (mut state, address) = (lab.state, part.address());
             state.playback.end_replay(&mut state.run);
             state.hands_on = HandsOn::default();
+            state.stay();
             state.choose_picture(lab.drawing.chosen.as_viewers_choice());
             // A goal may depend on its manual timers, and the lesson takes the attempt back.
             if !part.reading.is_at_goal() {
@@ -321,6 +317,15 @@ impl LabLesson {
 
     /// Brings the text up to date with a run that is not being replayed.
     pub(super) fn follow_run(&mut self) {
+        // Undo or a presenter's Back may have led back to the script.
+        let (reading, state) = (&self.part.reading, &self.lab.state);
+        if reading.is_in_what_if()
+            && !state.excursion.has_left()
+            && !reading.player.has_strayed(state.run.session())
+        {
+            self.return_to_story();
+        }
+
         let (part, state) = (&mut self.part, &mut self.lab.state);
         let reading = &mut part.reading;
         // The run may have been changed in the lab, or in a presentation.
@@ -342,7 +347,8 @@ impl LabLesson {
             uncover(state);
         }
         if part.reading.at() != at {
-            (self.has_movement, state.run.bookmark) = (false, None);
+            self.has_movement = false;
+            state.stay();
             (state.view_options.panel, state.view_options.selected) = (None, None);
         }
     }

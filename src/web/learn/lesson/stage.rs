@@ -9,11 +9,14 @@ use crate::web::lab::view::client_history::Reveals;
 use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
 use quorarium_core::language::tr;
+use quorarium_core::lesson::course::Overview;
 use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::render::target::Target;
+use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::consequences::rules_off_label;
+use quorarium_core::session::why_not::Wording;
 use yew::prelude::*;
 
 impl LabLesson {
@@ -156,14 +159,20 @@ impl LabLesson {
         let (reading, session) = (&self.part.reading, state.run.session());
         let (shown, is_replaying) = (reading.shown(), state.playback.is_replaying());
 
+        let is_introduction =
+            Overview::ALL.iter().any(|overview| overview.id == self.part.lesson.id);
+
         let mut pointed_at = Vec::from_iter(self.looked_at);
         if !is_replaying && !reading.is_in_what_if() {
             pointed_at.extend(reading.pointed_at(session));
         }
         let mut picture = shown.description(session);
+        state.hands_on.hides_timers = !picture.shows(Part::Timers) && is_introduction;
+        state.hands_on.wording =
+            if is_introduction { Wording::Everyday } else { Wording::Technical };
         picture.cite(&pointed_at);
         picture.emphasis.hides_violations |= reading.player.emphasis().hides_violations;
-        if reading.is_in_what_if() {
+        if reading.is_in_what_if() || state.excursion.is_what_if() {
             picture = picture.for_what_if();
         } else if is_replaying {
             picture.show_messages();
@@ -188,7 +197,8 @@ impl LabLesson {
         if std::mem::replace(&mut self.authors_view, shown.view()) != shown.view() {
             state.view_options.view = shown.view();
         }
-        state.playback.hides_captions = matches!(reading.player.pending(), Pending::Question(_));
+        state.playback.hides_captions = matches!(reading.player.pending(), Pending::Question(_))
+            && !state.excursion.is_what_if();
         appearance.picture = Some(picture);
         self.figure.iter_mut().for_each(|figure| figure.update(state));
     }
@@ -197,7 +207,7 @@ impl LabLesson {
     fn help(&self) -> Help {
         match self.part.reading.player.pending() {
             _ if self.part.reading.is_in_what_if() => Help::Remedies,
-            Pending::Question(_) => Help::Nothing,
+            Pending::Question(_) if !self.lab.state.excursion.is_what_if() => Help::Nothing,
             _ => Help::Reasons,
         }
     }

@@ -21,7 +21,7 @@ pub fn notes(state: &LabState, ahead: String) -> NotesUpdate {
         says: says.to_string(),
         why: format!("{why} {section}"),
         ahead,
-        is_exploring: state.run.bookmark.is_some(),
+        is_exploring: state.is_lecturers_detour(),
         ..NotesUpdate::default()
     }
 }
@@ -36,7 +36,7 @@ pub fn next_step(state: &LabState) -> String {
 pub(super) fn of_story(state: &LabState, place: &Place) -> NotesUpdate {
     let step = state.run.step();
     let ahead = match place.next() {
-        _ if place.cues.is_empty() || state.run.bookmark.is_some() => next_step(state),
+        _ if place.cues.is_empty() || state.is_lecturers_detour() => next_step(state),
         Some(next) => place.cues[next].caption.to_string(),
         None => tr!("The scenario ends.").to_string(),
     };

@@ -4,9 +4,11 @@ use super::audience;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::moves;
 use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::reader::{caption, progress, way_back};
 use crate::web::lab::view::toolbar::{back_link, origin};
+use crate::web::lab::view::what_if::undo_button;
 use crate::web::lab::view::words::rules_off_badge;
 use crate::web::player::presenter::Slide;
 use crate::web::present::command::Command;
@@ -80,10 +82,14 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
         },
         bar: html! {
             <>
-                if state.run.bookmark.is_some() {
+                if state.is_lecturers_detour() {
                     <p class="exploring">
                         { way_back(Command::Return.into()) }
-                        <span>{ tr!("Next plays on, and Back returns to the story.") }</span>
+                        if state.excursion.has_moves() { { undo_button(moves::Command::Undo.into()) } }
+                        <span>{ match state.shown_answer() {
+                            Some(_) => tr!("Next returns to the story."),
+                            None => tr!("Next plays on, and Back returns to the story."),
+                        } }</span>
                     </p>
                 } else if let Some(place) = extras.story {
                     { progress(place) }
@@ -114,6 +120,10 @@ fn small_picture(LiveLab { drawing, .. }: &LiveLab, is_asking: bool) -> Html {
 /// A step's caption: the headline, followed by the step's description. At step 0, the caption is the scenario's title if it
 /// has one.
 pub fn step_words(state: &LabState) -> Html {
+    if state.what_if_words().is_some() {
+        return story_words(state, &Place::of(state));
+    }
+
     let (step, scene) = (state.run.step(), &state.run.shown.scene);
     if let Some(heading) = state.run.session().heading().filter(|_| step == 0) {
         return words(lookup(heading), "", "");
@@ -131,7 +141,7 @@ pub fn step_words(state: &LabState) -> Html {
 
 /// The words of a story. Its first slide has the title, with the first caption below it if that is at step 0.
 pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
-    let mut words = Words::at(place, state);
+    let mut words = Words::of_what_if(state).unwrap_or_else(|| Words::at(place, state));
     let is_first = state.run.step() == 0
         && place.passed.is_none_or(|it| it == 0)
         && !state.playback.is_replaying();
@@ -140,7 +150,7 @@ pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
         let detail = if words.is_authored { words.headline } else { String::new() };
         words = Words { headline: title.to_string(), detail, is_authored: true, ..words };
     }
-    html! { <div class="said story-claim">{ caption(words, place, &state.node_marks, true) }</div> }
+    html! { <div class="said story-claim">{ caption(words, place, state, true) }</div> }
 }
 
 /// Says how many invariants hold, or names the violated ones. A story names only those that were violated since the cue before,
@@ -148,7 +158,7 @@ pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
 fn invariants(state: &LabState, story: Option<&Place>) -> Html {
     let lines = &state.run.shown.invariants;
     let before = story
-        .filter(|_| state.run.bookmark.is_none())
+        .filter(|_| !state.is_lecturers_detour())
         .and_then(|it| Some(it.cues[it.previous()?].step));
     let is_broken = |step: &u64| *step <= state.run.step() && before < Some(*step);
     let broken: Vec<&str> = lines

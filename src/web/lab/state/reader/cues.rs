@@ -2,7 +2,8 @@
 //! answer to a question.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::language::lookup;
+use crate::web::lab::state::excursion::what_if::WhatIfWords;
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::wording::is_wide;
 
@@ -73,7 +74,7 @@ impl<'s> Place<'s> {
         };
         // A replay starts at the step of the cue that it leaves, but that cue's caption must go at once.
         let is_moving = playback.is_replaying() || (playback.is_playing && !playback.is_touring());
-        let is_elsewhere = state.run.bookmark.is_some() || state.run.departure.is_some();
+        let is_elsewhere = state.has_departed();
         let is_at_cue = cues.get(at).is_some_and(|it| it.step == step && it.is_on_the_way)
             && !is_moving
             && !is_elsewhere;
@@ -139,6 +140,17 @@ pub struct Words {
 }
 
 impl Words {
+    /// The words of a what-if, while it plays and at its outcome.
+    pub fn of_what_if(state: &LabState) -> Option<Words> {
+        let WhatIfWords { headline, line, .. } = state.what_if_words()?;
+        Some(Words {
+            lead_in: tr!("What if?").to_string(),
+            headline,
+            detail: line,
+            is_authored: true,
+        })
+    }
+
     /// The author's words at a cue. Anywhere else, they are the headline of the state with the last event below it.
     pub fn at(place: &Place, state: &LabState) -> Words {
         let scene = state.on_stage().0;

@@ -25,6 +25,8 @@ commands! {
         /// Puts the lab's own controls in place of the story's.
         OpenInLab = "lab",
         Return = "return",
+        /// Takes back the last move of a what-if.
+        Undo = "undo",
     }
 }
 
@@ -39,7 +41,7 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         return None;
     }
     if let Some(line) = state.readers_line(&action).filter(|_| plays_what_ifs(state)) {
-        try_out(state, line);
+        state.try_out(line);
         return None;
     }
 
@@ -51,12 +53,12 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         let session = state.run.session();
         let extends_detour = session.is_on_detour()
             && session.position() == session.last_step()
-            && !state.reader.is_reading();
-        if state.run.departure.is_some() || extends_detour {
+            && !state.is_reading();
+        if state.has_departed() || extends_detour {
             state.let_run();
         }
         // Playing on beyond the story needs the lab's own bar. In an embed, it is the parent page that plays and pauses.
-        if state.reader.is_reading() && !state.sharing.is_embedded && !is_skip {
+        if state.is_reading() && !state.sharing.is_embedded && !is_skip {
             run(state, Command::OpenInLab);
         }
     }
@@ -71,21 +73,9 @@ fn plays_what_ifs(state: &LabState) -> bool {
 
 /// An embed has no lab to go to, and an author needs the inspector.
 fn has_bubbles(state: &LabState) -> bool {
-    let is_in_story =
-        state.reader.is_reading() || (state.reader.is_on && state.sharing.is_embedded);
+    let is_in_story = state.is_reading() || (state.reader.is_on && state.sharing.is_embedded);
     let options = &state.view_options;
     is_in_story && options.story.is_none() && !options.is_presenting && !state.is_recording()
-}
-
-fn try_out(state: &mut LabState, line: String) {
-    // With a place to return to, an action at the last stop begins a branch, and leaves the story as it is.
-    let before = state.reader.left.clone();
-    state.reader.left = before.clone().or_else(|| Some(state.run.place()));
-
-    match state.begin_what_if(line) {
-        true => state.reader.is_in_lab |= state.sharing.is_embedded,
-        false => state.reader.left = before,
-    }
 }
 
 pub fn run(state: &mut LabState, command: Command) {
@@ -96,11 +86,12 @@ pub fn run(state: &mut LabState, command: Command) {
             state.playback.end_replay(&mut state.run);
             return state.pause();
         }
-        Command::Next | Command::Back if state.reader.has_left() => {
+        Command::Back if state.excursion.has_moves() => return state.undo(),
+        Command::Next | Command::Back if state.excursion.has_left() => {
             return run(state, Command::Return);
         }
         Command::Cue(_) | Command::Stop(_) | Command::Replay | Command::TogglePlay
-            if state.reader.has_left() =>
+            if state.excursion.has_left() =>
         {
             run(state, Command::Return);
             return run(state, command);
@@ -127,21 +118,10 @@ pub fn run(state: &mut LabState, command: Command) {
         }
         Command::OpenInLab => {
             state.playback.leave_replay(&mut state.run);
-            state.reader.left = state.reader.left.take().or_else(|| Some(state.run.place()));
-            state.reader.is_in_lab = true;
-            state.hands_on.end_what_if();
-            return;
+            return state.open_in_lab();
         }
-        Command::Return => {
-            state.playback.end_replay(&mut state.run);
-            state.reader.is_in_lab = false;
-            state.hands_on.end_what_if();
-            if let Some(left) = state.reader.left.take().or(state.run.bookmark.clone()) {
-                state.apply(UiAction::go_to(&left));
-            }
-            (state.view_options.panel, state.view_options.sheet) = (None, None);
-            return;
-        }
+        Command::Return => return state.go_back(),
+        Command::Undo => return state.undo(),
     };
     if let Some(index) = wanted {
         show_cue(state, index);
@@ -164,6 +144,16 @@ pub fn rest_at(state: &mut LabState, stop: RestingStop) {
     if let Err(number) = index {
         let missed = tr!("This story has no stop {number}. Showing its last stop instead.", number);
         state.sharing.notice = format!("{missed} {}", state.sharing.notice).trim_end().to_string();
+    }
+}
+
+/// Restores the what-if of a story that has just been opened, and the stop at which it began.
+pub fn resume_what_if(state: &mut LabState, record: &str) {
+    state.resume_what_if(record);
+    if let Some(step) = state.excursion.origin().map(|origin| origin.step) {
+        let passed =
+            Place::of(state).cues.iter().rposition(|cue| cue.is_on_the_way && cue.step <= step);
+        state.reader.at = passed.unwrap_or_default();
     }
 }
 
@@ -207,7 +197,9 @@ fn play_to(state: &mut LabState, index: Option<usize>) {
 pub fn follow(state: &mut LabState) {
     follow_run(state);
     if let Some(words) = state.what_if_words() {
-        let outcome = words.is_final.then(|| format!("{} {}", words.headline, words.line));
+        let outcome = words.is_final.then(|| {
+            format!("{} {} {}", words.headline, words.line, words.elapsed).trim_end().to_string()
+        });
         state.playback.narration = outcome.unwrap_or_default();
     }
     state.hands_on.has_bubbles = has_bubbles(state);
@@ -216,27 +208,28 @@ pub fn follow(state: &mut LabState) {
 
 /// The move that the last caption of the present step hands to the reader.
 fn invited_move(state: &LabState) -> Option<InvitedMove> {
-    let is_told = state.reader.is_reading() || state.view_options.is_presenting;
+    let is_told = state.is_reading() || state.view_options.is_presenting;
     let place = is_told.then(|| Place::of(state))?;
     let is_last = place.next().is_none_or(|next| place.cues[next].step != state.run.step());
     (place.is_at_cue && is_last).then(|| state.run.session().invited_move())?
 }
 
 fn follow_run(state: &mut LabState) {
-    let LabState { reader, run, view_options, playback, hands_on, .. } = state;
-    playback.hides_captions = false;
-    if !reader.is_on && !view_options.is_presenting {
-        return reader.first_branch.clear();
+    let is_presenting = state.view_options.is_presenting;
+    state.playback.hides_captions = false;
+    if !state.reader.is_on && !is_presenting {
+        return state.reader.first_branch.clear();
     }
-    if let Some(left) = run.bookmark.as_ref().or(run.departure.as_ref()) {
-        // A run that has left the story in any other way than by a what-if, as in a link, needs the lab's controls.
-        reader.left = reader.left.take().or_else(|| reader.is_on.then(|| left.clone()));
-        reader.is_in_lab |= reader.is_on && !hands_on.has_what_if();
+
+    // A run that has left the story in any other way than by a what-if, as in a link, needs the lab's controls.
+    if state.has_departed() && !is_presenting && !state.excursion.is_what_if() {
+        state.open_in_lab();
+    }
+    if state.has_departed() || state.excursion.has_left() {
         return;
     }
-    if reader.has_left() {
-        return;
-    }
+
+    let LabState { reader, run, .. } = state;
     // A branch that is not part of the story tells its own.
     let (story, branch) = (run.session().story(&reader.first_branch), run.shown.branch());
     if reader.first_branch.is_empty() || story.iter().all(|it| it.branch != branch) {
@@ -264,16 +257,4 @@ fn announce(state: &mut LabState) {
         state.playback.narration =
             format!("{}. {headline} {detail}", tr!("Stop {number} of {count}", number, count));
     }
-}
-
-/// Forgets that the reader has left the story, because a presentation has its own way back.
-#[cfg(target_arch = "wasm32")]
-pub fn hand_over_to_presenter(state: &mut LabState) {
-    let left = state.reader.left.take();
-    if state.run.departure.is_some() && state.run.bookmark.is_none() {
-        state.run.bookmark = left;
-    }
-    state.hands_on.end_what_if();
-    follow(state);
-    (state.reader.left, state.reader.is_in_lab) = (None, false);
 }

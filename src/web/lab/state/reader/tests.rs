@@ -46,8 +46,8 @@ fn story() -> LabState {
 
 fn send(lab: &mut LabState, action: impl Into<UiAction>) {
     moves::apply(lab, action.into()).into_iter().for_each(|action| lab.apply(action));
-    if lab.hands_on.awaits_outcome() {
-        lab.play_what_if(true);
+    if lab.excursion.awaits_outcome() {
+        lab.play_what_if();
     }
     moves::follow(lab);
 }
@@ -167,12 +167,12 @@ fn a_what_if_or_the_lab_at_any_cue_leaves_the_story_unchanged() {
 
             send(&mut lab, crash("C"));
             assert_eq!(
-                (lab.reader.is_reading(), lab.what_if_words().is_some()),
+                (lab.is_reading(), lab.what_if_words().is_some()),
                 (!is_in_lab, !is_in_lab),
                 "{cue}"
             );
             send(&mut lab, Command::Return);
-            assert!(lab.reader.is_reading() && lab.what_if_words().is_none());
+            assert!(lab.is_reading() && lab.what_if_words().is_none());
             assert_eq!((shown(&lab), lab.run.shown.fingerprint), (cue.to_string(), fingerprint));
             assert_eq!(lab.run.shown.last_step, last, "{cue}");
         }
@@ -188,7 +188,7 @@ fn a_what_if_tells_its_outcome_only_once_the_picture_has_come_to_it() {
 
     (0..600).for_each(|frame| lab.tick(f64::from(frame) * 50.0));
     moves::follow(&mut lab);
-    assert!(lab.spoken().contains("You crashed A, and then"), "{}", lab.spoken());
+    assert!(lab.spoken().contains("is the new leader."), "{}", lab.spoken());
     assert!(lab.run.shown.scene.leader().is_some_and(|leader| leader != 0));
 }
 
@@ -201,7 +201,7 @@ fn the_invited_move_continues_the_story_and_another_one_is_a_what_if() {
     assert_eq!(lab.hands_on.invited.as_ref().unwrap().label, "Cut off A");
 
     send(&mut lab, UiAction::Statement("isolate B".to_string()));
-    assert!(lab.hands_on.has_what_if() && lab.hands_on.invited.is_none());
+    assert!(lab.excursion.is_what_if() && lab.hands_on.invited.is_none());
     send(&mut lab, Command::Next);
     send(&mut lab, UiAction::Statement("partition B C | A".to_string()));
     assert_eq!((&*shown(&lab), lab.run.shown.branch()), (CUES[2], "main"));
@@ -231,7 +231,7 @@ fn an_embed_plays_the_fault_of_a_visitor_but_not_that_of_its_parent_page() {
         send(&mut lab, Command::Stop(2));
         lab.hands_on.is_from_host = is_from_host;
         send(&mut lab, crash("A"));
-        assert_eq!((lab.playback.is_running(), lab.reader.is_reading()), (!is_from_host, false));
+        assert_eq!((lab.playback.is_running(), lab.is_reading()), (!is_from_host, false));
     }
 }
 
@@ -261,7 +261,7 @@ fn a_story_opens_at_its_first_stop_unless_the_link_names_a_step() {
     }
     let lab =
         opened(ScenarioText::Packed(STORY.to_string()), Link { step: Some(3), ..Link::default() });
-    assert!(lab.reader.is_reading() && lab.run.step() == 3 && !words(&lab).is_authored);
+    assert!(lab.is_reading() && lab.run.step() == 3 && !words(&lab).is_authored);
     let lab = opened(
         ScenarioText::Packed(STORY.to_string()),
         Link { is_presented: true, ..Link::default() },

@@ -140,8 +140,8 @@ impl LabState {
             shared = shared.and(Query::parse(&format!("picture={}", choice.in_address())));
         }
 
-        // A reload keeps the Story panel open, but a link is for the story's readers.
-        let mut local = Query::default();
+        // A reload keeps the Story panel and a what-if, but a link is for the story's readers.
+        let mut local = self.record_what_if();
         self.view_options.story.iter().for_each(|tab| local.push("story", tab.name()));
         Parameters { shared, local }
     }

@@ -70,6 +70,7 @@ impl LabState {
     fn follow_rename(&mut self, old: &str, new: &str) {
         self.run.follow_rename(old, new);
         self.reader.follow_rename(old, new);
+        self.excursion.follow_rename(old, new);
         if self.sharing.story_branch == old {
             self.sharing.story_branch = new.to_string();
         }

@@ -1,0 +1,20 @@
+//! Draws what goes with the words of a what-if on every page: the time that has passed, Why? and Undo.
+
+use crate::web::lab::state::excursion::what_if::WhatIfWords;
+use crate::web::widgets::icon::{self, icon};
+use quorarium_core::language::tr;
+use yew::prelude::*;
+
+/// The time that has passed, and Why? once there is an answer to ask about.
+pub fn notes(words: &WhatIfWords) -> Html {
+    html! {
+        <>
+            if !words.elapsed.is_empty() { { " " }<span class="elapsed">{ &words.elapsed }</span> }
+            if words.is_final { { " " }<button type="button" class="ask-why" data-do="panel why">{ tr!("Why?") }</button> }
+        </>
+    }
+}
+
+pub fn undo_button(action: String) -> Html {
+    html! { <button type="button" class="btn undo" data-do={action}>{ icon(icon::LEFT) }<span>{ tr!("Undo") }</span></button> }
+}
