@@ -79,7 +79,10 @@ fn the_labs_and_the_parameters_of_their_links_are_listed() {
         name.chars().all(char::is_lowercase) && !problems.concat().contains("known parameter")
     };
     let parameters = parser.split('"').filter(is_known).chain(QUESTION_PARAMETERS);
-    assert_eq!(first_column(LAB, "### Links"), names(parameters.chain(["story", "picture"])));
+    assert_eq!(
+        first_column(LAB, "### Links"),
+        names(parameters.chain(["story", "picture", "what-if"]))
+    );
 }
 
 /// The titles of the protocols that accept these statements about their last node.

@@ -58,6 +58,9 @@ fn the_counts_are_those_of_the_content() {
         assert_says("docs/teaching.md", "{} questions for the room", card.questions);
     }
 
+    let errors = read("content/errors.toml").lines().filter(|line| line.starts_with("[[")).count();
+    assert_says("docs/lab.md", "{} common error messages", errors);
+
     let parts = |id| find_exercise_lesson(id).unwrap().parts.len();
     assert_says("README.md", "{} planted bugs", parts("fix-raft"));
     assert_says("docs/lessons.md", "has {} examples", parts("fix-raft"));
