@@ -79,6 +79,7 @@ fn why_explains_a_what_if_although_the_story_has_a_question_ahead() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open(LESSON).await?;
         page.press_labeled(".lead-on", "Crash the leader").await?;
+        page.press_labeled(".lead-on", "Continue").await?;
         page.sees(WORDS, "What happens next?").await?;
 
         page.crash_by_keys(0).await?;
