@@ -57,6 +57,13 @@ pub enum Part {
     Targets,
     /// A color for each term, even at a stop that does not number the terms.
     TermColors,
+
+    /// A lock's queue, the clients that hold it or wait for it, and the resource that it protects.
+    Locks,
+    /// Each server's copy of the znodes or the keys.
+    Tree,
+    /// The pods that Kubernetes should run, its components, and the pods that its machines do run.
+    Machines,
 }
 
 impl Part {
@@ -76,7 +83,18 @@ impl Part {
         (Part::Commands, "commands"),
         (Part::Consequences, "consequences"),
         (Part::Key, "key"),
+        (Part::Locks, "locks"),
+        (Part::Tree, "tree"),
+        (Part::Machines, "machines"),
     ];
+
+    /// The parts that draw what a service is used for, in place of the logs. A picture has at most one of them.
+    pub const SUBJECTS: &[Part] = &[Part::Locks, Part::Tree, Part::Machines];
+
+    /// Its word in a scenario, which is empty if no author can choose it.
+    pub fn word(self) -> &'static str {
+        Part::NAMED.iter().find(|(part, _)| *part == self).map_or("", |(_, word)| word)
+    }
 
     pub(crate) fn named(word: &str) -> Option<Part> {
         Part::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
@@ -118,5 +136,17 @@ impl Parts {
 
     pub fn set(&mut self, part: Part, is_drawn: bool) {
         self.0 = self.0 & !(1 << part as u64) | u64::from(is_drawn) << part as u64;
+    }
+
+    /// The one of [`Part::SUBJECTS`] that it has.
+    pub fn subject(self) -> Option<Part> {
+        Part::SUBJECTS.iter().copied().find(|part| self.has(*part))
+    }
+
+    /// Removes its subject if the other set has one, which is to take that place.
+    pub(crate) fn make_room_for(&mut self, other: Parts) {
+        if let (Some(own), Some(_)) = (self.subject(), other.subject()) {
+            self.set(own, false);
+        }
     }
 }

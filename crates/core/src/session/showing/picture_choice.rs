@@ -1,8 +1,8 @@
 //! What a scenario's `picture`, `name` and `group` lines say at the present step.
 
 use crate::language::{NameScope, lookup};
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::profile::Workload;
+use crate::protocol::cluster::{ClientId, NodeSet};
+use crate::protocol::profile::{Picture, Workload};
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::AnnotationKind;
@@ -65,7 +65,7 @@ impl Session {
     /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
     #[doc(hidden)]
     pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
-        let chosen = self.authors_picture(caption);
+        let mut chosen = self.authors_picture(caption);
         match self.naming.viewers_choice {
             None => chosen,
             Some(PictureChoice { kind: PictureKind::Full, .. }) => PictureChoice::default(),
@@ -73,7 +73,22 @@ impl Session {
             Some(wanted) if chosen.kind == PictureKind::Full || !self.has_drawing_lines() => {
                 PictureChoice { parts: wanted.parts.and(FOR_EXPLORING), ..wanted }
             }
-            Some(wanted) => PictureChoice { parts: chosen.parts.and(wanted.parts), ..chosen },
+            Some(wanted) => {
+                chosen.parts.make_room_for(wanted.parts);
+                PictureChoice { parts: chosen.parts.and(wanted.parts), ..chosen }
+            }
+        }
+    }
+
+    /// The ones of [`Part::SUBJECTS`] that this cluster's picture can have.
+    #[doc(hidden)]
+    pub fn subject_parts(&self) -> Vec<Part> {
+        if self.world().cluster().client(ClientId::KUBECTL).is_some() {
+            return vec![Part::Machines];
+        }
+        match self.world().protocol().profile().picture() {
+            Picture::Store | Picture::Recipes => vec![Part::Locks, Part::Tree],
+            _ => Vec::new(),
         }
     }
 
