@@ -20,7 +20,6 @@ pub mod course;
 pub mod exercise;
 mod format_1;
 mod format_4;
-mod layout;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
 #[doc(hidden)]
@@ -36,14 +35,17 @@ pub mod prose;
 pub mod reading;
 mod slider;
 pub mod solution;
+mod style;
 
 pub use control::Control;
 #[doc(hidden)]
 pub use exercise::Exercise;
-pub use layout::Layout;
 pub use overview::Overview;
 pub use picture::Picture;
 pub use slider::{Slider, SliderValue};
+pub use style::Layout;
+#[doc(hidden)]
+pub use style::Style;
 
 use crate::scenario::parse::{first_word, parse};
 use exercise::packing;

@@ -193,10 +193,10 @@ impl LessonPart {
         let passage = self.reading.passage();
         let stops = self.lesson.parts[self.at].numbered_stops();
         let stop = stops.iter().find(|stop| passage.blocks().contains(&stop.block));
-        match stop.filter(|_| self.lesson.overview().is_some()) {
+        match stop {
             _ if passage.kind == Kind::Summary => "summary-1".to_string(),
-            Some(stop) => anchor(self.at, stop.block),
-            None => format!("part-{}", self.at + 1),
+            Some(stop) if self.reading.player.style().has_captions => anchor(self.at, stop.block),
+            _ => format!("part-{}", self.at + 1),
         }
     }
 

@@ -149,8 +149,8 @@ impl LessonPart {
 
     /// True if a number or a label in the picture could give away an answer.
     pub(super) fn is_asking(&self) -> bool {
-        // An overview's captions choose their own pictures, and may show what the next question hides.
-        let has_captions = self.lesson.overview().is_some();
+        // Captions choose their own pictures, and may show what the next question hides.
+        let has_captions = self.reading.player.style().has_captions;
         let player = if has_captions { self.reading.shown() } else { &self.reading.player };
         matches!(player.pending(), Pending::Question(_)) && !self.reading.is_in_what_if()
     }

@@ -83,7 +83,9 @@ fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
     for later in lessons() {
         for (part, id) in (later.own_parts()..).zip(&later.recalls) {
             let reviewed = lessons().find(|lesson| lesson.id == *id).unwrap();
-            let plain = (0..reviewed.own_parts()).filter(|part| reviewed.is_plain(*part)).count();
+            let plain = (0..reviewed.own_parts())
+                .filter(|part| reviewed.style(*part).has_plain_picture)
+                .count();
 
             let (player, session) = Player::enter(Rc::new(later.clone()), part).unwrap();
             let is_plain = player.description(&session).is_plain();

@@ -225,7 +225,7 @@ fn play(
     let mut looked = 0;
     loop {
         // Several stops can share a pause of the script, each with its own picture.
-        if player.lesson().layout().is_some() && player.lesson().overview().is_some() {
+        if player.style().checks_each_caption {
             let stops = player.lesson().parts[player.part()].numbered_stops();
             for stop in stops.iter().filter(|it| it.end > looked && player.has_reached(it)) {
                 pictures.observe(&player.up_to(stop.end), session);

@@ -250,11 +250,12 @@ impl Collection {
         own.flat_map(names).chain(built_in.flat_map(names)).collect()
     }
 
-    /// Hides each detail in all parts before the one that introduces it. An overview introduces details only for itself.
+    /// Hides each detail in all parts before the one that introduces it.
     fn hide_what_comes_later(&mut self) {
         let shown = |lesson: &Lesson, part: usize| -> Vec<Detail> {
-            let blocks = lesson.parts[part].blocks.iter().filter(|_| lesson.overview().is_none());
-            blocks.flat_map(Block::introduces).collect()
+            let own_details = lesson.style(part).own_details;
+            let introduced = lesson.parts[part].blocks.iter().flat_map(Block::introduces);
+            introduced.filter(|detail| !own_details.contains(detail)).collect()
         };
         let mut hidden = Vec::new();
         for (_, Source { lesson, .. }) in &self.lessons {

@@ -1,6 +1,6 @@
 //! A lesson whose text is a series of short captions, and the numbers by which links name the places in a part.
 
-use super::{Block, Lesson, Part};
+use super::{Block, Part};
 use serde::{Deserialize, Serialize};
 
 /// The settings of a lesson that is shown one caption at a time.
@@ -34,16 +34,6 @@ pub enum Kind {
     Goal,
     Slider,
     Summary,
-}
-
-impl Lesson {
-    /// Its settings, if its text is a series of captions. They do not apply to its review questions.
-    pub fn overview(&self) -> Option<&Overview> {
-        self.parts.first()?.blocks.iter().find_map(|block| match block {
-            Block::Overview(overview) => Some(overview),
-            _ => None,
-        })
-    }
 }
 
 impl Part {

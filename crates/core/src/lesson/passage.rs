@@ -58,7 +58,7 @@ impl Lesson {
     fn divide(&self, part: usize, has_line: bool) -> Vec<Passage> {
         let mut divider = Divider {
             blocks: &self.parts[part].blocks,
-            has_captions: self.has_captions(part),
+            has_captions: self.style(part).has_captions,
             has_line,
             passages: Vec::new(),
             has_moved: true,
@@ -67,11 +67,6 @@ impl Lesson {
         };
         (0..divider.blocks.len()).for_each(|block| divider.take(block));
         divider.finish()
-    }
-
-    /// True if each headline of this part is a caption that gets a click of its own.
-    pub(super) fn has_captions(&self, part: usize) -> bool {
-        self.overview().is_some() && part < self.own_parts()
     }
 
     /// True if the text of this part is a line above the picture, rather than a panel beside it. All of the lesson's own parts
@@ -86,7 +81,7 @@ impl Lesson {
             !self.parts[part].blocks.iter().any(is_list)
                 && self.divide(part, true).chunk_by(|_, next| !next.opens_stop).all(is_brief)
         };
-        self.has_captions(part) && (0..self.own_parts()).all(fits)
+        self.style(part).has_captions && (0..self.own_parts()).all(fits)
     }
 }
 
@@ -144,7 +139,7 @@ impl Divider<'_> {
     }
 
     fn take_movement(&mut self, block: usize) {
-        // An overview plays all scenarios between two captions at once. Elsewhere each state is shown, even without text.
+        // All scenarios between two captions are played at once. In running prose, each state is shown, even without text.
         if !self.has_captions && (self.has_moved || self.is_open) {
             self.add_text(block);
         }
@@ -172,7 +167,7 @@ impl Divider<'_> {
     fn take_question(&mut self, block: usize) {
         self.add_task(Kind::Question(block), block + 1);
 
-        // In an overview, a headline or a second picture begins the next caption.
+        // Among captions, a headline or a second picture begins the next caption.
         let after = &self.blocks[block + 1..];
         let settings = match self.has_captions {
             true => usize::from(matches!(after.first(), Some(Block::Picture(_)))),

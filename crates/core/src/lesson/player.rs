@@ -26,7 +26,7 @@ pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
-use super::{Block, Lesson, Predict};
+use super::{Block, Lesson, Predict, Style};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
@@ -46,6 +46,7 @@ use std::rc::Rc;
 pub struct Player {
     lesson: Rc<Lesson>,
     part: usize,
+    style: Style,
     seen: Vec<ShownBlock>,
     /// The indexes of the goals in `seen`, which would otherwise be searched for every block that is shown.
     goals: Vec<usize>,
@@ -125,6 +126,7 @@ impl Player {
         session: &mut dyn Simulation,
     ) -> Result<Player, PlayError> {
         let mut player = Player {
+            style: lesson.style(part),
             lesson,
             part,
             seen: Vec::new(),
@@ -190,6 +192,12 @@ impl Player {
     /// The part, from 0.
     pub fn part(&self) -> usize {
         self.part
+    }
+
+    /// How the part is told and drawn.
+    #[doc(hidden)]
+    pub fn style(&self) -> &Style {
+        &self.style
     }
 
     /// The blocks that are shown.
@@ -452,18 +460,6 @@ impl Player {
                     .map(|(it, says)| (*it, filled(says, facts, &mut Vec::new())))
                     .collect(),
             )),
-            Block::Headline(_)
-            | Block::Compare(_)
-            | Block::Controls(_)
-            | Block::Diagram(_)
-            | Block::Slider(_)
-            | Block::Exercise(_)
-            | Block::Experiment(_)
-            | Block::Overview(_)
-            | Block::Layout(_)
-            | Block::Remember(_)
-            | Block::Picture(_)
-            | Block::Quorums => ShownBlock::Plain(block),
             Block::Scenario(_) => ShownBlock::Moves(false),
             Block::Predict(mut predict) => {
                 predict.ask = filled(&predict.ask, facts, &mut wrong);
@@ -492,6 +488,7 @@ impl Player {
                     reason: Text::new(),
                 })
             }
+            without_values => ShownBlock::Plain(without_values),
         };
         let block = self.seen.len();
         wrong.into_iter().for_each(|message| self.complain(block, message));

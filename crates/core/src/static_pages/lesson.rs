@@ -105,12 +105,13 @@ impl Body<'_> {
             self.live(part),
             tr!("Run this part")
         );
+        let style = &self.writer.lesson.style(part);
         for Step { first, blocks, picture } in steps {
             self.steps += 1;
-            let lesson = self.writer.lesson;
             let mut words = String::new();
             let mut at = first;
-            for passage in blocks.chunk_by(|above, it| passages::continues(lesson, above, it)) {
+            for passage in blocks.chunk_by(|above, block| passages::continues(style, above, block))
+            {
                 words += &self.passage(passage, part, at)?;
                 at += passage.len();
             }
@@ -154,18 +155,18 @@ impl Body<'_> {
             return Ok(html);
         }
         let lesson = self.writer.lesson;
-        let id = anchor(part, at);
+        let (id, style) = (anchor(part, at), &lesson.style(part));
         self.passages.add(
             part + 1,
             &id,
-            &String::from_iter(blocks.iter().map(|it| passages::words(lesson, it))),
+            &String::from_iter(blocks.iter().map(|block| passages::words(style, block))),
         );
         if passages::is_setup(&lesson.parts[part].blocks, at..at + blocks.len()) {
             self.passages.mark_as_setup(&id);
         }
 
         let mut live = self.live(part);
-        if lesson.overview().is_some()
+        if style.has_captions
             && let Some(stop) =
                 lesson.parts[part].numbered_stops().iter().position(|it| at < it.end)
         {
@@ -178,21 +179,21 @@ impl Body<'_> {
         let button = |address: &str, label: &str| {
             format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{label}</a></p>\n")
         };
-        let is_overview = self.writer.lesson.overview().is_some();
+        let has_captions = self.writer.lesson.style(part).has_captions;
         Ok(match block {
-            ShownBlock::Plain(Block::Headline(text)) if is_overview => {
+            ShownBlock::Plain(Block::Headline(text)) if has_captions => {
                 format!("<b class=\"lead\">{}</b> ", self.writer.text(text))
             }
-            ShownBlock::Plain(Block::Shows(shown)) if is_overview => shown
-                .iter()
-                .map(|(_, says)| format!("<p>{}</p>\n", self.writer.text(says)))
-                .collect(),
-            ShownBlock::Moves(_) if is_overview => String::new(),
+            ShownBlock::Moves(_) if has_captions => String::new(),
             ShownBlock::Plain(Block::Prose(prose)) => self.writer.prose(prose),
             ShownBlock::Plain(Block::Shows(shown)) => {
+                let mark = match has_captions {
+                    true => String::new(),
+                    false => format!("<mark>{}</mark> ", tr!("New")),
+                };
                 let drawn = shown.iter().filter(|(detail, _)| is_drawn(*detail));
                 let texts = drawn.map(|(_, says)| self.writer.text(says));
-                texts.map(|it| format!("<p><mark>{}</mark> {it}</p>\n", tr!("New"))).collect()
+                texts.map(|text| format!("<p>{mark}{text}</p>\n")).collect()
             }
             ShownBlock::Plain(Block::Compare(name)) => button(
                 &self.writer.address.in_app(&format!("#/compare/{name}")),

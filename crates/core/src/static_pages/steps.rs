@@ -40,7 +40,7 @@ fn play_cluster<S: Drawn>(
 ) -> Result<(), PlayError> {
     let (mut player, mut session) = Player::enter_on::<S>(lesson.clone(), parts.len())?;
     loop {
-        let play = if lesson.overview().is_some() { play_stops::<S> } else { play_part::<S> };
+        let play = if player.style().has_captions { play_stops::<S> } else { play_part::<S> };
         parts.push(play(&mut player, &mut session)?);
         match player.next_on_same_cluster(&mut session) {
             Some(next) => player = next?,
@@ -49,7 +49,7 @@ fn play_cluster<S: Drawn>(
     }
 }
 
-/// Plays a part of an overview. A question shares its step with its answer, and the summary is part of the page's ending.
+/// Plays a part with captions. A question shares its step with its answer, and the summary is part of the page's ending.
 fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
     let mut starts: Vec<(usize, Picture)> = Vec::new();
     let mut sharing = STOPS_MAX;

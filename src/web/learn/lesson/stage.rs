@@ -22,7 +22,7 @@ use yew::prelude::*;
 impl LabLesson {
     /// True if a figure lasts for one caption, and takes the place of the logs.
     pub(super) fn has_captions(&self) -> bool {
-        self.part.lesson.overview().is_some() && self.part.lesson.is_plain(self.part.at)
+        self.part.reading.player.style().has_captions
     }
 
     /// The classes with which the style sheets hide parts of the picture.

@@ -4,7 +4,7 @@ use super::super::overview::belongs_to_caption;
 use super::super::{Block, Detail, Layout, Overview};
 use super::BlockLines;
 use super::blocks::Reader;
-use crate::lesson::layout::PERSON;
+use crate::lesson::style::PERSON;
 use crate::session::client_of;
 use crate::wording::and_list;
 use serde::Deserialize;

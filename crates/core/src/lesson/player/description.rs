@@ -33,20 +33,19 @@ impl Player {
     /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
     #[doc(hidden)]
     pub fn has_introduced(&self, detail: Detail) -> bool {
-        let layout = self.lesson.layout();
         let asks = |picture: &Picture| {
             let counts = detail == Detail::Count
                 && picture
                     .emphasis()
                     .is_ok_and(|emphasis| emphasis.names_count() || picture.count == "auto");
-            (counts && layout.is_some())
+            (counts && self.style.draws_named_count)
                 || picture.choices(WITH).iter().any(|word| word == detail.name())
         };
 
         let earlier = self.lesson.parts[..self.part].iter().flat_map(|part| &part.blocks);
         let blocks = earlier.chain(&self.blocks()[..self.seen.len()]);
         blocks.flat_map(Block::introduces).any(|introduced| introduced == detail)
-            || layout.is_some_and(|layout| layout.known.contains(&detail))
+            || self.style.known.contains(&detail)
             || self.picture().is_some_and(asks)
     }
 
@@ -57,7 +56,7 @@ impl Player {
             // Only the full picture has outlines of quorums.
             _ if self.outlines_quorums() => PictureKind::Full,
             Some(choice) => choice.kind,
-            None if self.lesson.is_plain(self.part) => PictureKind::Plain,
+            None if self.style.has_plain_picture => PictureKind::Plain,
             None => PictureKind::Full,
         };
         if kind == PictureKind::Full {
@@ -91,7 +90,7 @@ impl Player {
             }
         }
 
-        // In an overview, a diagram takes the place of the logs and the variables.
+        // Below a caption, a diagram takes the place of the logs and the variables.
         let is_covered = self.is_table_covered();
         parts.set(Part::Logs, parts.has(Part::Logs) && !is_covered);
 
@@ -112,8 +111,8 @@ impl Player {
 
     /// The parts that the scenario chooses, and those that the lesson has added.
     fn parts_before_hiding(&self, session: &Session) -> Parts {
-        // Names and groups alone must not reveal what an overview introduces later.
-        let has_parts = !session.pictures().is_empty() || !self.lesson.is_plain(self.part);
+        // Names and groups alone must not reveal what the lesson introduces later.
+        let has_parts = !session.pictures().is_empty() || !self.style.has_plain_picture;
         let is_review = self.part >= self.lesson.own_parts();
         let mut parts = ALWAYS.and(match self.scenarios_choice(session) {
             // A review question has the notation of the lesson that it is about, and not that of a figure.
@@ -144,7 +143,7 @@ impl Player {
     }
 
     fn is_table_covered(&self) -> bool {
-        self.lesson.overview().is_some() && (self.shows_diagram() || self.shows_latency())
+        self.style.has_captions && (self.shows_diagram() || self.shows_latency())
     }
 
     /// True if any part of the lesson numbers the terms. They then have their colors from the start.
@@ -159,13 +158,13 @@ impl Player {
                     _ => false,
                 })
             }
-            Block::Layout(layout) => layout.known.contains(&Detail::Terms),
             Block::Picture(picture) => {
                 picture.choices(WITH).iter().any(|word| word == Detail::Terms.name())
             }
             _ => block.introduces().any(|detail| detail == Detail::Terms),
         };
-        self.lesson.parts.iter().flat_map(|part| &part.blocks).any(shows_terms)
+        self.style.known.contains(&Detail::Terms)
+            || self.lesson.parts.iter().flat_map(|part| &part.blocks).any(shows_terms)
     }
 
     /// Plays the part's script on a run of its own, and gathers what its stops draw. An error only ends the rehearsal early,

@@ -68,7 +68,7 @@ impl Player {
                 _ => false,
             })
         };
-        self.lesson.layout()?.writes.iter().find(|it| !is_sent(it)).cloned()
+        self.style.writes.iter().find(|command| !is_sent(command)).cloned()
     }
 
     /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one that is not chosen.

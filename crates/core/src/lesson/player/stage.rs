@@ -76,10 +76,10 @@ impl Player {
         self.picture().is_some_and(Picture::shows_history)
     }
 
-    /// True if the reader has come to the part's diagram. In an overview, it lasts for one stop.
+    /// True if the reader has come to the part's diagram. Below a caption, it lasts only for that caption.
     #[doc(hidden)]
     pub fn shows_diagram(&self) -> bool {
-        let lasts = |it: &&Block| self.lesson.overview().is_none() || belongs_to_caption(it);
+        let lasts = |block: &&Block| !self.style.has_captions || belongs_to_caption(block);
         let blocks = self.blocks()[..self.seen.len()].iter().rev();
         blocks.take_while(lasts).any(|it| matches!(it, Block::Diagram(_)))
     }
@@ -101,15 +101,14 @@ impl Player {
     pub fn classes(&self) -> String {
         let hides = &self.lesson.parts[self.part].hides;
         // The plain picture leaves out its own details.
-        let is_own = |detail: &Detail| {
-            self.lesson.is_plain(self.part) && Detail::IN_OVERVIEW.contains(detail)
-        };
+        let is_own =
+            |detail: &Detail| self.style.has_plain_picture && Detail::IN_OVERVIEW.contains(detail);
         let hidden = hides.iter().filter(|detail| !is_own(detail));
         let mut classes = String::from_iter(hidden.map(|detail| format!(" no-{}", detail.name())));
 
-        // With a `column` block, the key and the leader's pointers wait until the reader acts.
-        let is_guided = self.lesson.layout().is_some() && self.lesson.overview().is_none();
-        classes.extend((is_guided && self.goals.is_empty()).then_some(" guided"));
+        if self.style.hides_key && self.goals.is_empty() {
+            classes += " guided";
+        }
         classes
     }
 
@@ -121,10 +120,7 @@ impl Player {
         };
         match self.lesson.parts[self.part].controls() {
             _ if !self.seen.iter().any(offers) => &[],
-            // An overview without settings may have been written for a release that offered every button.
-            _ if self.lesson.has_captions(self.part) && self.lesson.layout().is_none() => {
-                &Control::ALL
-            }
+            _ if self.style.offers_every_button => &Control::ALL,
             chosen => chosen.unwrap_or_default(),
         }
     }

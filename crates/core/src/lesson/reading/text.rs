@@ -51,10 +51,8 @@ impl Reading {
 
     /// The paragraphs of a passage that wait behind More, which are those after the first one below a caption.
     pub fn folded(&self, passage: &Passage) -> Vec<usize> {
-        let (lesson, blocks) = (self.player.lesson(), self.player.blocks());
-        let has_caption = passage.blocks().any(|block| matches!(blocks[block], Block::Headline(_)));
-        // An overview without settings may have been written for a release that had no More.
-        if !has_caption || !lesson.has_captions(self.player.part()) || lesson.layout().is_none() {
+        let blocks = self.player.blocks();
+        if !self.player.style().folds_paragraphs || !self.has_headline(passage) {
             return Vec::new();
         }
 
@@ -63,6 +61,11 @@ impl Reading {
             matches!(blocks[*block], Block::Prose(Paragraph(_) | Verbatim(_)) | Block::Shows(_))
         };
         passage.blocks().filter(is_paragraph).skip(1).collect()
+    }
+
+    fn has_headline(&self, passage: &Passage) -> bool {
+        let blocks = &self.player.blocks()[passage.blocks()];
+        blocks.iter().any(|block| matches!(block, Block::Headline(_)))
     }
 
     /// The text of the experiment whose plot is on the stage. Anything that needs the cluster brings that back.
