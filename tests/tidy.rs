@@ -284,8 +284,8 @@ fn asks_for_dialect(source: &Source) -> bool {
     const METHODS: &[&str] = &[".overview()", ".layout()"];
 
     // Pages and pictures have methods with these names too, but their files have no lesson to call them on.
-    let has_lesson =
-        source.path.contains("lesson") || source.code().any(|line| line.contains("lesson"));
+    let has_lesson = source.path.contains("lesson")
+        || ["lesson::", ".lesson"].iter().any(|text| source.contains(text));
     source.code().any(|line| {
         let has = |text: &&str| line.contains(text) && !line.contains("page.layout()");
         ANYWHERE.iter().any(has) || (has_lesson && METHODS.iter().any(has))

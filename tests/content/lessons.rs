@@ -2,6 +2,7 @@
 
 mod breaks;
 mod bytes;
+mod combinations;
 mod command;
 mod course;
 mod diagrams;

@@ -53,9 +53,11 @@ fn what_an_overview_cannot_show_is_an_error() {
                 .replace("writes = [\"y=2\"]", "plain = [1, 3]"),
             "there is no part 3",
         ),
-        (OWN.replace("logs =", "timeline ="), "but not timeline"),
         (OWN.replace("```headline\nThe write is committed.\n```\n", ""), "only below a headline"),
-        (OWN.replace("```remember", "```quorums\n```\n```remember"), "no room"),
+        (
+            OWN.replace("```predict", "```quorums\n```\n```compare\nx\n```\n```predict"),
+            "only below a headline",
+        ),
         (format!("{OWN}```scenario\ncrash A\n```\n"), "a headline must follow"),
         (format!("{OWN}## Later\n{declaration}"), "only a lesson's first part"),
     ] {

@@ -80,5 +80,6 @@ pub fn anchor(part: usize, block: usize) -> String {
 }
 
 pub(super) fn belongs_to_caption(block: &Block) -> bool {
-    matches!(block, Block::Prose(_) | Block::Shows(_) | Block::Note(_) | Block::Diagram(_))
+    use Block::{Compare, Diagram, Experiment, Note, Prose, Shows};
+    matches!(block, Prose(_) | Shows(_) | Note(_) | Diagram(_) | Compare(_) | Experiment(_))
 }

@@ -73,13 +73,19 @@ impl Lesson {
     /// get the same answer, so that the picture keeps its size.
     #[doc(hidden)]
     pub fn has_line(&self, part: usize) -> bool {
-        let is_list = |block: &Block| matches!(block, Block::Prose(Prose::List(..)));
+        // A line leaves no height for more text, or for anything that is taller than the cluster.
+        let needs_panel = |block: &Block| match block {
+            Block::Prose(Prose::List(..)) | Block::Compare(_) | Block::Experiment(_) => true,
+            Block::Picture(picture) => picture.shows_history(),
+            _ => false,
+        };
         let is_brief = |stop: &[Passage]| {
             stop.iter().filter(|passage| passage.kind == Kind::Text).count() <= CAPTIONS_IN_LINE
         };
         let fits = |part: usize| {
-            !self.parts[part].blocks.iter().any(is_list)
+            !self.parts[part].blocks.iter().any(needs_panel)
                 && self.divide(part, true).chunk_by(|_, next| !next.opens_stop).all(is_brief)
+                && !self.has_fleet(part)
         };
         self.style(part).has_captions && (0..self.own_parts()).all(fits)
     }
@@ -128,6 +134,7 @@ impl Divider<'_> {
             Block::Predict(_) => self.take_question(block),
             Block::Do(_) => self.take_goal(block),
             Block::Slider(_) => self.add_task(Kind::Slider, end),
+            Block::Experiment(_) if self.has_captions => self.take_plot_of_caption(block),
             Block::Experiment(_) => self.push(Kind::Plot(block), end),
             Block::Remember(_) => self.take_summary(block),
             Block::Diagram(_) | Block::Note(_) if block == self.end() && !self.has_moved => {
@@ -162,6 +169,12 @@ impl Divider<'_> {
             end: list + 1,
             opens_stop: false,
         }));
+    }
+
+    /// A caption describes its plot, so the two come with one click.
+    fn take_plot_of_caption(&mut self, block: usize) {
+        self.join(Kind::Plot(block), block + 1);
+        self.is_open = true;
     }
 
     fn take_question(&mut self, block: usize) {
@@ -221,7 +234,7 @@ impl Divider<'_> {
         let start = self.passages.last().map_or(0, |last| last.start);
         let (caption, settings) = (&self.blocks[start..self.end()], &self.blocks[self.end()..end]);
         let changes_picture = caption.iter().any(|block| matches!(block, Block::Diagram(_)))
-            || settings.iter().any(|block| matches!(block, Block::Picture(_)));
+            || settings.iter().any(|block| matches!(block, Block::Picture(_) | Block::Quorums));
 
         self.is_open &= !(self.has_line || self.has_captions && changes_picture);
         self.join(kind, end);

@@ -48,6 +48,13 @@ impl Picture {
         })
     }
 
+    /// The same choices for the full picture, which has as extras what the plain one draws as two of its columns.
+    pub(super) fn for_full_picture(&self) -> Picture {
+        let mut columns = self.choices(VARIABLE);
+        columns.retain(|column| column == "values" || column == "timeouts");
+        Picture { count: self.count.clone(), show: [self.show.clone(), columns].concat() }
+    }
+
     /// The choices of one kind for a plain picture.
     pub(super) fn choices(&self, kind: &str) -> Vec<String> {
         self.show.iter().filter_map(|it| Some(it.strip_prefix(kind)?.to_string())).collect()

@@ -3,7 +3,7 @@
 //! Today's lessons have an `overview` block with settings, which compile to a [`Layout`]. Earlier ones have an `overview` without
 //! settings, a `column` block, which is a layout alone, or neither. Only this file and the compiler may tell them apart.
 
-use super::{Block, Detail, Lesson, Overview};
+use super::{Block, Detail, Lesson, Overview, Part};
 use crate::render::layouts::description::Description;
 use crate::render::layouts::plain::renamed;
 use serde::{Deserialize, Serialize};
@@ -34,6 +34,8 @@ pub struct Style {
     pub(super) folds_paragraphs: bool,
     /// True if the picture is the plain one, unless the scenario chooses another.
     pub has_plain_picture: bool,
+    /// True if a diagram or the latency takes the place of the plain picture's logs. Otherwise it stands below the picture.
+    pub figure_replaces_logs: bool,
     /// True if a `picture` block that names a count gets the tally before `shows` has introduced it.
     pub(super) draws_named_count: bool,
     /// True if the key and the leader's pointers wait until the reader acts.
@@ -62,11 +64,13 @@ impl Lesson {
         // A review question comes from another file, so it is prose and chooses its own picture.
         let is_own = part < self.own_parts();
         let has_captions = is_overview && is_own;
+        let shows_history = self.parts.get(part).is_some_and(Part::shows_history);
 
         Style {
             has_captions,
             folds_paragraphs: has_captions && has_settings,
             has_plain_picture: has_captions || (is_own && plain.contains(&(part + 1))),
+            figure_replaces_logs: has_captions && !shows_history,
             draws_named_count: has_settings,
             hides_key: has_settings && !is_overview,
             offers_every_button: has_captions && !has_settings,

@@ -9,17 +9,24 @@ use crate::experiment::{self, Experiment};
 use crate::language::tr;
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
+use crate::link::View;
+use crate::live::current_styles;
 use crate::protocol::invariant;
 use crate::render::charts::client_history;
 use crate::render::charts::diagram::Diagram;
 use crate::render::charts::fleet::{self, Moment};
+use crate::render::layouts::description::Description;
+use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage;
 use crate::render::marks::quorum;
+use crate::render::markup::css::compact;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg;
 use crate::render::parts::layout::Beside;
+use crate::render::stills::still;
 use crate::render::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::drawing::PictureKind;
 use crate::session::past::client_history::ClientHistory;
 use crate::session::running::fleet::FleetSession;
 use crate::session::showing::scene::Scene;
@@ -90,6 +97,14 @@ impl Still {
 impl Drawn for Session {
     fn picture(&self, player: &Player) -> Picture {
         let _names = self.use_display_names();
+        let description = player.description(self);
+        // Running prose has its headlines only in the captions of figures, which a standalone still lacks.
+        let is_diagram =
+            description.kind == PictureKind::SpaceTime || player.view() == View::SpaceTime;
+        if is_diagram && player.style().has_captions {
+            return Picture::space_time(self, description);
+        }
+
         let Still { sizes, ref scene, label, is_plain } = Still::of(self, player);
         let sizes = SIZES.iter().zip(sizes);
         let sizes = sizes.map(|((size, _), svg)| format!("<div class=\"{size}\">{svg}</div>"));
@@ -103,7 +118,7 @@ impl Drawn for Session {
             "<figure><div class=\"stage {classes}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}{}{}</figure>",
             escaped(&label),
             sizes.collect::<String>(),
-            history(self, player).unwrap_or_default(),
+            history(self, player, description.kind).unwrap_or_default(),
             breakdown(self, player)
                 .or_else(|| diagram(self, scene, player, &classes))
                 .unwrap_or_default(),
@@ -113,9 +128,13 @@ impl Drawn for Session {
 }
 
 /// The clients' history in both sizes, if the part shows it. The verdict would give away the answer to an open question.
-fn history(session: &Session, player: &Player) -> Option<String> {
+fn history(session: &Session, player: &Player, kind: PictureKind) -> Option<String> {
     let is_usual = session.world().protocol().profile().shows_history();
-    let history = (player.shows_history() || is_usual).then(|| ClientHistory::of(session))?;
+    if !player.shows_history() && !is_usual && kind != PictureKind::History {
+        return None;
+    }
+
+    let history = ClientHistory::of(session);
     let finding = (!matches!(player.pending(), Pending::Question(_))).then(|| history.judge());
     let [wide, narrow] =
         [760, 350].map(|width| client_history::draw(&history, finding.as_ref(), width, None));
@@ -181,6 +200,24 @@ impl Picture {
     fn stills(draw: impl Fn(u32, &str) -> String, description: String) -> Picture {
         let style = stylesheet(Theme::Auto);
         Picture::Stills(SIZES.map(|(_, frame)| draw(frame.width, &style)), description)
+    }
+
+    /// The space-time diagram of a run, without the generated words that could give away an answer.
+    fn space_time(session: &Session, mut description: Description) -> Picture {
+        description.kind = PictureKind::SpaceTime;
+        let scene = description.assemble(session, session.scene()).scene;
+        let own_style = compact(current_styles(space_time::STYLE));
+        let style = format!("{}{own_style}{}", stylesheet(Theme::Auto), still::STYLE);
+
+        let mut title = String::new();
+        let sizes = SIZES.map(|(_, frame)| {
+            let section =
+                space_time::section(session, scene.step, frame.width, Arrangement::Rounds);
+            let shapes = space_time::picture(&section, &scene, frame, Arrangement::Rounds, None);
+            title = space_time::title(&section);
+            svg::styled(&shapes, frame, &title, &style)
+        });
+        Picture::Stills(sizes, title)
     }
 
     /// Runs an experiment, and plots its results.

@@ -70,6 +70,17 @@ fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step
             starts.push((joined.map_or(stop.block, |(first, _)| first), session.picture(&shown)));
             sharing = 0;
         }
+
+        // A plot or a comparison takes the place of its caption's cluster. Any further one begins a step of its own.
+        let mut is_first = true;
+        for at in stop.block..stop.end {
+            let Some(picture) = own_picture(player, at)? else { continue };
+            match starts.last_mut() {
+                Some((_, cluster)) if is_first => *cluster = picture,
+                _ => starts.push((at, picture)),
+            }
+            is_first = false;
+        }
         sharing = if has_line && stop.kind == Kind::Caption { sharing + 1 } else { STOPS_MAX };
     }
 
@@ -82,22 +93,18 @@ fn play_part<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>
     loop {
         let (seen, earlier) = (player.seen(), starts.len());
         for (at, block) in seen.iter().enumerate().skip(shown) {
-            let picture = match block {
-                ShownBlock::Plain(Block::Experiment(text)) => Picture::plot(text),
-                ShownBlock::Plain(Block::Compare(name)) => Picture::comparison(name),
-                _ if starts.len() == earlier && describes_the_run(block) => {
+            let Some(picture) = own_picture(player, at)? else {
+                if starts.len() == earlier && describes_the_run(block) {
                     starts.push((at, session.picture(player)));
-                    continue;
                 }
-                _ => continue,
+                continue;
             };
             // A plot or a comparison takes the place of the cluster, from the paragraph that introduces it.
             let is_introduced = at > shown
                 && matches!(seen[at - 1], ShownBlock::Plain(Block::Prose(Prose::Paragraph(_))));
             let start = at - usize::from(is_introduced);
             starts.pop_if(|(last, _)| *last == start);
-            let in_block = |error| PlayError { part: player.part(), block: Some(at), error };
-            starts.push((start, picture.map_err(in_block)?));
+            starts.push((start, picture));
         }
         shown = player.seen().len();
         if !player.follow_script(session)? {
@@ -105,6 +112,16 @@ fn play_part<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>
         }
     }
     divide(player, starts)
+}
+
+/// The plot or the comparison in a block, if it has one.
+fn own_picture(player: &Player, block: usize) -> Result<Option<Picture>, PlayError> {
+    let picture = match player.seen().get(block) {
+        Some(ShownBlock::Plain(Block::Experiment(text))) => Picture::plot(text),
+        Some(ShownBlock::Plain(Block::Compare(name))) => Picture::comparison(name),
+        _ => return Ok(None),
+    };
+    picture.map(Some).map_err(|error| PlayError { part: player.part(), block: Some(block), error })
 }
 
 /// Divides a part that has been played at the first block of each step.

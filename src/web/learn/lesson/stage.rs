@@ -20,9 +20,9 @@ use quorarium_core::session::why_not::Wording;
 use yew::prelude::*;
 
 impl LabLesson {
-    /// True if a figure lasts for one caption, and takes the place of the logs.
-    pub(super) fn has_captions(&self) -> bool {
-        self.part.reading.player.style().has_captions
+    /// True if a figure takes the place of the logs. Only the plain picture leaves that room free.
+    pub(super) fn figure_replaces_logs(&self) -> bool {
+        self.part.reading.player.style().figure_replaces_logs && self.lab.drawing.chosen.is_plain()
     }
 
     /// The classes with which the style sheets hide parts of the picture.
@@ -40,7 +40,7 @@ impl LabLesson {
 
     /// Draws the part's figure for the stage.
     pub fn figure_on_stage(&self) -> Html {
-        match self.has_captions() {
+        match self.figure_replaces_logs() {
             true if self.part.reading.is_in_what_if() => Html::default(),
             true => self.figure(Figure::in_text),
             false => self.figure(Figure::below_stage),

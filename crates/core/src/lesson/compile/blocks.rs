@@ -88,6 +88,8 @@ pub(super) struct Reader<'t> {
     pub(super) previous_exercise: Option<Result<Exercise, ()>>,
     /// Whether the lesson is an overview, once its first part has been read.
     pub(super) is_overview: Option<bool>,
+    /// True if its `overview` block has neither `known` nor `writes`, like those of the releases before More.
+    pub(super) is_without_settings: bool,
     /// What the `overview` or `column` block says, and its line.
     pub(super) layout: Option<(Layout, u32)>,
     /// The number of the part that is being read, from 1.
@@ -119,6 +121,7 @@ impl<'t> Reader<'t> {
             in_exercise: false,
             previous_exercise: None,
             is_overview: None,
+            is_without_settings: false,
             layout: None,
             number: 0,
             refers: Vec::new(),

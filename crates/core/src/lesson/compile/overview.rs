@@ -1,4 +1,4 @@
-//! Compiles the blocks `overview` and `column`, and checks that a lesson has only what its layout can show.
+//! Compiles the blocks `overview` and `column`, and checks that each text of an overview belongs to a caption.
 
 use super::super::overview::belongs_to_caption;
 use super::super::{Block, Detail, Layout, Overview};
@@ -17,8 +17,7 @@ pub(super) struct OverviewText {
     names: BTreeMap<String, String>,
     #[serde(default)]
     people: Vec<String>,
-    #[serde(default)]
-    known: Vec<Detail>,
+    known: Option<Vec<Detail>>,
     #[serde(default)]
     writes: Vec<String>,
 }
@@ -37,7 +36,9 @@ impl Reader<'_> {
         for command in &text.writes {
             self.moves(&format!("request {command}"), line);
         }
-        self.set_layout(Layout { known: text.known, writes: text.writes, plain: Vec::new() }, line);
+        self.is_without_settings = text.known.is_none() && text.writes.is_empty();
+        let known = text.known.unwrap_or_default();
+        self.set_layout(Layout { known, writes: text.writes, plain: Vec::new() }, line);
         self.is_overview.get_or_insert(true);
 
         if let Some(stranger) = text.people.iter().find(|name| client_of(name).is_none()) {
@@ -73,14 +74,17 @@ impl Reader<'_> {
     /// An overview's further settings have a block of their own, because the compiled form of [`Overview`] is fixed.
     pub(super) fn settings_after(&self, block: &Block) -> Option<Block> {
         let (layout, _) = self.layout.clone()?;
-        (matches!(block, Block::Overview(_)) && layout != Layout::default())
+        (matches!(block, Block::Overview(_)) && !self.is_without_settings)
             .then_some(Block::Layout(layout))
     }
 
-    /// True if the present part has the plain picture.
+    /// True if the present part has the plain picture, unless its scenario chooses another.
     pub(super) fn is_plain(&self) -> bool {
-        self.is_overview == Some(true)
-            || self.layout.as_ref().is_some_and(|(it, _)| it.plain.contains(&self.number))
+        (self.is_overview == Some(true) && !self.is_on_multi_raft()) || self.is_listed_as_plain()
+    }
+
+    fn is_listed_as_plain(&self) -> bool {
+        self.layout.as_ref().is_some_and(|(layout, _)| layout.plain.contains(&self.number))
     }
 
     pub(super) fn check_listed_parts(&mut self, parts: usize) {
@@ -103,19 +107,18 @@ impl Reader<'_> {
                 Block::Overview(_) if self.number > 1 => {
                     Some("only a lesson's first part can have an overview block".to_string())
                 }
-                _ if is_overview => unsupported(block, &blocks[..index]),
-                Block::Quorums if self.is_plain() => Some(
-                    "the plain picture has no outlines of quorums: show a count instead"
+                _ if is_overview && lacks_headline(block, &blocks[..index]) => Some(
+                    "in an overview, text appears only below a headline: add a headline block above it"
                         .to_string(),
                 ),
+                _ if is_overview => None,
                 _ => block.introduces().find(|it| !Detail::ALL.contains(it)).map(|it| {
                     format!("only an overview hides {}: add an overview block", it.name())
                 }),
             };
             problem.into_iter().for_each(|it| self.complain(line.begins, it));
         }
-        if self.is_plain() && self.cluster.as_ref().is_some_and(|cluster| cluster.scene().is_none())
-        {
+        if self.is_listed_as_plain() && self.is_on_multi_raft() {
             self.complain(
                 heading,
                 "the plain picture cannot show Multi-Raft: use a single cluster",
@@ -135,27 +138,9 @@ impl Reader<'_> {
     }
 }
 
-/// Why an overview cannot show a block after those above it, if it cannot.
-fn unsupported(block: &Block, above: &[Block]) -> Option<String> {
-    let owner = above.iter().rfind(|it| !belongs_to_caption(it));
-    if let Some(detail) = block.introduces().find(|it| !Detail::IN_OVERVIEW.contains(it)) {
-        let known = and_list(Detail::IN_OVERVIEW.iter().map(|it| it.name()));
-        return Some(format!("an overview can introduce {known}, but not {}", detail.name()));
-    }
-
-    let message = match block {
-        Block::Prose(_) | Block::Shows(_) | Block::Diagram(_)
-            if !matches!(owner, Some(Block::Headline(_))) =>
-        {
-            "in an overview, text appears only below a headline: add a headline block above it"
-        }
-        Block::Picture(it) if it.shows_history() => {
-            "an overview's picture has no room for the history: remove it"
-        }
-        Block::Compare(_) | Block::Experiment(_) | Block::Quorums => {
-            "an overview has no room for this block: move it to another lesson"
-        }
-        _ => return None,
-    };
-    Some(message.to_string())
+/// True if a block is part of a caption, but no headline among the blocks above it has begun one.
+fn lacks_headline(block: &Block, above: &[Block]) -> bool {
+    let owner = above.iter().rfind(|earlier| !belongs_to_caption(earlier));
+    let needs_one = belongs_to_caption(block) && !matches!(block, Block::Note(_));
+    needs_one && !matches!(owner, Some(Block::Headline(_)))
 }

@@ -86,7 +86,6 @@ impl Reader<'_> {
     }
 
     pub(super) fn headline(&mut self, text: &str, line: u32) -> Block {
-        self.reject_on_multi_raft("headline", line);
         let words = self.text(text.trim(), line + 1);
         // A value is usually much shorter than its expression.
         let length = |part: &Inline| match part {
@@ -120,8 +119,12 @@ impl Reader<'_> {
 
     /// Reports a block that the Multi-Raft page cannot show.
     pub(super) fn reject_on_multi_raft(&mut self, word: &str, line: u32) {
-        if self.cluster.as_ref().is_some_and(|cluster| cluster.scene().is_none()) {
+        if self.is_on_multi_raft() {
             self.complain(line, format!("a part on Multi-Raft cannot have a {word} block"));
         }
+    }
+
+    pub(super) fn is_on_multi_raft(&self) -> bool {
+        self.cluster.as_ref().is_some_and(|cluster| cluster.scene().is_none())
     }
 }

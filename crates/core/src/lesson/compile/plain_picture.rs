@@ -5,7 +5,7 @@ use super::blocks::Reader;
 use crate::lesson::overview::Kind;
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::{Text, plain};
-use crate::lesson::{Block, Detail, Layout, Part};
+use crate::lesson::{Block, Detail, Part};
 use crate::render::layouts::plain::variables::Source;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
@@ -39,7 +39,7 @@ impl Reader<'_> {
                 [WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it))
             };
             if !hide.is_empty() || show.iter().any(is_plain) {
-                self.complain(line, "only the plain picture can hide or highlight its parts: add `picture plain` to the scenario, or put an overview or a column block above this one");
+                self.complain(line, "only the plain picture can hide or highlight its parts: add `picture plain` to the scenario, or put an overview block above this one");
             }
             return show;
         }
@@ -47,11 +47,9 @@ impl Reader<'_> {
             return Vec::new();
         };
 
-        let has_settings = self.layout.as_ref().is_some_and(|(it, _)| *it != Layout::default());
-        let ignores_values = !has_settings && self.is_plain();
         let shown = show.iter().map(|word| match word.as_str() {
             // An overview without settings may have been written for a release that ignored these two.
-            "values" | "timeouts" if ignores_values => Ok(word.clone()),
+            "values" | "timeouts" if self.is_without_settings => Ok(word.clone()),
             word => shown(word, &scene),
         });
         let mut extras = Vec::new();

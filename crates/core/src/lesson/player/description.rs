@@ -60,7 +60,8 @@ impl Player {
             None => PictureKind::Full,
         };
         if kind == PictureKind::Full {
-            return Description::full(self.emphasis());
+            let picture = self.picture().map(Picture::for_full_picture);
+            return Description::full(self.emphasis_of(picture.as_ref()));
         }
 
         let mut settings = self.plain_settings(session);
@@ -143,7 +144,7 @@ impl Player {
     }
 
     fn is_table_covered(&self) -> bool {
-        self.style.has_captions && (self.shows_diagram() || self.shows_latency())
+        self.style.figure_replaces_logs && (self.shows_diagram() || self.shows_latency())
     }
 
     /// True if any part of the lesson numbers the terms. They then have their colors from the start.

@@ -40,7 +40,11 @@ impl Player {
     /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
     #[doc(hidden)]
     pub fn emphasis(&self) -> Emphasis {
-        let mut emphasis = self.picture().and_then(|it| it.emphasis().ok()).unwrap_or_default();
+        self.emphasis_of(self.picture())
+    }
+
+    pub(super) fn emphasis_of(&self, picture: Option<&Picture>) -> Emphasis {
+        let mut emphasis = picture.and_then(|chosen| chosen.emphasis().ok()).unwrap_or_default();
         emphasis.subject = emphasis.subject.take().or_else(|| self.named_message());
         (emphasis.favors_logs, emphasis.has_outlines) = (true, self.outlines_quorums());
         let badges = [(Detail::Terms, "T"), (Detail::Stamps, "#")].into_iter();

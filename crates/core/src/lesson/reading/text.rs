@@ -68,11 +68,18 @@ impl Reading {
         blocks.iter().any(|block| matches!(block, Block::Headline(_)))
     }
 
-    /// The text of the experiment whose plot is on the stage. Anything that needs the cluster brings that back.
+    /// The text of the experiment whose plot is on the stage. Anything that needs the cluster brings that back, and so does
+    /// the next caption.
     pub fn plot(&self) -> Option<&str> {
-        let is_text = |kind: &Kind| matches!(kind, Kind::Text | Kind::Item { .. });
-        let latest = self.stop().iter().map(|passage| passage.kind).rfind(|kind| !is_text(kind));
-        match latest.filter(|_| !self.is_in_what_if)? {
+        if self.is_in_what_if {
+            return None;
+        }
+
+        let keeps_picture = |passage: &Passage| {
+            let is_caption = self.player.style().has_captions && self.has_headline(passage);
+            matches!(passage.kind, Kind::Text | Kind::Item { .. }) && !is_caption
+        };
+        match self.stop().iter().rfind(|passage| !keeps_picture(passage))?.kind {
             Kind::Plot(block) if let Block::Experiment(text) = &self.player.blocks()[block] => {
                 Some(text)
             }
