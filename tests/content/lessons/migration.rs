@@ -1,5 +1,6 @@
 //! Work that a reader left unfinished in a released lesson continues in today's lesson.
 
+use super::reader::{Reader, choices};
 use super::{COURSE, released_files, source};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::player::{Goal, Pending, Player, Question, ShownBlock};
@@ -46,6 +47,7 @@ impl Rewrite {
         record.take(&|it| it.raw() == "none" && !self.lists_skipped);
         let place = format!("{}/{} at {record}", self.old.id, player.part() + 1);
         record.push("run", &run.to_text());
+        let saved = record.to_string();
 
         let (mut resumed, mut script) =
             Player::enter_on::<S>(self.new.clone(), player.part()).unwrap();
@@ -59,7 +61,12 @@ impl Rewrite {
         let (before, after) = (Work::of(player), Work::of(&resumed));
         let is_kept = match self.keeps_questions(player.part()) {
             true => before == after,
-            false => before.goals == after.goals && after.choices.is_empty(),
+            false => {
+                let reader = Reader::<S>::resumed(&self.new, player.part(), &saved);
+                let (made, kept) = (choices(player), choices(&reader.reading.player));
+                before.goals == after.goals
+                    && kept.iter().all(|(question, choice)| made.get(question) == Some(choice))
+            }
         };
         (!is_kept).then(|| format!("{place}: {before:?} became {after:?}"))
     }

@@ -1,11 +1,29 @@
 //! Reads a part of a lesson as the page does, but without a browser.
 
-use quorarium::lesson::Lesson;
 use quorarium::lesson::passage::Kind;
-use quorarium::lesson::player::{Player, ShownBlock};
+use quorarium::lesson::player::{Player, Question, ShownBlock};
 use quorarium::lesson::reading::{Reading, Run};
+use quorarium::lesson::{Lesson, Predict};
 use quorarium::link::Query;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+
+/// Identifies a question by the conditions of its choices, which a rewording keeps, although it changes their order.
+pub fn meaning(question: &Predict) -> String {
+    let conditions = BTreeSet::from_iter(question.choices.iter().map(|choice| &*choice.holds));
+    Vec::from_iter(conditions).join(" | ")
+}
+
+/// The condition of each choice that the reader has made, by the meaning of its question.
+pub fn choices(player: &Player) -> BTreeMap<String, String> {
+    let choice = |block: &ShownBlock| match block {
+        ShownBlock::Question(Question { predict, chosen: Some(choice), .. }) => {
+            Some((meaning(predict), predict.choices[*choice].holds.clone()))
+        }
+        _ => None,
+    };
+    player.seen().iter().filter_map(choice).collect()
+}
 
 /// A reading together with its run, as a page holds them.
 pub struct Reader<R> {

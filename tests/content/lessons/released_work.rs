@@ -1,23 +1,22 @@
 //! The work that a release has saved at every question and goal, and its solution of every goal, still open in today's course.
 
-use super::reader::Reader;
-use super::{COURSE, released_files};
+use super::reader::{Reader, choices, meaning};
+use super::{COURSE, released_files, source};
 use crate::support::program::folder;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use quorarium::lesson::collection::{Collection, assemble};
 use quorarium::lesson::passage::Kind;
-use quorarium::lesson::player::{ShownBlock, perform, statements};
+use quorarium::lesson::player::{perform, statements};
 use quorarium::lesson::progress::last_part::LastPart;
-use quorarium::lesson::prose::plain;
 use quorarium::lesson::reading::Run;
 use quorarium::lesson::solution::Solution;
 use quorarium::lesson::{Block, Lesson};
 use quorarium::link::Query;
 use quorarium::session::Session;
 use quorarium::session::fleet::FleetSession;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read;
 use std::rc::Rc;
@@ -124,7 +123,7 @@ fn unpack(file: File) -> Work {
 struct Opened {
     /// The question that is on the screen together with its answer.
     revealed: Option<String>,
-    /// The words of each choice that the reader has made, by their question.
+    /// The choices that the reader has made.
     choices: BTreeMap<String, String>,
     /// Whether each goal is reached, and the number of its hints that are shown.
     goals: Vec<(bool, usize)>,
@@ -147,22 +146,12 @@ impl Opened {
             other => panic!("{other:?} is not a question"),
         };
 
-        let mut choices = BTreeMap::new();
-        for (block, seen) in reading.player.seen().iter().enumerate() {
-            if let ShownBlock::Question(shown) = seen
-                && let Some(choice) = shown.chosen
-            {
-                let question = question(block);
-                choices.insert(plain(&question.ask), plain(&question.choices[choice].says));
-            }
-        }
-
         Opened {
             revealed: reading.stop().iter().find_map(|passage| match passage.kind {
-                Kind::Answer(block) => Some(plain(&question(block).ask)),
+                Kind::Answer(block) => Some(meaning(question(block))),
                 _ => None,
             }),
-            choices,
+            choices: choices(&reading.player),
             goals: reading.shown().goals().map(|(_, goal)| (goal.is_reached, goal.hints)).collect(),
             attempt: reading.has_own_run().then(|| run.fingerprint()),
         }
@@ -171,7 +160,7 @@ impl Opened {
 
 fn questions(lesson: &Lesson, part: usize) -> Vec<String> {
     let asked = lesson.parts[part].blocks.iter().filter_map(|block| match block {
-        Block::Predict(question) => Some(plain(&question.ask)),
+        Block::Predict(question) => Some(meaning(question)),
         _ => None,
     });
     asked.collect()
@@ -226,6 +215,61 @@ fn the_work_and_the_solutions_of_e58df450_open() {
 
     assert_is_complete(&work, &released);
     assert_opens_today(&work, &released);
+}
+
+/// A lesson of e58df450, and the work that this release saved at its questions.
+fn released_sample(folder: &str) -> (String, Vec<LastPart>) {
+    let files = released_files("e58df450", folder);
+    let lesson = files.into_iter().find(|file| file.path.ends_with("zookeeper-fencing.md"));
+
+    let work = unpack(File::open("tests/data/frozen/work-e58df450.tar.gz").unwrap());
+    let moments = ["1/00-choice", "1/01-answer", "3/00-choice", "3/01-answer"];
+    let saved = moments
+        .map(|moment| LastPart::read(&work[&format!("zookeeper-fencing/{moment}.txt")]).unwrap());
+    (lesson.unwrap().text, saved.into())
+}
+
+/// A text as it is, which keeps the digest of its script, and with one more block above each question.
+fn with_and_without_new_blocks(text: &str) -> [Rc<Lesson>; 2] {
+    let longer = text.replace("```predict", "\nA new paragraph.\n\n```predict");
+    [text, &longer].map(|version| Rc::new(source(version).lesson))
+}
+
+#[test]
+fn a_released_choice_keeps_its_meaning_when_a_rewording_moves_it() {
+    let (text, work) = released_sample("reworded");
+    let old = Rc::new(source(&text).lesson);
+
+    let mut first_conditions = BTreeSet::new();
+    for name in ["Ann", "Ben", "Cy", "Di", "Eve", "Flo"] {
+        for new in
+            with_and_without_new_blocks(&text.replace("ask = \"", &format!("ask = \"{name}: ")))
+        {
+            for saved in &work {
+                let before = Opened::of(&old, saved);
+                assert_eq!(before.choices.len(), 1);
+                assert_eq!(Opened::of(&new, saved), before, "{name}");
+            }
+            first_conditions.extend(new.parts[0].blocks.iter().filter_map(|block| match block {
+                Block::Predict(question) => Some(question.choices[0].holds.clone()),
+                _ => None,
+            }));
+        }
+    }
+    assert_eq!(first_conditions.len(), 3, "the rewordings must try every order");
+}
+
+#[test]
+fn a_question_that_replaces_a_released_one_is_asked() {
+    let (text, work) = released_sample("replaced");
+    for new in
+        with_and_without_new_blocks(&text.replace("answer = [\"", "answer = [\"A.up = true and "))
+    {
+        for saved in &work {
+            let Opened { revealed, choices, .. } = Opened::of(&new, saved);
+            assert_eq!((revealed, choices), (None, BTreeMap::new()));
+        }
+    }
 }
 
 /// Releases before e58df450 numbered their captions, and did not say which questions they had asked.

@@ -4,6 +4,7 @@
 
 mod asked;
 mod record;
+mod released;
 mod run;
 mod text;
 

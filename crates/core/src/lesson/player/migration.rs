@@ -17,7 +17,7 @@ const RELEASED_QUESTIONS: [(u64, [usize; 2]); 2] = [
 ];
 
 /// The parts of the built-in lessons whose questions e58df450 replaced, so that the choices of an earlier release mean nothing there.
-/// In all other parts, new questions only follow the old ones. A test compares each release's lessons with today's.
+/// In all other parts, its new questions only followed the old ones. `reading/released.rs` covers every change since then.
 const OTHER_QUESTIONS: &[(&str, &[usize])] = &[
     ("quorums", &[3]),
     ("safety-liveness", &[3]),

@@ -3,7 +3,7 @@
 //! A question is known by its words, because a rewrite moves its block, and may put another question in its place. A choice is
 //! known by its words or its condition, because the order of the choices depends on the wording too.
 
-use super::{Answer, Reading};
+use super::{Answer, Reading, released};
 use crate::lesson::passage::Kind;
 use crate::lesson::player::ShownBlock;
 use crate::lesson::prose::{Text, plain};
@@ -70,6 +70,36 @@ impl Reading {
             asked.answers.extend(by(0).or(by(1)).map(|choice| Answer { block, choice }));
         }
         Some(asked)
+    }
+
+    /// Finds the questions of a record that lists none, once a migration has given it today's blocks. The choices ahead of its run
+    /// have not been migrated, so they count only while the script is the same.
+    pub(super) fn asked_by_position(&self, record: &Query, is_same_script: bool) -> Asked {
+        let is_migrated = record.parsed("script") == Some(self.player.script_digest());
+        let ahead = if is_same_script { record.values("answer") } else { Vec::new() };
+        let position_at = |block: usize| -> Option<usize> {
+            match ahead.iter().find_map(|answer| answer.strip_prefix(&format!("{block} "))) {
+                Some(position) => position.parse().ok(),
+                None if is_migrated => record.parsed(&format!("choice{block}")),
+                None => None,
+            }
+        };
+
+        let (lesson, part) = (self.player.lesson(), self.player.part());
+        let mut asked = Asked { blocks: Vec::new(), answers: Vec::new() };
+        for (number, (block, question)) in self.questions().enumerate() {
+            let Some(shift) = released::shift(lesson, part, number, question) else { continue };
+            let count = question.choices.len();
+            match position_at(block) {
+                Some(position) if position < count => {
+                    asked.answers.push(Answer { block, choice: (position + shift) % count });
+                    asked.blocks.push(block);
+                }
+                _ if is_same_script => asked.blocks.push(block),
+                _ => {}
+            }
+        }
+        asked
     }
 
     /// The question whose answer a passage's stop gives away, if there is one.

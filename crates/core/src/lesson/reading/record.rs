@@ -6,7 +6,7 @@
 use super::{Answer, Reading, Run};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
-use crate::lesson::player::{Player, ShownBlock};
+use crate::lesson::player::Player;
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::link::Query;
 use crate::protocol::digest::Digest;
@@ -41,22 +41,19 @@ impl Reading {
         let is_same_script = record.parsed("script") == Some(self.player.script_digest());
         let asked = self.asked_in(record, is_same_script);
         let mut record = self.player.migrate(record, R::from_text).unwrap_or(record.clone());
-        if let Some(asked) = &asked {
-            // The player's own list has the choices by their positions, which may mean something else now.
-            record.take(&|parameter| parameter.name().starts_with("choice"));
-            for Answer { block, choice } in &asked.answers {
-                record.push(&format!("choice{block}"), &choice.to_string());
-            }
+        let asked = asked.unwrap_or_else(|| self.asked_by_position(&record, is_same_script));
+
+        // The player's own list has the choices by their positions, which may mean something else now.
+        record.take(&|parameter| parameter.name().starts_with("choice"));
+        for Answer { block, choice } in &asked.answers {
+            record.push(&format!("choice{block}"), &choice.to_string());
         }
 
         let record = &record;
         let saved_run = self.take_up::<R>(record);
         let has_saved_run = saved_run.is_some();
         let mut run = saved_run.or_else(|| self.enter())?;
-        self.answers = match &asked {
-            Some(asked) => asked.answers.clone(),
-            None => self.answers_in(record, is_same_script),
-        };
+        self.answers = asked.answers;
 
         let has_come_to = |passage: &Passage| self.player.has_come_to(passage);
         self.at = self.passages.iter().rposition(has_come_to).unwrap_or_default();
@@ -70,15 +67,11 @@ impl Reading {
         // A rewrite may have moved the reader's words beyond the state at which they acted.
         let index = if is_in_what_if { index.min(self.at) } else { index };
 
-        let was_asked = |block: usize| match &asked {
-            Some(asked) => asked.blocks.contains(&block),
-            None => is_same_script || self.answers.iter().any(|answer| answer.block == block),
-        };
         // A reader gets to a new question before its answer. If their words are gone, they may have been at the old answer.
         let is_guess = named.is_none() && !has_strayed;
         let answered =
             self.answered_at(index).or(if is_guess { self.answered_last() } else { None });
-        let unasked = answered.filter(|block| !was_asked(*block));
+        let unasked = answered.filter(|block| !asked.blocks.contains(block));
         let index = unasked.and_then(|block| self.asking(block)).unwrap_or(index);
         if is_in_what_if {
             (self.at, self.is_in_what_if) = (index, true);
@@ -121,27 +114,6 @@ impl Reading {
         record.push("run", &run.to_text());
         self.solution.iter().for_each(|text| record.push("solution", text));
         record
-    }
-
-    /// The choices in a record that does not list its questions. Those ahead of the run are known only by their blocks, which a rewrite moves.
-    fn answers_in(&self, record: &Query, is_same_script: bool) -> Vec<Answer> {
-        let listed = record.values("answer").into_iter().filter(|_| is_same_script);
-        let listed = listed.filter_map(|text| {
-            let (block, choice) = text.split_once(' ')?;
-            Some(Answer { block: block.parse().ok()?, choice: choice.parse().ok()? })
-        });
-        let played = self.player.seen().iter().enumerate().filter_map(|(block, seen)| match seen {
-            ShownBlock::Question(question) => Some(Answer { block, choice: question.chosen? }),
-            _ => None,
-        });
-
-        let mut answers: Vec<Answer> = Vec::new();
-        for answer in listed.chain(played) {
-            if answers.iter().all(|known| known.block != answer.block) {
-                answers.push(answer);
-            }
-        }
-        answers
     }
 
     /// The passage that a record names, if it can still be found.
