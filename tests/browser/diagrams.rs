@@ -21,6 +21,36 @@ async fn shows(page: &Page, size: &str, words: &str) -> WebDriverResult<()> {
 }
 
 #[test]
+fn captions_stand_beside_a_history_a_plot_and_every_kind_of_picture() {
+    let with_lesson = || {
+        site::with_files("combinations", |folder| {
+            let source = read(include_str!("../data/lessons/combinations.md")).unwrap();
+            fs::write(folder.join("combinations.lesson"), source.lesson.to_bytes()).unwrap();
+        })
+    };
+    let Some(browser) = Browser::open_at(with_lesson, &[]) else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.viewport(1366, 650).await?;
+        for (part, headline, picture) in [
+            (1, "Ann has written", ".plain-stage + .client-history svg"),
+            (2, "A write waits", ".experiment svg"),
+            (4, "Every node is drawn", ".stage:not(.plain-stage) + .client-history svg"),
+            (5, "Each arrow", ".viewbox .lifeline"),
+            (6, "The leader of r1", ".floor"),
+        ] {
+            page.open(&format!("#/learn?file=combinations.lesson&part={part}")).await?;
+            let script = format!(
+                "document.querySelector('.narrative .headline')?.textContent.includes('{headline}') \
+                 && document.querySelector('.scene {picture}')"
+            );
+            page.until(headline, &script).await?;
+        }
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn a_diagram_appears_without_moving_the_picture_and_follows_the_run_both_ways() {
     let with_lesson = || {
         site::with_files("diagrams", |folder| {

@@ -135,7 +135,8 @@ fn the_blocks_of_a_lesson_and_their_words_are_listed() {
     let blocks = literals("crates/core/src/lesson/compile/blocks.rs", "const WORDS", "\n];");
     assert_eq!(first_column(LESSONS, "## Blocks"), blocks);
     assert_eq!(listed(LESSONS, "| `controls` |", "|"), names(Control::ALL.map(Control::name)));
-    assert_eq!(listed(LESSONS, "The elements are", "|"), names(Detail::ALL.map(Detail::name)));
+    let details = Detail::ALL.iter().chain(Detail::IN_OVERVIEW).map(|detail| detail.name());
+    assert_eq!(listed(LESSONS, "The elements are", "|"), names(details));
     assert_eq!(listed(LESSONS, "The diagrams are", "."), names(DIAGRAMS.iter().map(|it| it.name)));
 
     let counts = literals("crates/core/src/scenario/subject.rs", "fn parse(words", "\n}");

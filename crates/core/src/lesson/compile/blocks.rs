@@ -40,8 +40,8 @@ struct PredictText {
     focus: Vec<String>,
 }
 
-/// The info strings of the fenced blocks.
-const WORDS: [&str; 18] = [
+/// The info strings that an error suggests. `column` is accepted too, but only earlier lessons need it.
+const WORDS: [&str; 17] = [
     "scenario",
     "predict",
     "do",
@@ -58,7 +58,6 @@ const WORDS: [&str; 18] = [
     "controls",
     "diagram",
     "overview",
-    "column",
     "text",
 ];
 
