@@ -287,7 +287,7 @@ fn asks_for_dialect(source: &Source) -> bool {
     let has_lesson = source.path.contains("lesson")
         || ["lesson::", ".lesson"].iter().any(|text| source.contains(text));
     source.code().any(|line| {
-        let has = |text: &&str| line.contains(text) && !line.contains("page.layout()");
+        let has = |text: &&str| line.contains(text);
         ANYWHERE.iter().any(has) || (has_lesson && METHODS.iter().any(has))
     })
 }

@@ -124,11 +124,11 @@ fn the_static_page_draws_the_picture_of_each_caption() {
         ("The cluster is back", "class=\"stage raft"),
         ("Other protocols", "ZAB"),
         ("A majority has stored", "class=\"quorum"),
-        ("Every node is drawn", ">Ann<"),
+        ("Every node is drawn", "class=\"cell state\""),
         ("Each arrow", "Space-time"),
         ("The leader of r1", "r1"),
     ] {
         let figure = figure_above(headline);
-        assert!(figure.contains(drawn), "the figure of \"{headline}\" lacks {drawn}: {figure}");
+        assert!(figure.contains(drawn), "the figure of \"{headline}\" lacks {drawn}");
     }
 }

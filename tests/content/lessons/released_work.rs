@@ -10,9 +10,10 @@ use quorarium::lesson::collection::{Collection, assemble};
 use quorarium::lesson::passage::Kind;
 use quorarium::lesson::player::{perform, statements};
 use quorarium::lesson::progress::last_part::LastPart;
+use quorarium::lesson::prose::plain;
 use quorarium::lesson::reading::Run;
 use quorarium::lesson::solution::Solution;
-use quorarium::lesson::{Block, Lesson};
+use quorarium::lesson::{Block, Lesson, Predict};
 use quorarium::link::Query;
 use quorarium::session::Session;
 use quorarium::session::fleet::FleetSession;
@@ -158,9 +159,10 @@ impl Opened {
     }
 }
 
-fn questions(lesson: &Lesson, part: usize) -> Vec<String> {
+/// The questions of a part, as `identify` describes them.
+fn questions(lesson: &Lesson, part: usize, identify: fn(&Predict) -> String) -> Vec<String> {
     let asked = lesson.parts[part].blocks.iter().filter_map(|block| match block {
-        Block::Predict(question) => Some(meaning(question)),
+        Block::Predict(question) => Some(identify(question)),
         _ => None,
     });
     asked.collect()
@@ -171,7 +173,7 @@ fn loss(saved: &LastPart, old: &Rc<Lesson>, new: &Rc<Lesson>) -> Option<String> 
     let (mut before, after) = (Opened::of(old, saved), Opened::of(new, saved));
 
     // A choice is dropped along with its question, and no other answer takes its place.
-    let remaining = questions(new, saved.part);
+    let remaining = questions(new, saved.part, meaning);
     before.choices.retain(|question, _| remaining.contains(question));
     before.revealed.take_if(|question| !remaining.contains(question));
     (before != after).then(|| format!("{before:?} became {after:?}"))
@@ -283,14 +285,15 @@ fn no_answer_of_3de75edd_opens_at_the_answer_to_another_question() {
     {
         let mut saved = LastPart::read(text).unwrap();
         let (old, new) = (&released[&saved.lesson], &today[&saved.lesson]);
-        let asked = questions(old, saved.part);
-        if questions(new, saved.part).starts_with(&asked) {
+        let words = |lesson| questions(lesson, saved.part, |question| plain(&question.ask));
+        if words(new).starts_with(&words(old)) {
             continue;
         }
 
         let mut record = Query::parse(&saved.work);
         record.take(&|added| ["passage", "index", "asked", "language"].contains(&added.name()));
         saved.work = format!("{record}&caption=1");
+        let asked = questions(old, saved.part, meaning);
         let revealed = Opened::of(new, &saved).revealed;
         assert!(revealed.is_none_or(|question| asked.contains(&question)), "{path}");
         replaced += 1;

@@ -19,7 +19,6 @@ use crate::render::layouts::description::Description;
 use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage;
 use crate::render::marks::quorum;
-use crate::render::markup::css::compact;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg;
 use crate::render::parts::layout::Beside;
@@ -206,7 +205,7 @@ impl Picture {
     fn space_time(session: &Session, mut description: Description) -> Picture {
         description.kind = PictureKind::SpaceTime;
         let scene = description.assemble(session, session.scene()).scene;
-        let own_style = compact(current_styles(space_time::STYLE));
+        let own_style = current_styles(space_time::STYLE);
         let style = format!("{}{own_style}{}", stylesheet(Theme::Auto), still::STYLE);
 
         let mut title = String::new();

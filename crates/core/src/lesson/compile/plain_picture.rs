@@ -47,9 +47,10 @@ impl Reader<'_> {
             return Vec::new();
         };
 
+        let ignores_values = self.is_without_settings;
         let shown = show.iter().map(|word| match word.as_str() {
             // An overview without settings may have been written for a release that ignored these two.
-            "values" | "timeouts" if self.is_without_settings => Ok(word.clone()),
+            "values" | "timeouts" if ignores_values => Ok(word.clone()),
             word => shown(word, &scene),
         });
         let mut extras = Vec::new();
