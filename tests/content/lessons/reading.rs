@@ -296,6 +296,17 @@ fn a_record_finds_its_words_after_a_rewrite_and_its_place_after_a_translation() 
 }
 
 #[test]
+fn a_reader_with_a_hint_returns_to_a_goal_whose_words_are_gone() {
+    let mut reader = Reader::<Session>::open(&lesson(ARGUMENT), 0);
+    reader.go_until(|kind| kind == Kind::Goals);
+    reader.reading.player.hint(reader.reading.open_goal().unwrap());
+
+    let reworded =
+        ARGUMENT.replace("{leader} is the new", "A is down.\n```\n```headline\nWe have a new");
+    assert!(reader.reopened_in(&lesson(&reworded)).reading.has_open_goal());
+}
+
+#[test]
 fn the_number_in_a_released_record_counts_only_while_the_script_is_the_same() {
     let old = lesson(ARGUMENT);
     let mut reader = Reader::<Session>::open(&old, 0);

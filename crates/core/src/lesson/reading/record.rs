@@ -133,12 +133,13 @@ impl Reading {
     }
 
     /// The passage that goes with the state of the run. A column showed all of that state's text at once, except for what
-    /// followed an answer. Any other reader returns to the start of the stop, so that they miss nothing.
+    /// followed an answer. A reader with a hint was at its goal. Any other returns to the start of the stop, so that they miss nothing.
     fn guess(&self, record: &Query, has_passage: bool, has_strayed: bool) -> usize {
         let answer = record.parsed("verdict").map(Kind::Answer);
+        let has_hint = self.player.goals().any(|(_, goal)| goal.hints > 0);
         match self.passages.iter().position(|passage| Some(passage.kind) == answer) {
             Some(index) => index,
-            None if has_strayed => self.at,
+            None if has_strayed || has_hint => self.at,
             None if has_passage || !self.player.has_begun() => self.stop_start(),
             None => self.at,
         }
