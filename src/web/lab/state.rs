@@ -456,7 +456,7 @@ impl LabState {
         crash::note(Notes { scenario, action: statement.to_string() });
         let start = HistoryPoint::of(self.run.session().world());
         let position = start.step;
-        let detour = if changes(statement) { self.protect_script() } else { None };
+        let detour = if statement.is_action() { self.protect_script() } else { None };
 
         let (run, playback) = (&mut self.run, &mut self.playback);
         // The action should happen at the displayed time, so the simulation first catches up with the clock. At an earlier
@@ -483,7 +483,7 @@ impl LabState {
                     playback.is_playing = false;
                     run.forget_after(0);
                     self.stay();
-                } else if changes(statement) {
+                } else if statement.is_action() {
                     self.note_move(start, action);
                 }
             }
@@ -502,7 +502,7 @@ impl LabState {
         // A rejected action leaves the clock alone, unless it took some steps before it was rejected.
         if self.refusal.is_empty() || run.session().position() != position {
             playback.cut_to(run);
-            playback.resume_if_idle(run, changes(statement));
+            playback.resume_if_idle(run, statement.is_action());
         }
         // If the leader rejects a command, the rejection is a step. It is also shown as an error, because playback would
         // soon move past it.
@@ -584,22 +584,6 @@ impl LabState {
     pub fn spoken(&self) -> &str {
         if self.refusal.is_empty() { &self.playback.narration } else { &self.refusal }
     }
-}
-
-/// True if a statement changes the course of the run, rather than only advancing time, changing branches, annotating or
-/// checking.
-fn changes(statement: &Statement) -> bool {
-    !matches!(
-        statement,
-        Statement::Step(_)
-            | Statement::Run(_)
-            | Statement::RunUntil { .. }
-            | Statement::Settle
-            | Statement::Branch { .. }
-            | Statement::Switch { .. }
-            | Statement::Annotation(..)
-            | Statement::Check(..)
-    )
 }
 
 #[cfg(test)]

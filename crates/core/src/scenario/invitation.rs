@@ -2,21 +2,17 @@
 
 use super::diagnostic::Diagnostic;
 use super::parse::first_word;
-use super::phrase::{MessageVerb, NodeVerb};
-use super::statement::{AnnotationKind, Scenario, Statement};
+use super::statement::{AnnotationKind, Place, Scenario, Statement};
 use super::token::{self, TokenKind};
 use std::fmt;
 
 const ANY: &str = "any";
 
-/// The actions that a reader can do on the picture.
-const ACTIONS: &str = "`crash`, `restart`, `timeout`, `partition`, `isolate`, `cut`, `heal`, `request`, `propose`, `deliver` or `drop`";
-
 /// What an `invite` line says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Invitation {
-    /// True if the other nodes are offered too.
+    /// True if the same action is offered for the other nodes or clients too.
     pub is_any: bool,
     /// The label of the main button, in place of the action's name.
     pub label: Option<String>,
@@ -49,20 +45,6 @@ impl Invitation {
     pub fn of(statement: &Statement) -> Option<Invitation> {
         Invitation::parse(statement.annotation(AnnotationKind::Invite)?).ok()
     }
-
-    /// Checks the statements of the next line.
-    pub(crate) fn check(&self, next: &[&Statement]) -> Result<(), String> {
-        match next {
-            [Statement::Node(NodeVerb::Crash, _)] => Ok(()),
-            [action] if is_invitable(action) && self.is_any => {
-                Err("`invite any` works only above `crash`: remove `any`".to_string())
-            }
-            [action] if is_invitable(action) => Ok(()),
-            _ => Err(format!(
-                "the next line must be one action that the reader can do on the picture: write {ACTIONS} directly below `invite`"
-            )),
-        }
-    }
 }
 
 impl fmt::Display for Invitation {
@@ -80,18 +62,12 @@ pub(crate) fn is_line(line: &str) -> bool {
     first_word(line).0 == AnnotationKind::Invite.word()
 }
 
-fn is_invitable(action: &Statement) -> bool {
-    matches!(
-        action,
-        Statement::Node(NodeVerb::Crash | NodeVerb::Restart | NodeVerb::Isolate, _)
-            | Statement::Message(MessageVerb::Deliver | MessageVerb::Drop, _)
-            | Statement::Timeout { .. }
-            | Statement::Partition(_)
-            | Statement::Cut(_)
-            | Statement::Heal(_)
-            | Statement::Request { .. }
-            | Statement::Propose { .. }
-    )
+/// Checks the statements of the line below an invitation.
+pub(crate) fn check(next: &[&Statement]) -> Result<(), String> {
+    match next {
+        [action] if action.is_action() && action.place() != Place::SetUp => Ok(()),
+        _ => Err("the next line must be one action of the reader: write a statement such as `crash A`, `request x=1` or `set loss 5%` directly below `invite`".into()),
+    }
 }
 
 /// The errors for the invitations that do not stand between a stop and an action.
@@ -101,12 +77,12 @@ pub(super) fn misplaced(scenario: &Scenario) -> Vec<Diagnostic> {
     let mut is_at_stop = false;
 
     for (index, (line, statement)) in all.iter().enumerate() {
-        if let Some(invitation) = Invitation::of(statement) {
+        if Invitation::of(statement).is_some() {
             // A line such as `crash A B` stands for several statements.
             let below = all[index + 1..].chunk_by(|(one, _), (other, _)| one == other).next();
             let next = Vec::from_iter(below.into_iter().flatten().map(|(_, action)| *action));
             let checked = match is_at_stop {
-                true => invitation.check(&next),
+                true => check(&next),
                 false => Err("`invite` belongs to a stop: write a `note` directly above it".into()),
             };
             errors.extend(checked.err().map(|message| Diagnostic::of_line(*line, message)));

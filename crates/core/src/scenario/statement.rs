@@ -390,6 +390,22 @@ impl Statement {
         }
     }
 
+    /// True if it changes the course of the run, rather than only advancing time, changing branches, annotating or checking.
+    #[doc(hidden)]
+    pub fn is_action(&self) -> bool {
+        !matches!(
+            self,
+            Statement::Step(_)
+                | Statement::Run(_)
+                | Statement::RunUntil { .. }
+                | Statement::Settle
+                | Statement::Branch { .. }
+                | Statement::Switch { .. }
+                | Statement::Annotation(..)
+                | Statement::Check(..)
+        )
+    }
+
     /// The place where it may stand.
     pub fn place(&self) -> Place {
         match self {

@@ -62,8 +62,9 @@ impl LiveLab {
         let invited = self.state.hands_on.invited.as_ref();
         let invited =
             invited.filter(|_| self.allows_faults() && !self.state.playback.is_replaying());
-        invited
-            .map_or(Vec::new(), |invited| tags::of_invitation(invited, &self.state.run.shown.scene))
+        invited.map_or(Vec::new(), |invited| {
+            tags::of_invitation(invited, &self.state, &self.drawing.chosen)
+        })
     }
 
     /// The bubble, or else the tags.

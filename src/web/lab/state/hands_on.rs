@@ -4,7 +4,7 @@ use super::{LabState, input};
 use crate::web::action::UiAction;
 use quorarium_core::lesson::Control;
 use quorarium_core::render::target::Target;
-use quorarium_core::session::moves::{InvitedMove, Move};
+use quorarium_core::session::moves::{Actor, InvitedMove, Move};
 use quorarium_core::session::reader::READER;
 use quorarium_core::session::why_not::Wording;
 
@@ -47,6 +47,19 @@ impl LabState {
 
         // Playback pauses, or the message would be delivered before the reader could inspect it.
         self.playback.is_playing &= !matches!(target, Target::Message(_));
+    }
+
+    /// The object in the picture that stands for an actor.
+    pub(crate) fn target_of(&self, actor: Actor) -> Option<Target> {
+        match actor {
+            Actor::Node(node) | Actor::Resource(node) => Some(Target::Node(node.index())),
+            Actor::Client(client) => {
+                let mut clients = self.run.shown.scene.clients.iter();
+                clients.position(|known| known.name == client.to_string()).map(Target::Client)
+            }
+            Actor::Message(number) => Some(Target::Message(number)),
+            _ => None,
+        }
     }
 
     /// The line that a click, a key or a stroke of the reader stands for, if it is one.

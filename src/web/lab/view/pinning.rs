@@ -33,6 +33,8 @@ const CARDS: &str = ".docked";
 pub enum Anchor {
     /// The first of these that is drawn.
     FirstOf(Vec<Target>),
+    /// The shape with this key if the picture has one, and otherwise the target.
+    Shape(&'static str, Target),
     /// The middle of the links between two sides.
     Between([NodeSet; 2]),
     /// An end of a dotted line across those links.
@@ -79,6 +81,9 @@ pub fn place<'a>(stage: &HtmlElement, anchors: impl Iterator<Item = &'a Anchor>,
         let spots = match anchor {
             Anchor::FirstOf(targets) => {
                 Vec::from_iter(targets.iter().find_map(|target| stage.area_of(*target)))
+            }
+            Anchor::Shape(key, target) => {
+                Vec::from_iter(stage.area_at(key).or(stage.area_of(*target)))
             }
             Anchor::Between(sides) => Vec::from_iter(stage.border(sides).map(|ends| middle(&ends))),
             Anchor::Cut(sides) => stage.border(sides).map_or(Vec::new(), |ends| {
@@ -134,8 +139,12 @@ impl Stage<'_> {
         }
     }
 
+    fn area_at(&self, key: &str) -> Option<Area> {
+        Some(self.area(&self.all(&format!("[data-key=\"{key}\"]")).next()?))
+    }
+
     fn area_of(&self, target: Target) -> Option<Area> {
-        let area = self.area(&self.all(&format!("[data-key=\"{target}\"]")).next()?);
+        let area = self.area_at(&target.to_string())?;
         Some(if matches!(target, Target::Link(..)) { Area::point(area.x, area.y) } else { area })
     }
 

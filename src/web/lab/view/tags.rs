@@ -1,11 +1,15 @@
 //! Draws the tags: buttons on the picture that point out what the reader can do there.
 
 use super::pinning::Anchor;
+use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
+use quorarium_core::render::description::Description;
+use quorarium_core::render::invitation::is_on_links;
 use quorarium_core::render::target::Target;
-use quorarium_core::session::moves::{InvitedMove, Move};
-use quorarium_core::session::scene::Scene;
+use quorarium_core::scenario::phrase::NodeVerb;
+use quorarium_core::services::recipe::resource;
+use quorarium_core::session::moves::{Actor, InvitedMove, Move};
 use yew::prelude::*;
 
 pub struct Tag {
@@ -19,46 +23,46 @@ pub struct Tag {
 }
 
 /// The tags of a move. The one that continues the story comes first.
-pub fn of_invitation(invited: &InvitedMove, scene: &Scene) -> Vec<Tag> {
-    let at_node = |place: usize| Anchor::FirstOf(vec![Target::Node(place)]);
-    let (anchor, label) = match &invited.action {
-        Move::Crash(node) => (at_node(node.index()), tr!("Crash")),
-        Move::Restart(node) => (at_node(node.index()), tr!("Restart")),
-        Move::Timeout(node) => (at_node(node.index()), tr!("Time out")),
-        Move::Cut(_) if let Some(sides) = invited.action.two_sides() => {
-            (Anchor::Cut(sides), tr!("Drag to cut"))
-        }
-        // No line stands for these links, so the tag is only a button.
-        Move::Cut(_) if let Some(sides) = invited.action.sides() => {
-            (Anchor::Between(sides), &*invited.label)
-        }
-        Move::Heal(_) if let Some(sides) = invited.action.sides() => {
-            (Anchor::Between(sides), tr!("Heal"))
-        }
-        Move::Request { client, to, .. } => {
-            let sender = scene.clients.iter().position(|known| known.name == client.to_string());
-            let targets = sender.map(Target::Client).into_iter().chain([Target::Node(to.index())]);
-            (Anchor::FirstOf(targets.collect()), &*invited.label)
-        }
-        Move::Propose { proposer, .. } => (at_node(proposer.index()), &*invited.label),
-        Move::Deliver(number) => (Anchor::FirstOf(vec![Target::Message(*number)]), tr!("Deliver")),
-        Move::Drop(number) => (Anchor::FirstOf(vec![Target::Message(*number)]), tr!("Drop")),
-        _ => return Vec::new(),
-    };
-    let tag = |anchor, statement: &str, is_main| Tag {
-        anchor,
-        icon: icon_of(&invited.action),
-        label: label.to_string(),
-        action: format!("do {statement}"),
-        is_main,
+pub fn of_invitation(invited: &InvitedMove, state: &LabState, picture: &Description) -> Vec<Tag> {
+    let on_links = is_on_links(invited, picture, state.run.session().world());
+    let tag = |offered: &InvitedMove, is_main| {
+        let action = &offered.action;
+        let label = action.verb().unwrap_or(&offered.label);
+        let (anchor, label) = match action {
+            Move::Cut(_) if on_links && let Some(sides) = action.two_sides() => {
+                (Anchor::Cut(sides), tr!("Drag to cut"))
+            }
+            // No line stands for these links, so the tag is only a button.
+            _ if on_links && let Some(sides) = action.sides() => (Anchor::Between(sides), label),
+            _ => (at_actor(action, is_main, state)?, label),
+        };
+        Some(Tag {
+            anchor,
+            icon: icon_of(action),
+            label: label.to_string(),
+            action: format!("do {}", offered.statement),
+            is_main,
+        })
     };
 
-    let others = scene.nodes.iter().enumerate().filter(|(place, node)| {
-        invited.is_any && node.up && node.program.is_none() && at_node(*place) != anchor
-    });
-    let others =
-        others.map(|(place, node)| tag(at_node(place), &format!("crash {}", node.name), false));
-    [tag(anchor.clone(), &invited.statement, true)].into_iter().chain(others).collect()
+    let others = invited.others.iter().filter_map(|other| tag(other, false));
+    tag(invited, true).into_iter().chain(others).collect()
+}
+
+fn at_actor(action: &Move, is_main: bool, state: &LabState) -> Option<Anchor> {
+    let actor = action.actor(state.run.session().world())?;
+    if let Actor::Resource(node) = actor {
+        return Some(Anchor::Shape(resource::NAME, Target::Node(node.index())));
+    }
+
+    // A client may not be drawn until it has sent its first request.
+    let mut targets = Vec::from_iter(state.target_of(actor));
+    if let Move::Request { to, .. } = action
+        && is_main
+    {
+        targets.push(Target::Node(to.index()));
+    }
+    Some(Anchor::FirstOf(targets))
 }
 
 pub fn icon_of(action: &Move) -> &'static str {
@@ -69,7 +73,11 @@ pub fn icon_of(action: &Move) -> &'static str {
         Move::Heal(_) => icon::HEAL,
         Move::Deliver(_) => icon::DELIVER,
         Move::Drop(_) => icon::CROSS,
-        _ => icon::PEN,
+        _ => match action.node_verb() {
+            Some((NodeVerb::Pause, _)) => icon::PAUSE,
+            Some((NodeVerb::Resume, _)) => icon::PLAY,
+            _ => icon::PEN,
+        },
     }
 }
 

@@ -14,7 +14,9 @@ impl Reader<'_> {
         let lines = Vec::from_iter(statements(text));
         for (index, (at, line)) in lines.iter().enumerate() {
             let statement = invitation::is_line(line).then(|| parse_statement(line).ok()).flatten();
-            let Some(invitation) = statement.as_ref().and_then(Invitation::of) else { continue };
+            if statement.as_ref().and_then(Invitation::of).is_none() {
+                continue;
+            }
 
             let next = lines.get(index + 1).and_then(|(_, next)| parse_line(next).ok());
             let checked = match self.protocol {
@@ -22,7 +24,7 @@ impl Reader<'_> {
                 None if self.cluster.is_some() => {
                     Err("`invite` needs a single cluster: remove this line from Multi-Raft".into())
                 }
-                _ => invitation.check(&Vec::from_iter(next.iter().flatten())),
+                _ => invitation::check(&Vec::from_iter(next.iter().flatten())),
             };
             checked.unwrap_or_else(|message| self.complain(before + at, message));
         }

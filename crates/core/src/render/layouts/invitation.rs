@@ -5,8 +5,10 @@ use crate::protocol::cluster::NodeSet;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::target::Target;
 use crate::render::{Frame, Point};
+use crate::scenario::picture_parts::Part;
 use crate::session::Session;
 use crate::session::moves::{InvitedMove, Move};
+use crate::sim::world::World;
 use crate::wording::width_in_letters;
 
 /// The most letters of a label that take no more than three lines on a phone.
@@ -25,9 +27,14 @@ pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) ->
         ));
     }
 
+    if invited.is_any && invited.others.is_empty() {
+        notes.push(format!("no other node or client can do what `{statement}` does: remove `any`"));
+    }
+
     let Move::Cut(links) = &invited.action else { return notes };
     let reason = match invited.action.two_sides() {
         None if links.is_empty() => "it cuts no working link: invite another action",
+        _ if !is_on_links(invited, picture, session.world()) => return notes,
         None => "its links do not run between two sides: invite one cut at a time",
         Some(sides) if !are_apart(sides, picture, session) => {
             "its sides interleave in the picture: put neighbors on the same side"
@@ -36,6 +43,20 @@ pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) ->
     };
     notes.push(format!("no line can show `{statement}`, because {reason}"));
     notes
+}
+
+/// True if the tag of a cut or of its repair stands on the links, and false if it stands on a node.
+pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) -> bool {
+    let has_small_servers =
+        picture.is_plain() && (picture.shows(Part::Locks) || picture.shows(Part::Machines));
+
+    // A client has a link to every server, but a picture draws only the one that it uses.
+    let has_program =
+        |side: &NodeSet| side.iter().any(|node| world.cluster().program(node).is_some());
+    let has_hidden_links = invited.action.isolated().is_some()
+        && invited.action.two_sides().iter().flatten().any(has_program);
+
+    !has_small_servers && !has_hidden_links && invited.others.is_empty()
 }
 
 /// True if a straight line separates the nodes of two sides.

@@ -23,6 +23,11 @@ pub static FENCING: OptionSpec = OptionSpec {
 /// Its name, and its role.
 pub const NAME: &str = "resource";
 
+/// The resource's node, if an option is the resource's own.
+pub(crate) fn set_by(option: &str, cluster: &Cluster) -> Option<NodeId> {
+    cluster.node(NAME).filter(|_| option == FENCING.name)
+}
+
 /// The resource's program, which is connected only to these clients.
 pub const fn program(clients: &'static Program) -> Program {
     Program {

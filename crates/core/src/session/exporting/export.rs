@@ -324,6 +324,9 @@ impl<'e> Exporter<'e> {
         self.tell_steps(cursor);
         let gap = if annotation.text.is_empty() { "" } else { " " };
         let _ = writeln!(self.text, "{}{gap}{}", annotation.kind.word(), annotation.text);
+
+        // An invitation ends the setup, and nothing may stand between it and its action.
+        self.moving |= annotation.kind == AnnotationKind::Invite;
     }
 
     /// A setting at step 0 is not part of the setup, because the nodes started before it. A check separates the two.

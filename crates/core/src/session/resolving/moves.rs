@@ -1,16 +1,19 @@
 //! What a reader can do on the picture, and the move to which a stop invites them.
 
+mod others;
+
 use super::resolve;
-use crate::language::{lookup, tr};
+use super::typed_words::Dictionary;
+use crate::language::{fill_in, lookup, msg, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::protocol::headline::capitalised;
 use crate::scenario::invitation::Invitation;
-use crate::scenario::phrase::{MessageVerb, NodeVerb};
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::phrase::{MessageVerb, NodeVerb, Selector};
+use crate::scenario::recovery::DiskStatement;
+use crate::scenario::statement::{AnnotationKind, RECIPE, Statement};
+use crate::services::recipe::resource;
 use crate::session::Session;
 use crate::sim::world::World;
-
-/// The client of a request that names none.
-const USUAL_CLIENT: &str = "c1";
 
 /// An action, reduced to its effect, so that a stroke around C, Cut off and `partition C | A B` are all equal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +37,29 @@ pub enum Move {
     },
     Deliver(u64),
     Drop(u64),
+    /// Any other action. Its statement has the names and the numbers that the author's words stand for.
+    Other {
+        statement: Box<Statement>,
+        actor: Actor,
+    },
+}
+
+/// Whoever makes a move, or whatever it is done to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Actor {
+    Node(NodeId),
+    /// A client that is not a node.
+    Client(ClientId),
+    Message(u64),
+    /// The resource that a lock protects.
+    Resource(NodeId),
+}
+
+impl Actor {
+    fn of_client(client: ClientId, world: &World) -> Actor {
+        world.cluster().client(client).map_or(Actor::Client(client), Actor::Node)
+    }
 }
 
 impl Move {
@@ -57,6 +83,11 @@ impl Move {
             Statement::Node(NodeVerb::Isolate, word) => {
                 Move::Cut(changed(resolve::around(world, node_or_leader(word)?), false))
             }
+            Statement::Timeout { node: word, timer: Some(timer) }
+                if timer.text == NodeVerb::Heartbeat.word() =>
+            {
+                Move::other(&Statement::Node(NodeVerb::Heartbeat, word.clone()), world)?
+            }
             Statement::Timeout { node: word, .. } => Move::Timeout(node_or_leader(word)?),
             Statement::Partition(groups) => {
                 Move::Cut(changed(resolve::between(cluster, groups).ok()?, false))
@@ -70,14 +101,14 @@ impl Move {
             Statement::Heal(links) => {
                 Move::Heal(changed(resolve::directions(cluster, links).ok()?, true))
             }
-            Statement::Request { command, client, to } => Move::Request {
-                client: match client {
+            Statement::Request { command, client, to } => {
+                let client = match client {
                     Some(word) => resolve::client(cluster, word).ok()?,
-                    None => resolve::client_of(USUAL_CLIENT)?,
-                },
-                to: to.as_ref().and_then(node).or(world.leader()).unwrap_or_default(),
-                command: command.to_string(),
-            },
+                    None => resolve::USUAL_CLIENT,
+                };
+                let to = to.as_ref().and_then(node).or(world.usual_server(client));
+                Move::Request { client, to: to.unwrap_or_default(), command: command.to_string() }
+            }
             Statement::Propose { proposer, value, .. } => {
                 Move::Propose { proposer: node(proposer)?, value: value.text.clone() }
             }
@@ -85,7 +116,57 @@ impl Move {
                 let number = *resolve::messages(world, selector).ok()?.first()?;
                 if *verb == MessageVerb::Drop { Move::Drop(number) } else { Move::Deliver(number) }
             }
+            _ if statement.is_action() => Move::other(statement, world)?,
             _ => return None,
+        })
+    }
+
+    fn other(statement: &Statement, world: &World) -> Option<Move> {
+        let (cluster, leader) = (world.cluster(), world.leader());
+        let mut statement = Dictionary::of(world).standard(statement, leader).ok()?;
+
+        let actor = match &mut statement {
+            Statement::Message(_, messages)
+            | Statement::Delay { messages, .. }
+            | Statement::Change { messages, .. } => {
+                let number = *resolve::messages(world, messages).ok()?.first()?;
+                *messages = Selector::Number(number);
+                Actor::Message(number)
+            }
+            Statement::Retry(client) => {
+                Actor::of_client(resolve::client(cluster, client).ok()?, world)
+            }
+            Statement::Set { option, .. }
+                if let Some(node) = resource::set_by(&option.text, cluster) =>
+            {
+                Actor::Resource(node)
+            }
+            // The leader stands in for the whole cluster, and for a server that it has yet to add.
+            Statement::Reconfigure(_) => Actor::Node(leader.unwrap_or_default()),
+            other => {
+                let named = other.nodes_mut().iter().find_map(|word| cluster.node(&word.text));
+                Actor::Node(named.or(leader).unwrap_or_default())
+            }
+        };
+        Some(Move::Other { statement: Box::new(statement), actor })
+    }
+
+    /// Its actor. That of a cut is a node on the smaller side.
+    pub fn actor(&self, world: &World) -> Option<Actor> {
+        Some(match self {
+            Move::Crash(node)
+            | Move::Restart(node)
+            | Move::Timeout(node)
+            | Move::Propose { proposer: node, .. } => Actor::Node(*node),
+            Move::Cut(_) | Move::Heal(_) => {
+                // Of the two ends of one link, the later node is the client or the component.
+                let [few, many] = self.two_sides().or(self.sides())?;
+                let nodes = if many.len() == 1 { few | many } else { few };
+                Actor::Node(nodes.iter().max()?)
+            }
+            Move::Request { client, .. } => Actor::of_client(*client, world),
+            Move::Deliver(number) | Move::Drop(number) => Actor::Message(*number),
+            Move::Other { actor, .. } => *actor,
         })
     }
 
@@ -127,13 +208,42 @@ impl Move {
     }
 
     /// The node that it cuts off from several others.
-    fn isolated(&self) -> Option<NodeId> {
+    pub(crate) fn isolated(&self) -> Option<NodeId> {
         let [few, many] = self.two_sides()?;
         few.iter().next().filter(|_| few.len() == 1 && many.len() > 1)
     }
 
     fn is_one_link(&self) -> bool {
         self.two_sides().is_some_and(|[_, many]| many.len() == 1)
+    }
+
+    /// Its name on a tag, which stands on the actor and so need not name it. Other moves have their label there too.
+    pub fn verb(&self) -> Option<&'static str> {
+        Some(lookup(match self {
+            Move::Crash(_) => msg!("Crash"),
+            Move::Restart(_) => msg!("Restart"),
+            Move::Timeout(_) => msg!("Time out"),
+            Move::Cut(_) if self.isolated().is_some() => msg!("Cut off"),
+            Move::Heal(_) => msg!("Heal"),
+            Move::Request { command, .. } => lock_labels(command)?[0],
+            Move::Deliver(_) => msg!("Deliver"),
+            Move::Drop(_) => msg!("Drop"),
+            _ => match self.node_verb()?.0 {
+                NodeVerb::Pause => msg!("Pause"),
+                NodeVerb::Resume => msg!("Resume"),
+                _ => return None,
+            },
+        }))
+    }
+
+    /// The verb and the node's name, for a move such as `pause A`.
+    pub fn node_verb(&self) -> Option<(NodeVerb, &str)> {
+        match self {
+            Move::Other { statement, .. } if let Statement::Node(verb, node) = &**statement => {
+                Some((*verb, &node.text))
+            }
+            _ => None,
+        }
     }
 
     /// Its name on a button.
@@ -149,10 +259,17 @@ impl Move {
             Move::Cut(_) if self.is_one_link() => tr!("Cut the link").into(),
             Move::Cut(_) => tr!("Split the network").into(),
             Move::Heal(_) => tr!("Heal the network").into(),
+            Move::Request { client: ClientId::KUBECTL, .. } => tr!("Run kubectl").into(),
+            Move::Request { client, command, .. }
+                if let Some([_, label]) = lock_labels(command) =>
+            {
+                fill_in(label, &[client])
+            }
             Move::Request { .. } => tr!("Send the request").into(),
             Move::Propose { value, .. } => tr!("Propose {value}", value),
             Move::Deliver(_) => tr!("Deliver the message").into(),
             Move::Drop(_) => tr!("Drop the message").into(),
+            Move::Other { statement, .. } => label_of(statement),
         }
     }
 
@@ -175,8 +292,56 @@ impl Move {
             Move::Propose { value, .. } => tr!("You proposed {value}", value),
             Move::Deliver(_) => tr!("You delivered a message").into(),
             Move::Drop(_) => tr!("You dropped a message").into(),
+            Move::Other { .. } => match self.node_verb() {
+                Some((NodeVerb::Pause, name)) => tr!("You paused {name}", name),
+                Some((NodeVerb::Resume, name)) => tr!("You resumed {name}", name),
+                _ => tr!("You changed the run").into(),
+            },
         }
     }
+}
+
+/// The words on the tag and on the button, if a command is for a client's lock.
+fn lock_labels(command: &str) -> Option<[&'static str; 2]> {
+    Some(match command.strip_prefix(RECIPE)?.split(' ').nth(1)? {
+        "use" => [msg!("Use the lock"), msg!("Use {name}'s lock")],
+        "release" => [msg!("Release"), msg!("Release {name}'s lock")],
+        recipe if recipe.ends_with("lock") => {
+            [msg!("Request the lock"), msg!("Request the lock for {name}")]
+        }
+        _ => return None,
+    })
+}
+
+/// The label of a [`Move::Other`]. A rare action, such as `hold #4`, is named by its statement.
+fn label_of(statement: &Statement) -> String {
+    let (label, name) = match statement {
+        Statement::Addressed { request, .. } => return label_of(request),
+        Statement::Reconfigure(_) => return tr!("Change the configuration").into(),
+        Statement::Node(NodeVerb::Pause, node) => (msg!("Pause {name}"), node),
+        Statement::Node(NodeVerb::Resume, node) => (msg!("Resume {name}"), node),
+        Statement::Node(NodeVerb::Wipe, node) => (msg!("Wipe {name}'s disk"), node),
+        Statement::Node(NodeVerb::Promote, node) => (msg!("Promote {name}"), node),
+        Statement::Node(NodeVerb::Remove, node) => (msg!("Remove {name}"), node),
+        Statement::Node(NodeVerb::Snapshot, node) => (msg!("Take a snapshot on {name}"), node),
+        Statement::Node(NodeVerb::Heartbeat, node) => (msg!("Send {name}'s heartbeat"), node),
+        Statement::Node(NodeVerb::Byzantine, node) => (msg!("Make {name} Byzantine"), node),
+        Statement::Add { server, .. } => (msg!("Add {next}"), server),
+        Statement::Transfer(node) => (msg!("Make {name} the leader"), node),
+        Statement::Retry(client) => (msg!("Retry {name}'s request"), client),
+        Statement::Disk(DiskStatement::ForceNewCluster(node)) => {
+            (msg!("Force a new cluster on {name}"), node)
+        }
+        Statement::Set { option, value } if value.text == "on" => {
+            (msg!("Turn {option} on"), option)
+        }
+        Statement::Set { option, value } if value.text == "off" => {
+            (msg!("Turn {option} off"), option)
+        }
+        Statement::Set { option, value } => return tr!("Set {option} to {value}", option, value),
+        other => return capitalised(&other.to_string()),
+    };
+    fill_in(label, &[name])
 }
 
 /// The move that a stop hands to the reader.
@@ -188,8 +353,10 @@ pub struct InvitedMove {
     pub statement: String,
     /// The label of the main button.
     pub label: String,
-    /// True if the other nodes are offered too.
+    /// True if the other nodes or clients are offered too.
     pub is_any: bool,
+    /// Their moves, each of which is played as a what-if.
+    pub others: Vec<InvitedMove>,
 }
 
 impl InvitedMove {
@@ -200,7 +367,15 @@ impl InvitedMove {
     ) -> Option<InvitedMove> {
         let _names = session.use_display_names();
         let action = Move::of(statement, session.world())?;
+        let others = if invitation.is_any {
+            others::of(&action, statement, session.world())
+        } else {
+            Vec::new()
+        };
+        let invite = |other| InvitedMove::new(Invitation::default(), other, session);
+
         Some(InvitedMove {
+            others: others.iter().filter_map(invite).collect(),
             label: invitation.label.unwrap_or_else(|| action.label(session.world())),
             statement: statement.to_string(),
             is_any: invitation.is_any,
@@ -216,11 +391,13 @@ impl Session {
         let history = self.history();
         history.ancestry().into_iter().find_map(|(index, shared)| {
             let branch = &history.branches()[index];
-            let line = branch.remarks().iter().find(|line| {
-                line.kind == AnnotationKind::Invite
+            let line = branch.remarks().iter().rfind(|line| {
+                (line.kind == AnnotationKind::Invite || line.kind.is_caption())
                     && line.at.step == self.position()
                     && line.at < shared
-            })?;
+            });
+            // A setting takes no step, so the next stop may be at the same one. The invitation is not that stop's.
+            let line = line.filter(|line| !line.kind.is_caption())?;
             let (_, action) =
                 branch.actions().get((line.at.actions - branch.begins().actions) as usize)?;
 
