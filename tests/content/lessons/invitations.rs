@@ -136,14 +136,17 @@ fn any_offers_the_same_action_to_the_others_that_can_do_it() {
 #[test]
 fn a_cut_that_no_line_can_show_has_its_tag_on_a_node() {
     let small = format!("{LOCK}\npicture plain with locks");
-    for (set_up, action, has_line) in
-        [(LOCK, "isolate B", true), (LOCK, "isolate c1", false), (&small, "isolate B", false)]
-    {
+    let cases = [
+        (RAFT, "isolate B", false, true),
+        (RAFT, "isolate B", true, false),
+        (LOCK, "isolate c1", false, false),
+        (LOCK, "cut A-B", false, true),
+        (&small, "cut A-B", false, false),
+    ];
+    for (set_up, action, is_any, has_line) in cases {
         let (session, mut invited) = inviting(set_up, action);
+        invited.others.retain(|_| is_any);
         let picture = Description::of_step(&session);
-        assert!(!is_on_links(&invited, &picture, session.world()));
-
-        invited.others.clear();
         assert_eq!(is_on_links(&invited, &picture, session.world()), has_line, "{action}");
     }
 }

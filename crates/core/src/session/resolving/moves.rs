@@ -394,10 +394,10 @@ impl Session {
             let line = branch.remarks().iter().rfind(|line| {
                 (line.kind == AnnotationKind::Invite || line.kind.is_caption())
                     && line.at.step == self.position()
-                    && line.at < shared
+                    && line.at <= shared
             });
             // A setting takes no step, so the next stop may be at the same one. The invitation is not that stop's.
-            let line = line.filter(|line| !line.kind.is_caption())?;
+            let line = line.filter(|line| !line.kind.is_caption() && line.at < shared)?;
             let (_, action) =
                 branch.actions().get((line.at.actions - branch.begins().actions) as usize)?;
 
