@@ -180,7 +180,7 @@ impl LabState {
                     script.with_invitation(stop, is_on.then_some(""))
                 });
                 if !self.refusal.is_empty() {
-                    self.refusal = tr!("The next thing after this stop must be a fault, a repair, a timeout, a request or a delivery. Put the stop directly before one.").to_string();
+                    self.refusal = tr!("The next thing after this stop must be an action, such as a fault or a request. Put the stop directly before one.").to_string();
                 }
             }
             Command::Label(stop, text) => {

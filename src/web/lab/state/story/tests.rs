@@ -454,7 +454,7 @@ fn a_stop_gets_an_invitation_and_its_label_and_loses_both_with_its_caption() {
 
     lab.apply(Command::Invite(1, true).into());
     update(&mut lab);
-    assert!(lab.refusal.contains("must be a fault"), "{}", lab.refusal);
+    assert!(lab.refusal.contains("must be an action"), "{}", lab.refusal);
 
     send(&mut lab, Command::Add);
     send(&mut lab, Command::Remove(1));
