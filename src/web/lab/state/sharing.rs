@@ -17,6 +17,7 @@ use crate::web::action::commands::commands;
 use quorarium_core::lesson::player::Player;
 use quorarium_core::link::Link;
 use quorarium_core::scenario::drawing::{PictureChoice, PictureKind};
+use quorarium_core::scenario::picture_parts::Part;
 
 use address::Address;
 use branch_edits::BranchEdits;
@@ -48,6 +49,8 @@ commands! {
         HealEverything = "heal",
         /// Switches between the plain picture and the full one.
         SwitchPicture = "picture",
+        /// Switches between the plain picture with this part and the full one.
+        SwitchPart(word: String) = "part",
     }
 }
 
@@ -173,12 +176,13 @@ impl LabState {
                     self.apply(UiAction::Statement(statement));
                 }
             }
-            LabTask::SwitchPicture => {
-                let other =
-                    if self.has_plain_picture() { PictureKind::Full } else { PictureKind::Plain };
-                self.choose_picture(Some(PictureChoice::of_kind(other)));
-                (self.view_options.view, self.view_options.sheet) =
-                    (quorarium_core::link::View::Stage, None);
+            LabTask::SwitchPicture => self.switch_picture(
+                self.has_plain_picture(),
+                Some(PictureChoice::of_kind(PictureKind::Plain)),
+            ),
+            LabTask::SwitchPart(word) => {
+                let is_on = self.shown_subject().is_some_and(|part| part.word() == word);
+                self.switch_picture(is_on, PictureChoice::of_viewer(&format!("plain,{word}")));
             }
             LabTask::UndoDelete => self.undo_delete(),
             LabTask::Branch(name) => {
@@ -192,6 +196,22 @@ impl LabState {
 
     pub(crate) fn has_plain_picture(&self) -> bool {
         self.run.session().picture(None).kind != PictureKind::Full
+    }
+
+    /// The part that the plain picture has in place of the logs.
+    pub(crate) fn shown_subject(&self) -> Option<Part> {
+        self.run.session().picture(None).parts.subject()
+    }
+
+    /// Shows a plain picture, or returns to the full one if that plain picture is on already.
+    fn switch_picture(&mut self, is_on: bool, plain: Option<PictureChoice>) {
+        self.choose_picture(if is_on {
+            Some(PictureChoice::of_kind(PictureKind::Full))
+        } else {
+            plain
+        });
+        (self.view_options.view, self.view_options.sheet) =
+            (quorarium_core::link::View::Stage, None);
     }
 
     /// Overrides the scenario's picture, or lets the scenario decide.

@@ -174,6 +174,7 @@ impl LabState {
 mod tests {
     use super::*;
     use crate::web::lab::state::open_session;
+    use crate::web::lab::state::sharing::LabTask;
     use quorarium_core::scenario::picture_parts::Part;
 
     #[test]
@@ -189,6 +190,19 @@ mod tests {
         );
         let parts = lab.run.session().picture(None).parts;
         assert!([Part::Indexes, Part::Timers, Part::Terms].into_iter().all(|part| parts.has(part)));
+    }
+
+    #[test]
+    fn a_part_that_is_chosen_under_view_replaces_the_authors_and_is_kept_in_the_address() {
+        let mut lab =
+            LabState::new(open_session("cluster zookeeper 3\npicture plain with locks\n").unwrap());
+        for (shown, address) in [(Some(Part::Tree), "picture=plain,tree"), (None, "picture=full")] {
+            lab.run_lab_task(LabTask::SwitchPart("tree".to_string()));
+            assert_eq!(
+                (lab.shown_subject(), &*lab.parameters().shared.to_string()),
+                (shown, address)
+            );
+        }
     }
 
     #[test]

@@ -9,39 +9,47 @@ use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::link::View;
 use quorarium_core::protocol::headline::capitalised;
+use quorarium_core::scenario::picture_parts::Part;
 use yew::prelude::*;
 
 pub fn views(state: &LabState, is_lab: bool) -> Html {
     let choice = |view: &View| {
-        let ((data, name), is_on) = (view_label(*view), *view == state.view_options.view);
-        html! {
-            <button type="button" aria-pressed={is_on.to_string()} data-do={format!("view {}", view.name())}>
-                { icon(data) }<b>{ name }</b>
-                if is_on { <span>{ icon(icon::TICK) }</span> }
-            </button>
-        }
+        let (data, name) = view_label(*view);
+        switch(data, name, *view == state.view_options.view, format!("view {}", view.name()))
     };
+    let subject = |part: Part| {
+        let name = match part {
+            Part::Locks => tr!("Locks"),
+            Part::Tree => tr!("Each server's data"),
+            _ => tr!("Pods and machines"),
+        };
+        let action = LabTask::SwitchPart(part.word().to_string());
+        switch(icon::STAGE, name, state.shown_subject() == Some(part), action.into())
+    };
+
     html! {
         <>
             <div class="items">{ for View::ALL.iter().map(choice) }</div>
             <div class="items">
                 if is_lab {
-                    <button type="button" aria-pressed={state.has_plain_picture().to_string()} data-do={LabTask::SwitchPicture}>
-                        { icon(icon::STAGE) }<b>{ tr!("Plain picture") }</b>
-                        if state.has_plain_picture() { <span>{ icon(icon::TICK) }</span> }
-                    </button>
+                    { switch(icon::STAGE, tr!("Plain picture"), state.has_plain_picture(), LabTask::SwitchPicture.into()) }
+                    { for state.run.session().subject_parts().into_iter().map(subject) }
                 }
-                if state.has_history() {
-                    <button type="button" aria-pressed={state.shows_history().to_string()} data-do="client-history">
-                        { icon(icon::CALLS) }<b>{ tr!("Client history") }</b>
-                        if state.shows_history() { <span>{ icon(icon::TICK) }</span> }
-                    </button>
-                }
+                if state.has_history() { { switch(icon::CALLS, tr!("Client history"), state.shows_history(), "client-history".into()) } }
                 { item(icon::MENU, tr!("List of steps"), "", "panel steps") }
                 if !state.is_recording() { { item(icon::DELIVER, tr!("Messages in flight"), "", "sheet messages") } }
                 if is_lab { { can_this_happen(state) } }
             </div>
         </>
+    }
+}
+
+fn switch(data: &'static str, name: &str, is_on: bool, action: String) -> Html {
+    html! {
+        <button type="button" aria-pressed={is_on.to_string()} data-do={action}>
+            { icon(data) }<b>{ name }</b>
+            if is_on { <span>{ icon(icon::TICK) }</span> }
+        </button>
     }
 }
 
