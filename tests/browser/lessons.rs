@@ -402,6 +402,7 @@ fn in_a_goal_a_node_shows_its_state_and_play_says_why_nothing_runs() {
             page.open(address).await?;
             page.continue_until(".goals").await?;
             page.press_node(1).await?;
+            page.open_inspector().await?;
             if page.has_opened_why().await? {
                 page.press(".panel [data-do='panel target']").await?;
             }

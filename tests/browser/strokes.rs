@@ -29,6 +29,7 @@ fn parts_with_lines() -> Vec<(String, usize)> {
         let Block::Scenario(text) = block else { return false };
         let verbs = Vec::from_iter(text.lines().take(2).filter_map(|line| line.split(' ').next()));
         matches!(verbs[..], ["invite", "cut" | "isolate" | "partition"])
+            && !text.starts_with("invite any")
     };
 
     let mut parts = Vec::new();
@@ -41,6 +42,10 @@ fn parts_with_lines() -> Vec<(String, usize)> {
                 continue;
             }
             let lesson = compile::read(&fs::read_to_string(file.path()).unwrap()).unwrap().lesson;
+            // In a service's picture, the tag of a cut may stand on a node instead.
+            if lesson.id.starts_with("zookeeper") || lesson.id.starts_with("etcd") {
+                continue;
+            }
             for (number, part) in (1..).zip(&lesson.parts) {
                 let lines = part.blocks.iter().filter(is_line).count();
                 parts.extend(

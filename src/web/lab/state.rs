@@ -120,7 +120,7 @@ pub struct LabState {
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
     /// True if the lab is on its own page and shows its bottom bar.
-    #[cfg(target_arch = "wasm32")]
+    #[cfg(any(target_arch = "wasm32", test))]
     pub(super) has_lab_bar: bool,
 }
 
@@ -181,7 +181,7 @@ impl LabState {
             inquiry: Inquiry::default(),
             fresh: None,
             waiting: Vec::new(),
-            #[cfg(target_arch = "wasm32")]
+            #[cfg(any(target_arch = "wasm32", test))]
             has_lab_bar: false,
         }
     }

@@ -3,6 +3,9 @@
 pub(crate) mod drag;
 pub mod headline;
 #[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod offers;
+#[cfg(any(target_arch = "wasm32", test))]
 pub(super) mod stroke;
 
 #[cfg(target_arch = "wasm32")]

@@ -1,5 +1,6 @@
 //! Describes a step as a scene, which has everything that a picture needs and no protocol's types.
 
+mod activity;
 pub mod consequences;
 pub(crate) mod decided;
 pub mod extras;

@@ -94,6 +94,7 @@ impl LabState {
         let (console, options) = (&mut self.console, &mut self.view_options);
         (console.choice, console.wants_focus, console.asked_node) = (Some(true), true, node);
         (options.view, options.sheet, options.panel) = (View::Stage, None, None);
+        self.hands_on.bubble = None;
     }
 
     /// The stage on the screen, which leaves out the service's data while the console's column has that.

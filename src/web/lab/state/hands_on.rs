@@ -15,6 +15,8 @@ pub(crate) struct HandsOn {
     pub has_bubbles: bool,
     /// The kinds of action that a goal leaves out of the bubbles.
     pub withheld: Vec<Control>,
+    /// At a goal, the lines of its solution. A bubble has the kinds of action that they need.
+    pub solution: Option<Vec<String>>,
     /// True while an action comes from the page around an embed, which also decides what is played after it.
     pub is_from_host: bool,
     pub(super) bubble: Option<Target>,
@@ -38,7 +40,11 @@ impl LabState {
             target,
             Target::Node(_) | Target::Message(_) | Target::Link(..) | Target::Client(_)
         );
-        if self.hands_on.has_bubbles && is_object && self.view_options.panel.is_none() {
+        // A goal about lying needs the ways to change a message, which are too many for a bubble.
+        let can_change = |number| !self.run.session().world().lies(number).is_empty();
+        let is_lie = self.hands_on.solution.is_some() && target.message().is_some_and(can_change);
+
+        if self.hands_on.has_bubbles && is_object && !is_lie && self.view_options.panel.is_none() {
             self.hands_on.bubble = (self.bubble() != Some(target)).then_some(target);
             (self.view_options.selected, self.view_options.sheet) = (self.hands_on.bubble, None);
         } else {

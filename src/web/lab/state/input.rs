@@ -82,13 +82,16 @@ pub(crate) fn choosable(scene: &Scene) -> NodeSet {
 
 /// Handles a click on a target. For most targets, a click toggles the target's panel.
 fn press(lab: &LabState, target: Target) -> Option<UiAction> {
+    let hands_on = &lab.hands_on;
+    let has_move =
+        hands_on.has_bubbles && (hands_on.invited.is_some() || hands_on.solution.is_some());
     match target {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),
         _ if lab.is_panel_about(target) => Some(UiAction::Close),
         Target::Message(number) if lab.is_stack(number) => Some(UiAction::Sheet(Sheet::Messages)),
-        // A reader who clicks the kubectl terminal wants to type a command.
-        Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) => {
+        // A reader who clicks the kubectl terminal wants to type a command, unless the stop has a move for them.
+        Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) && !has_move => {
             Some(UiAction::OpenRequest(place))
         }
         _ => Some(UiAction::Open(target)),

@@ -10,7 +10,7 @@ use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
 use quorarium_core::language::tr;
 use quorarium_core::lesson::course::Overview;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::render::target::Target;
@@ -115,7 +115,7 @@ impl LabLesson {
 
     /// Tells the lab what the reader can do on the picture.
     pub(super) fn offer_moves(&mut self) {
-        let (reading, lesson) = (&self.part.reading, &self.part.lesson);
+        let reading = &self.part.reading;
         let is_at_goal = reading.is_at_goal();
         let withheld = Control::ALL
             .into_iter()
@@ -124,14 +124,10 @@ impl LabLesson {
 
         self.lab.allows_strokes = !is_at_goal || self.offered().contains(&Control::Partition);
 
-        // The hints of any other goal may send the reader to a node's timers or disk, which only the inspector has.
-        // An overview without settings offers every button, so its author's own list counts too.
-        let listed = lesson.parts[self.part.at].controls().unwrap_or_default();
-        let offers = |control| listed.contains(&control) && self.offered().contains(&control);
-        let is_about_faults =
-            offers(Control::Crash) && offers(Control::Partition) && !offers(Control::Suggested);
-        let is_simple_goal = is_about_faults && lesson.overview().is_some();
-        let has_bubbles = !self.is_presenting() && (!is_at_goal || is_simple_goal);
+        let has_bubbles = !self.is_presenting();
+        let lines = reading.player.goals().flat_map(|(_, goal)| statements(&goal.task.solution));
+        self.lab.state.hands_on.solution =
+            is_at_goal.then(|| lines.map(|(_, line)| line.to_string()).collect());
 
         let state = &mut self.lab.state;
         let mut invited = reading.invited_move(state.run.session());

@@ -26,6 +26,7 @@ pub use kubectl::Kubectl;
 pub use rules::RULES;
 
 pub use crate::deprecated::kubernetes::*;
+use crate::language::{msg, tr};
 use crate::protocol::service::Program;
 
 /// All kinds of components, in the order of their nodes.
@@ -66,3 +67,16 @@ pub static CONTROLLERS: Program = component("controllers", "cm", "controllers");
 pub static SCHEDULER: Program = component("scheduler", "s", "schedulers");
 /// The kubelet, and its node.
 pub static KUBELET: Program = Program { usual: 2, most: 5, ..component("kubelet", "n", "nodes") };
+
+/// What a component does, as a sentence about `{name}`. `doing` is the label of its node.
+pub(crate) fn activity(program: &Program, doing: &str) -> Option<&'static str> {
+    let sentences = [
+        msg!("{name} sends your commands to the API server."),
+        msg!("{name} reads and writes etcd for the other components."),
+        msg!("{name} creates and deletes pods until there are as many as desired."),
+        msg!("{name} assigns each new pod to a machine."),
+        msg!("{name} runs the pods that are assigned to it."),
+    ];
+    let index = COMPONENTS.iter().position(|component| *component == program)?;
+    Some(if doing == tr!("standby") { msg!("{name} is on standby.") } else { sentences[index] })
+}

@@ -28,6 +28,12 @@ pub(crate) fn set_by(option: &str, cluster: &Cluster) -> Option<NodeId> {
     cluster.node(NAME).filter(|_| option == FENCING.name)
 }
 
+/// What the resource does, as a sentence, if this is its program.
+pub(crate) fn activity(program: &Program) -> Option<&'static str> {
+    (program.role == NAME)
+        .then_some(msg!("This resource stores the writes that the lock protects."))
+}
+
 /// The resource's program, which is connected only to these clients.
 pub const fn program(clients: &'static Program) -> Program {
     Program {

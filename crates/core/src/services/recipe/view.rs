@@ -3,7 +3,7 @@
 use super::observer::{Holding, Observer};
 use super::resource::Resource;
 use super::{Belief, Kind, Lock, Recipe, Token};
-use crate::language::tr;
+use crate::language::{fill_in, msg, tr};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::service::Payload;
 use crate::protocol::shared_vec::SharedVec;
@@ -115,6 +115,24 @@ impl Column {
         if let (None, Some((own, token))) = (&self.node, &belief.own) {
             self.node = Some(Node { name: name(own), note: token.to_string(), ..Node::default() });
         }
+    }
+
+    /// What its recipe is doing, as a sentence about the client with this name.
+    pub(crate) fn activity(&self, name: &str) -> Option<String> {
+        let sentence = match self.lock {
+            Lock::Held if self.is_election => msg!("{name} believes that it is elected."),
+            Lock::Held if self.holds => msg!("{name} holds the lock."),
+            Lock::Held => msg!("{name} believes that it holds the lock."),
+            Lock::Waiting | Lock::Lost if self.is_election => msg!("{name} is not elected."),
+            Lock::Waiting => msg!("{name} is waiting for the lock."),
+            Lock::Suspended => msg!("{name} has lost its connection, and has stopped its work."),
+            Lock::Lost => msg!("{name} knows that it does not hold the lock."),
+            Lock::None => {
+                let recipe = self.program.and(self.recipe.as_ref())?;
+                return Some(tr!("{name} is running the recipe \"{recipe}\".", name, recipe));
+            }
+        };
+        Some(fill_in(sentence, &[&name]))
     }
 
     /// Its state in a few words, for a picture that does not show the service's own view beside it.

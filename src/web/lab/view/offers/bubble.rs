@@ -1,0 +1,163 @@
+//! What a bubble has: one sentence, and the few of the inspector's actions that a reader needs at this stop.
+
+use super::{Act, act};
+use crate::web::action::UiAction;
+use crate::web::icons;
+use crate::web::lab::state::LabState;
+use quorarium_core::language::{displayed, tr};
+use quorarium_core::lesson::Control;
+use quorarium_core::protocol::cluster::{ClientId, NodeId};
+use quorarium_core::protocol::inspect::LogCell;
+use quorarium_core::render::description::Description;
+use quorarium_core::render::node::role_name;
+use quorarium_core::render::target::Target;
+use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::session::moves::Move;
+use quorarium_core::session::scene::NodeScene;
+use quorarium_core::session::why_not::Writer;
+
+/// `picture` says what the reader has been taught. Returns `None` if the object is gone.
+pub fn sentence(state: &LabState, picture: &Description, target: Target) -> Option<String> {
+    let scene = &state.run.shown.scene;
+    Some(match target {
+        Target::Node(place) => {
+            let node = state.run.node(place)?;
+            let activity = state.run.session().activity(scene, place);
+            activity.filter(|_| node.up && !node.paused).unwrap_or_else(|| describe(node, picture))
+        }
+        Target::Message(number) => {
+            let message = scene.messages.iter().find(|message| message.number == number)?;
+            let [from, to] = [&message.from, &message.to].map(|end| displayed(scene.name_of(end)));
+            tr!("This message is in flight from {from} to {to}.", from, to)
+        }
+        Target::Link(one, other) => {
+            let (from, to) = (&state.run.node(one)?.name, &state.run.node(other)?.name);
+            match scene.cuts.contains(&(one, other)) || scene.cuts.contains(&(other, one)) {
+                true => tr!("The link between {from} and {to} is cut.", from, to),
+                false => tr!("This link connects {from} and {to}.", from, to),
+            }
+        }
+        Target::Client(place) => {
+            let client = scene.clients.get(place)?;
+            match client.heard {
+                Some(_) => tr!("{name} is a client, and has a reply.", name = &client.name),
+                None => tr!("{name} is a client, and is waiting for a reply.", name = &client.name),
+            }
+        }
+        _ => return None,
+    })
+}
+
+/// Says no more about a node than the picture does.
+fn describe(node: &NodeScene, picture: &Description) -> String {
+    let (name, role) = (&node.name, role_name(node));
+    let has_log = node.has_log && node.part.is_none() && picture.shows(Part::Logs);
+
+    // A picture may leave out no-ops and compacted entries, and the number must not contradict it.
+    let log = node.view.as_ref().map(|view| &view.log).filter(|_| has_log);
+    let is_plain = |log: &&Vec<LogCell>| {
+        (1..).zip(*log).all(|(index, cell)| cell.index == index && !cell.is_noop())
+    };
+
+    match log.filter(is_plain).map_or(0, Vec::len) {
+        _ if !node.up => tr!("{name} has crashed.", name),
+        _ if node.paused => tr!("{name} is paused.", name),
+        _ if !picture.shows(Part::Roles) => tr!("{name} is running.", name),
+        0 => tr!("{name}'s role is {role}.", name, role),
+        1 => tr!("{name}'s role is {role}, and its log has 1 entry.", name, role),
+        count => {
+            tr!("{name}'s role is {role}, and its log has {count} entries.", name, role, count)
+        }
+    }
+}
+
+/// The usual actions that the goal does not withhold, and those of the kinds that its solution has.
+pub fn acts(state: &LabState, picture: &Description, target: Target) -> Vec<Act> {
+    let hands_on = &state.hands_on;
+    let is_server = matches!(target, Target::Node(place) if state.run.node(place).is_some_and(|node| node.program.is_none()));
+    let is_terminal = state.run.shown.scene.kubectl().map(Target::Node) == Some(target);
+
+    let is_allowed =
+        |act: &Act| act.usual.is_some_and(|control| !hands_on.withheld.contains(&control));
+    let is_offered = |act: &Act| match kind(act.action.trim_start_matches("do ")) {
+        "timeout" if hands_on.hides_timers => false,
+        // A server has a request that needs no typing.
+        "request" if is_server => false,
+        own if is_terminal && own != "request" => false,
+        own => is_allowed(act) || hands_on.solution.iter().flatten().any(|line| kind(line) == own),
+    };
+
+    let (mut acts, more) = super::of(state, target).unwrap_or_default();
+    acts.extend(more);
+    acts.retain(is_offered);
+
+    let has_invited = acts
+        .iter()
+        .any(|act| state.is_invited(&UiAction::Statement(act.action.replacen("do ", "", 1))));
+    let first = if has_invited { None } else { invited(state, target) };
+    if let Some(first) = first.or_else(|| request(state, picture, target)).filter(is_allowed) {
+        acts.insert(0, first);
+    }
+
+    acts.sort_by_key(|act| match act.usual {
+        Some(Control::Request) => 0,
+        Some(Control::Suggested) if !is_server => 0,
+        Some(Control::Crash | Control::Heal) => 1,
+        Some(Control::Partition) => 2,
+        _ => 3,
+    });
+    acts
+}
+
+/// The word that an action has in common with the lines of a solution that it can stand for.
+fn kind(line: &str) -> &str {
+    match line.split(' ').next().unwrap_or_default() {
+        "restart" if line.contains("force-new-cluster") => "force-new-cluster",
+        "partition" | "cut" => "isolate",
+        "heartbeat" => "timeout",
+        "ask" | "kubectl" => "request",
+        word => word,
+    }
+}
+
+/// The stop's own move on this target, so that the bubble does not offer another request beside it.
+fn invited(state: &LabState, target: Target) -> Option<Act> {
+    let invited = state.hands_on.invited.as_ref()?;
+    let actor = invited.action.actor(state.run.session().world())?;
+    let has_no_button =
+        matches!(invited.action, Move::Request { .. } | Move::Propose { .. } | Move::Other { .. });
+    if !has_no_button || state.target_of(actor) != Some(target) {
+        return None;
+    }
+    Some(act(icons::PEN, &invited.label, None, invited.statement.clone()).usual(Control::Request))
+}
+
+/// The lesson's next request or proposal, which stands in for the inspector's form.
+fn request(state: &LabState, picture: &Description, target: Target) -> Option<Act> {
+    let (session, scene) = (state.run.session(), &state.run.shown.scene);
+    let asked = state.asked_for.as_deref();
+    let button =
+        |label, statement: String| act(icons::PEN, label, None, statement).usual(Control::Request);
+
+    let writer = match target {
+        Target::Node(place) if !scene.nodes.get(place)?.up => return None,
+        Target::Node(place) if scene.proposers().contains(&place) => {
+            return Some(button(
+                tr!("Propose"),
+                session.next_proposal(NodeId(place as u8), asked).to_string(),
+            ));
+        }
+        Target::Node(place) if picture.shows(Part::Logs) && state.hands_on.withheld.is_empty() => {
+            Writer { to: Some(NodeId(place as u8)), ..Writer::default() }
+        }
+        Target::Client(place) => {
+            let number = scene.clients.get(place)?.name.strip_prefix('c')?.parse().ok();
+            Writer { client: number.map(ClientId), ..Writer::default() }
+        }
+        _ => return None,
+    };
+
+    let request = session.next_write(Writer { is_exact: !state.is_example, ..writer }, asked)?;
+    let is_read = asked.is_some_and(|command| command.starts_with("get "));
+    Some(button(if is_read { tr!("Read") } else { tr!("Write") }, request.to_string()))
+}
