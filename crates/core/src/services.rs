@@ -5,6 +5,7 @@
 //! service is seldom run, and all of it is downloaded.
 
 pub mod contract;
+pub(crate) mod copies;
 pub(crate) mod dialect;
 pub mod etcd;
 pub mod layer;

@@ -23,6 +23,7 @@ mod about;
 mod calls;
 pub(crate) mod client;
 pub mod command;
+mod copies;
 mod design_choices;
 mod headlines;
 mod invariants;

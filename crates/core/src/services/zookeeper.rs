@@ -21,6 +21,7 @@ mod about;
 pub(crate) mod client;
 pub(crate) mod command;
 mod connection;
+mod copies;
 mod design_choices;
 pub(crate) mod handle;
 mod headlines;

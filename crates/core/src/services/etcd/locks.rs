@@ -2,6 +2,7 @@
 
 use super::Etcd;
 use super::client::{CLIENT, Client};
+use super::copies::copies;
 use super::invariants::Ghost;
 use super::server::Server;
 use super::store::{KeyValue, Replica};
@@ -94,7 +95,8 @@ pub fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Payload> {
             at_client: None,
         }
     };
-    let mut view = View { titles: ["etcd", msg!("Lease")], ..View::default() };
+    let copies = copies(ghost, nodes);
+    let mut view = View { titles: ["etcd", msg!("Lease")], copies, ..View::default() };
     let prefix = format!("{}/", lock.path);
     for other in ghost.store.with_prefix("").filter(|it| !it.key.starts_with(&prefix)) {
         view.paths.push(vec![node(&other.key, other.key.to_string(), other.value.to_string())]);

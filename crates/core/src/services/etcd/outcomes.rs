@@ -1,6 +1,7 @@
-//! What etcd's users see: the pods of Kubernetes, the lock, and the watches that get no events.
+//! What etcd's users see: the pods of Kubernetes, the lock or else the latest key, and the watches that get no events.
 
 use super::Etcd;
+use super::copies::copies;
 use super::kubernetes::object::{Kind, Object};
 use super::kubernetes::status::ClusterStatus;
 use super::kubernetes::{API_SERVER, CONTROLLERS, EVICTION, KUBELET, SCHEDULER, moments};
@@ -19,7 +20,13 @@ const SLACK: Micros = Micros::from_millis(5_000);
 
 pub fn all(now: &Present, cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
     let pods = status(now).map(|status| of_pods(now, &status, cuts));
-    pods.into_iter().chain(now.ghost.locks.outcome(now)).chain(of_watches(now)).collect()
+    let mut all = Vec::from_iter(pods.into_iter().chain(now.ghost.locks.outcome(now)));
+
+    // Without pods or a lock, the clients are interested in the keys themselves. A watch in trouble matters more.
+    let key = all.is_empty().then(|| copies(now.ghost, &now.nodes));
+    all.extend(of_watches(now));
+    all.extend(key.map(|copies| copies.outcome(now.nodes.witness.cluster())));
+    all
 }
 
 pub fn patience(now: &Present) -> Micros {

@@ -1,5 +1,6 @@
 //! etcd and Kubernetes as an observer sees them: for the stage, and for conditions.
 
+use super::copies::copies;
 use super::invariants::{Ghost, Mark, marks_before};
 use super::kubernetes::Kubectl;
 use super::kubernetes::status::ClusterStatus;
@@ -13,6 +14,7 @@ use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::Nodes;
+use crate::services::copies::Copies;
 use crate::services::recipe::Lock;
 use std::rc::Rc;
 
@@ -39,6 +41,9 @@ pub struct View {
     /// leader was elected without them.
     #[doc(hidden)]
     pub served: Option<Store>,
+    /// It is empty under Kubernetes, whose picture shows objects instead of keys.
+    #[doc(hidden)]
+    pub copies: Copies,
 }
 
 impl View {
@@ -84,6 +89,7 @@ pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
         store: ghost.store.listed(),
         commits: ghost.commits.clone(),
         containers: ghost.containers.clone(),
+        copies: if status.is_none() { copies(ghost, nodes) } else { Copies::default() },
         census: status,
         ..View::default()
     };

@@ -247,7 +247,7 @@ impl Observer {
             let client = now.nodes.name(late.client);
             match late.is_taken {
                 true => tr!(
-                    "The resource accepted a late write from {client}, which had lost the lock.",
+                    "The resource accepted a late write that {client} sent after losing the lock.",
                     client
                 ),
                 false => tr!(
@@ -259,16 +259,16 @@ impl Observer {
             let client = now.nodes.name(client);
             match kind {
                 Kind::Election | Kind::Controller => {
-                    tr!("{client} still believes that it is elected.", client)
+                    tr!("{client} has not noticed, and still acts as if elected.", client)
                 }
-                _ => tr!("{client} still believes that it holds the lock.", client),
+                _ => tr!("{client} has not noticed, and still acts as the lock's holder.", client),
             }
         } else if let Some(client) = (holders - believers)
             .iter()
             .find(|node| now.nodes.get(*node).is_some() && now.with_quorum.is_empty())
         {
             tr!(
-                "{client} cannot be sure of that, so it stops using the lock, which no other client can get either.",
+                "{client} cannot be sure of that, and so stops using the lock, which no other client can get either.",
                 client = now.nodes.name(client)
             )
         } else if now.with_quorum.is_empty() && !holders.is_empty() {

@@ -8,6 +8,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::service::Payload;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
+use crate::services::copies::Copies;
 
 /// The rows of the picture.
 #[derive(Default)]
@@ -28,6 +29,8 @@ pub struct View {
     pub history: SharedVec<(u64, Holding)>,
     /// The number of watch events since a holder last left.
     pub woken: Option<usize>,
+    #[doc(hidden)]
+    pub copies: Copies,
 }
 
 /// One server's copy of a node.

@@ -1,7 +1,8 @@
-//! What ZooKeeper's clients see: the lock, what their recipes have read, and the loss of a session.
+//! What ZooKeeper's clients see: the lock, what their recipes have read or else the latest znode, and the loss of a session.
 
 use super::ZooKeeper;
 use super::client::Client;
+use super::copies::copies;
 use super::handle::{Handle, State};
 use super::invariants::clients;
 use super::view::is_outdated;
@@ -19,7 +20,14 @@ pub fn all(now: &Present<ZooKeeper>) -> Vec<Outcome> {
     let sessions = clients(&now.nodes).into_iter();
     let renewed =
         sessions.filter_map(|(node, client, handle)| of_session(now, node, client, handle));
-    now.ghost.locks.outcome(now).into_iter().chain(read).chain(renewed).collect()
+    let mut all = Vec::from_iter(now.ghost.locks.outcome(now).into_iter().chain(read));
+
+    // Without a recipe, the clients are interested in the znodes themselves.
+    if all.is_empty() {
+        all.push(copies(now.ghost, &now.nodes, "").outcome(now.nodes.witness.cluster()));
+    }
+    all.extend(renewed);
+    all
 }
 
 /// A session expires within its timeout and one tick, and a new leader starts that time again.
@@ -41,11 +49,16 @@ fn of_session(
     let is_renewed =
         now.ghost.expired.contains(node) && is_open && handle.state == State::Connected;
     let says = match handle.state {
-        State::Expired => tr!("{client} learns that its session has expired.", client),
+        State::Expired => tr!("{client} learns that the session has expired.", client),
         _ if is_renewed && program.belief.lock == Lock::Waiting => {
-            tr!("{client} has lost its session, so it has to queue for the lock again.", client)
+            tr!(
+                "{client}'s session has expired, so {client} has to queue for the lock again.",
+                client
+            )
         }
-        _ if is_renewed => tr!("{client} has lost its session, and has opened a new one.", client),
+        _ if is_renewed => {
+            tr!("{client}'s session has expired, and {client} has opened a new one.", client)
+        }
         _ => return None,
     };
     Some(Outcome::new(says).or_still("").of_client(node))
@@ -61,7 +74,7 @@ fn of_reader(
     let outcome = match program.recipe()?.kind {
         Kind::Discover | Kind::Config if handle.state != State::Connected && !known.is_empty() => {
             Outcome::new(tr!(
-                "{client} is disconnected, and has only what it read earlier: {known}.",
+                "{client} is disconnected, and has only the result of an earlier read: {known}.",
                 client,
                 known
             ))

@@ -3,6 +3,7 @@
 use super::ZooKeeper;
 use super::client::{CLIENT, Client};
 use super::command::{Request, brief};
+use super::copies::copies;
 use super::handle::{Handle, State};
 use super::invariants::{Ghost, Nodes, clients};
 use super::recipe::{Program, Step, epoch_of};
@@ -94,7 +95,8 @@ pub fn view(ghost: &Ghost, nodes: &Nodes) -> Payload {
         Some(lock) => (parent_of(&lock.path), Some(&lock.path)),
         None => (latest.map_or("", |it| parent_of(&it.path)), None),
     };
-    let mut view = View { titles: ["ZooKeeper", msg!("Session")], ..View::default() };
+    let copies = copies(ghost, nodes, parent);
+    let mut view = View { titles: ["ZooKeeper", msg!("Session")], copies, ..View::default() };
     let mut rest: Vec<&Znode> = tree.nodes.iter().map(|it| &**it).collect();
     for client in cluster.running(Some(&CLIENT)).iter() {
         let own = tree

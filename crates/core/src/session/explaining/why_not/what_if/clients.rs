@@ -14,6 +14,7 @@ use crate::protocol::outcome::Outcome;
 use crate::protocol::profile::Workload;
 use crate::protocol::quorum_sizes::QuorumKind::Commit;
 use crate::protocol::transaction::Status;
+use crate::services::recipe;
 use crate::sim::client::Client;
 use crate::sim::event::EventKind;
 use crate::sim::world::World;
@@ -125,6 +126,7 @@ pub(super) fn results(change: &Change, is_wanted: impl Fn(&Operation) -> bool) -
         let was_open = earlier.is_none_or(|earlier| earlier.heard.is_none());
         if !was_open
             || is_down
+            || recipe::Command::of(&state.operation).is_some()
             || !is_wanted(&state.operation)
             || Some(state.sent_in) == change.span.probe
         {
@@ -273,7 +275,7 @@ fn new_servers(change: &Change) -> Option<Finding> {
     let &(client, server) = moved.first()?;
     let says = match moved.len() {
         1 => tr!(
-            "{client} reconnects to {server}, and keeps its session.",
+            "{client} reconnects to {server}, and keeps the session.",
             client,
             server = change.name(server)
         ),
