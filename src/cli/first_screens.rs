@@ -178,6 +178,15 @@ fn chunks_of_scenario(text: &str) -> Vec<String> {
     parse(text).unwrap_or_default().protocols().into_iter().flat_map(chunks).collect()
 }
 
+/// True if a part of a lesson draws a lock, a tree or pods.
+pub fn draws_subject(lesson: &Lesson, part: usize) -> bool {
+    lesson.parts[part].blocks.iter().any(|block| match block {
+        Block::Picture(picture) => picture.draws_subject(),
+        Block::Scenario(text) => parse(text).unwrap_or_default().draws_subject(),
+        _ => false,
+    })
+}
+
 fn chunks_of_part(lesson: &Lesson, part: usize) -> Vec<String> {
     match lesson.set_up_of(part).and_then(|at| lesson.parts[at].blocks.first()) {
         _ if lesson.has_fleet(part) => vec!["raft".to_string(), "fleet_lesson".to_string()],
@@ -185,7 +194,8 @@ fn chunks_of_part(lesson: &Lesson, part: usize) -> Vec<String> {
             let is_usual =
                 parse(text).unwrap_or_default().protocols().into_iter().any(usually_shows_history);
             let history = history_chunk(is_usual || lesson.parts[part].shows_history());
-            [chunks_of_scenario(text), history].concat()
+            let subjects = draws_subject(lesson, part).then(|| "subjects".to_string());
+            [chunks_of_scenario(text), history, Vec::from_iter(subjects)].concat()
         }
         _ => Vec::new(),
     }

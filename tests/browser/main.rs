@@ -103,6 +103,7 @@ mod story;
 mod strokes;
 mod studio;
 mod style_leaks;
+mod subjects;
 mod summaries;
 mod teach;
 mod touch;

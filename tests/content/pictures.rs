@@ -19,6 +19,7 @@ mod playing;
 mod runs;
 mod services;
 mod stillness;
+mod subjects;
 mod walk;
 
 use walk::Check;

@@ -5,12 +5,13 @@ use super::source::sources;
 use std::fs;
 
 /// The pictures that a single chunk draws, with the file that declares that chunk.
-const DRAWN_BY_ONE_CHUNK: [(&str, &str); 5] = [
+const DRAWN_BY_ONE_CHUNK: [(&str, &str); 6] = [
     ("compare-pictures.css", "web/compare.rs"),
     ("experiment-pictures.css", "web/experiments.rs"),
     ("find-pictures.css", "web/find.rs"),
     ("fleet-pictures.css", "web/fleet.rs"),
     ("practice-pictures.css", "web/practice/page.rs"),
+    ("subject-pictures.css", "web/browser/lazy.rs"),
 ];
 
 #[test]

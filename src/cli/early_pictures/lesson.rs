@@ -1,6 +1,7 @@
 //! The early picture of a lesson: its first headline, and the still of its static page, in the player's frame.
 
 use super::{LAYOUTS, frame};
+use crate::cli::first_screens::draws_subject;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{PlayError, Player};
@@ -54,7 +55,10 @@ pub fn json(lesson: Rc<Lesson>) -> Result<Value, String> {
             frame::LOADING,
             if layout == LAYOUTS[0] { &narrow } else { &wide },
         );
-        let style = style_sheets!("lesson-frame.css", "early-picture.css");
+        let mut style = style_sheets!("lesson-frame.css", "early-picture.css").to_string();
+        if draws_subject(&lesson, 0) {
+            style += style_sheets!("subject-pictures.css");
+        }
         (layout.to_string(), json!({ "recalls": lesson.recalls, "style": style, "html": html }))
     };
     Ok(Value::Object(LAYOUTS.into_iter().map(file).collect()))

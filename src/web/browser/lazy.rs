@@ -16,8 +16,9 @@ use super::{StyleSheet, files};
 use quorarium_core::catalog::{custom, find_protocol};
 use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::live::style_sheets;
 use quorarium_core::protocols::{Missing, ProtocolEntry};
-use quorarium_core::render::stage;
+use quorarium_core::render::{plain, stage};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::SectionKind;
 use std::any::Any;
@@ -200,10 +201,19 @@ pub async fn load_protocol(entry: &'static ProtocolEntry) -> Result<(), String> 
     stage::fetch(entry).await.map_err(failed).map_err(files::note_failure)
 }
 
-/// Downloads the code of every protocol that a text uses.
+lazy!(
+    /// The parts of the plain picture that draw a lock, a tree or pods.
+    SUBJECTS: (), subjects_after_scenarios, style_sheets!("subject-pictures.css"), plain::provide_subjects()
+);
+
+/// Downloads the code of every protocol that a text uses, and that of its pictures' subjects.
 pub async fn load_protocols(text: &str) -> Result<(), String> {
     for entry in missing_protocols(text) {
         load_protocol(entry).await?;
+    }
+    if parse(text).unwrap_or_default().draws_subject() {
+        let failed = |_| files::note_failure(lookup(NOT_LOADED).to_string());
+        (SUBJECTS.load)().await.map_err(failed)?;
     }
     Ok(())
 }

@@ -21,7 +21,7 @@ use super::view::tags::Tag;
 use super::view::turns::Part;
 use super::view::{client_history, dialogs, run_views, touch};
 use crate::web::action::{Panel, Sheet, UiAction};
-use crate::web::browser::lazy::{Lazy, NOT_LOADED};
+use crate::web::browser::lazy::{Lazy, NOT_LOADED, SUBJECTS};
 use crate::web::browser::{self, SizeWatch};
 use crate::web::crash;
 use crate::web::lab::view::authored;
@@ -226,6 +226,13 @@ impl LiveLab {
             }
         }
         Some(Description::full(emphasis))
+    }
+
+    /// False while a picture's subject is being downloaded. After a failed download, the picture has the logs instead.
+    fn can_draw(&self, picture: &Description) -> bool {
+        !picture.has_subject()
+            || self.handle.load(SUBJECTS).is_some()
+            || self.handle.has_failed(SUBJECTS)
     }
 
     /// Updates the answers as far as the page allows them, and downloads the panels' code once that is needed.
@@ -442,7 +449,7 @@ impl Playable for LiveLab {
             self.state.refusal = lookup(NOT_LOADED).to_string();
         }
         let _names = self.state.run.session().use_display_names();
-        let picture = self.chosen_picture();
+        let picture = self.chosen_picture().filter(|picture| self.can_draw(picture));
         let has_picture = picture.is_some();
         if let Some(picture) = picture {
             self.drawing.choose(picture, &mut self.state);

@@ -32,7 +32,7 @@ pub fn fields(form: &PictureForm, problem: &str, editor: String, edited: &Callba
     let part = |(index, &(part, name)): (usize, &(Part, &'static str))| {
         let switch = change(index, |form, index, value| {
             let (part, _) = Part::NAMED[index];
-            form.choice.parts.set(part, value == "on");
+            form.set_part(part, value == "on");
         });
         checkbox(name, form.choice.parts.has(part), switch)
     };
@@ -73,7 +73,7 @@ pub fn fields(form: &PictureForm, problem: &str, editor: String, edited: &Callba
             </div>
             <>{ for form.rows.iter().enumerate().filter(|_| is_plain).map(row) }</>
             if !problem.is_empty() { <p class="wide problem" role="alert">{ problem }</p> }
-            if is_plain { <div class="wide parts">{ for Part::NAMED.iter().enumerate().map(part) }</div> }
+            if is_plain { <div class="wide parts">{ for Part::NAMED.iter().enumerate().filter(|(_, (part, _))| form.offers(*part)).map(part) }</div> }
         </fieldset>
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::link::View;
 use crate::render::marks::emphasis::{ABOUT, Emphasis};
+use crate::scenario::picture_parts::Part;
 use serde::{Deserialize, Serialize};
 
 /// The extras that a lesson draws next to the stage rather than on it.
@@ -58,6 +59,13 @@ impl Picture {
     /// The choices of one kind for a plain picture.
     pub(super) fn choices(&self, kind: &str) -> Vec<String> {
         self.show.iter().filter_map(|it| Some(it.strip_prefix(kind)?.to_string())).collect()
+    }
+
+    /// True if it draws a lock, a tree or pods.
+    #[doc(hidden)]
+    pub fn draws_subject(&self) -> bool {
+        let parts = self.choices(WITH);
+        Part::SUBJECTS.iter().any(|subject| parts.iter().any(|word| word == subject.word()))
     }
 
     /// The view in which the run is shown.

@@ -3,7 +3,7 @@
 use super::diagnostic::Diagnostic;
 use super::picture_parts::{Part, Parts};
 use super::spelling::lowercase;
-use super::statement::{AnnotationKind, Statement};
+use super::statement::{AnnotationKind, Scenario, Statement};
 use super::token::{self, TokenReader, opens_quote};
 use super::word::{Word, node_name};
 use std::collections::BTreeMap;
@@ -105,7 +105,10 @@ impl PictureChoice {
                     let all = Vec::from_iter(Part::words()).join(", ");
                     return Err(format!("unknown part \"{word}\": use one of {all}"));
                 };
-                choice.parts.set(part, switch == "with");
+                match switch {
+                    "with" => part.add_to(&mut choice.parts)?,
+                    _ => choice.parts.set(part, false),
+                }
             }
         }
         Ok(choice)
@@ -136,6 +139,16 @@ impl fmt::Display for PictureChoice {
             }
         }
         Ok(())
+    }
+}
+
+impl Scenario {
+    /// True if one of its `picture` lines draws a lock, a tree or pods.
+    #[doc(hidden)]
+    pub fn draws_subject(&self) -> bool {
+        let lines =
+            self.statements().filter_map(|(_, line)| line.annotation(AnnotationKind::Picture));
+        lines.flat_map(PictureChoice::parse).any(|choice| choice.parts.subject().is_some())
     }
 }
 

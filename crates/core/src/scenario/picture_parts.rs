@@ -96,6 +96,35 @@ impl Part {
         Part::NAMED.iter().find(|(part, _)| *part == self).map_or("", |(_, word)| word)
     }
 
+    /// Fails for one of [`Part::SUBJECTS`] that is not among those that a cluster can have.
+    pub(crate) fn check_available(self, available: &[Part]) -> Result<(), String> {
+        let needed = match self {
+            _ if available.contains(&self) => return Ok(()),
+            Part::Locks | Part::Tree => "ZooKeeper, or etcd without Kubernetes",
+            Part::Machines => "a `kubernetes` line",
+            _ => return Ok(()),
+        };
+        let words = Vec::from_iter(available.iter().map(|part| part.word()));
+        let advice = match words.is_empty() {
+            true => "remove it".to_string(),
+            false => format!("use {} instead", words.join(" or ")),
+        };
+        Err(format!("cannot draw {}, because that part needs {needed}: {advice}", self.word()))
+    }
+
+    /// Adds a part that an author has named to the others of the same picture, unless two of them would need the same place.
+    pub(crate) fn add_to(self, parts: &mut Parts) -> Result<(), String> {
+        if let Some(other) = parts.subject()
+            && other != self
+            && Part::SUBJECTS.contains(&self)
+        {
+            let (one, other) = (other.word(), self.word());
+            return Err(format!("a picture has no room for both {one} and {other}: choose one"));
+        }
+        parts.set(self, true);
+        Ok(())
+    }
+
     pub(crate) fn named(word: &str) -> Option<Part> {
         Part::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
     }

@@ -10,7 +10,7 @@ pub mod moment;
 pub(super) mod older_ballots;
 #[doc(hidden)]
 pub mod partition;
-mod picture_choice;
+pub(crate) mod picture_choice;
 #[doc(hidden)]
 pub mod plain_contents;
 pub(crate) mod plain_settings;

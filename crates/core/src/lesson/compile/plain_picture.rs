@@ -11,6 +11,7 @@ use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
 use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::scenario::word::did_you_mean;
+use crate::session::showing::picture_choice::subject_parts;
 use crate::session::showing::scene::Scene;
 
 const VARIABLES_MAX: usize = 2;
@@ -61,6 +62,10 @@ impl Reader<'_> {
             }
         }
 
+        let mut parts = picture_parts::Parts::default();
+        for part in show.iter().filter_map(|word| picture_parts::Part::named(word)) {
+            part.add_to(&mut parts).unwrap_or_else(|message| self.complain(line, message));
+        }
         if extras.iter().filter(|it| it.starts_with(VARIABLE)).count() > VARIABLES_MAX {
             self.complain(line, format!("a picture has room for {VARIABLES_MAX} variables: show the others at another stop"));
         }
@@ -112,6 +117,9 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
         true => Ok(()),
         false => Err(format!("cannot show \"{word}\", because there is no node {name}")),
     };
+    if let Some(part) = picture_parts::Part::named(word) {
+        part.check_available(&subject_parts(scene.picture, scene.kubectl().is_some()))?;
+    }
     if let Some(name) = detail(word) {
         return Ok(format!("{WITH}{name}"));
     }

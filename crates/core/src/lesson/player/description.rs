@@ -128,11 +128,10 @@ impl Player {
             DETAILS.into_iter().filter(|(detail, _)| !is_review && self.has_introduced(*detail));
         introduced.for_each(|(_, part)| parts.set(part, true));
         if let Some(picture) = self.picture() {
-            picture
-                .choices(WITH)
-                .iter()
-                .filter_map(|word| part_named(word))
-                .for_each(|part| parts.set(part, true));
+            picture.choices(WITH).iter().filter_map(|word| part_named(word)).for_each(|part| {
+                parts.make_room_for(Parts::of(&[part]));
+                parts.set(part, true);
+            });
             if has_parts && picture.emphasis().is_ok_and(|emphasis| emphasis.names_count()) {
                 parts.set(Part::Count, true);
             }
@@ -186,6 +185,11 @@ impl Player {
             if !player.follow_script(&mut session).unwrap_or(false) {
                 break;
             }
+        }
+
+        // A service's client stands at the server that its session begins with.
+        if reserved.parts.subject().is_some() {
+            return reserved;
         }
 
         // The nodes that the clients asked in earlier parts no longer matter.

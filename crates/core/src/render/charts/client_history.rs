@@ -3,7 +3,7 @@
 pub mod dots;
 mod plan;
 
-use crate::language::tr;
+use crate::language::{displayed, tr};
 use crate::live::style_sheets;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
@@ -126,7 +126,9 @@ pub(crate) fn draw_all(history: &ClientHistory, account: &Account, width: u32) -
 
 /// The width of the column with the clients' names.
 fn name_width(history: &ClientHistory) -> i32 {
-    if history.calls.iter().all(|call| (1..100).contains(&call.client.0)) { 28 } else { 56 }
+    let is_short = history.calls.iter().all(|call| (1..100).contains(&call.client.0));
+    let names = history.calls.iter().map(|call| displayed(&call.client.to_string()));
+    (Font::TITLE.widest(names) / 10 + 4).max(if is_short { 28 } else { 56 })
 }
 
 fn time_arrow(pen: &mut PixelPen, right: i32, bottom: i32) {

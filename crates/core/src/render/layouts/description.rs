@@ -141,6 +141,11 @@ impl Description {
         self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))
     }
 
+    /// True if it draws a lock, a tree or pods, whose code is a download of its own.
+    pub fn has_subject(&self) -> bool {
+        self.plain.as_ref().is_some_and(|plain| plain.settings.parts.subject().is_some())
+    }
+
     /// Adds some parts, and removes all that the author chose for one stop.
     fn off_script(mut self, added: Parts) -> Description {
         if self.kind == PictureKind::History {

@@ -1,7 +1,8 @@
 //! The plain picture: a few large nodes, their clients and their logs, and a card for the message that matters.
 //!
 //! The scene's settings say which parts it has. `plan` gives everything its place,
-//! in a `ring`, in `columns` or in `rows`. The other modules draw at those places.
+//! in a `ring`, in `columns` or in `rows`. The other modules draw at those places. `subjects` draws a lock, a tree or pods instead
+//! of the logs.
 
 mod card;
 mod clients;
@@ -22,6 +23,7 @@ mod ring;
 mod roles;
 mod route;
 mod rows;
+mod subjects;
 mod table;
 mod two_sides;
 pub(crate) mod variables;
@@ -29,6 +31,7 @@ mod walls;
 mod words;
 
 pub use mentions::{Mention, mentions};
+pub use subjects::provide as provide_subjects;
 pub use words::renamed;
 
 use super::stage::{Painter, Stage, StageParams};
@@ -40,6 +43,7 @@ use crate::session::Session;
 use crate::session::showing::scene::Scene;
 use messages::Messages;
 use plan::Plan;
+use subjects::Layers;
 
 /// The least width for which the picture of a slide is laid out, in pixels.
 const SLIDE_WIDTH: u32 = 700;
@@ -69,7 +73,8 @@ static STAGE: Stage = Stage {
 pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
     let has_indexes = scene.shows(Part::Indexes) && scene.has_log;
     scene.extras.settings.parts.set(Part::Indexes, has_indexes);
-    session.add_plain_contents(scene);
+
+    subjects::prepare(scene, session);
 
     scene.extras.contents.words = session.renamed_words();
     scene.extras.contents.node_marks = mentions::marks(scene);
@@ -110,9 +115,12 @@ pub fn why_rows(scene: &Scene, width: u32) -> Option<String> {
 }
 
 fn describe(scene: &Scene) -> String {
-    let plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
+    let mut plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
+    let clients = match plan.subject {
+        Some(subject) => (subject.draw)(&mut plan, scene.now).words(),
+        None => plan.callers.iter().map(clients::describe).collect(),
+    };
     let nodes = plan.members.iter().map(|node| roles::describe(&plan, *node));
-    let clients = plan.callers.iter().map(clients::describe);
     let tally = footer::tally(&plan).filter(|_| scene.shows(Part::Answers));
     let all = groups::describe(&plan).chain(nodes).chain(clients).chain(variables::describe(&plan));
     Vec::from_iter(all.chain(tally)).join(". ")
@@ -128,10 +136,14 @@ fn frame(
 ) -> Vec<Shape> {
     let mut plan = Plan::new(scene, layout.frame);
     let messages = Messages::new(&plan, params.clock, flights);
-    let mut all = network::links(&plan);
+    let Layers { back: mut all, front } = match plan.subject {
+        Some(subject) => (subject.draw)(&mut plan, params.clock),
+        None => Layers { back: Vec::new(), front: clients::shapes(&mut plan) },
+    };
+    all.extend(network::links(&plan));
     all.extend(messages.trails(&plan));
 
-    all.extend(clients::shapes(&mut plan));
+    all.extend(front);
     all.extend(figures::shapes(&mut plan, layout, params));
     all.extend(roles::shapes(&mut plan));
     all.extend(messages.cards(&mut plan));

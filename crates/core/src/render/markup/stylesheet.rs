@@ -28,7 +28,8 @@ pub fn stylesheet(theme: Theme) -> String {
         "picture.css",
         "message-pictures.css",
         "service-pictures.css",
-        "plain-pictures.css"
+        "plain-pictures.css",
+        "subject-pictures.css"
     );
     let parts = [style_sheets!("tokens.css"), &dark, pictures];
     compact(current_styles(&parts.concat()))

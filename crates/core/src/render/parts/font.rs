@@ -69,6 +69,15 @@ impl Font {
         }
     }
 
+    /// Shortens a name by removing its middle if necessary, because the names in a series differ at their ends.
+    pub(in crate::render) fn squeeze(self, name: &str, room: i32) -> String {
+        if self.width(name) <= room {
+            return name.to_string();
+        }
+        let end = name.char_indices().nth_back(1).map_or(name, |(index, _)| &name[index..]);
+        self.fit(name, room - self.width(end)) + end
+    }
+
     /// Wraps a text between words. A word that is longer than a line sticks out.
     pub fn wrap_words(self, text: &str, room: i32) -> Vec<String> {
         wrap_where(text, &|line| self.width(line) <= room)

@@ -3,6 +3,7 @@
 use crate::scenario::drawing::PictureChoice;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{ClusterSpec, Members, NODES_MAX};
+use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::{AnnotationKind, Line, Place, Scenario, Statement};
 use crate::scenario::token::in_quotes;
 use crate::session::Session;
@@ -20,6 +21,8 @@ pub struct PictureForm {
     pub caption: Option<String>,
     /// The sizes that the protocol allows.
     pub sizes: Vec<u8>,
+    /// The ones of [`Part::SUBJECTS`] that the cluster can have.
+    subjects: Vec<Part>,
 }
 
 /// The fields of a node or a client, which are empty if the scenario does not set them.
@@ -60,7 +63,21 @@ impl PictureForm {
             }
             _ => None,
         };
-        Some(PictureForm { rest, choice, rows: rows(session), caption, sizes: sizes(session) })
+        let (rows, sizes, subjects) = (rows(session), sizes(session), session.subject_parts());
+        Some(PictureForm { rest, choice, rows, caption, sizes, subjects })
+    }
+
+    /// False for a part that this cluster cannot have.
+    pub fn offers(&self, part: Part) -> bool {
+        part.check_available(&self.subjects).is_ok()
+    }
+
+    /// Adds or removes a part. A subject takes the place of the previous one.
+    pub fn set_part(&mut self, part: Part, is_drawn: bool) {
+        if is_drawn {
+            self.choice.parts.make_room_for(Parts::of(&[part]));
+        }
+        self.choice.parts.set(part, is_drawn);
     }
 
     /// The size of the cluster, if the form can change it. That would ruin a story, or a cluster whose nodes are listed.

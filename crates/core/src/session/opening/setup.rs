@@ -77,6 +77,9 @@ impl Session {
             Session::new(setup, text).map_err(|message| Diagnostic::invalid(message).on_line(1))?;
         given::check_invariants(session.world(), &given)?;
         let naming = naming::read(scenario, session.world().cluster())?;
+        for (line, statement) in scenario.statements() {
+            session.check_picture(statement).map_err(|error| error.on_line(line))?;
+        }
         Ok(Session { impossible_start, naming, ..session })
     }
 

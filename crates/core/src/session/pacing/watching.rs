@@ -145,7 +145,12 @@ pub fn skipped_in_what_if(session: &Session, from: u64, deciding: &[u64]) -> Vec
     };
 
     let (main, others) = deciding.split_first().unwrap_or((&last, &[]));
-    let glimpses = others.iter().chain([&last]).map(|step| lead_up(*step, GLIMPSE_MS, 0));
+
+    // A service's clients learn of the decision only afterward, as when a watch fires.
+    let has_clients = session.world().cluster().has_programs();
+    let noticed = moments.iter().find(|moment| has_clients && *moment > main);
+    let glimpses =
+        others.iter().chain(noticed).chain([&last]).map(|step| lead_up(*step, GLIMPSE_MS, 0));
     let kept = Vec::from_iter(glimpses.chain([lead_up(*main, DECIDING_MS, 1)]));
     all_except(session, from, &kept)
 }

@@ -4,7 +4,7 @@ mod conflict;
 mod order;
 mod reason;
 
-use crate::language::{lookup, tr};
+use crate::language::{displayed, lookup, tr};
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Operation, Reply, written};
 use crate::protocol::profile::Guarantee;
@@ -177,7 +177,8 @@ impl ClientHistory {
     /// The name of the client that made a call.
     pub(crate) fn client(&self, call: usize) -> String {
         let client = self.calls[call].client;
-        self.names.get(usize::from(client.0)).cloned().unwrap_or_else(|| client.to_string())
+        let typed = self.names.get(usize::from(client.0));
+        typed.cloned().unwrap_or_else(|| displayed(&client.to_string()))
     }
 
     /// A name that fits no other call, such as "c3's second get x → 1".

@@ -288,6 +288,11 @@ impl Move {
             Move::Cut(_) => tr!("You split the network").into(),
             Move::Heal(_) if self.is_one_link() => tr!("You healed a link").into(),
             Move::Heal(_) => tr!("You healed the network").into(),
+            Move::Request { client, command, .. }
+                if let Some([action, _]) = lock_labels(command) =>
+            {
+                tr!("You chose \"{action}\" for {client}", action = lookup(action), client)
+            }
             Move::Request { .. } => tr!("You sent a request").into(),
             Move::Propose { value, .. } => tr!("You proposed {value}", value),
             Move::Deliver(_) => tr!("You delivered a message").into(),

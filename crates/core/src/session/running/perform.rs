@@ -57,6 +57,7 @@ impl Session {
                 ))
             }
             Statement::Annotation(kind, text) if statement.place() != Place::SetUp => {
+                self.check_picture(statement)?;
                 self.context.history.annotate(*kind, text);
                 Ok(())
             }

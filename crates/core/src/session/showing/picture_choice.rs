@@ -3,15 +3,25 @@
 use crate::language::{NameScope, lookup};
 use crate::protocol::cluster::{ClientId, NodeSet};
 use crate::protocol::profile::{Picture, Workload};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};
-use crate::scenario::statement::AnnotationKind;
+use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::session::Session;
 use crate::session::resolving::resolve::client_of;
 
 /// The parts of a plain picture that a viewer has asked for. No author has chosen any, so it has all that a lesson teaches.
 const FOR_EXPLORING: Parts =
     Parts::PLAIN.and(Parts::of(&[Part::Terms, Part::Timers, Part::Heartbeats, Part::Count]));
+
+/// The ones of [`Part::SUBJECTS`] that a cluster can have, given the picture that its protocol or service declares.
+pub(crate) fn subject_parts(picture: Picture, has_kubernetes: bool) -> Vec<Part> {
+    match picture {
+        _ if has_kubernetes => vec![Part::Machines],
+        Picture::Store | Picture::Recipes => vec![Part::Locks, Part::Tree],
+        _ => Vec::new(),
+    }
+}
 
 impl Session {
     /// True if the scenario says anything about its picture, or the viewer wants the plain one.
@@ -83,12 +93,16 @@ impl Session {
     /// The ones of [`Part::SUBJECTS`] that this cluster's picture can have.
     #[doc(hidden)]
     pub fn subject_parts(&self) -> Vec<Part> {
-        if self.world().cluster().client(ClientId::KUBECTL).is_some() {
-            return vec![Part::Machines];
-        }
-        match self.world().protocol().profile().picture() {
-            Picture::Store | Picture::Recipes => vec![Part::Locks, Part::Tree],
-            _ => Vec::new(),
+        let has_kubernetes = self.world().cluster().client(ClientId::KUBECTL).is_some();
+        subject_parts(self.world().protocol().profile().picture(), has_kubernetes)
+    }
+
+    /// Fails for a `picture` line with a part that this cluster cannot have.
+    pub(in crate::session) fn check_picture(&self, line: &Statement) -> Result<(), Diagnostic> {
+        let choice = line.annotation(AnnotationKind::Picture).map(PictureChoice::parse);
+        match choice.and_then(|choice| choice.ok()?.parts.subject()) {
+            Some(part) => part.check_available(&self.subject_parts()).map_err(Diagnostic::invalid),
+            None => Ok(()),
         }
     }
 

@@ -4,6 +4,7 @@
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::written;
 use crate::scenario::picture_parts::Parts;
+use crate::services::recipe::Command;
 use crate::session::Session;
 use crate::sim::action::Action;
 
@@ -23,6 +24,8 @@ pub(crate) struct Reserved {
     pub absent: Vec<String>,
     /// Each set of variables that some stop has columns for.
     pub variables: Vec<Vec<String>>,
+    /// True if a client is ever told to use its lock.
+    pub uses_lock: bool,
 }
 
 impl Reserved {
@@ -35,6 +38,7 @@ impl Reserved {
                     if has_clients && self.clients.iter().all(|(known, _)| known != client) {
                         self.clients.push((*client, *to));
                     }
+                    self.uses_lock |= matches!(Command::of(operation), Some(Command::Use));
                     operation
                 }
                 Action::Propose { value, .. } => value,

@@ -87,6 +87,11 @@ fn program(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
     ]
 }
 
+/// A person or a box with this name, around the origin.
+pub(super) fn figure(plan: &Plan, caller: &Caller, name: &str, body: Bounds) -> Vec<Shape> {
+    if is_person(plan, caller) { person(plan, name, body) } else { program(plan, name, body) }
+}
+
 fn status(caller: &Caller) -> String {
     match caller.command.as_str() {
         "" => caller.outcome.clone(),
@@ -123,8 +128,7 @@ fn lines(plan: &Plan, caller: &Caller, room: i32) -> Vec<String> {
 fn shape(plan: &mut Plan, caller: &Caller, ClientPlace { body, status }: ClientPlace) -> Shape {
     let font = plan.font;
     let at = body.middle();
-    let draw = if is_person(plan, caller) { person } else { program };
-    let mut parts = draw(plan, &caller.name, body);
+    let mut parts = figure(plan, caller, &caller.name, body);
     plan.reserve(body);
 
     let lines = lines(plan, caller, status.width());

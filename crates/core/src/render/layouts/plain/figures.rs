@@ -2,7 +2,7 @@
 
 use super::plan::{Arrangement, GAP, Plan};
 use super::two_sides::has_values_below;
-use super::words::hue;
+use super::words::{Type, hue};
 use super::{entries, roles, variables};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::epoch::Epoch;
@@ -44,6 +44,9 @@ pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> V
             if roles::is_inside(plan, index) {
                 make_room_for_role(parts, plan.radius);
             }
+            if plan.arrangement == Arrangement::Bands {
+                fill_with_name(parts, plan.font);
+            }
         }
         all.push(figure);
         all.extend(badge(plan, index, node));
@@ -62,6 +65,15 @@ fn make_room_for_role(parts: &mut [Shape], radius: i32) {
             "name" => part.at.y.0 -= if has_icon { radius / 3 } else { radius * 3 / 10 },
             _ => {}
         }
+    }
+}
+
+/// A small node has no icon, so that its name can be as large as the other words.
+fn fill_with_name(parts: &mut Vec<Shape>, font: Type) {
+    parts.retain(|part| part.key != "ic");
+    for name in parts.iter_mut().filter(|part| part.key == "name") {
+        name.class = if font == Type::LARGE { "nm medium" } else { "nm small" }.to_string();
+        name.at.y.0 = font.size * 38 / 100;
     }
 }
 

@@ -45,6 +45,7 @@ impl<'a> Messages<'a> {
             let has_left = |it: &&MessageScene| {
                 it.sent < clock
                     || scene.shows(Part::Targets)
+                    || mark(plan, it).is_some()
                     || subject.is_some_and(|subject| subject.kind == it.kind)
             };
             for message in scene.messages.iter().filter(has_left) {
@@ -157,6 +158,11 @@ impl<'a> Messages<'a> {
     }
 }
 
+/// The sign that the picture's subject gives to a message that matters to it.
+fn mark(plan: &Plan, message: &MessageScene) -> Option<&'static str> {
+    (plan.subject?.mark)(plan, message)
+}
+
 fn is_cut(plan: &Plan, message: &MessageScene) -> bool {
     let (MessageEnd::Node(from), MessageEnd::Node(to)) = (&message.from, &message.to) else {
         return false;
@@ -173,7 +179,7 @@ fn is_routine(plan: &Plan, MessageScene { card, .. }: &MessageScene) -> bool {
 
 /// The route up to the token, which stays clear of both ends.
 fn crossed(plan: &Plan, message: &MessageScene, progress: i32) -> Option<Route> {
-    let route = Route::new(plan, &message.from, &message.to)?;
+    let route = Route::of_message(plan, message)?;
     let (start, end) = (route.start(), route.end());
     let distance = length(end.x.0 - start.x.0, end.y.0 - start.y.0).max(1);
     let margin = (radius(plan, message) * 1_000 / distance).clamp(10, 500);
@@ -192,9 +198,10 @@ fn token(plan: &Plan, message: &MessageScene, at: Point, ahead: Point) -> Shape 
 
     let Point { x: Length(x), y: Length(y) } = along(Point::default(), ahead, radius * 2 / 5);
     let is_rejection = message.card.verdict == Some(false);
-    let mark = match is_rejection {
-        true => "M-4-4 4 4M4-4-4 4".to_string(),
-        false => {
+    let mark = match mark(plan, message) {
+        Some(mark) => mark.to_string(),
+        None if is_rejection => "M-4-4 4 4M4-4-4 4".to_string(),
+        None => {
             let [one, other] = [1, -1].map(|s| Point::new(s * y - x / 2, -s * x - y / 2));
             format!("M{one}L{}L{other}", Point::new(x, y))
         }

@@ -1,7 +1,8 @@
-//! The places in a plain picture, and the choice among its three arrangements.
+//! The places in a plain picture, and the choice among its arrangements.
 
 use super::grid::Grid;
 use super::obstacle::Obstacle;
+use super::subjects::{self, Subject};
 use super::variables::Column;
 use super::walls::Walls;
 use super::words::{Type, named, reworded};
@@ -21,6 +22,12 @@ pub(super) const NARROW: u32 = 480;
 /// The width in pixels from which the type is large, if the height allows that too.
 const ROOMY: u32 = 860;
 
+/// The same for a subject, which needs no room for logs.
+const ROOMY_WITH_SUBJECT: u32 = 780;
+
+/// On a slide, which is read from afar, large type is worth a tighter subject.
+const ROOMY_ON_SLIDE: u32 = 620;
+
 /// The most characters of a name that stands inside its node.
 pub(super) const SHORT_NAME: usize = 6;
 
@@ -32,6 +39,8 @@ pub(super) enum Arrangement {
     Ring,
     Columns,
     Rows,
+    /// Horizontal bands, in which the servers are small. Only a subject has them.
+    Bands,
 }
 
 /// The places of a node's words outside it. In a ring, a role takes whatever place is free.
@@ -62,6 +71,8 @@ pub(super) struct Plan<'a> {
     pub contents: &'a PlainContents,
     pub frame: Frame,
     pub font: Type,
+    /// What is drawn in place of the logs and the clients.
+    pub subject: Option<&'static Subject>,
     /// The cluster's members, in the order in which they are drawn. While the picture is being arranged, these are all seats.
     pub members: Vec<usize>,
     /// The same with the members that only other stops draw. A server that is started later has an index beyond the scene's.
@@ -79,7 +90,7 @@ pub(super) struct Plan<'a> {
     pub has_names_outside: bool,
     /// True if the logs of a ring stand below its nodes.
     pub is_stacked: bool,
-    /// The part of a ring between its clients and its logs.
+    /// The part of a ring between its clients and its logs, or the band that has the servers.
     pub network: Bounds,
     pub radius: i32,
     /// These two have an element for each node of the scene, and for each later one.
@@ -109,7 +120,12 @@ pub(super) struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     pub fn new(scene: &'a Scene, frame: Frame) -> Plan<'a> {
-        let large = (frame.width >= ROOMY).then(|| Plan::arranged(scene, frame, Type::LARGE));
+        let roomy = match subjects::of(scene) {
+            Some(_) if scene.extras.is_on_slide => ROOMY_ON_SLIDE,
+            Some(_) => ROOMY_WITH_SUBJECT,
+            None => ROOMY,
+        };
+        let large = (frame.width >= roomy).then(|| Plan::arranged(scene, frame, Type::LARGE));
         large
             .filter(|plan| plan.height <= tenths(frame.height) && plan.obstacle.is_none())
             .unwrap_or_else(|| Plan::arranged(scene, frame, Type::SMALL))
@@ -117,18 +133,9 @@ impl<'a> Plan<'a> {
 
     fn arranged(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
         let mut plan = Plan::empty(scene, frame, font);
-        let has_groups = !plan.contents.groups.is_empty();
-        plan.obstacle =
-            if has_groups { columns::obstacle(&plan) } else { ring::arrange(&mut plan).err() };
-        if has_groups || plan.obstacle.is_some() {
-            // The first pass finds the height, and the second centers the picture.
-            let arrange = if plan.obstacle.is_none() { columns::arrange } else { rows::arrange };
-            let mut trial = Plan::empty(scene, frame, font);
-            plan.height = arrange(&mut trial, 0) + footer::height(&plan);
-            plan.natural_height = plan.height;
-            let top = (tenths(frame.height) - plan.height).max(0) / 2;
-            let bottom = arrange(&mut plan, top);
-            plan.footer = Bounds { top: bottom, bottom: top + plan.height, ..plan.footer };
+        match plan.subject {
+            Some(subject) => (subject.arrange)(&mut plan),
+            None => plan.arrange_with_logs(),
         }
         plan.walls = Walls::of(&plan);
 
@@ -170,6 +177,25 @@ impl<'a> Plan<'a> {
         plan
     }
 
+    /// Chooses a ring or columns, and falls back to rows.
+    fn arrange_with_logs(&mut self) {
+        let has_groups = !self.contents.groups.is_empty();
+        self.obstacle =
+            if has_groups { columns::obstacle(self) } else { ring::arrange(self).err() };
+        if !has_groups && self.obstacle.is_none() {
+            return;
+        }
+
+        // The first pass finds the height, and the second centers the picture.
+        let arrange = if self.obstacle.is_none() { columns::arrange } else { rows::arrange };
+        let mut trial = Plan::empty(self.scene, self.frame, self.font);
+        self.height = arrange(&mut trial, 0) + footer::height(self);
+        self.natural_height = self.height;
+        let top = (tenths(self.frame.height) - self.height).max(0) / 2;
+        let bottom = arrange(self, top);
+        self.footer = Bounds { top: bottom, bottom: top + self.height, ..self.footer };
+    }
+
     fn empty(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
         let (settings, contents) = (&scene.extras.settings, &scene.extras.contents);
         let mut members =
@@ -195,6 +221,7 @@ impl<'a> Plan<'a> {
             contents,
             frame,
             font,
+            subject: subjects::of(scene),
             seats: members.clone(),
             members,
             callers: callers.collect(),

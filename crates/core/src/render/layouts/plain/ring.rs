@@ -161,18 +161,19 @@ fn place_polygon(plan: &mut Plan, network: Bounds) -> Option<Polygon> {
     let gap = if column > 0 { (spare * 2 / 3).clamp(least_gap, CLIENT_LINK_MAX) } else { 0 };
     let left = network.left + (spare - gap) / 2;
     polygon::place(plan, &polygon, left + column + gap);
-    place_clients(plan, Bounds { left, right: left + column, ..network });
+    let pitch = clients::column_height(plan);
+    place_clients(plan, Bounds { left, right: left + column, ..network }, pitch);
     plan.network = Bounds { left: if column > 0 { left + column } else { 20 }, ..network };
     Some(polygon)
 }
 
 /// The clients share a column. Each stands as nearly level with its node as the others allow, so that their lines seldom cross.
-fn place_clients(plan: &mut Plan, column: Bounds) {
+pub(super) fn place_clients(plan: &mut Plan, column: Bounds, pitch: i32) {
     let level = |index: usize| plan.places.get(plan.callers[index].home).map_or(0, |node| node.y.0);
     let mut order = Vec::from_iter(0..plan.callers.len());
     sort_by_number(&mut order, |index| level(*index).unsigned_abs().into());
 
-    let (pitch, body_height) = (clients::column_height(plan), clients::height(plan));
+    let body_height = clients::height(plan);
     let mut places = vec![ClientPlace::default(); order.len()];
     let mut free = column.top + GAP / 2;
     for (rank, index) in order.iter().enumerate() {

@@ -30,7 +30,9 @@ pub(super) fn shapes(plan: &mut Plan) -> Vec<Shape> {
     for index in plan.members.clone() {
         let mut parts = if plan.has_long_name(index) { name(plan, index) } else { Vec::new() };
         let mut class = "role-label".to_string();
-        if plan.arrangement != Arrangement::Ring {
+        if plan.subject.is_some() {
+            // A subject's servers show their roles only by their shapes.
+        } else if plan.arrangement != Arrangement::Ring {
             parts.extend(at_its_place(plan, index));
         } else if let Some(text) = inside(plan, index) {
             let at = plan.places[index];
@@ -161,6 +163,7 @@ pub(super) fn is_inside(plan: &Plan, index: usize) -> bool {
 /// The role, if it fits into its node. A remark stands outside, because it must be noticed.
 fn inside(plan: &Plan, index: usize) -> Option<String> {
     if plan.arrangement != Arrangement::Ring
+        || plan.subject.is_some()
         || plan.radius < ROLE_INSIDE
         || remark(plan, index).is_some()
     {

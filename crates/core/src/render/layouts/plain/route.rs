@@ -3,11 +3,11 @@
 use super::plan::{Arrangement, GAP, Plan};
 use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::{Form, Point};
-use crate::session::showing::scene::MessageEnd;
+use crate::session::showing::scene::{MessageEnd, MessageScene};
 
 /// A cubic Bézier curve.
 #[derive(Clone, Copy)]
-pub(super) struct Route([Point; 4]);
+pub(super) struct Route(pub [Point; 4]);
 
 fn between(from: Point, to: Point, thousandths: i32) -> Point {
     let share = |a: i32, b: i32| a + (b - a) * thousandths / 1_000;
@@ -21,6 +21,9 @@ impl Route {
             return None;
         }
         let ends = [plan.bounds(from)?, plan.bounds(to)?];
+        if plan.arrangement == Arrangement::Bands {
+            return (plan.subject?.route)(plan, [from, to], None);
+        }
         let ranks = [plan.rank(from), plan.rank(to)];
         let [one, other] = ends.map(Bounds::middle);
 
@@ -51,9 +54,22 @@ impl Route {
             _ => {
                 let [start, end] = [(ends[0], other), (ends[1], one)]
                     .map(|(node, toward)| along(node.middle(), toward, node.width() / 2 + 10));
-                Route([start, between(start, end, 333), between(start, end, 667), end])
+                Route::straight(start, end)
             }
         })
+    }
+
+    /// The route of a message, which in bands can depend on its kind.
+    pub fn of_message(plan: &Plan, message: &MessageScene) -> Option<Route> {
+        let MessageScene { from, to, .. } = message;
+        match plan.arrangement {
+            Arrangement::Bands => (plan.subject?.route)(plan, [from, to], Some(message)),
+            _ => Route::new(plan, from, to),
+        }
+    }
+
+    pub fn straight(start: Point, end: Point) -> Route {
+        Route([start, between(start, end, 333), between(start, end, 667), end])
     }
 
     /// The route from a client to a node of a ring. It bends around the other nodes, at which it would seem to end.
@@ -77,7 +93,7 @@ impl Route {
         [0, -1, 1, -2, 2, -3, 3].map(bent).into_iter().min_by_key(intrusion).unwrap_or(bent(0))
     }
 
-    fn reversed(mut self) -> Route {
+    pub fn reversed(mut self) -> Route {
         self.0.reverse();
         self
     }

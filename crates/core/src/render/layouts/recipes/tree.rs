@@ -23,9 +23,9 @@ pub(super) fn own_node(scene: &Scene, node: &Node, area: Bounds, pen: &mut Pen) 
     let mut parts = Pen::default();
     parts.rect("c", (area.left, area.top + 10), (area.width(), area.height() - 20), 50);
     if node.note.is_empty() {
-        parts.centred("v name", x, y + 40, &squeezed(&node.name, room));
+        parts.centred("v name", x, y + 40, &Font::VALUE.squeeze(&node.name, room));
     } else {
-        parts.centred("v name", x, y - 20, &squeezed(&node.name, room));
+        parts.centred("v name", x, y - 20, &Font::VALUE.squeeze(&node.name, room));
         parts.centred("v", x, y + 110, &Font::VALUE.fit(&node.note, room));
     }
     pen.group(&class(scene, node), parts, None, "");
@@ -36,15 +36,6 @@ fn class(scene: &Scene, node: &Node) -> String {
         0 => "cell gone t0".to_string(),
         epoch => format!("cell ok {}", scene.hue(epoch.into())),
     }
-}
-
-/// Shortens a name by removing its middle if necessary, because the names in a queue differ at their ends.
-fn squeezed(name: &str, width: i32) -> String {
-    if Font::VALUE.width(name) <= width {
-        return name.to_string();
-    }
-    let end = name.char_indices().nth_back(1).map_or(name, |(index, _)| &name[index..]);
-    Font::VALUE.fit(name, width - Font::VALUE.width(end)) + end
 }
 
 /// Draws one path from the root to a leaf, or only its end if it is too long.
@@ -66,7 +57,7 @@ pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
         if place > 0 {
             pen.path("twig", x, y + 120, "M0 0h-8");
         }
-        let name = squeezed(&node.name, right - x - 160 - flag_room(node));
+        let name = Font::VALUE.squeeze(&node.name, right - x - 160 - flag_room(node));
         let mut parts = Pen::default();
         let width = Font::VALUE.width(&name) + 140;
         parts.rect("c", (x, y), (width, 230), 50);
