@@ -515,6 +515,20 @@ fn lessons_are_done_by_keys_or_with_a_finger_in_turn() {
 }
 
 #[test]
+fn the_lessons_on_locks_keys_and_pods_are_done_by_keys_and_with_a_finger() {
+    let ids = [
+        "etcd-kubernetes",
+        "etcd-watches-leases",
+        "zookeeper-recipes",
+        "zookeeper-fencing",
+        "zookeeper-stale-reads",
+    ];
+    for learner in [Learner::Typing, Learner::Tapping] {
+        learn(&ids.map(lesson), &[learner]);
+    }
+}
+
+#[test]
 #[ignore = "takes minutes: cargo xtask test --only course"]
 fn the_course_is_done_by_keys_alone() {
     learn(&course(), &[Learner::Typing]);

@@ -58,13 +58,14 @@ fn a_lost_condition_needs_no_reason() {
 
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
-fn resuming_c1_before_c2_has_written_is_explained() {
+fn resuming_ann_before_ben_has_written_is_explained() {
     let (mut player, mut session) = built_in("zookeeper-fencing", 4);
+    player.go_on(&mut session).unwrap();
     let moves = "set fencing on\nresume c1\nrun until resource.writes = [c1]";
     assert_eq!(lost_after(&mut player, &mut session, moves), None);
 
     player.review(&session, None, false);
-    assert!(plain(&player.setback().unwrap().reason).contains("c2 must write first"));
+    assert!(plain(&player.setback().unwrap().reason).contains("Ben must write first"));
 }
 
 /// The parts that have a goal with a `lost` condition.

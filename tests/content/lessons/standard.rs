@@ -44,7 +44,7 @@ fn read(lesson: &Lesson, mut look: impl FnMut(&Reading, &Session)) {
 
 #[test]
 fn the_reader_acts_within_three_stops_and_then_at_least_at_every_fifth() {
-    assert_eq!(with_captions().count(), 16);
+    assert_eq!(with_captions().count(), 21);
     for lesson in with_captions() {
         let mut are_active = Vec::new();
         read(lesson, |reading, session| {

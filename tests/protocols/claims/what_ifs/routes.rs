@@ -160,7 +160,7 @@ fn a_lock_passes_on_when_its_holders_session_expires() {
     check(
         Stop::of_scenario(queue),
         &["pause c1"],
-        &["c2 holds the lock.", "c1 still believes that it holds the lock."],
+        &["c2 holds the lock.", "c1 has not noticed, and still acts as the lock's holder."],
     );
     check(
         Stop::of_scenario(queue),
@@ -170,13 +170,13 @@ fn a_lock_passes_on_when_its_holders_session_expires() {
     check(
         Stop::of_lesson("zookeeper-recipes", 2, ""),
         &["isolate c1"],
-        &["c2 finds no instance", "c1's session has expired"],
+        &["Ben finds no instance", "Ann's session has expired"],
     );
 }
 
 #[test]
 fn kubernetes_replaces_the_pod_of_a_failed_machine_after_its_own_timer() {
-    let stop = || Stop::of_lesson("etcd-kubernetes", 4, "");
+    let stop = || Stop::of_lesson("etcd-kubernetes", 4, "B is down");
     let played = play(stop(), &["crash n1"]);
     assert!(
         played.text().starts_with("Both pods run on n2. n1 did not come back in time"),
@@ -228,7 +228,8 @@ fn a_follower_rejects_a_write() {
 
 #[test]
 fn a_restart_that_restores_the_majority_says_so_and_names_only_the_node_that_returns() {
-    let text = play(Stop::of_lesson("etcd-kubernetes", 3, ""), &["crash B", "restart D"]).text();
+    let stop = Stop::of_lesson("etcd-kubernetes", 3, "Two of etcd's five");
+    let text = play(stop, &["crash B", "restart D"]).text();
     assert!(
         text.starts_with("The cluster has a majority again") && !text.contains("C is back"),
         "{text}"
@@ -246,15 +247,23 @@ fn a_write_that_was_just_confirmed_survives_its_leader() {
 
 #[test]
 fn an_error_does_not_hide_whether_a_services_write_is_committed() {
-    let race = || Stop::of_lesson("etcd-watches-leases", 1, "");
+    let race = || Stop::of_lesson("etcd-watches-leases", 1, "Both transactions arrived");
     check(
         race(),
         &["crash A"],
-        &["c1's write is committed, although c1 sees only", "c2's write is not committed"],
+        &[
+            "The value of /owner is Ann.",
+            "Ann's write is committed, although Ann sees only",
+            "Ben's write is not committed",
+        ],
     );
-    check(race(), &["isolate A"], &["c1's write is not committed", "c2's write is not committed"]);
     check(
-        Stop::of_lesson("etcd-kubernetes", 1, ""),
+        race(),
+        &["isolate A"],
+        &["Ann's write is not committed", "Ben's write is not committed"],
+    );
+    check(
+        Stop::of_lesson("etcd-kubernetes", 1, "Only A has"),
         &["crash api1"],
         &["etcd has stored the Deployment, but no pod is running."],
     );
@@ -268,7 +277,7 @@ fn the_node_that_the_reader_has_touched_comes_before_what_has_not_changed() {
         &["P2 learns the decision, and commits."],
     );
     check(
-        Stop::of_lesson("etcd-watches-leases", 2, ""),
+        Stop::of_lesson("etcd-watches-leases", 2, "B is cut off"),
         &["timeout C"],
         &["C times out, but is not elected.", "still hear from A"],
     );
@@ -288,10 +297,11 @@ fn a_dropped_message_is_sent_again_or_breaks_a_connection() {
 #[test]
 fn a_client_that_returns_too_late_has_lost_its_place_in_the_queue() {
     let phrases = [
-        "c2 has lost its session, so it has to queue for the lock again.",
-        "c1 still holds the lock.",
+        "Ben's session has expired, so Ben has to queue for the lock again.",
+        "Ann still holds the lock.",
     ];
-    check(Stop::of_lesson("zookeeper-fencing", 1, ""), &["isolate c2", "heal c2-*"], &phrases);
+    let stop = Stop::of_lesson("zookeeper-fencing", 1, "Ben waits");
+    check(stop, &["isolate c2", "heal c2-*"], &phrases);
 }
 
 #[test]
@@ -334,11 +344,11 @@ fn a_services_client_is_not_said_to_have_more_than_it_has() {
     check(
         discovery,
         &["crash A", "crash B"],
-        &["ZooKeeper can decide nothing new", "c2 is disconnected"],
+        &["ZooKeeper can decide nothing new", "Ben is disconnected"],
     );
 
     let owner = Stop::of_scenario("cluster etcd 3; run 1s; request put /owner c1; run 100ms");
-    check(owner, &["crash c1"], &["What c1 has written stays"]);
+    check(owner, &["crash c1"], &["The value of /owner is still c1.", "What c1 has written stays"]);
 }
 
 #[test]
@@ -346,4 +356,27 @@ fn a_timeout_that_the_storys_slow_messages_have_caused_names_them() {
     let stop = super::stops_of_part(&super::lessons_named("paxos-two-phases").next().unwrap(), 0)
         .remove(1);
     check(stop, &["drop P1->A1"], &["\"ann\" is chosen.", "The messages to A4 and A5 were slow"]);
+}
+
+#[test]
+fn in_the_lessons_on_locks_keys_and_pods_the_answer_is_about_those() {
+    let cases: [(&str, usize, &str, &[&str], &str); 8] = [
+        ("zookeeper-fencing", 1, "Ben waits", &["crash c1", "pause c1", "crash C"], "the lock"),
+        ("zookeeper-fencing", 3, "", &["isolate c1", "crash c2", "crash A; crash B"], "the lock"),
+        ("zookeeper-recipes", 5, "", &["crash c1", "isolate c2", "recipe c1 release"], "the lock"),
+        ("zookeeper-recipes", 1, "", &["crash C", "isolate A"], "/config/database_url"),
+        ("zookeeper-stale-reads", 2, "", &["crash C", "isolate B"], "/config"),
+        ("etcd-watches-leases", 1, "Ann owns the key", &["crash B", "isolate A"], "/owner"),
+        ("etcd-kubernetes", 3, "", &["crash A", "crash n1", "crash api1"], "pod"),
+        ("etcd-kubernetes", 4, "", &["crash B; crash C", "crash s1"], "pod"),
+    ];
+    for (lesson, part, headline, moves, subject) in cases {
+        for line in moves {
+            let text = play(Stop::of_lesson(lesson, part, headline), &[line]).text();
+            assert!(
+                text.contains(subject) && !text.contains("told"),
+                "{lesson}/{part}, {line}: {text}"
+            );
+        }
+    }
 }
