@@ -18,10 +18,10 @@ use crate::page::Page;
 use crate::site::{self, files};
 
 const LAB: f64 = 652.0;
-const EMBED: f64 = 851.0;
-const PLAIN_FIGURE: f64 = 894.0;
+const EMBED: f64 = 855.0;
+const PLAIN_FIGURE: f64 = 902.0;
 const SERVICE_LAB: f64 = 822.0;
-const LESSON: f64 = 1032.0;
+const LESSON: f64 = 1050.0;
 const WRITE_A_NODE: f64 = 1222.0;
 const FONTS: f64 = 60.0;
 
