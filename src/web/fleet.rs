@@ -11,11 +11,13 @@ mod gauge;
 mod layout;
 mod page;
 mod panel;
+mod plain;
 mod runs;
 mod squares;
 mod views;
 
 pub use page::FleetPage;
+pub use plain::icon_of;
 pub use runs::refusal;
 
 use super::browser::lazy::lazy;
@@ -24,7 +26,8 @@ use super::player::player;
 use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
-pub const STYLE: &str = style_sheets!("fleet.css", "fleet-pictures.css", "editor.css");
+pub const STYLE: &str =
+    style_sheets!("fleet.css", "fleet-pictures.css", "editor.css", "bubble.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, fleet_after_scenarios, STYLE, alone);
 

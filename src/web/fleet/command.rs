@@ -9,6 +9,8 @@ commands! {
         Select(range: String) = "range",
         /// Opens the selected range in the Raft lab.
         OpenRange = "open",
+        /// Opens a range in the Raft lab without selecting it.
+        Inspect(range: String) = "inspect",
         /// Switches the timeline between the whole run and a part of it.
         WholeRun = "whole",
         /// Shows or hides the panel that compares heartbeat strategies.

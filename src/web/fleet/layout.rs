@@ -28,6 +28,10 @@ const BALANCE: &str = "M4 6h16M4 12h9M4 18h13";
 impl FleetPage {
     pub(super) fn whole(&self) -> Html {
         let Some(moment) = self.moment() else { return self.placeholder() };
+        if let Some(stage) = self.is_in_lesson.then(|| self.plain_stage(&moment)).flatten() {
+            return html! { <>{ stage }{ self.progress() }</> };
+        }
+
         let (headline, why) = moment.claim();
         html! {
             <>
@@ -55,6 +59,10 @@ impl FleetPage {
         let Some(moment) = self.moment() else {
             return html! { <div class="fleet">{ self.placeholder() }</div> };
         };
+        if let Some(stage) = self.plain_stage(&moment) {
+            return html! { <div class="fleet">{ text }{ stage }{ self.progress() }</div> };
+        }
+
         html! {
             <div class="fleet">
                 { text }
@@ -90,7 +98,7 @@ impl FleetPage {
     }
 
     /// The switch between the views.
-    pub fn tabs(&self) -> Html {
+    fn tabs(&self) -> Html {
         let tab = |view: View, data, name| {
             view_tab(Command::View(view.word().to_string()).into(), data, name, view == self.view)
         };
@@ -144,7 +152,7 @@ impl FleetPage {
                     else if let Some(reached) = self.clock.reached { { tr!("only {speed} (no steps skipped)", speed = times(reached)) } }
                 </span>
                 <span class="grow" />
-                if !self.is_in_lesson && self.view == View::Stores {
+                if self.view == View::Stores {
                     <button type="button" class="btn quiet" aria-pressed={self.shows_heartbeats.to_string()} data-do={Command::Heartbeats}>{ tr!("Heartbeats") }</button>
                 }
                 { button("btn quiet wide", if self.clock.shows_whole { tr!("Show 16 s") } else { tr!("Show whole run") }, Command::WholeRun) }

@@ -3,6 +3,7 @@
 use super::address::{self, Wanted};
 use super::clock::Clock;
 use super::command::Command;
+use super::plain::HandsOn;
 use super::runs::{Branch, Purpose, refusal};
 use super::views::{Drawn, View};
 use crate::web::action::{Commands, Sheet, UiAction};
@@ -41,6 +42,7 @@ pub struct FleetPage {
     pub(super) is_in_lesson: bool,
     /// The range that its text is about, whose replicas are marked.
     pub story_range: Option<RangeId>,
+    pub hands_on: HandsOn,
     /// The built-in scenario that is shown, as long as the reader has not acted on it.
     pub(super) preset: Option<String>,
     /// The built-in scenario that the reader has left by acting on it, and the time of that action.
@@ -77,6 +79,7 @@ impl FleetPage {
             loading: None,
             is_in_lesson: false,
             story_range: None,
+            hands_on: HandsOn::default(),
             preset: None,
             departure: None,
             branches: Vec::new(),
@@ -135,6 +138,11 @@ impl FleetPage {
             }
             Command::OpenRange if self.loading.is_none() => self.open_selected(),
             Command::OpenRange => {}
+            Command::Inspect(name) => {
+                self.selected = RangeId::parse(&name);
+                self.command(Command::OpenRange);
+                self.selected = None;
+            }
             Command::Heartbeats => self.shows_heartbeats ^= true,
             Command::WholeRun => self.clock.shows_whole ^= true,
             Command::Switch(branch) => self.switch(branch),
@@ -173,9 +181,19 @@ impl FleetPage {
         (self.past, self.drawn) = (None, Drawn::default());
     }
 
+    /// Closes the bubble, and the panel of a range.
+    pub fn close_details(&mut self) {
+        (self.hands_on.touched, self.selected) = (None, None);
+    }
+
     /// True while another run is being simulated to replace this one.
     pub fn is_loading(&self) -> bool {
         self.loading.is_some()
+    }
+
+    /// The width of the page in pixels, or 0 until it has been measured. A lesson has no timeline to take it from.
+    pub(super) fn width(&self) -> u32 {
+        if self.is_in_lesson { self.floor.size.width } else { self.curve.size.width }
     }
 
     fn is_simulating(&self) -> bool {
@@ -264,6 +282,7 @@ impl Playable for FleetPage {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         match action {
+            _ if self.point(&action) => {}
             UiAction::Close => self.selected = None,
             UiAction::NextView => self.view = View::ALL[(self.view as usize + 1) % View::ALL.len()],
             _ if let Some(command) = Command::of(&action) => self.command(command),
@@ -272,7 +291,10 @@ impl Playable for FleetPage {
             }
             UiAction::Text(text) => self.load(&text, Purpose::Show(Wanted::default())),
             _ if self.loading.is_some() => {}
-            UiAction::Statement(lines) => return self.act(&lines),
+            UiAction::Statement(lines) => {
+                self.hands_on.touched = None;
+                return self.act(&lines);
+            }
             action => {
                 self.session.iter_mut().for_each(|session| self.clock.apply(session, &action))
             }
@@ -288,6 +310,14 @@ impl Playable for FleetPage {
 
     fn layout(&self) -> Layout {
         if self.is_in_lesson { Layout::Whole } else { Layout::Figure }
+    }
+
+    fn has_dock(&self) -> bool {
+        !self.is_in_lesson
+    }
+
+    fn has_targets(&self) -> bool {
+        true
     }
 
     fn is_busy(&self) -> bool {
@@ -321,15 +351,20 @@ impl Playable for FleetPage {
         }
         let mut drawn = std::mem::take(&mut self.drawn);
         if let Some(moment) = self.moment() {
-            drawn.follow(&moment, self.view, self.selected, self.curve.size.width);
+            drawn.follow(&moment, self.view, self.selected, self.width());
         }
         self.drawn = drawn;
+    }
+
+    fn after_render(&mut self) {
+        self.pin();
     }
 
     fn measure(&mut self) -> bool {
         let is_dark = browser::is_dark();
         let has_changed = self.curve.measure()
             | self.floor.measure()
+            | self.hands_on.stage.measure()
             | (std::mem::replace(&mut self.is_dark, is_dark) != is_dark);
         self.looks += u32::from(has_changed);
         has_changed

@@ -203,7 +203,7 @@ impl FleetPage {
         self.departure = self.preset.take().map(|name| (name, at)).or(earlier);
     }
 
-    pub(super) fn show(&mut self, mut session: FleetSession) {
+    pub fn show(&mut self, mut session: FleetSession) {
         session.left_at =
             self.departure.as_ref().filter(|_| self.preset.is_none()).map(|(_, at)| *at);
         self.clock.begin(&session);
@@ -300,7 +300,7 @@ impl FleetPage {
                     }
                 }
                 Some(address) => go(&address),
-                None if opens_beside => handle.notify(tr!("This range's history is too long to fit in a link. Click the Open full page button, and then open the range from that page.")),
+                None if opens_beside => handle.notify(tr!("This range's history is too long to fit in a link. Click Open in lab, and then open the range from that page.")),
                 // The lab gets the run directly. After a reload, its address leads here to rebuild the run.
                 None => {
                     let reopen = |from: String| {

@@ -13,6 +13,7 @@ use quorarium_core::fleet::{SECOND, StoreId, store_name};
 use quorarium_core::language::tr;
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::protocol::value::grouped;
+use quorarium_core::render::fleet::actions::Action;
 use quorarium_core::render::fleet::{Moment, Square, counted, range, seconds, state};
 use quorarium_core::scenario::word::worded;
 use quorarium_core::session::sources::source_name;
@@ -142,7 +143,7 @@ impl FleetPage {
                 <section class="store" aria-label={name.clone()}>
                     <div class="name">
                         <b>{ &name }</b>
-                        { faults(moment, &name, status) }
+                        { faults(moment, &name, status, &self.hands_on.invited) }
                         if status.health == Health::Up {
                             <span class="has"><b>{ grouped(count.into()) }</b>{ " " }{ if count == 1 && !shows_requests { tr!("leader") } else { measure.noun } }</span>
                         }
@@ -171,7 +172,7 @@ impl FleetPage {
                         <span><i class="marked" />{ tr!("replica of {range}", range) }</span>
                     }
                     <span class="fair">{ tr!("fair share: {count}", count = grouped(measure.fair.into())) }</span>
-                    if end - start < moment.seen.ranges.len() && self.curve.size.width > 0 {
+                    if end - start < moment.seen.ranges.len() && self.width() > 0 {
                         <b class="fewer">{ tr!("Only r{first} to r{end} fit on this screen. All {ranges} are still simulated and counted.", first = start + 1, end, ranges = counted(tally.ranges, "range")) }</b>
                     }
                 </p>
@@ -241,16 +242,22 @@ impl FleetPage {
 }
 
 /// A store's health and its fault buttons. The first button is always the same element, so that it keeps the focus.
-fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreStatus) -> Html {
+fn faults(moment: &Moment, name: &str, status: StoreStatus, invited: &[Action]) -> Html {
+    let StoreStatus { health, since, .. } = status;
     let (data, says, statement) = match health {
         Health::Up => (icon::POWER, tr!("Crash"), format!("crash {name}")),
         Health::Down => (icon::RESET, tr!("Restart"), format!("restart {name}")),
         Health::Paused => (icon::PLAY, tr!("Resume"), format!("resume {name}")),
         Health::CutOff => (icon::LINK, tr!("Heal"), format!("heal {name}-*")),
     };
+    let class = match health {
+        _ if invited.first().is_some_and(|action| action.is(&statement)) => "btn pri",
+        Health::Up => "btn quiet",
+        _ => "btn",
+    };
     html! {
         <>
-            <button type="button" class={if health == Health::Up { "btn quiet" } else { "btn" }} aria-label={format!("{says} {name}")} data-do={format!("do {statement}")}>
+            <button type="button" {class} aria-label={format!("{says} {name}")} data-do={format!("do {statement}")}>
                 { icon::icon(data) }<span>{ says }</span>
             </button>
             if health == Health::Up {

@@ -2,7 +2,6 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
-use crate::web::lab::view::tags::icon_of;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::lesson::passage::Kind;
@@ -48,7 +47,7 @@ impl LessonPart {
         let invited = run.invited.filter(|_| !scrolls && !self.awaits_result(run.is_replaying));
         let (label, command) = match reading.passage().kind {
             _ if scrolls => (tr!("Continue"), LessonCommand::Continue),
-            _ if let Some(invited) = invited => (&*invited.label, LessonCommand::Continue),
+            _ if let Some((label, _)) = invited => (label, LessonCommand::Continue),
             _ if reading.is_in_what_if() => (tr!("Back to the story"), LessonCommand::Continue),
             _ if reading.has_open_goal() && run.is_replaying => {
                 (tr!("Skip to the result"), LessonCommand::Continue)
@@ -62,9 +61,8 @@ impl LessonPart {
             _ if is_end => (tr!("Next"), LessonCommand::NextPart),
             _ => (tr!("Continue"), LessonCommand::Continue),
         };
-        let leading_icon = invited
-            .map(|invited| icon_of(&invited.action))
-            .or(reading.is_in_what_if().then_some(icon::RETURN));
+        let leading_icon =
+            invited.map(|(_, data)| data).or(reading.is_in_what_if().then_some(icon::RETURN));
         html! {
             <button type="button" class={classes!("btn", "lead-on", (!reading.has_open_goal()).then_some("pri"), scrolls.then_some("scrolls"))}
                 data-do={command} aria-describedby="caption" title={is_end.then(|| tr!("Next: {title}", title = self.next().1))}>

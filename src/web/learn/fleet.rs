@@ -2,12 +2,13 @@
 
 use super::experiment::experiment;
 use super::narrative::Medium;
-use super::part::{LessonPart, RunState, button};
+use super::part::{CONTINUE, LessonPart, RunState, button};
 use super::score::Grader;
 use crate::web::action::{Commands, LessonCommand, UiAction};
-use crate::web::browser::lazy::lazy;
-use crate::web::fleet::{self, FleetPage, refusal};
+use crate::web::browser::{self, lazy::lazy};
+use crate::web::fleet::{self, FleetPage, icon_of, refusal};
 use crate::web::keys::Key;
+use crate::web::lab::state::excursion::what_if::WhatIfWords;
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Page;
 use crate::web::player::{Caption, Playable, built_around, player};
@@ -20,9 +21,12 @@ use quorarium_core::lesson::solution::Solution;
 use quorarium_core::link::Query;
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::fleet::actions::{self, Action};
 use quorarium_core::render::fleet::{Moment, still};
 use quorarium_core::render::still::COLUMN;
 use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::scenario::parse::parse_line;
+use quorarium_core::session::Simulation;
 use quorarium_core::session::consequences::rules_off_label;
 use quorarium_core::session::fleet::FleetSession;
 use std::rc::Rc;
@@ -80,7 +84,7 @@ impl FleetLesson {
             }
             LessonCommand::Continue => return self.step(true, false),
             LessonCommand::Back => return self.step(false, false),
-            LessonCommand::Replay => part.reading.origin().map(|origin| origin.position),
+            LessonCommand::Replay => self.movement().map(|from| from.0),
             LessonCommand::Restart => {
                 let run = part.reading.restart();
                 self.arrive(run);
@@ -98,19 +102,106 @@ impl FleetLesson {
             }
             command => part.command(command, session),
         };
-        from.into_iter().for_each(|from| self.page.replay_from(Micros(from)));
+        if let Some(from) = from {
+            self.page.close_details();
+            self.page.replay_from(Micros(from));
+        }
         Ok(())
+    }
+
+    /// Plays an action of the reader's: the move of the story, an attempt at a goal, or else a what-if.
+    fn act(&mut self, line: &str) -> Result<(), String> {
+        if self.page.hands_on.invited.first().is_some_and(|action| action.is(line)) {
+            self.page.apply(UiAction::End)?;
+            return self.step(true, false);
+        }
+
+        let Some(session) = &mut self.page.session else { return Ok(()) };
+        let (before, from) = (session.point(), session.fleet().now());
+        let done = parse_line(line)
+            .and_then(|all| all.iter().try_for_each(|statement| session.try_out(statement)));
+
+        if session.point() != before {
+            let part = &mut self.part;
+            if !part.reading.is_acting() {
+                part.reading.follow_action();
+            }
+            part.turned(true);
+            part.to_focus = browser::is_document_focused().then_some(CONTINUE);
+            self.page.close_details();
+            self.page.replay_from(from);
+        }
+        done.map_err(|error| refusal(&error.message))
+    }
+
+    /// The last action of the what-if, with its time.
+    fn tried(&self) -> Option<(Micros, String)> {
+        let (reading, (at, statement)) =
+            (&self.part.reading, self.page.session.as_ref()?.last_move()?);
+        let is_readers = reading.is_in_what_if() && at.0 >= reading.player.stop();
+        is_readers.then(|| (at, statement.to_string()))
+    }
+
+    /// The time from which Replay plays.
+    fn movement(&self) -> Option<Micros> {
+        let (session, reading) = (self.page.session.as_ref()?, &self.part.reading);
+        let origin = reading.origin().filter(|_| !reading.player.has_strayed(session));
+        let from = self.tried().map(|(at, _)| at).or(origin.map(|origin| Micros(origin.position)));
+        from.filter(|from| *from < session.fleet().now())
+    }
+
+    /// Takes back the last action of a what-if, or else all of them.
+    fn leave_what_if(&mut self, is_whole: bool) -> Result<(), String> {
+        let stop = self.part.reading.player.stop();
+        let has_earlier = !is_whole && self.tried().is_some_and(|(at, _)| at.0 > stop);
+        let Some(session) = &mut self.page.session else { return Ok(()) };
+        let run = match has_earlier {
+            true => session.undo().map(|()| None).map_err(|error| refusal(&error.message))?,
+            false => self.part.reading.return_to_story(session),
+        };
+
+        let end = run.as_ref().unwrap_or(session).fleet().now();
+        self.arrive(run);
+        self.page.replay_from(end);
+        Ok(())
+    }
+
+    fn what_if(&self) -> Option<WhatIfWords> {
+        let (session, (at, statement)) = (self.page.session.as_ref()?, self.tried()?);
+        let moment = Moment::new(session, session.fleet().now());
+        let told = format!("{}.", Action::of(&moment, &statement).told);
+
+        let is_final = !self.page.clock.is_replaying();
+        let (headline, line) = match is_final {
+            true => {
+                let (headline, why) = moment.outcome(at);
+                (headline, format!("{told} {why}"))
+            }
+            false => (told, String::new()),
+        };
+        Some(WhatIfWords { headline, line, elapsed: String::new(), is_final })
     }
 
     /// Goes to the next or the previous passage.
     fn step(&mut self, is_forward: bool, is_presenting: bool) -> Result<(), String> {
         let part = &mut self.part;
+        if part.reading.is_in_what_if() {
+            return self.leave_what_if(is_forward);
+        }
         if is_forward && part.awaits_result(self.page.clock.is_replaying()) {
             return self.page.apply(UiAction::End);
         }
+        if is_forward && part.reading.has_open_goal() {
+            return Ok(());
+        }
 
         let reading = &mut part.reading;
-        let index = if is_forward { reading.next() } else { reading.previous::<FleetSession>() };
+        let index = match &self.page.session {
+            _ if is_forward => reading.next(),
+            // The script of a plain picture is short enough to play again for every stop.
+            Some(session) if session.is_plain() => reading.at().checked_sub(1),
+            _ => reading.previous::<FleetSession>(),
+        };
         let (Some(index), Some(session)) = (index, &mut self.page.session) else {
             part.leave(is_forward, is_presenting);
             return Ok(());
@@ -129,16 +220,15 @@ impl FleetLesson {
     /// Shows the passage that the reading has come to, on a new run if there is one.
     fn arrive(&mut self, run: Option<FleetSession>) {
         if let Some(run) = run {
-            self.page = FleetPage::for_lesson(&self.page.handle, run);
+            self.page.show(run);
         }
+        self.page.close_details();
         self.part.turned(self.part.reading.passage().opens_stop);
     }
 
     fn run_state(&self) -> Option<RunState<'_>> {
-        let (session, clock, reading) =
-            (self.page.session.as_ref()?, &self.page.clock, &self.part.reading);
-        let has_strayed = reading.player.has_strayed(session);
-        let origin = reading.origin().filter(|_| !has_strayed);
+        let (session, clock) = (self.page.session.as_ref()?, &self.page.clock);
+        let invited = self.page.hands_on.invited.first();
         Some(RunState {
             protocol: None,
             facts: session.fleet(),
@@ -148,10 +238,10 @@ impl FleetLesson {
             marks: &[],
             is_replaying: clock.is_replaying(),
             is_running: clock.is_running(),
-            invited: None,
-            what_if: None,
-            has_moves: false,
-            has_movement: origin.is_some_and(|origin| origin.position < session.fleet().now().0),
+            invited: invited.map(|action| (&*action.label, icon_of(action))),
+            what_if: self.what_if(),
+            has_moves: self.tried().is_some(),
+            has_movement: self.movement().is_some(),
         })
     }
 
@@ -165,7 +255,8 @@ impl Playable for FleetLesson {
     built_around!(page);
 
     fn class(&self) -> String {
-        format!("{} fleet{}", self.part.class(), if self.part.is_asking() { " asking" } else { "" })
+        let asking = if self.part.is_asking() { " asking" } else { "" };
+        format!("{} fleet pins-picture{asking}", self.part.class())
     }
 
     fn view(&self) -> Html {
@@ -173,7 +264,7 @@ impl Playable for FleetLesson {
         html! {
             <>
                 { self.part.narrative(&run, Medium::Page, Html::default()) }
-                { self.part.bar(&run, None, false) }
+                { self.part.bar(&run, None, self.part.page.embedding().is_none()) }
                 <div class="scene">
                     { self.part.reading.plot().map_or_else(|| self.page.view(), experiment) }
                     <div class="warnings" role="status">
@@ -195,16 +286,22 @@ impl Playable for FleetLesson {
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
-        Some(self.part.toolbar(self.page.tabs(), tr!("Open full page")))
+        let mut toolbar = self.part.toolbar();
+        // Outside an embed, the bar has the same button.
+        if self.part.page.embedding().is_none() {
+            toolbar.tools = Html::default();
+        }
+        Some(toolbar)
     }
 
     fn caption(&self) -> Option<Caption> {
         let caption = self.page.caption()?;
+        let hides_why = self.part.is_asking() || self.page.session.as_ref()?.is_plain();
         Some(Caption {
             title: self.part.lesson.title.clone(),
             headline: self.part.stop_title(&self.run_state()?).words,
-            // The generated words could give away the answer.
-            why: if self.part.is_asking() { String::new() } else { caption.why },
+            // The generated words could give away the answer, or name what the plain picture leaves out.
+            why: if hides_why { String::new() } else { caption.why },
             ..caption
         })
     }
@@ -219,14 +316,21 @@ impl Playable for FleetLesson {
     }
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
-        let (clock, reading) = (&self.page.clock, &self.part.reading);
-        let has_strayed = self.page.session.iter().any(|run| reading.player.has_strayed(run));
-        let waits =
-            reading.next().is_some() && clock.past.is_none() && !clock.is_running() && !has_strayed;
+        let reading = &self.part.reading;
         match action {
             _ if self.page.is_loading() => self.page.apply(action),
             _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
-            UiAction::StepBy(1) | UiAction::TogglePlay if waits => self.step(true, false),
+            UiAction::Statement(line) => self.act(&line),
+            UiAction::TogglePlay if self.page.clock.is_replaying() => {
+                self.page.apply(UiAction::End)
+            }
+            // Play never leaves the part, and no key skips a goal.
+            UiAction::TogglePlay if reading.next().is_none() => Ok(()),
+            UiAction::StepBy(_) if reading.has_open_goal() => Ok(()),
+            UiAction::StepBy(by) => self.step(by > 0, false),
+            UiAction::TogglePlay => self.step(true, false),
+            // Only the story and the reader's actions let time pass, and only the author chooses the view.
+            UiAction::Headline(_) | UiAction::NextView => Ok(()),
             _ => self.page.apply(action),
         }
     }
@@ -256,10 +360,18 @@ impl Playable for FleetLesson {
         }
         part.follow_replay(page.clock.is_replaying());
         page.story_range = part.reading.shown().range();
+        let offer = |session: &FleetSession| {
+            let (invitation, statement) = part.reading.invitation(session)?;
+            let moment = Moment::new(session, session.fleet().now());
+            let moment = Moment { marked: page.story_range, ..moment };
+            Some(actions::invited(&moment, &invitation, &statement))
+        };
+        page.hands_on.invited = page.session.as_ref().and_then(offer).unwrap_or_default();
         page.refresh();
     }
 
     fn after_render(&mut self) {
+        self.page.after_render();
         self.part.after_render();
     }
 

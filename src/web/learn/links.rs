@@ -127,12 +127,17 @@ impl LessonPart {
     }
 
     /// The lesson's part of the header. `open` is the label of the button that opens the run on its own page.
-    pub(super) fn toolbar(&self, views: Html, open: &'static str) -> Toolbar {
+    pub(super) fn toolbar(&self) -> Toolbar {
         let open = match self.address_outside() {
             Some(address) => html! { <a class="btn" href={address}>{ tr!("Open") }</a> },
-            None => labeled("btn", icon::STAGE, open, &String::from(LessonCommand::OpenInLab)),
+            None => labeled(
+                "btn",
+                icon::STAGE,
+                tr!("Open in lab"),
+                &String::from(LessonCommand::OpenInLab),
+            ),
         };
-        Toolbar { title: self.crumb(), center: views, tools: open }
+        Toolbar { title: self.crumb(), center: Html::default(), tools: open }
     }
 
     /// The lesson's title, and its place on the reader's path or in its course.

@@ -75,6 +75,8 @@ impl LessonPart {
     /// Screen readers get only the outcome, which is a new element in the live region.
     fn what_if(&self, run: &RunState, medium: Medium) -> Html {
         let is_open = run.what_if.as_ref().is_some_and(|words| !words.is_final);
+        // Only a single cluster can answer Why?.
+        let notes = run.what_if.as_ref().filter(|_| run.protocol.is_some()).map(notes);
         let line = match &run.what_if {
             Some(words) => words.line.clone(),
             None => tr!("You have changed the run. Click Play to see what happens.").to_string(),
@@ -82,7 +84,7 @@ impl LessonPart {
         html! {
             <div key={format!("what-if {is_open}")} class="passage" aria-live={is_open.then_some("off")}>
                 if medium == Medium::Page { { self.heading(run) } }
-                <p>if is_open || !line.is_empty() { <b>{ tr!("What if?") }</b>{ " " } }{ with_marks(&line, run.marks) }{ run.what_if.as_ref().map(notes) }</p>
+                <p>if is_open || !line.is_empty() { <b>{ tr!("What if?") }</b>{ " " } }{ with_marks(&line, run.marks) }{ notes }</p>
             </div>
         }
     }

@@ -22,7 +22,6 @@ use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::protocol::options::{OptionSpec, OptionValue};
 use quorarium_core::scenario::evaluate::Facts;
-use quorarium_core::session::moves::InvitedMove;
 use quorarium_core::session::plain_contents::NodeMark;
 use std::rc::Rc;
 use yew::Callback;
@@ -74,7 +73,8 @@ pub struct RunState<'a> {
     pub is_running: bool,
     /// True if the present stop has a movement that Replay can repeat.
     pub has_movement: bool,
-    pub invited: Option<&'a InvitedMove>,
+    /// The label and the icon of the move that the stop hands to the reader.
+    pub invited: Option<(&'a str, &'static str)>,
     pub(crate) what_if: Option<WhatIfWords>,
     /// True if the reader has made moves that Undo can take back.
     pub has_moves: bool,

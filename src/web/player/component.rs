@@ -397,8 +397,8 @@ impl Player {
         if !self.shown.has_keys && keys::is_single(key.name) {
             return None;
         }
-        // Only a lab moves the focus through its picture.
-        let key = keys::Key { on: key.on.filter(|_| steps.is_some()), ..key };
+        let has_targets = steps.is_some() || self.page.has_targets();
+        let key = keys::Key { on: key.on.filter(|_| has_targets), ..key };
         let is_covered =
             self.shown.sheet.is_some() || steps.as_ref().is_some_and(|it| it.has_panel);
         (self.presenter.as_ref().and_then(|it| it.key_action(&key, is_covered)))
@@ -412,6 +412,9 @@ impl Player {
         let is_alone = self.remote.page.mode == Mode::Alone;
         match action {
             UiAction::Close => true,
+            UiAction::Press(_) | UiAction::Open(_) | UiAction::MoveSelection(_) => {
+                self.page.has_targets()
+            }
             UiAction::Sheet(Sheet::Share) => is_alone && self.page.toolbar().is_some(),
             UiAction::Sheet(_) => is_alone,
             UiAction::Present(_) => is_alone && self.page.caption().is_some(),

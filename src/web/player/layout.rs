@@ -62,7 +62,7 @@ impl Player {
             <>
                 { header(self.page.toolbar(), self.shown.sheet) }
                 { self.page.view() }
-                { self.page.playhead().map(dock).unwrap_or_default() }
+                { self.page.playhead().filter(|_| self.page.has_dock()).map(dock).unwrap_or_default() }
             </>
         }
     }

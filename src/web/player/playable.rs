@@ -80,6 +80,16 @@ pub trait Playable: Any {
         self.inner()?.playhead()
     }
 
+    /// False if the page has a bar of its own in place of the playback controls.
+    fn has_dock(&self) -> bool {
+        self.inner().is_none_or(Playable::has_dock)
+    }
+
+    /// True if the page is no lab, but the keys still move the focus through its picture.
+    fn has_targets(&self) -> bool {
+        self.inner().is_some_and(Playable::has_targets)
+    }
+
     /// The run, if the page is a lab. Such a page gets every key, and its embed reports each step.
     fn steps(&self) -> Option<Steps<'_>> {
         self.inner()?.steps()

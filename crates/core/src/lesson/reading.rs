@@ -15,6 +15,8 @@ use super::passage::{Kind, Passage, linked};
 use super::player::{Pending, PlayError, Player};
 use crate::link::Query;
 use crate::protocol::time::Micros;
+use crate::scenario::invitation::Invitation;
+use crate::scenario::statement::Statement;
 use crate::session::moves::InvitedMove;
 use crate::session::{Session, Simulation};
 
@@ -153,10 +155,17 @@ impl Reading {
 
     /// The move that the present stop hands to the reader. Continue makes it too.
     pub fn invited_move(&self, session: &Session) -> Option<InvitedMove> {
+        let (invitation, statement) = self.invitation(session)?;
+        InvitedMove::new(invitation, &statement, session)
+    }
+
+    /// The same as its author wrote it, on either kind of simulation.
+    #[doc(hidden)]
+    pub fn invitation(&self, run: &dyn Simulation) -> Option<(Invitation, Statement)> {
         let is_last_passage =
             self.next().is_some_and(|next| !self.player.has_come_to(&self.passages[next]));
-        let is_open = is_last_passage && !self.is_in_what_if && self.player.is_at_stop(session);
-        is_open.then(|| self.player.invited_move(session))?
+        let is_open = is_last_passage && !self.is_in_what_if && self.player.is_at_stop(run);
+        is_open.then(|| self.player.invitation())?
     }
 
     /// True from a goal or a slider on, where the run is the reader's own.

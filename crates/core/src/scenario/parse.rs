@@ -110,6 +110,7 @@ fn without_cluster(scenario: &Scenario) -> Option<Diagnostic> {
         return None;
     }
     scenario.statements().find_map(|(line, statement)| match statement {
+        Statement::Annotation(AnnotationKind::Picture, _) if scenario.is_fleet() => None,
         Statement::Annotation(kind, _) if kind.is_drawing() || *kind == AnnotationKind::Invite => {
             let word = kind.word();
             let message = format!("`{word}` needs a single cluster, such as `cluster raft 3`: remove this line from a comparison, an experiment or Multi-Raft");

@@ -7,6 +7,7 @@ use crate::render::layouts::invitation;
 use crate::render::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
+use crate::session::moves::InvitedMove;
 use crate::session::showing::scene::Scene;
 
 /// The `picture` blocks of a part that have applied so far.
@@ -56,7 +57,8 @@ impl Pictures {
     pub fn note_invitation(&mut self, player: &Player, session: &dyn Simulation) {
         if let Pending::Moves(block) = player.pending()
             && let Some(session) = session.as_session()
-            && let Some(invited) = player.invited_move(session)
+            && let Some((offer, statement)) = player.invitation()
+            && let Some(invited) = InvitedMove::new(offer, &statement, session)
         {
             for message in invitation::notes(&invited, &player.description(session), session) {
                 let error = Diagnostic::of_line(1, message);

@@ -19,12 +19,9 @@ impl Reader<'_> {
             }
 
             let next = lines.get(index + 1).and_then(|(_, next)| parse_line(next).ok());
-            let checked = match self.protocol {
-                _ if index > 0 || !ends_with_text(above) => Err(MISPLACED.to_string()),
-                None if self.cluster.is_some() => {
-                    Err("`invite` needs a single cluster: remove this line from Multi-Raft".into())
-                }
-                _ => invitation::check(&Vec::from_iter(next.iter().flatten())),
+            let checked = match index > 0 || !ends_with_text(above) {
+                true => Err(MISPLACED.to_string()),
+                false => invitation::check(&Vec::from_iter(next.iter().flatten())),
             };
             checked.unwrap_or_else(|message| self.complain(before + at, message));
         }

@@ -121,7 +121,7 @@ impl Reader<'_> {
         if self.is_listed_as_plain() && self.is_on_multi_raft() {
             self.complain(
                 heading,
-                "the plain picture cannot show Multi-Raft: use a single cluster",
+                "`plain` cannot list a part on Multi-Raft: write `picture plain` in its scenario instead",
             );
         }
         if !is_overview {

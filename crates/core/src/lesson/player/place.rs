@@ -95,10 +95,10 @@ impl Player {
         values.iter().find(is_new).or(other).or(values.last()).cloned()
     }
 
-    /// The move with which the waiting script begins, if its author hands that to the reader.
-    pub(in crate::lesson) fn invited_move(&self, session: &Session) -> Option<InvitedMove> {
+    /// The action with which the waiting script begins, if its author hands that to the reader.
+    pub(in crate::lesson) fn invitation(&self) -> Option<(Invitation, Statement)> {
         let Pending::Moves(block) = self.pending() else { return None };
-        self.move_in(block, session)
+        self.invitation_in(block)
     }
 
     /// The display name of the client whose request the reader is about to send.
@@ -106,18 +106,18 @@ impl Player {
         let unseen = self.seen.len() - usize::from(matches!(self.pending(), Pending::Moves(_)));
         let next =
             (unseen..self.blocks().len()).find(|block| !self.blocks()[*block].is_setting())?;
-        match self.move_in(next, session)?.action {
+        let (invitation, statement) = self.invitation_in(next)?;
+        match InvitedMove::new(invitation, &statement, session)?.action {
             Move::Request { client, .. } => Some(session.display_name(&client.to_string())),
             _ => None,
         }
     }
 
-    fn move_in(&self, block: usize, session: &Session) -> Option<InvitedMove> {
+    fn invitation_in(&self, block: usize) -> Option<(Invitation, Statement)> {
         let Block::Scenario(text) = &self.blocks()[block] else { return None };
 
         let mut lines = statements(text).map(|(_, line)| parse_statement(line).ok());
-        let invitation = Invitation::of(&lines.next()??)?;
-        InvitedMove::new(invitation, &lines.next()??, session)
+        Some((Invitation::of(&lines.next()??)?, lines.next()??))
     }
 
     /// The words of the headline in this block, once the reader has come to it.

@@ -1,5 +1,10 @@
 //! A Multi-Raft cluster at one instant of its history: a square for each replica, and a summary in words.
 
+#[doc(hidden)]
+pub mod actions;
+#[doc(hidden)]
+pub mod few;
+mod outcome;
 pub mod range;
 pub mod still;
 pub mod timeline;

@@ -35,7 +35,7 @@ const SIZES: [(&str, i32); 5] =
 pub(in crate::render) const NAME_BELOW: Font = Font::inter(120, 700);
 
 /// The minimum radius of a figure with an icon above its name.
-const WITH_ICON: i32 = 195;
+pub(in crate::render) const WITH_ICON: i32 = 195;
 
 /// The height that each of a ring's small figures needs, so that its badge covers no neighbor.
 const WITH_BADGE: i32 = 340;
@@ -75,7 +75,8 @@ pub(in crate::render) fn figure_in(
         circle("hit", layout.outer()),
         Shape::new("body", "body", Point::default(), self::outline(outline, radius)),
     ];
-    let icon = icon(node, radius).filter(|_| radius >= WITH_ICON);
+    let icon = glyph_icon(node.view.as_ref().map(|view| view.glyph), radius)
+        .filter(|_| radius >= WITH_ICON);
     let name = match size(&node.name, radius) {
         Some((class, height)) => {
             let base = height * 36 / 100 + if icon.is_some() { radius / 4 } else { 0 };
@@ -259,9 +260,9 @@ pub fn outline(figure: Glyph, radius: i32) -> Form {
     Form::Path { data: format!("M{}z", points.join("L")) }
 }
 
-/// The crown of a leader, the eye of a learner, or the power sign of a crashed node.
-fn icon(node: &NodeScene, radius: i32) -> Option<Shape> {
-    let data = match node.view.as_ref().map(|view| view.glyph) {
+/// The crown of a leader, the eye of a learner, or the power sign of a crashed node, which has no glyph.
+pub(in crate::render) fn glyph_icon(glyph: Option<Glyph>, radius: i32) -> Option<Shape> {
+    let data = match glyph {
         None => "M0-5.5v5M-3.2-3.3a4.7 4.7 0 1 0 6.4 0",
         Some(Glyph::Hexagon) => "M-6 5h12M-5.7 2-6.7-3.5-3-1l3-4.3L3-1l3.7-2.5L5.7 2z",
         Some(Glyph::Eye) => "M-7 0Q0-8 7 0 0 8-7 0zM0-1.3a1.3 1.3 0 1 0 .1 0",

@@ -57,7 +57,7 @@ impl FromStr for Target {
         let numbers: Vec<u64> = parts.map(str::parse).collect::<Result<_, _>>().map_err(|_| ())?;
         let place = |number: u64| usize::try_from(number).map_err(|_| ());
         Ok(match (kind, &numbers[..]) {
-            ("node" | "log", [node]) => Target::Node(place(*node)?),
+            ("node" | "log" | "store", [node]) => Target::Node(place(*node)?),
             ("message", [number]) => Target::Message(*number),
             ("link" | "cut", [from, to]) => Target::Link(place(*from)?, place(*to)?),
             ("cell", [node, index]) => Target::Cell(place(*node)?, *index),

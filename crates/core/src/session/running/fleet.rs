@@ -4,12 +4,14 @@
 //! Statements run a few events at a time, so that the page can keep drawing. There are no checkpoints: the past is drawn
 //! from the fleet's history, and acting in the past replays the scenario up to that instant.
 
+pub(crate) mod clients;
 mod facts;
 mod lab;
 mod perform;
 pub mod presets;
 mod setup;
 pub mod swarm;
+mod what_if;
 mod wording;
 
 pub use lab::open_range;
@@ -91,6 +93,12 @@ pub struct FleetSession {
     wait: Option<Wait>,
     checks: Checks,
     text_end: TextEnd,
+    /// True if the setup has `picture plain`.
+    is_plain: bool,
+    /// One for each request, as long as the picture is plain.
+    timings: Vec<clients::Timing>,
+    /// A lesson's words, each with its display name.
+    pub(super) names: Vec<(String, String)>,
     /// The time at which the reader left a built-in scenario, after which its title and its note no longer apply.
     #[doc(hidden)]
     pub left_at: Option<Micros>,
@@ -111,6 +119,9 @@ impl FleetSession {
             wait: None,
             checks: Checks::default(),
             text_end: TextEnd::Ahead,
+            is_plain: setup::is_plain(scenario)?,
+            timings: Vec::new(),
+            names: Vec::new(),
         })
     }
 
@@ -171,6 +182,12 @@ impl FleetSession {
     /// The simulated cluster.
     pub fn fleet(&self) -> &Fleet {
         &self.fleet
+    }
+
+    /// True if the author has asked for the plain picture.
+    #[doc(hidden)]
+    pub fn is_plain(&self) -> bool {
+        self.is_plain
     }
 
     /// Adds a statement to the queue.
@@ -238,6 +255,7 @@ impl FleetSession {
             if wait.resume(&mut self.fleet)? {
                 self.wait = None;
             }
+            self.time_requests();
             self.checks.update(&self.fleet, None)?;
         }
         Ok(())
@@ -254,6 +272,7 @@ impl FleetSession {
         } else if self.wait.is_none() {
             perform::act(&mut self.fleet, &statement)?;
             self.moves.push((here, statement));
+            self.time_requests();
         }
         self.checks.update(&self.fleet, None)
     }
@@ -289,7 +308,15 @@ impl FleetSession {
 
     /// Like [`FleetSession::to_scenario`], with at most this many actions and settings.
     pub fn scenario_within(&self, instant: Micros, moves: usize) -> String {
-        self.scenario_of(&self.moves[..moves.min(self.moves.len())], instant)
+        let (moves, later) = self.moves.split_at(moves.min(self.moves.len()));
+        let end = later.first().map(|(at, _)| *at).filter(|at| at.time == instant);
+
+        // An option that was set at time 0 would be read as part of the setup, so a check ends the setup first.
+        let is_ambiguous = moves
+            .first()
+            .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
+        let start = self.set_up.clone() + if is_ambiguous { "expect safe\n" } else { "" };
+        start + &self.lines_from(Point::default(), moves, instant, end)
     }
 
     /// The whole run, with `line` inserted at an instant, after `moves` statements. Returns `None` if the run has not
@@ -309,17 +336,15 @@ impl FleetSession {
         Some(text)
     }
 
-    fn scenario_of(&self, moves: &[(Point, Statement)], instant: Micros) -> String {
-        // An option that was set at time 0 would be read as part of the setup, so a check ends the setup first.
-        let is_ambiguous = moves
-            .first()
-            .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
-        let start = self.set_up.clone() + if is_ambiguous { "expect safe\n" } else { "" };
-        start + &self.lines_from(Point::default(), moves, instant)
-    }
-
-    /// The lines that lead from a position, through the moves that follow it, to an instant.
-    fn lines_from(&self, mut last: Point, moves: &[(Point, Statement)], instant: Micros) -> String {
+    /// The lines that lead from a position, through the moves that follow it, to an instant. `end` is the position of a move
+    /// at that instant which is left out, together with the events that it has caused.
+    fn lines_from(
+        &self,
+        mut last: Point,
+        moves: &[(Point, Statement)],
+        instant: Micros,
+        end: Option<Point>,
+    ) -> String {
         let mut text = String::new();
         for (at, statement) in moves.iter().take_while(|(at, _)| at.time <= instant) {
             text += &format!("{}{statement}\n", at.after(last));
@@ -327,7 +352,7 @@ impl FleetSession {
         }
         match instant < self.fleet.now() {
             true => text + &run_lines(instant - last.time),
-            false => text + &Point::of(&self.fleet).after(last),
+            false => text + &end.unwrap_or(Point::of(&self.fleet)).after(last),
         }
     }
 

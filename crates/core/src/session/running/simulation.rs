@@ -163,9 +163,13 @@ impl Simulation for FleetSession {
         }
     }
     fn return_to(&mut self, BranchPoint { at, .. }: &BranchPoint) -> Result<(), Diagnostic> {
-        *self =
-            FleetSession::run(&self.scenario_within(Micros(at.step), at.actions as usize), None)?;
+        let earlier = self.scenario_within(Micros(at.step), at.actions as usize);
+        let later = std::mem::replace(self, FleetSession::run(&earlier, None)?);
+        self.names = later.names;
         Ok(())
+    }
+    fn add_names(&mut self, names: &[(String, String)]) {
+        self.names = names.to_vec();
     }
 
     fn solution(&self, BranchPoint { at, .. }: &BranchPoint, name: String) -> Option<String> {

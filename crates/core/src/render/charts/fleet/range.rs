@@ -63,9 +63,10 @@ pub fn shapes(moment: &Moment, range: &RangeStatus) -> Vec<Shape> {
     pen.0
 }
 
-pub fn sentence(range: &RangeStatus) -> String {
-    let Some(descriptor) = &range.descriptor else { return String::new() };
-    let how = match range.leader.map(store_name) {
+/// Says whether the range can serve requests.
+pub(super) fn condition(range: &RangeStatus) -> Option<String> {
+    let descriptor = range.descriptor.as_ref()?;
+    Some(match range.leader.map(store_name) {
         None if !range.has_majority => {
             tr!("The range has lost its quorum, so it cannot commit writes.").to_string()
         }
@@ -93,7 +94,12 @@ pub fn sentence(range: &RangeStatus) -> String {
             )
         }
         Some(leader) => tr!("{leader} is the leader.", leader),
-    };
+    })
+}
+
+pub fn sentence(range: &RangeStatus) -> String {
+    let Some(descriptor) = &range.descriptor else { return String::new() };
+    let how = condition(range).unwrap_or_default();
     tr!(
         "This range holds the keys {keys}. Its epoch, which tracks splits, merges and membership changes, is {epoch}. {how}",
         keys = descriptor.span(),

@@ -1,13 +1,14 @@
 //! A Multi-Raft cluster at one instant, as a standalone picture or as plain text.
 
 use super::timeline::{self, Window};
-use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
+use super::{Grid, Moment, STYLE, Square, counted, few, seconds, state};
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{StoreId, store_name};
 use crate::language::tr;
 use crate::protocol::value::grouped;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MARGIN};
+use crate::render::{Frame, Shape};
 use std::fmt::Write;
 
 /// The minimum width of a store, and the height of its squares.
@@ -20,6 +21,10 @@ pub(crate) struct Room {
 /// The side of the smallest square that is labeled with its range.
 const LABELED: u32 = 26;
 
+/// The height of the plain picture's clients and keys, and of each of its stores.
+const PLAIN_TOP: u32 = 150;
+const PLAIN_ROW: u32 = 64;
+
 fn summary(moment: &Moment, (store, it): (StoreId, StoreStatus)) -> String {
     let leaders = counted(moment.seen.tally.leaders[store.index()], "leader");
     let how = if it.health == Health::Up { &leaders } else { state(it.health) };
@@ -30,7 +35,7 @@ fn summary(moment: &Moment, (store, it): (StoreId, StoreStatus)) -> String {
     )
 }
 
-/// Draws the stores with their replicas, and the timeline below them.
+/// Draws the stores with their replicas, and the timeline below them. The plain picture has no timeline.
 pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
     draw(moment, width, style, Room { width: 280, height: 200 })
 }
@@ -46,13 +51,22 @@ fn draw(moment: &Moment, width: u32, style: &str, room: Room) -> String {
     let (headline, why) = moment.claim();
     let mut flow = Flow::still(&headline, &why, width);
     stores(&mut flow, moment, room);
-    let shapes = timeline::shapes(moment, Window::around(moment.at, 12), width as i32);
-    flow.picture("", -MARGIN, shapes, timeline::HEIGHT);
+    if moment.few().is_none() {
+        let shapes = timeline::shapes(moment, Window::around(moment.at, 12), width as i32);
+        flow.picture("", -MARGIN, shapes, timeline::HEIGHT);
+    }
     flow.finish("fleet", &headline, style, STYLE)
 }
 
 /// Adds the legend and the stores with their replicas. The still must have the class `fleet`.
 pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: Room) {
+    let rows = PLAIN_ROW * moment.seen.stores.len() as u32;
+    let frame = Frame { width: flow.width as u32, height: PLAIN_TOP + rows };
+    if let Some((shapes, frame)) = few::draw(moment, frame) {
+        let shapes = shapes.into_iter().filter_map(Shape::inert).collect();
+        return flow.picture("", 0, shapes, frame.height as i32);
+    }
+
     let (pen, across, mut y) = (&mut flow.pen, flow.width, flow.height + 28);
     for (square, x, says) in [
         (Square::Leader, 0, tr!("leader")),

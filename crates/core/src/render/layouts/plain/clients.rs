@@ -1,6 +1,7 @@
 //! Draws the clients of a plain picture, each with its last command and the outcome.
 
 use super::plan::{Arrangement, ClientPlace, Plan};
+use super::words::Type;
 use crate::language::tr;
 use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::render::parts::target::Target;
@@ -43,7 +44,7 @@ pub(super) fn column_height(plan: &Plan) -> i32 {
 }
 
 /// A head above shoulders that bear the name, around the origin.
-fn person(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
+pub(in crate::render) fn person(font: Type, name: &str, body: Bounds) -> Vec<Shape> {
     let head = body.height() * 21 / 100;
     let top = 2 * head + 20 - body.height() / 2;
     let (half, bottom) = (body.width() / 2, body.height() / 2);
@@ -64,7 +65,7 @@ fn person(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
             Form::Circle { radius: Length(head) },
         ),
         Shape::path("shoulders", Point::default(), &shoulders),
-        plan.font.text(
+        font.text(
             "word strong worn",
             Point::new(0, top.midpoint(bottom) + 10),
             Anchor::Middle,
@@ -89,7 +90,7 @@ fn program(plan: &Plan, name: &str, body: Bounds) -> Vec<Shape> {
 
 /// A person or a box with this name, around the origin.
 pub(super) fn figure(plan: &Plan, caller: &Caller, name: &str, body: Bounds) -> Vec<Shape> {
-    if is_person(plan, caller) { person(plan, name, body) } else { program(plan, name, body) }
+    if is_person(plan, caller) { person(plan.font, name, body) } else { program(plan, name, body) }
 }
 
 fn status(caller: &Caller) -> String {
@@ -134,7 +135,7 @@ fn shape(plan: &mut Plan, caller: &Caller, ClientPlace { body, status }: ClientP
     let lines = lines(plan, caller, status.width());
     let height = font.line() * count(lines.len());
     let (anchor, top) = match plan.arrangement {
-        Arrangement::Ring => (Anchor::Middle, status.top),
+        Arrangement::Ring | Arrangement::Bands => (Anchor::Middle, status.top),
         _ => (Anchor::Start, status.middle().y.0 - height / 2),
     };
     plan.reserve(Bounds { top, bottom: top + height, ..status });

@@ -18,7 +18,7 @@ const COMPACT_SIZE: i32 = 127;
 
 /// One of the two sizes of the picture's type, which `plain-pictures.css` sets.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Type {
+pub(in crate::render) struct Type {
     class: &'static str,
     /// The font size, in tenths of a pixel.
     pub size: i32,
@@ -197,7 +197,7 @@ impl Type {
 
 /// A value with the classes of its box.
 #[derive(Clone)]
-pub(super) struct Boxed {
+pub(in crate::render) struct Boxed {
     pub class: String,
     pub text: String,
 }

@@ -9,7 +9,7 @@ use crate::scenario::command::CommandText;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::link;
 use crate::scenario::phrase::{FleetVerb, Link, LinkEnd, MessageVerb, NodeVerb, Selector};
-use crate::scenario::statement::{Place, Statement};
+use crate::scenario::statement::{AnnotationKind, Place, Statement};
 use crate::scenario::token::{TokenReader, split_again};
 use crate::scenario::word::{Switch, Word, unknown};
 use crate::session::opening::setup::{check_no_quorum_size, switchable};
@@ -98,6 +98,11 @@ pub fn act(fleet: &mut Fleet, whole: &Statement) -> Result<(), Diagnostic> {
             fleet.intervene(range, &select(fleet, range, messages)?, Fate::Delay(*by))
         }
         (_, Some(_)) => return Err(unsupported(whole)),
+        (Statement::Annotation(AnnotationKind::Picture, _), _) => {
+            return Err(Diagnostic::invalid(
+                "Multi-Raft keeps one picture for the whole run: put this line before the first action",
+            ));
+        }
         (Statement::Annotation(..), _) => Ok(()),
         (Statement::Set { .. } | Statement::Rule(..), _) => {
             fleet.configure(configured(fleet.options().clone(), statement)?)

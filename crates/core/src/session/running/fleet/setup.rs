@@ -6,9 +6,11 @@ use crate::fleet::descriptor::RangeId;
 use crate::fleet::options::Options;
 use crate::fleet::{Fleet, REPLICAS_MAX, STORES_MAX, Setup};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::number::count;
 use crate::scenario::phrase::{ClusterSpec, Members};
-use crate::scenario::statement::{Scenario, Statement};
+use crate::scenario::picture_parts::Parts;
+use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::token::split_again;
 use crate::scenario::word::{Word, unknown};
 use crate::session::opening::setup::set_up;
@@ -40,6 +42,24 @@ pub fn read(scenario: &Scenario, watched: Option<RangeId>) -> Result<(Fleet, Str
         text += &format!("{statement}\n");
     }
     Ok((Fleet::new(setup, options), text))
+}
+
+/// True if the last `picture` line of the setup chooses the plain picture.
+pub fn is_plain(scenario: &Scenario) -> Result<bool, Diagnostic> {
+    let mut is_plain = false;
+    for (line, statement) in set_up(scenario) {
+        let Some(text) = statement.annotation(AnnotationKind::Picture) else { continue };
+        let choice = PictureChoice::parse(text).ok().filter(|choice| choice.parts == Parts::PLAIN);
+        is_plain = match choice.map(|choice| choice.kind) {
+            Some(PictureKind::Plain) => true,
+            Some(PictureKind::Full) => false,
+            _ => {
+                let message = "Multi-Raft has only two pictures, and they have no parts: write `picture plain` or `picture full`";
+                return Err(Diagnostic::of_line(line, message));
+            }
+        };
+    }
+    Ok(is_plain)
 }
 
 /// Reads `stores=6 ranges=2400 replicas=3 zones=1`; these are also the defaults.

@@ -9,8 +9,8 @@ impl FleetSession {
     #[doc(hidden)]
     pub fn continued(&self, loaded: &str, instant: Micros) -> String {
         let TextEnd::At(end, moves) = self.text_end else { return self.to_scenario(instant) };
-        let rest =
-            (end.time <= instant).then(|| self.lines_from(end, &self.moves[moves..], instant));
+        let rest = (end.time <= instant)
+            .then(|| self.lines_from(end, &self.moves[moves..], instant, None));
         match rest.as_deref() {
             Some("") => loaded.to_string(),
             // A later move may violate an `always`, and a setting at time 0 would be read as part of the setup.
