@@ -12,6 +12,7 @@ use super::player::page::Page;
 use super::player::player;
 use figure::{Figure, Room};
 use quorarium_core::live::style_sheets;
+use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::Session;
 use yew::prelude::*;
 
@@ -26,7 +27,7 @@ pub struct Experiments {
     /// Draws the plot of an experiment inside a lesson's text.
     pub figure: fn(AttrValue) -> Html,
     /// Draws the latency breakdown of a lesson's last write, in a wide and a narrow size.
-    pub breakdown: fn(&Session) -> Option<[Html; 2]>,
+    pub breakdown: fn(&Session, Micros) -> Option<[Html; 2]>,
     /// Runs an experiment in a worker.
     pub work: fn(),
 }

@@ -8,6 +8,7 @@ use gloo_render::AnimationFrame;
 use quorarium_core::experiment::strip::Strip;
 use quorarium_core::experiment::{Experiment, figure};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::Frame;
 use quorarium_core::session::Session;
 use yew::prelude::*;
@@ -45,9 +46,9 @@ impl Playing {
     }
 }
 
-/// Draws the strip of a session's last write for a lesson, in a wide and a narrow size.
-pub fn breakdown(session: &Session) -> Option<[Html; 2]> {
-    let strip = Strip::of_last_write(session)?;
+/// Draws the strip of a session's last write for a lesson, in a wide and a narrow size, at the scale of its `longest` write.
+pub fn breakdown(session: &Session, longest: Micros) -> Option<[Html; 2]> {
+    let strip = Strip::of_last_write(session)?.at_scale(longest);
     Some(Strip::LOW.map(|frame| {
         html! { <div class="plot t1">{ image(strip.draw_low(frame), frame, strip.words()) }</div> }
     }))

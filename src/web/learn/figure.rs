@@ -4,8 +4,8 @@ use crate::web::experiments::Experiments;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::svg::image;
 use quorarium_core::language::tr;
-use quorarium_core::lesson::Part;
 use quorarium_core::lesson::player::Player;
+use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::diagram::Diagram;
 use quorarium_core::session::Simulation;
 use quorarium_core::session::bookmark::Bookmark;
@@ -19,17 +19,18 @@ pub struct Figure {
 
 /// What a figure shows, and what it was last drawn for.
 enum Subject {
-    /// The breakdown's code, which belongs to the Experiments page, and the position of the write's reply.
-    Latency(Experiments, Option<Bookmark>),
+    /// The breakdown's code, which belongs to the Experiments page, its scale, and the position of the write's reply.
+    Latency(Experiments, Micros, Option<Bookmark>),
     /// A diagram, and the fingerprint of the state.
     Diagram(Diagram, Option<u64>),
 }
 
 impl Figure {
     /// The figure of a part, if it has one. `experiments` is set if the part shows the latency.
-    pub fn of(part: &Part, experiments: Option<Experiments>) -> Option<Figure> {
+    pub fn of(player: &Player, experiments: Option<Experiments>) -> Option<Figure> {
+        let part = &player.lesson().parts[player.part()];
         let subject = match experiments {
-            Some(experiments) => Subject::Latency(experiments, None),
+            Some(experiments) => Subject::Latency(experiments, player.longest_write(), None),
             None => Subject::Diagram(Diagram::named(part.diagram()?)?, None),
         };
         Some(Figure { subject, sizes: None })
@@ -37,7 +38,7 @@ impl Figure {
 
     /// Discards the breakdown, because another run has replaced the one that it describes. A diagram notices that itself.
     pub fn clear(&mut self) {
-        if let Subject::Latency(_, drawn) = &mut self.subject {
+        if let Subject::Latency(.., drawn) = &mut self.subject {
             (*drawn, self.sizes) = (None, None);
         }
     }
@@ -48,12 +49,13 @@ impl Figure {
         match &mut self.subject {
             Subject::Latency(..) if state.playback.is_replaying() => {}
             // The breakdown is computed once per write, because that replays the write's steps.
-            Subject::Latency(experiments, drawn) => {
+            Subject::Latency(experiments, longest, drawn) => {
                 let replies = session.calls().into_iter().filter_map(|it| Some(it.answered?.0));
                 let reply =
                     replies.max().map(|step| Bookmark { branch: session.point().branch, step });
                 if *drawn != reply {
-                    self.sizes = reply.as_ref().and_then(|_| (experiments.breakdown)(session));
+                    self.sizes =
+                        reply.as_ref().and_then(|_| (experiments.breakdown)(session, *longest));
                     *drawn = reply;
                 }
             }
@@ -70,14 +72,17 @@ impl Figure {
 
     /// Draws the figure for the band below the stage. The band is kept free, so that the stage does not move.
     pub fn below_stage(&self, player: &Player) -> Html {
-        let content = match (self.shown(player), &self.subject) {
-            (Some([wide, _]), _) => wide.clone(),
+        let content = |size: usize| match (self.shown(player), &self.subject) {
+            (Some(sizes), _) => sizes[size].clone(),
             (None, Subject::Latency(..)) => {
                 html! { <p class="dim">{ tr!("When a write completes, its latency is broken down here.") }</p> }
             }
             (None, Subject::Diagram(..)) => Html::default(),
         };
-        self.framed("wide", content)
+
+        // On a phone, the latency has a band above the stage instead.
+        let comes_first = matches!(self.subject, Subject::Latency(..));
+        html! { <>{ self.framed("wide", content(0)) }if comes_first { { self.framed("upper", content(1)) } }</> }
     }
 
     /// Draws the figure for the lesson's text, which shows it on screens that have no space below the stage.

@@ -16,6 +16,7 @@ use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::acts::acts;
+use crate::web::lab::view::tags::icon_of;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
@@ -85,12 +86,13 @@ pub fn page(
 
     let linked = Query::parse(query).parsed("stop").map(|number| reading.linked(number));
     Ok(player(page, query, move |remote, _| {
+        let figure = Figure::of(&reading.player, experiments);
         let part = LessonPart::new(remote, source, reading, Solution::grade::<Session>);
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = if part.hides(Detail::Count) { Beside::Logs } else { Beside::All };
 
         let mut lesson = LabLesson {
-            figure: Figure::of(&lesson.parts[at], experiments),
+            figure,
             authors_view: View::Stage,
             has_movement: false,
             glide: None,
@@ -119,6 +121,7 @@ impl LabLesson {
     pub fn run_state(&self) -> RunState<'_> {
         let state = &self.lab.state;
         let (session, reading) = (state.run.session(), &self.part.reading);
+        let invited = state.hands_on.invited.as_ref();
         RunState {
             facts: session.facts(),
             protocol: Some(session.protocol()),
@@ -129,7 +132,7 @@ impl LabLesson {
             is_running: state.playback.is_running(),
             has_movement: state.excursion.is_what_if()
                 || (self.has_movement && !reading.player.has_strayed(session)),
-            invited: state.hands_on.invited.as_ref(),
+            invited: invited.map(|invited| (&*invited.label, icon_of(&invited.action))),
             what_if: state.what_if_words(),
             has_moves: state.excursion.has_moves(),
         }
@@ -185,7 +188,7 @@ impl Playable for LabLesson {
 
         // The controls of the cluster leave no room in the bar.
         let is_in_bar = controls.is_none() && part.page.embedding().is_none();
-        let mut toolbar = part.toolbar(Html::default(), tr!("Open in lab"));
+        let mut toolbar = part.toolbar();
         if is_in_bar {
             toolbar.tools = Html::default();
         }

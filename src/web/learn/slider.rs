@@ -6,10 +6,11 @@ use quorarium_core::language::tr;
 use yew::prelude::*;
 
 impl LessonPart {
-    /// The slider's first position stands for the run before any value, and the values follow it.
+    /// Position 0 stands for the run before any value, and the values follow it. A slider that rests at a value begins at 1.
     pub(super) fn slider(&self) -> Html {
         let Some((at, slider)) = self.reading.shown().slider() else { return Html::default() };
-        let slid = self.reading.shown().slid();
+        let rest = slider.rest().map(|index| (index, &slider.values[index].reading));
+        let (first, slid) = (usize::from(rest.is_some()), self.reading.shown().slid().or(rest));
         let position = slid.map_or(0, |(index, _)| index + 1);
         let labels: Vec<&str> =
             [tr!("Start")].into_iter().chain(slider.values.iter().map(|it| &*it.label)).collect();
@@ -18,11 +19,11 @@ impl LessonPart {
             html! { <span class={(place == position).then_some("on")} data-do={LessonCommand::Slide(place)}>{ *label }</span> }
         };
         html! {
-            <section class="vary" data-count={labels.len().to_string()}>
+            <section class="vary" data-count={(labels.len() - first).to_string()}>
                 <h2 id="vary">{ self.own(&slider.label) }</h2>
-                <input type="range" min="0" max={slider.values.len().to_string()} ~value={position.to_string()} aria-labelledby="vary"
+                <input type="range" min={first.to_string()} max={slider.values.len().to_string()} ~value={position.to_string()} aria-labelledby="vary"
                     aria-valuetext={labels[position].to_string()} data-do="guide slide {}" />
-                <div class="ticks" aria-hidden="true">{ for labels.iter().enumerate().map(tick) }</div>
+                <div class="ticks" aria-hidden="true">{ for labels.iter().enumerate().skip(first).map(tick) }</div>
                 <p class="result" role="status">
                     { match slid {
                         Some((_, reading)) => self.text(at, reading),

@@ -6,6 +6,7 @@ use super::run::Run;
 use super::{figure, millis};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::time::Micros;
 use crate::session::Session;
 use crate::sim::event::{Cause, EventKind};
 use crate::sim::world::World;
@@ -28,6 +29,8 @@ pub struct Strip {
     beside: Option<Piece>,
     leader: NodeId,
     names: Vec<String>,
+    /// The time that the whole width stands for, unless the write takes longer.
+    scale: f64,
 }
 
 /// The world right after the request.
@@ -104,7 +107,14 @@ impl Strip {
         });
         let beside = own.filter(|it| !pieces.contains(it));
         let names = world.cluster().names().to_vec();
-        (step == request && !pieces.is_empty()).then_some(Strip { pieces, beside, leader, names })
+        let is_whole = step == request && !pieces.is_empty();
+        is_whole.then_some(Strip { pieces, beside, leader, names, scale: 0.0 })
+    }
+
+    /// The same strip at the scale of a write that takes this long.
+    #[doc(hidden)]
+    pub fn at_scale(self, longest: Micros) -> Strip {
+        Strip { scale: millis(longest), ..self }
     }
 
     /// The time of the whole write.

@@ -78,6 +78,12 @@ impl Picture {
         self.show.iter().any(|extra| extra == LATENCY)
     }
 
+    /// True if it shows the latency and makes its own choice about the logs, so that the latency does not take their place.
+    pub(super) fn has_latency_below(&self) -> bool {
+        let parts = [WITH, WITHOUT].map(|kind| self.choices(kind)).concat();
+        self.shows_latency() && parts.iter().any(|word| word == Part::Logs.word())
+    }
+
     /// True if the clients' history is drawn below the stage.
     pub(crate) fn shows_history(&self) -> bool {
         self.show.iter().any(|extra| extra == HISTORY) || self.offers_dots()

@@ -6,6 +6,7 @@
 
 mod description;
 mod detours;
+mod latency;
 mod migration;
 mod named;
 mod place;
@@ -487,6 +488,12 @@ impl Player {
                     is_lost: false,
                     reason: Text::new(),
                 })
+            }
+            Block::Slider(mut slider) => {
+                if let Some(value) = slider.rest().map(|rest| &mut slider.values[rest]) {
+                    value.reading = filled(&value.reading, facts, &mut wrong);
+                }
+                ShownBlock::Plain(Block::Slider(slider))
             }
             without_values => ShownBlock::Plain(without_values),
         };

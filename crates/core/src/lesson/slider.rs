@@ -12,6 +12,14 @@ pub struct Slider {
     pub values: Vec<SliderValue>,
 }
 
+impl Slider {
+    /// The index of the value without statements, which describes the state in which the slider appears.
+    #[doc(hidden)]
+    pub fn rest(&self) -> Option<usize> {
+        self.values.iter().position(|value| value.statements.trim().is_empty())
+    }
+}
+
 /// A position of a slider.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SliderValue {

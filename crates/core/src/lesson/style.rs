@@ -65,12 +65,17 @@ impl Lesson {
         let is_own = part < self.own_parts();
         let has_captions = is_overview && is_own;
         let shows_history = self.parts.get(part).is_some_and(Part::shows_history);
+        let has_latency_below = self.parts.get(part).is_some_and(|part| {
+            part.blocks
+                .iter()
+                .any(|block| matches!(block, Block::Picture(it) if it.has_latency_below()))
+        });
 
         Style {
             has_captions,
             folds_paragraphs: has_captions && has_settings,
             has_plain_picture: has_captions || (is_own && plain.contains(&(part + 1))),
-            figure_replaces_logs: has_captions && !shows_history,
+            figure_replaces_logs: has_captions && !shows_history && !has_latency_below,
             draws_named_count: has_settings,
             hides_key: has_settings && !is_overview,
             offers_every_button: has_captions && !has_settings,

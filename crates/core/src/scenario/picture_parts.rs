@@ -64,6 +64,10 @@ pub enum Part {
     Tree,
     /// The pods that Kubernetes should run, its components, and the pods that its machines do run.
     Machines,
+    /// An outline around the members of each configuration, with the number of them that its leader counts.
+    Configurations,
+    /// The writes that wait at the leader and those in flight, with the throughput and the latency.
+    Pipe,
 }
 
 impl Part {
@@ -86,10 +90,13 @@ impl Part {
         (Part::Locks, "locks"),
         (Part::Tree, "tree"),
         (Part::Machines, "machines"),
+        (Part::Configurations, "configurations"),
+        (Part::Pipe, "pipe"),
     ];
 
-    /// The parts that draw what a service is used for, in place of the logs. A picture has at most one of them.
-    pub const SUBJECTS: &[Part] = &[Part::Locks, Part::Tree, Part::Machines];
+    /// The parts that draw what a cluster is used for or what happens to it, in place of the logs. A picture has at most one of them.
+    pub const SUBJECTS: &[Part] =
+        &[Part::Locks, Part::Tree, Part::Machines, Part::Configurations, Part::Pipe];
 
     /// Its word in a scenario, which is empty if no author can choose it.
     pub fn word(self) -> &'static str {
@@ -102,6 +109,8 @@ impl Part {
             _ if available.contains(&self) => return Ok(()),
             Part::Locks | Part::Tree => "ZooKeeper, or etcd without Kubernetes",
             Part::Machines => "a `kubernetes` line",
+            Part::Configurations => "Raft, or etcd without Kubernetes",
+            Part::Pipe => "Raft",
             _ => return Ok(()),
         };
         let words = Vec::from_iter(available.iter().map(|part| part.word()));

@@ -1,11 +1,13 @@
 //! Describes a step as a scene, which has everything that a picture needs and no protocol's types.
 
 mod activity;
+pub(crate) mod configurations;
 pub mod consequences;
 pub(crate) mod decided;
 pub mod extras;
 #[doc(hidden)]
 pub mod falsified;
+pub(crate) mod flow;
 pub mod moment;
 pub(super) mod older_ballots;
 #[doc(hidden)]

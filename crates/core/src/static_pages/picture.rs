@@ -144,6 +144,7 @@ fn history(session: &Session, player: &Player, kind: PictureKind) -> Option<Stri
 /// The latency breakdown of the last write in both sizes, if the part shows it.
 fn breakdown(session: &Session, player: &Player) -> Option<String> {
     let strip = player.shows_latency().then(|| Strip::of_last_write(session))??;
+    let strip = strip.at_scale(player.longest_write());
     let sizes = Strip::LOW.map(|frame| (strip.draw_low(frame), frame));
     Some(below_stage("plot t1", &strip.words(), sizes))
 }

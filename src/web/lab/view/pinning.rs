@@ -22,7 +22,7 @@ const BODY_SHARE: f64 = 0.8;
 const HIDDEN_MESSAGE: f64 = 3_000.0;
 
 /// The shapes that an element should not cover.
-const OBSTACLES: &str = "[data-key^=node-], [data-key^=client-], [data-key^=log-], .role-label, .network-labels text, .band .cell";
+const OBSTACLES: &str = "[data-key^=node-], [data-key^=client-], [data-key^=log-], .few-ranges :is(.node, .client, text), [data-key^=members], .role-label, .network-labels text, .band .cell, .flow text, .flow .writes";
 
 /// These count only in a still picture, because an element that dodged them in flight would be hard to hit.
 const MESSAGES: &str = "[data-key^=message-]";

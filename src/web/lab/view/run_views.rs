@@ -71,7 +71,7 @@ fn prepare(views: &mut ViewCache, state: &mut LabState, scene: &Rc<Scene>, layou
 
     let quorums =
         if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
-    views.quorums = quorum::shapes(&state.run.shown.scene, quorums, layout);
+    views.quorums = quorum::shapes(scene, quorums, layout);
 }
 
 fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {

@@ -8,6 +8,7 @@ use quorarium_core::render::description::Description;
 use quorarium_core::render::invitation::is_on_links;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
+use quorarium_core::scenario::statement::Statement;
 use quorarium_core::services::recipe::resource;
 use quorarium_core::session::moves::{Actor, InvitedMove, Move};
 use yew::prelude::*;
@@ -53,6 +54,13 @@ fn at_actor(action: &Move, is_main: bool, state: &LabState) -> Option<Anchor> {
     let actor = action.actor(state.run.session().world())?;
     if let Actor::Resource(node) = actor {
         return Some(Anchor::Shape(resource::NAME, Target::Node(node.index())));
+    }
+
+    // A setting applies to the whole cluster, for which the leader stands in unless the picture has a pipe.
+    if let (Move::Other { statement, .. }, Actor::Node(node)) = (action, actor)
+        && matches!(**statement, Statement::Set { .. })
+    {
+        return Some(Anchor::Shape("pipe-lane", Target::Node(node.index())));
     }
 
     // A client may not be drawn until it has sent its first request.

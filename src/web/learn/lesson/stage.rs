@@ -15,7 +15,7 @@ use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::consequences::rules_off_label;
+use quorarium_core::session::consequences::{rules_off_label, violations_label};
 use quorarium_core::session::why_not::Wording;
 use yew::prelude::*;
 
@@ -106,8 +106,8 @@ impl LabLesson {
         html! {
             <>
                 if let Some(setup) = setup { <p class="rule-off">{ setup }</p> }
-                if !broken.is_empty() {
-                    <p class="rule-off violated">{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
+                if let Some(violations) = violations_label(&broken, &|_| true) {
+                    <p class="rule-off violated">{ violations }</p>
                 }
             </>
         }
@@ -164,8 +164,11 @@ impl LabLesson {
         }
         let mut picture = shown.description(session);
         state.hands_on.hides_timers = !picture.shows(Part::Timers) && is_introduction;
-        state.hands_on.wording =
-            if is_introduction { Wording::Everyday } else { Wording::Technical };
+        state.hands_on.wording = match is_introduction {
+            true => Wording::Everyday,
+            false if shown.shows_latency() => Wording::Timed,
+            false => Wording::Technical,
+        };
         picture.cite(&pointed_at);
         picture.emphasis.hides_violations |= reading.player.emphasis().hides_violations;
         if reading.is_in_what_if() || state.excursion.is_what_if() {

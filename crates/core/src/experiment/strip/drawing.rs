@@ -10,6 +10,9 @@ use crate::render::parts::node;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape};
 
+/// The room that the word "committed" needs after the end of the write, in pixels.
+const OUTCOME: i32 = 90;
+
 /// The positions of a strip's parts, in pixels.
 #[derive(Clone, Copy)]
 struct Layout {
@@ -99,7 +102,8 @@ impl Strip {
     }
 
     fn x(&self, at: Layout, time: f64) -> i32 {
-        at.left + (f64::from(at.right - at.left) * (time / self.total()).min(1.0)).round() as i32
+        let share = time.min(self.total()) / self.total().max(self.scale);
+        at.left + (f64::from(at.right - at.left) * share).round() as i32
     }
 
     fn diagram(&self, at: Layout) -> PixelPen {
@@ -142,16 +146,17 @@ impl Strip {
                 arrow(&mut pen, "flight", (from.0, from.1 + half - 2), (to.0, to.1 - half + 2));
             }
         }
-        pen.circle("solid", right, upper, 17);
-        pen.path("tick", right, upper, "M-7 0l5 5l9-10");
+        let end = x(self.total());
+        pen.circle("solid", end, upper, 17);
+        pen.path("tick", end, upper, "M-7 0l5 5l9-10");
         if is_large {
-            pen.text("outcome", right + 28, upper + 7, tr!("committed"));
+            pen.text("outcome", end + 28, upper + 7, tr!("committed"));
             pen.text("role", right + 28, lower - 4, tr!("The fastest majority"));
             pen.text("role", right + 28, lower + 16, tr!("is enough."));
-        } else if at.has_total {
-            pen.text("series", right + 24, upper + 5, tr!("committed"));
-        } else {
-            pen.before("series", right - 22, upper - 8, tr!("committed"));
+        } else if at.has_total || right - end >= OUTCOME {
+            pen.text("series", end + 24, upper + 5, tr!("committed"));
+        } else if self.beside.is_none_or(|fsync| x(fsync.ends) <= end - OUTCOME) {
+            pen.before("series", end - 22, upper - 8, tr!("committed"));
         }
         pen
     }
@@ -192,7 +197,8 @@ impl Strip {
         }
         if at.has_total {
             let class = if at.is_large { "term large total" } else { class };
-            pen.text(class, at.right - 6, at.sum, &format!("= {} ms", figure(self.total())));
+            let left = x(self.total()).max(terms[terms.len() - 1].0 + room / 2);
+            pen.text(class, left - 6, at.sum, &format!("= {} ms", figure(self.total())));
         }
     }
 }

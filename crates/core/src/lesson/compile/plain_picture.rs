@@ -12,6 +12,7 @@ use crate::scenario::picture_parts;
 use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::scenario::word::did_you_mean;
 use crate::session::showing::picture_choice::subject_parts;
+use crate::session::showing::plain_settings::log_owner;
 use crate::session::showing::scene::Scene;
 
 const VARIABLES_MAX: usize = 2;
@@ -35,6 +36,12 @@ impl Reader<'_> {
 
     /// The extras under which a picture's choices are stored.
     pub(super) fn extras(&mut self, show: Vec<String>, hide: &[String], line: u32) -> Vec<String> {
+        if self.is_on_multi_raft() {
+            if !hide.is_empty() {
+                self.complain(line, "a Multi-Raft picture has no parts to hide: remove `hide`");
+            }
+            return show;
+        }
         if !self.is_plain() && self.chosen_picture.is_none_or(|kind| kind == PictureKind::Full) {
             let is_plain = |word: &String| {
                 [WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it))
@@ -118,7 +125,10 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
         false => Err(format!("cannot show \"{word}\", because there is no node {name}")),
     };
     if let Some(part) = picture_parts::Part::named(word) {
-        part.check_available(&subject_parts(scene.picture, scene.kubectl().is_some()))?;
+        let (has_kubernetes, has_members) =
+            (scene.kubectl().is_some(), !scene.outlines().is_empty());
+        let available = subject_parts(scene.picture, scene.leadership, has_kubernetes, has_members);
+        part.check_available(&available)?;
     }
     if let Some(name) = detail(word) {
         return Ok(format!("{WITH}{name}"));
@@ -146,10 +156,11 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
 fn hidden(word: &str, scene: &Scene) -> Result<String, String> {
     let is_optional_node =
         scene.nodes.iter().any(|it| it.name == word && it.part.is_some_and(|part| !part.sized));
-    if detail(word).is_none() && !is_optional_node {
+    let is_log = scene.members().any(|node| node.has_log && log_owner(word) == Some(&*node.name));
+    if detail(word).is_none() && !is_optional_node && !is_log {
         let others = Vec::from_iter(picture_parts::Part::words()).join(", ");
         return Err(format!(
-            "cannot hide \"{word}\": use {others}, or the name of a proposer or a learner"
+            "cannot hide \"{word}\": use {others}, a server's log such as B.log, or the name of a proposer or a learner"
         ));
     }
     Ok(format!("{WITHOUT}{}", detail(word).unwrap_or(word)))

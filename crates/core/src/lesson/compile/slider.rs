@@ -35,17 +35,33 @@ impl Reader<'_> {
         let then = read.then.as_ref().map_or("", |it| it.get_ref());
         let mut values = Vec::new();
         for value in read.values.get_ref() {
-            let (([label, moves], Some(reading)) | ([label, moves, reading], _)) =
-                (&value.get_ref()[..], &read.reading)
-            else {
-                let message = "write a value as [\"label\", \"statements\", \"reading\"], or leave out its reading and give the slider a `reading`";
-                self.complain(at(value.span()), message);
-                continue;
+            let (label, moves, reading) = match (&value.get_ref()[..], &read.reading) {
+                ([label], Some(reading)) => (label, None, reading),
+                ([label, moves], Some(reading)) | ([label, moves, reading], _) => {
+                    (label, Some(moves), reading)
+                }
+                _ => {
+                    let message = "write a value as [\"label\", \"statements\", \"reading\"], or leave out its reading and give the slider a `reading`";
+                    self.complain(at(value.span()), message);
+                    continue;
+                }
             };
-            self.moves(moves.get_ref(), before_statements(moves, text, line));
+            match moves {
+                Some(moves) => self.moves(moves.get_ref(), before_statements(moves, text, line)),
+                None if values
+                    .iter()
+                    .any(|earlier: &SliderValue| earlier.statements.is_empty()) =>
+                {
+                    let message = "a slider rests at only one value: give this one statements";
+                    self.complain(at(value.span()), message);
+                }
+                None => {}
+            }
+
+            let statements = moves.map(|moves| format!("{}\n{then}", moves.get_ref()));
             values.push(SliderValue {
                 label: label.get_ref().clone(),
-                statements: format!("{}\n{then}", moves.get_ref()),
+                statements: statements.unwrap_or_default(),
                 reading: self.text(reading.get_ref(), at(reading.span())),
             });
         }

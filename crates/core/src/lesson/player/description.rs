@@ -9,7 +9,7 @@ use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::session::Session;
-use crate::session::showing::plain_settings::{LABELS, PlainSettings};
+use crate::session::showing::plain_settings::{LABELS, PlainSettings, log_owner};
 use crate::session::showing::reserved::Reserved;
 
 /// The part that each of a lesson's details stands for.
@@ -53,8 +53,12 @@ impl Player {
     #[doc(hidden)]
     pub fn description(&self, session: &Session) -> Description {
         let kind = match self.scenarios_choice(session) {
-            // Only the full picture has outlines of quorums.
-            _ if self.outlines_quorums() => PictureKind::Full,
+            // The plain picture marks quorums only within configurations.
+            _ if self.outlines_quorums()
+                && !self.parts_before_hiding(session).has(Part::Configurations) =>
+            {
+                PictureKind::Full
+            }
             Some(choice) => choice.kind,
             None if self.style.has_plain_picture => PictureKind::Plain,
             None => PictureKind::Full,
@@ -80,11 +84,12 @@ impl Player {
         let choices =
             |kind| self.picture().map(|picture| picture.choices(kind)).unwrap_or_default();
         let mut parts = self.parts_before_hiding(session);
-        let mut hidden_nodes = Vec::new();
+        let (mut hidden_nodes, mut hidden_logs) = (Vec::new(), Vec::new());
         for word in choices(WITHOUT) {
-            match part_named(&word) {
-                Some(part) => parts.set(part, false),
-                None => hidden_nodes.push(word.clone()),
+            match (part_named(&word), log_owner(&word)) {
+                (Some(part), _) => parts.set(part, false),
+                (None, Some(owner)) => hidden_logs.push(owner.to_string()),
+                (None, None) => hidden_nodes.push(word.clone()),
             }
             if word == Detail::Terms.name() {
                 parts.set(Part::EntryTerms, false);
@@ -104,6 +109,7 @@ impl Player {
             highlighted: choices(NODE),
             hidden_nodes,
             people: self.lesson.people(),
+            hidden_logs,
             invited_client: self.invited_client(session),
             words: self.lesson.names().to_vec(),
             cited_entries: Vec::new(),
@@ -207,6 +213,9 @@ impl Player {
 
         reserved.include(session, parts.has(Part::Clients));
         reserved.parts = reserved.parts.and(parts);
+        if parts.has(Part::Configurations) {
+            reserved.include_voters(session);
+        }
         if parts.has(Part::Indexes) {
             let scene = session.scene();
             let ends =

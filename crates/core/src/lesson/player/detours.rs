@@ -63,15 +63,44 @@ impl Player {
         session: &mut dyn Simulation,
     ) -> Result<(), String> {
         session.branch_off(&self.stop, "slider").map_err(|error| error.message)?;
-        let Some((index, (block, slider))) = index.zip(self.slider()) else { return Ok(()) };
+        let Some((block, slider)) = self.slider() else { return Ok(()) };
+        let rest = slider.rest();
+        let Some(index) = index.or(rest) else { return Ok(()) };
         let Some(value) = slider.values.get(index).cloned() else { return Ok(()) };
         let words = format!("{}: {}", slider.label, value.label);
         let at_value = |message: &str| format!("at \"{}\": {message}", value.label);
         perform(session, &value.statements).map_err(|error| at_value(&error.message))?;
+
         let _names = session.use_names();
         let mut wrong = Vec::new();
-        self.slid = Some((index, filled(&value.reading, session.facts(), &mut wrong)));
-        self.headlines.push(Headline { block, fingerprint: session.fingerprint(), words });
+        let reading = match rest == Some(index) {
+            // This reading got its values when the slider appeared.
+            true => value.reading,
+            false => filled(&value.reading, session.facts(), &mut wrong),
+        };
+        self.slid = Some((index, reading));
+        match rest {
+            Some(_) => wrong.extend(self.fill_stop_again(session)),
+            // Without a value to rest at, the text is about the run before any value.
+            None => {
+                self.headlines.push(Headline { block, fingerprint: session.fingerprint(), words })
+            }
+        }
         wrong.first().map_or(Ok(()), |message| Err(at_value(message)))
+    }
+
+    /// Gives the headlines and the prose since the last movement the values of the present state, and returns their errors.
+    fn fill_stop_again(&mut self, session: &dyn Simulation) -> Vec<String> {
+        let first = self.seen.iter().rposition(ShownBlock::has_moved).map_or(0, |block| block + 1);
+        let known = self.wrong.len();
+        for index in first..self.seen.len() {
+            if let block @ (Block::Prose(_) | Block::Note(_)) = self.blocks()[index].clone() {
+                self.seen[index] = self.shown(block, session);
+            }
+        }
+
+        self.headlines.retain(|headline| headline.block < first);
+        self.set_headlines(session);
+        self.wrong.drain(known..).map(|wrong| wrong.error.message).collect()
     }
 }

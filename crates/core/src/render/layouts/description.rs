@@ -141,7 +141,7 @@ impl Description {
         self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))
     }
 
-    /// True if it draws a lock, a tree or pods, whose code is a download of its own.
+    /// True if it draws one of [`Part::SUBJECTS`], whose code is a download of its own.
     pub fn has_subject(&self) -> bool {
         self.plain.as_ref().is_some_and(|plain| plain.settings.parts.subject().is_some())
     }

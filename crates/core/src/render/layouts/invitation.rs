@@ -47,8 +47,9 @@ pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) ->
 
 /// True if the tag of a cut or of its repair stands on the links, and false if it stands on a node.
 pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) -> bool {
-    let has_small_servers =
-        picture.is_plain() && (picture.shows(Part::Locks) || picture.shows(Part::Machines));
+    // These parts have no ring, between whose nodes a straight line could run.
+    let has_bands = picture.is_plain()
+        && Part::SUBJECTS.iter().any(|part| *part != Part::Tree && picture.shows(*part));
 
     // A client has a link to every server, but a picture draws only the one that it uses.
     let has_program =
@@ -56,7 +57,7 @@ pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) 
     let has_hidden_links = invited.action.isolated().is_some()
         && invited.action.two_sides().iter().flatten().any(has_program);
 
-    !has_small_servers && !has_hidden_links && invited.others.is_empty()
+    !has_bands && !has_hidden_links && invited.others.is_empty()
 }
 
 /// True if a straight line separates the nodes of two sides.

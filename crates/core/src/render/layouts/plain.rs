@@ -1,11 +1,11 @@
 //! The plain picture: a few large nodes, their clients and their logs, and a card for the message that matters.
 //!
 //! The scene's settings say which parts it has. `plan` gives everything its place,
-//! in a `ring`, in `columns` or in `rows`. The other modules draw at those places. `subjects` draws a lock, a tree or pods instead
+//! in a `ring`, in `columns` or in `rows`. The other modules draw at those places. `subjects` draws what the story is about instead
 //! of the logs.
 
 mod card;
-mod clients;
+pub(in crate::render) mod clients;
 mod columns;
 mod entries;
 mod figures;
@@ -28,7 +28,7 @@ mod table;
 mod two_sides;
 pub(crate) mod variables;
 mod walls;
-mod words;
+pub(in crate::render) mod words;
 
 pub use mentions::{Mention, mentions};
 pub use subjects::provide as provide_subjects;

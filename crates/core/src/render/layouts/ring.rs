@@ -4,6 +4,7 @@ pub(super) mod polygon;
 #[cfg(test)]
 mod tests;
 
+use super::members;
 use super::stage::Stage;
 use crate::protocol::cluster::NodeSet;
 use crate::render::parts::docks::{Dock, Docks};
@@ -20,7 +21,8 @@ use polygon::Polygon;
 pub static RING: Stage = Stage {
     layout,
     beside: |scene, layout, seen| {
-        partition::behind(scene, layout, rows::shapes(scene, layout, seen))
+        let shapes = [members::shapes(scene, layout), rows::shapes(scene, layout, seen)].concat();
+        partition::behind(scene, layout, shapes)
     },
     describe: rows::describe,
     lanes: |_| Vec::new(),

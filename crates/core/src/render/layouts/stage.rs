@@ -7,7 +7,6 @@ pub use crate::render::parts::viewpoint::{Seen, StageParams};
 pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
 
-use super::members::MEMBERS;
 use super::ring::RING;
 use super::timeline::Lane;
 use crate::language::tr;
@@ -78,7 +77,6 @@ pub fn of(scene: &Scene) -> &'static Stage {
         Picture::Transaction | Picture::ReplicatedTransaction => fetched::transaction(),
         Picture::Ballots => fetched::ballots(),
         Picture::Certificates => fetched::certificates(),
-        _ if scene.members.is_some() => &MEMBERS,
         _ => &RING,
     }
 }

@@ -2,7 +2,6 @@
 //! if its row has no room for that word.
 
 use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count, tenths};
@@ -63,20 +62,9 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         }
         marked.push((name, tag.struck.is_some()));
         let Some(owner) = bounds_of(scene, layout, name) else { continue };
-        // A row of nodes has no room for a tag above each, so nodes that lost the same entry share one.
-        let sharing = if layout.is_row { losers(scene, mark) } else { NodeSet::EMPTY };
-        let bodies = || sharing.iter().map(|node| layout.body(node.index()));
-        let owner = bodies().fold(owner, |all, it| Bounds {
-            left: all.left.min(it.left),
-            right: all.right.max(it.right),
-            ..all
-        });
-        marked.extend(sharing.iter().map(|node| (&scene.nodes[node.index()].name, true)));
-        // A tag that is shared, or cannot stand next to its owner, names its owners.
-        let names = if sharing.is_empty() { name.clone() } else { scene.spelled(sharing) };
-        let label = format!("{names}: {}", tag.label);
+        // A tag that cannot stand next to its owner names it.
+        let label = format!("{name}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
-        let tag = if sharing.is_empty() { tag } else { named };
         let mut places = around(owner, tag.width(), TAG);
         places.retain(|place| !layout.docks.rooms().any(|it| it.meets(place)));
         let beside = room.claim(&places, &|it| obstruction(layout, it)).map(|it| (tag, it));
@@ -86,20 +74,6 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     }
     all.extend(card(scene, layout, &mut room));
     all
-}
-
-/// The nodes that lost the same entries as the node of this mark, including that node.
-fn losers(scene: &Scene, mark: &Mark) -> NodeSet {
-    let Mark::Entry { index, epoch, label, .. } = mark else { return NodeSet::EMPTY };
-    let loser = |other: &Mark| match other {
-        Mark::Entry { node, index: at, epoch: of, label: says, .. }
-            if (at, of, says) == (index, epoch, label) =>
-        {
-            Some(NodeId(*node as u8))
-        }
-        _ => None,
-    };
-    scene.consequences.marks.iter().filter_map(loser).collect()
 }
 
 /// The cost of a place that the messages need. A tag covers a link or a dock only if it has to.

@@ -1,13 +1,12 @@
 //! What a picture emphasizes: its subject, the count that it shows, and the extras that it draws.
 
 use crate::fleet::descriptor::RangeId;
-use crate::language::tr;
-use crate::protocol::inspect::MemberGroup;
 use crate::scenario::picture_parts::Part;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
 use crate::session::showing::subject::last_index;
+use std::rc::Rc;
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.
 ///
@@ -232,29 +231,19 @@ impl Emphasis {
     }
 }
 
-/// Makes the brackets of a membership change show the scene's count.
+/// Makes the outlines of the counting node's configuration show the scene's count.
 pub(in crate::render) fn recount_members(scene: &mut Scene) {
-    let subject = scene.count.as_ref().map(|it| crate::render::parts::count::subject(scene, it));
-    if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
-        // The brackets may be those of another node, such as a candidate that was removed.
-        let counter = count.owner.or(scene.extras.deciding_node);
-        let own =
-            counter.and_then(|node| scene.nodes.get(node.index())?.view.as_ref()?.members.as_ref());
-        let is_drawn =
-            |group: &MemberGroup| members.groups.iter().any(|drawn| drawn.nodes == group.nodes);
-        if let Some(own) = own.filter(|own| !own.groups.iter().all(is_drawn)) {
-            members.clone_from(own);
-        }
-
+    let Some(count) = &scene.count else { return };
+    let subject = crate::render::parts::count::subject(scene, count);
+    let counter = count.owner.or(scene.extras.deciding_node);
+    if let Some(view) = counter.and_then(|node| scene.nodes.get_mut(node.index())?.view.as_mut())
+        && view.members.is_some()
+        && let Some(members) = &mut Rc::make_mut(view).members
+    {
         members.entry = count.entry;
-        members.what = match count.entry {
-            Some(index) => tr!("Entry {index}", index),
-            None => tr!("Votes").to_string(),
-        };
-        members.says.clone_from(&count.what);
         for group in &mut members.groups {
             group.counted = count.in_all_groups() & group.nodes;
-            group.subject = subject.clone().unwrap_or_default();
+            group.subject.clone_from(&subject);
         }
     }
 }

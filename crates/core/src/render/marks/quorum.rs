@@ -5,6 +5,7 @@ use crate::language::tr;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Layout, count, length, tenths};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
+use crate::scenario::picture_parts::Part;
 use crate::session::explaining::why::Quorum;
 use crate::session::showing::scene::Scene;
 
@@ -13,6 +14,11 @@ const GAP: i32 = 70;
 
 /// The shapes that lie below everything else on the stage.
 pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
+    // That part tints the majorities that it counts.
+    if scene.shows(Part::Configurations) {
+        return Vec::new();
+    }
+
     let mut all = Vec::new();
     // The outlines move closer to the nodes if the edge of the picture would cut them off.
     let margins = layout.places.iter().map(|at| at.y.0.min(tenths(layout.frame.height) - at.y.0));
@@ -20,11 +26,7 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
     let excess = (widest + 20 - margins.min().unwrap_or_default()).clamp(0, GAP + 40);
     for (number, quorum) in quorums.iter().enumerate() {
         let distance = layout.outer() + GAP * count(number + 1) - excess;
-        let places: Vec<Point> =
-            quorum.nodes.iter().filter_map(|node| layout.places.get(*node).copied()).collect();
-        let others = (0..layout.places.len()).filter(|node| !quorum.nodes.contains(node));
-        let others: Vec<Point> = others.map(|node| layout.places[node]).collect();
-        let form = Form::Path { data: around(&places, &others, distance) };
+        let form = Form::Path { data: around(&quorum.nodes, &layout.places, distance) };
         let shape = Shape::new(format!("quorum{number}"), class(number), Point::default(), form);
         all.push(shape.labelled("img", description(scene, quorum)));
     }
@@ -99,10 +101,13 @@ fn legend(lines: &[(&'static str, String)], layout: &Layout, is_left: bool) -> V
     lines.iter().enumerate().map(line).collect()
 }
 
-/// An outline at `distance` around the points. If it would also enclose any of `others`, each point gets its own outline.
-fn around(places: &[Point], others: &[Point], distance: i32) -> String {
-    let hull = hull(places);
-    if others.iter().any(|other| is_in(&hull, *other)) {
+/// An outline at `distance` around some of the nodes that have these places. If it would also enclose another node, each of them
+/// gets its own outline.
+pub(in crate::render) fn around(nodes: &[usize], all: &[Point], distance: i32) -> String {
+    let places = Vec::from_iter(nodes.iter().filter_map(|node| all.get(*node).copied()));
+    let mut others = (0..all.len()).filter(|node| !nodes.contains(node));
+    let hull = hull(&places);
+    if others.any(|other| is_in(&hull, all[other])) {
         return places.iter().map(|place| outline(&[*place], distance)).collect();
     }
     outline(&hull, distance)

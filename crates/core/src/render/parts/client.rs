@@ -77,18 +77,6 @@ pub(in crate::render) fn client_position(index: usize, layout: &Layout) -> Point
     spot(index, layout).map_or(Point::new(0, bottom), |spot| spot.at)
 }
 
-/// Places the clients side by side in a line that ends at `bottom`, as far as they fit.
-pub(in crate::render) fn in_line(scene: &Scene, width: i32, bottom: i32) -> Vec<Option<Spot>> {
-    let clients = count(scene.clients.len());
-    let pitch = ((width - 100) / clients.max(1)).clamp(SQUARE + 80, 1_800);
-    let spot = |index| {
-        let at = Point::new(220 + pitch * index, bottom - LINE / 2);
-        let spot = Spot { at, room: pitch - SQUARE - 80, spare: 0, is_below: false };
-        Some(spot).filter(|it| it.bounds().right <= width)
-    };
-    (0..clients).map(spot).collect()
-}
-
 /// Places each client at the edge of the network, as near to its node as there is room.
 pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
     let mut free = Room::new(Bounds::of(layout.frame));

@@ -1,6 +1,7 @@
 //! The key: the last line of a picture, which explains its looks.
 
 mod looks;
+pub(in crate::render) mod voters;
 
 pub(in crate::render) use looks::{has_class, of_cluster};
 

@@ -34,7 +34,7 @@ pub struct Layout {
     pub captions: Vec<Option<(Point, Anchor)>>,
     /// The right end of what a node holds, where messages go on from there.
     pub ends: Vec<Option<i32>>,
-    /// The nodes stand in a row: messages go over them in arcs.
+    /// True if the nodes stand in a row, so that messages go over them in arcs. No built-in stage sets it.
     pub is_row: bool,
     /// Ends of links that are not simply at the edge of a node.
     pub ports: Vec<Port>,

@@ -113,7 +113,6 @@ pub(in crate::render) fn cuts(
             let mark = Bounds::around(*at, 2 * SCISSORS, 2 * SCISSORS);
             let is_under = |&&(one, other): &&(usize, usize)| {
                 mark_position(scene, one, other).is_none()
-                    && !layout.is_row
                     && mark
                         .padded(-SCISSORS / 3)
                         .is_crossed_by(layout.places[one], layout.places[other])

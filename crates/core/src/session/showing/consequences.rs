@@ -160,6 +160,24 @@ pub fn rules_off_label(ids: &[&str]) -> Option<String> {
     }
 }
 
+/// Says in one line which invariants are violated, in the fullest words that fit. A longer list than two would hide the first
+/// violation, from which the others follow. Returns `None` if all invariants hold.
+#[doc(hidden)]
+pub fn violations_label(titles: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<String> {
+    let (invariant, others) = titles.split_first()?;
+    let listed = tr!("{invariants} violated", invariants = titles.join(", "));
+    if others.is_empty() || (others.len() == 1 && fits(&listed)) {
+        return Some(listed);
+    }
+
+    let folded = tr!("{invariant} and {count} more are violated", invariant, count = others.len());
+    Some(if fits(&folded) {
+        folded
+    } else {
+        tr!("{many} invariants violated", many = titles.len())
+    })
+}
+
 fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
     let name = |node: NodeId| world.cluster().name(node).to_string();
     let (name, label, is_violation) = match consequence {

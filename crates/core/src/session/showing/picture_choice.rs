@@ -2,6 +2,7 @@
 
 use crate::language::{NameScope, lookup};
 use crate::protocol::cluster::{ClientId, NodeSet};
+use crate::protocol::leadership::Leadership;
 use crate::protocol::profile::{Picture, Workload};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
@@ -15,12 +16,20 @@ const FOR_EXPLORING: Parts =
     Parts::PLAIN.and(Parts::of(&[Part::Terms, Part::Timers, Part::Heartbeats, Part::Count]));
 
 /// The ones of [`Part::SUBJECTS`] that a cluster can have, given the picture that its protocol or service declares.
-pub(crate) fn subject_parts(picture: Picture, has_kubernetes: bool) -> Vec<Part> {
-    match picture {
-        _ if has_kubernetes => vec![Part::Machines],
+pub(crate) fn subject_parts(
+    picture: Picture,
+    leadership: Leadership,
+    has_kubernetes: bool,
+    is_administered: bool,
+) -> Vec<Part> {
+    let mut parts = match picture {
+        _ if has_kubernetes => return vec![Part::Machines],
         Picture::Store | Picture::Recipes => vec![Part::Locks, Part::Tree],
+        Picture::Ring if leadership.pointers.is_some() => vec![Part::Pipe],
         _ => Vec::new(),
-    }
+    };
+    parts.extend(is_administered.then_some(Part::Configurations));
+    parts
 }
 
 impl Session {
@@ -94,7 +103,13 @@ impl Session {
     #[doc(hidden)]
     pub fn subject_parts(&self) -> Vec<Part> {
         let has_kubernetes = self.world().cluster().client(ClientId::KUBECTL).is_some();
-        subject_parts(self.world().protocol().profile().picture(), has_kubernetes)
+        let profile = self.world().protocol().profile();
+        subject_parts(
+            profile.picture(),
+            profile.leadership(),
+            has_kubernetes,
+            profile.is_administered,
+        )
     }
 
     /// Fails for a `picture` line with a part that this cluster cannot have.

@@ -2,6 +2,7 @@
 //! run, and what has changed since the previous caption.
 
 use super::decided::cell_at;
+use super::flow::Flow;
 use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
 use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
@@ -31,6 +32,8 @@ pub struct PlainContents {
     pub(crate) arrows: Vec<(usize, usize)>,
     /// The words that get another name in a sentence too.
     pub(crate) words: Vec<(String, String)>,
+    /// The writes that the part `pipe` draws.
+    pub(crate) flow: Flow,
     /// How each node looks, for a headline that names it.
     pub node_marks: Vec<NodeMark>,
 }

@@ -1,7 +1,7 @@
 //! The settings of a plain picture. They say what to draw, so the drawing never knows whether a lesson or a scenario chose them.
 
 use super::reserved::Reserved;
-use super::scene::Scene;
+use super::scene::{NodeScene, Scene};
 use crate::language::lookup;
 use crate::protocol::command::Operation;
 use crate::protocol::profile::Picture;
@@ -28,6 +28,8 @@ pub struct PlainSettings {
     pub(crate) highlighted: Vec<String>,
     pub(crate) hidden_nodes: Vec<String>,
     pub(crate) people: Vec<String>,
+    /// The names of the servers whose logs are left out while they are down.
+    pub(crate) hidden_logs: Vec<String>,
     /// The display name of a client that is drawn although it is idle, because its request comes next.
     pub(crate) invited_client: Option<String>,
     /// Words of the run, each with the word that is displayed in its place.
@@ -43,6 +45,11 @@ pub struct PlainSettings {
 pub(crate) struct CitedEntry {
     pub node: usize,
     pub index: u64,
+}
+
+/// The server that a word such as `B.log` names.
+pub(crate) fn log_owner(word: &str) -> Option<&str> {
+    word.strip_suffix(".log")
 }
 
 /// The words of a text that could only be the names of fields, such as `prevLogIndex`. A word such as "term" is ordinary English too.
@@ -90,6 +97,11 @@ impl Scene {
     #[doc(hidden)]
     pub fn shows(&self, part: Part) -> bool {
         self.extras.settings.parts.has(part)
+    }
+
+    /// True if the picture has no log for a crashed node, because the story says that its disk is destroyed.
+    pub(crate) fn hides_log_of(&self, node: &NodeScene) -> bool {
+        !node.up && self.extras.settings.hidden_logs.contains(&node.name)
     }
 
     /// True if the nodes store values without a log, and one of them has stored one.

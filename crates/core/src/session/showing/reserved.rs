@@ -1,7 +1,7 @@
 //! What the stops of a story or of a lesson's part draw, taken together. The plain picture is laid out for all of it, so that
 //! nothing moves from one stop to the next.
 
-use crate::protocol::cluster::{ClientId, NodeId};
+use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::written;
 use crate::scenario::picture_parts::Parts;
 use crate::services::recipe::Command;
@@ -26,6 +26,8 @@ pub(crate) struct Reserved {
     pub variables: Vec<Vec<String>>,
     /// True if a client is ever told to use its lock.
     pub uses_lock: bool,
+    /// Each group of voters that a leader uses, from the first to the last.
+    pub voters: Vec<NodeSet>,
 }
 
 impl Reserved {
@@ -57,5 +59,18 @@ impl Reserved {
             }
         }
         self.commands = self.commands.max(commands);
+    }
+
+    /// Makes room for the configurations of a run's current branch.
+    pub fn include_voters(&mut self, session: &Session) {
+        // A `given` line can replace the founders, so the first node is asked.
+        let founders = session.history().world_at(0).membership_at(NodeId(0)).voters;
+        let recorded = session.history().members();
+        let later = recorded.iter().flat_map(|(_, configuration)| configuration.groups());
+        for voters in [founders].into_iter().chain(later) {
+            if !self.voters.contains(&voters) {
+                self.voters.push(voters);
+            }
+        }
     }
 }

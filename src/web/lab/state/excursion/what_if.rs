@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use quorarium_core::language::tr;
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::watching;
-use quorarium_core::session::why_not::WhatIf;
+use quorarium_core::session::why_not::{WhatIf, Wording};
 use quorarium_core::wording::with_period;
 
 /// The reader is told how much simulated time has passed once it is more than this.
@@ -42,7 +42,11 @@ impl LabState {
             None => {
                 self.apply(UiAction::End);
                 self.let_run();
-                span = self.run.session_mut().play_out(span, self.asked_for.as_deref());
+                let (session, asked) = (self.run.session_mut(), self.asked_for.as_deref());
+                if self.hands_on.wording == Wording::Timed {
+                    span = session.probe_latency(span, asked);
+                }
+                span = session.play_out(span, asked);
             }
         }
 

@@ -20,7 +20,9 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
     let subject = |part: Part| {
         let name = match part {
             Part::Locks => tr!("Locks"),
+            Part::Pipe => tr!("Queue and batches"),
             Part::Tree => tr!("Each server's data"),
+            Part::Configurations => tr!("Configurations"),
             _ => tr!("Pods and machines"),
         };
         let action = LabTask::SwitchPart(part.word().to_string());

@@ -44,7 +44,7 @@ pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> V
             if roles::is_inside(plan, index) {
                 make_room_for_role(parts, plan.radius);
             }
-            if plan.arrangement == Arrangement::Bands {
+            if plan.arrangement == Arrangement::Bands && plan.radius < plan.font.size * 3 / 2 {
                 fill_with_name(parts, plan.font);
             }
         }

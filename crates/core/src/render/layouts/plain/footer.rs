@@ -14,7 +14,7 @@ use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::consequences::Mark;
+use crate::session::showing::consequences::{Mark, violations_label};
 use crate::session::showing::decided::cell_at;
 
 /// The width in pixels from which both lines stand side by side.
@@ -135,16 +135,12 @@ pub(super) fn shapes(plan: &Plan) -> Vec<Shape> {
     all
 }
 
-/// As many violated invariants as fit, or else the latest consequence, with its class.
+/// The violated invariants, or else the latest consequence, with its class.
 fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
     let titles = Vec::from_iter(plan.scene.broken.iter().map(|it| invariant::title(it)));
-    let naming =
-        |count: usize| tr!("{invariants} violated", invariants = titles[..count].join(", "));
-    let fits = |count: &usize| {
-        *count == 1 || plan.font.width(&naming(*count)) <= second_line(plan).width()
-    };
-    if let Some(count) = (1..=titles.len()).rfind(fits) {
-        return Some(("word strong violated", naming(count)));
+    let fits = |words: &str| plan.font.width(words) <= second_line(plan).width();
+    if let Some(words) = violations_label(&titles, &fits) {
+        return Some(("word strong violated", words));
     }
     if !plan.scene.shows(Part::Consequences) {
         return None;
@@ -161,10 +157,7 @@ fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
         }
         Mark::Tag { name, label, .. } => (format!("{}: {label}", displayed(name)), label.clone()),
     };
-    Some((
-        "word strong",
-        if plan.font.width(&words) <= second_line(plan).width() { words } else { short },
-    ))
+    Some(("word strong", if fits(&words) { words } else { short }))
 }
 
 /// The key, if an entry is dashed. A stop's card matters more, and may need its place.

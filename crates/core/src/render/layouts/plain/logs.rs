@@ -112,7 +112,7 @@ fn row(plan: &Plan, index: usize, place: Bounds) -> Shape {
         });
     }
 
-    if is_shown(plan) {
+    if is_shown(plan) && !plan.scene.hides_log_of(node) {
         if plan.has_log(index) || plan.scene.has_transaction() {
             parts.push(Shape::new(
                 "shelf",

@@ -31,7 +31,7 @@ fn serves(scene: &Scene, hub: usize, node: usize) -> bool {
 }
 
 /// True if a link is faulty, or a hub uses it.
-fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
+pub(super) fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
     let scene = plan.scene;
     let is_faulty =
         links::mark_position(scene, from, to).is_some() || links::is_lossy(scene, from, to);

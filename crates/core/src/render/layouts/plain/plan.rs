@@ -39,7 +39,7 @@ pub(super) enum Arrangement {
     Ring,
     Columns,
     Rows,
-    /// Horizontal bands, in which the servers are small. Only a subject has them.
+    /// Horizontal bands. Only a subject has them, and it chooses the routes of their links.
     Bands,
 }
 
@@ -137,7 +137,9 @@ impl<'a> Plan<'a> {
             Some(subject) => (subject.arrange)(&mut plan),
             None => plan.arrange_with_logs(),
         }
-        plan.walls = Walls::of(&plan);
+        if plan.walls.is_empty() {
+            plan.walls = Walls::of(&plan);
+        }
 
         // What this stop hides keeps its place, so that nothing moves when it appears.
         plan.members.retain(|node| {

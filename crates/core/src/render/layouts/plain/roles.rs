@@ -59,7 +59,7 @@ pub(super) fn shapes(plan: &mut Plan) -> Vec<Shape> {
 pub(super) fn describe(plan: &Plan, index: usize) -> String {
     let mut words = vec![plan.name(index).to_string(), role(plan, index).0.to_string()];
     words.extend(remark(plan, index));
-    if plan.scene.shows(Part::Logs) {
+    if plan.scene.shows(Part::Logs) && !plan.scene.hides_log_of(&plan.scene.nodes[index]) {
         let entries =
             Log::of(plan.scene, &plan.scene.nodes[index]).window(entries::LATEST, &|_| true);
         words.extend(entries.into_iter().map(|entry| entry.text));
@@ -68,7 +68,7 @@ pub(super) fn describe(plan: &Plan, index: usize) -> String {
 }
 
 /// The role in words, and whether it stands out from the others.
-fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
+pub(super) fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     let scene = plan.scene;
     let node = &scene.nodes[index];
     let stands_out =

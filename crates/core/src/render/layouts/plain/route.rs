@@ -72,17 +72,22 @@ impl Route {
         Route([start, between(start, end, 333), between(start, end, 667), end])
     }
 
-    /// The route from a client to a node of a ring. It bends around the other nodes, at which it would seem to end.
+    /// The route from a client to a node of a ring.
     fn from_client(plan: &Plan, client: Bounds, node: Bounds) -> Route {
         let start = Point::new(client.right, client.middle().y.0);
+        Route::around_nodes(plan, start, node, Point::new(0, plan.radius))
+    }
+
+    /// A route to a node. It bends around the other nodes, at which it would seem to end, by a multiple of `aside`.
+    pub fn around_nodes(plan: &Plan, start: Point, node: Bounds, aside: Point) -> Route {
         let target = node.middle();
         let others = plan.members.iter().map(|member| plan.places[*member]);
-        let others = Vec::from_iter(others.filter(|place| *place != target));
+        let others = Vec::from_iter(others.filter(|place| ![start, target].contains(place)));
 
         let bent = |bend: i32| {
             let [first, second] = [333, 667].map(|share| {
                 let Point { x, y } = between(start, target, share);
-                Point::new(x.0, y.0 + bend * plan.radius)
+                Point::new(x.0 + bend * aside.x.0, y.0 + bend * aside.y.0)
             });
             Route([start, first, second, along(target, second, node.width() / 2 + 10)])
         };

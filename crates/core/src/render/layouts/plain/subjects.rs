@@ -1,13 +1,16 @@
-//! The parts that draw what a service is used for, in place of the logs: a lock, a tree of data, or pods.
+//! The parts that draw what a story is about, in place of the logs: a lock, a tree of data, pods, members or a load.
 //!
 //! Their code is a download of its own, so the rest of the picture reaches it only through a [`Subject`].
 
 mod bands;
 mod chips;
+mod configurations;
 mod locks;
 mod machines;
 mod people;
+mod pipe;
 mod signs;
+mod squares;
 mod terminal;
 mod tree;
 
@@ -63,8 +66,9 @@ impl Layers {
     }
 }
 
-static ALL: [&Subject; 3] = [&locks::LOCKS, &tree::TREE, &machines::MACHINES];
-static CODE: Deferred<&[&Subject; 3]> = Deferred::new(&ALL);
+static ALL: [&Subject; 5] =
+    [&locks::LOCKS, &tree::TREE, &machines::MACHINES, &configurations::CONFIGURATIONS, &pipe::PIPE];
+static CODE: Deferred<&[&Subject; 5]> = Deferred::new(&ALL);
 
 /// Makes the subjects available, and so makes their code a part of the caller's download.
 #[doc(hidden)]

@@ -25,6 +25,10 @@ pub(super) struct Walls {
 }
 
 impl Walls {
+    pub fn straight(straight: Vec<(Point, Point)>) -> Walls {
+        Walls { straight, ..Walls::default() }
+    }
+
     pub fn of(plan: &Plan) -> Walls {
         let sides = plan.scene.sides();
         let side =
@@ -58,7 +62,7 @@ impl Walls {
         if straight.len() + 1 != sides.len() {
             straight.clear();
         }
-        Walls { straight, ..Walls::default() }
+        Walls::straight(straight)
     }
 
     pub fn is_empty(&self) -> bool {

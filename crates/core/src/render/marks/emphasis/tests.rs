@@ -6,7 +6,6 @@ use crate::render::parts::layout::Beside;
 use crate::render::{Form, Frame, Shape};
 use crate::session::opening::open::open_scenario;
 use crate::session::opening::open::open_within;
-use crate::session::showing::consequences::Mark;
 
 const LESSON: Frame = Frame { width: 846, height: 450 };
 const PHONE: Frame = Frame { width: 390, height: 300 };
@@ -111,27 +110,6 @@ fn a_new_leader_counts_only_the_replies_that_it_has_received() {
 fn a_count_names_the_smaller_quorum_while_the_majority_rule_is_off() {
     let script = "cluster raft 4\nrule off raft.majority=n/2\ntimeout A";
     assert_draws(&scene(script, "votes", &[]), LESSON, &["quorum is 2|"]);
-}
-
-#[test]
-fn members_that_lose_the_same_entries_share_one_mark() {
-    let changed = "cluster raft 5\ntimers manual\ntimeout A\nsettle\nremove E\nsettle\nrun 50ms";
-    let mut scene = scene(changed, "", &[]);
-    let (epoch, command, label) =
-        (Default::default(), "x←1".to_string(), "overwritten".to_string());
-    let lost = |node| Mark::Entry {
-        node,
-        index: 2,
-        epoch,
-        command: command.clone(),
-        label: label.clone(),
-    };
-    scene.consequences.marks = vec![lost(1), lost(2)];
-    let drawn = drawn(&scene, LESSON);
-    assert!(
-        drawn.contains("x←1|B C: overwritten|") && drawn.matches("overwritten").count() == 1,
-        "{drawn}"
-    );
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The key of a cluster's picture. It depends only on the protocol and the frame, so it holds still
-//! during a run, unless a lean picture leaves out what is not drawn. Notes about rare states take the end of its line.
+//! during a run, unless the members change or a lean picture leaves out what is not drawn.
+//! Notes about rare states take the end of its line.
 
-use super::{Key, SWATCH, Sample};
+use super::{Key, SWATCH, Sample, voters};
 use crate::language::{lookup, tr};
 use crate::protocol::profile::Picture;
 use crate::protocol::timers::TimerKind;
@@ -34,6 +35,7 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec
 
     let shows = |class: &str| !scene.extras.is_lean || has_class(drawn, class);
     let mut key = Key::default();
+    voters::add_to_key(scene, &mut key);
     add_entries(scene, layout, &shows, &mut key);
     add_network(scene, layout, &shows, &mut key);
     if shows("known") {

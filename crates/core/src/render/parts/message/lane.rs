@@ -80,8 +80,7 @@ impl<'a> Lane<'a> {
     /// The line along the whole lane. It is the same in both directions, so a page keeps its element
     /// when a reply follows a request.
     fn line(&self, key: String, class: String) -> Shape {
-        let is_reversed =
-            !self.layout.is_row && (self.to.x, self.to.y) < (self.from.x, self.from.y);
+        let is_reversed = (self.to.x, self.to.y) < (self.from.x, self.from.y);
         let (from, to) = if is_reversed { (self.to, self.from) } else { (self.from, self.to) };
         Shape::new(key, class, from, self.layout.way(from, to, to, 1_000))
     }
@@ -105,10 +104,9 @@ pub(super) fn trails<'a>(
     let mut tinted: Vec<&MessageScene> = Vec::new();
     let mut all = Vec::new();
     for Shown { message, rank, .. } in messages {
-        // In a row of nodes, each direction has an arc of its own.
         let is_on_link = |other: &&MessageScene| {
             (&other.from, &other.to) == (&message.from, &message.to)
-                || (!layout.is_row && (&other.from, &other.to) == (&message.to, &message.from))
+                || (&other.from, &other.to) == (&message.to, &message.from)
         };
         if tinted.iter().any(is_on_link) {
             continue;
@@ -124,7 +122,7 @@ pub(super) fn trails<'a>(
         }
 
         let mut names = [&message.from, &message.to].map(|end| scene.name_of(end));
-        if !layout.is_row && names[1] < names[0] {
+        if names[1] < names[0] {
             names.reverse();
         }
 

@@ -7,11 +7,13 @@ mod change;
 mod clients;
 mod drops;
 mod finding;
+mod members;
 mod nodes;
 mod probing;
 mod progress;
 mod proposals;
 mod settling;
+mod speed;
 mod writes;
 
 use super::Subject;
@@ -50,6 +52,8 @@ pub enum Wording {
     Everyday,
     #[default]
     Technical,
+    /// Technical words and the time that a write takes, for a lesson that shows the latency.
+    Timed,
 }
 
 /// What the reader is told.
@@ -90,6 +94,7 @@ impl Session {
             self.show_stall();
         }
         if settles {
+            self.measure_load(is_stuck);
             let last = self.position() + CALMING_STEPS;
             while self.position() < last && !self.world().in_flight().is_empty() && self.step() {}
         }
@@ -158,6 +163,8 @@ fn findings(change: &Change, settles: bool) -> Vec<Finding> {
     let mut all = Vec::from_iter(progress::broken_guarantee(change));
     let is_broken = !all.is_empty();
     all.extend(progress::obstacle(change, settles));
+    all.extend(members::finding(change).filter(|_| !is_broken));
+    all.extend(speed::findings(change));
 
     let of_clients = match change.after.protocol().profile().workload {
         _ if change.has_log_of_writes() => writes::findings(change),

@@ -73,7 +73,8 @@ impl Holds {
         let headline = world.news().headline();
         if headline != self.headline {
             self.headline = headline;
-            self.unread = HEADLINE_MS * 1_000;
+            // In an open loop, the headline counts the pending writes, so it changes at every step.
+            self.unread = if world.load().rate > 0 { 0 } else { HEADLINE_MS * 1_000 };
         }
         self.unread > 0
     }

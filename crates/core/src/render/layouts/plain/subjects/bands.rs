@@ -103,7 +103,7 @@ impl Needs {
 }
 
 /// A small server has room for two letters.
-fn has_long_names(plan: &Plan) -> bool {
+pub(super) fn has_long_names(plan: &Plan) -> bool {
     plan.seats.iter().any(|node| plan.name(*node).chars().count() > 2)
 }
 
@@ -210,14 +210,15 @@ pub(super) fn draw_cuts(plan: &Plan, share: i32, layers: &mut Layers) {
             layers.front.extend(signs::cut(plan, (*own, server), share));
         }
     }
-    for node in cut_off(plan.scene).iter().map(|node| node.index()) {
-        let Point { x, y } = plan.places[node];
-        let at = Point::new(x.0 + plan.radius * 6 / 5, y.0 + plan.radius * 11 / 10);
-        let scissors = links::scissors(&format!("cut-off-{node}"), at, links::SCISSORS);
-        layers
-            .front
-            .push(scissors.labelled("img", tr!("{node} is cut off", node = plan.name(node))));
-    }
+    layers.front.extend(cut_off(plan.scene).iter().map(|node| scissors(plan, node.index())));
+}
+
+/// The sign of a server that is cut off.
+pub(super) fn scissors(plan: &Plan, node: usize) -> Shape {
+    let Point { x, y } = plan.places[node];
+    let at = Point::new(x.0 + plan.radius * 6 / 5, y.0 + plan.radius * 11 / 10);
+    let scissors = links::scissors(&format!("cut-off-{node}"), at, links::SCISSORS);
+    scissors.labelled("img", tr!("{node} is cut off", node = plan.name(node)))
 }
 
 /// The route between two ends. A program's line ends at the servers' band, and messages within that band would be too small to see.

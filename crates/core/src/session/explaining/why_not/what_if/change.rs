@@ -72,7 +72,7 @@ impl<'s> Change<'s> {
     /// The word for a write that is final.
     pub fn decided(&self) -> &'static str {
         match self.wording {
-            Wording::Technical if has_leaders(self.after) => {
+            Wording::Technical | Wording::Timed if has_leaders(self.after) => {
                 lookup(self.after.protocol().profile().vocabulary.decided)
             }
             _ => tr!("confirmed"),

@@ -55,6 +55,10 @@ pub(super) fn findings(change: &Change, settles: bool, is_leader_named: bool) ->
 
 fn new_members(change: &Change) -> Option<Finding> {
     let (old, new) = (change.before.voters(), change.after.voters());
+    // The outcome of a larger change names all voters.
+    if (new - old).len() + (old - new).len() > 1 {
+        return None;
+    }
     let (node, is_added) = match (new - old).iter().next() {
         Some(node) => (change.name(node), true),
         None => (change.name((old - new).iter().next()?), false),

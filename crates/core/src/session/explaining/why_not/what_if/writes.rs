@@ -297,7 +297,7 @@ fn about_one(change: &Change, one: &Write, fate: Fate) -> (String, String) {
                 Wording::Everyday => {
                     tr!("{write} takes effect, but {client} gets no confirmation.", write, client)
                 }
-                Wording::Technical => tr!(
+                Wording::Technical | Wording::Timed => tr!(
                     "{write} is {decided}, but {client} gets no confirmation.",
                     write,
                     decided,
@@ -441,7 +441,7 @@ fn last_confirmed(change: &Change) -> Option<Finding> {
             leader = change.name(leader)
         ),
         (None, Wording::Everyday) => tr!("{write} still stands.", write),
-        (None, Wording::Technical) => {
+        (None, Wording::Technical | Wording::Timed) => {
             tr!("{write} stays {decided}.", write, decided = change.decided())
         }
     };
