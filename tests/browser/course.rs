@@ -529,6 +529,18 @@ fn the_lessons_on_locks_keys_and_pods_are_done_by_keys_and_with_a_finger() {
 }
 
 #[test]
+fn the_lessons_on_membership_are_done_by_keys_or_with_a_finger_in_turn() {
+    let ids = [
+        "members-all-at-once",
+        "members-one-by-one",
+        "members-joint",
+        "replace-a-member",
+        "quorum-loss",
+    ];
+    learn(&ids.map(lesson), &[Learner::Typing, Learner::Tapping]);
+}
+
+#[test]
 #[ignore = "takes minutes: cargo xtask test --only course"]
 fn the_course_is_done_by_keys_alone() {
     learn(&course(), &[Learner::Typing]);

@@ -334,6 +334,8 @@ fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
         let before = page.evaluate(STAGE).await?;
         let headline = page.text(".headline").await?;
         assert_eq!(page.count(".breakdown svg").await?, 0);
+        page.lead_on("Send Ann's write").await?;
+        page.sees(".headline", "writes the entry").await?;
         page.press("[data-do='guide on']").await?;
         page.until("the breakdown", "document.querySelector('.breakdown svg')?.ariaLabel.endsWith('= 3 ms')").await?;
         assert_ne!(page.text(".headline").await?, headline);

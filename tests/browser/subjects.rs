@@ -38,7 +38,7 @@ fn fencing_is_turned_on_in_a_bubble_and_nothing_moves() {
 fn only_a_page_that_draws_a_subject_downloads_it() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        for address in ["#/learn/quorum-loss/1", "#/lab/zookeeper"] {
+        for address in ["#/learn/raft-on-disk/1", "#/lab/zookeeper"] {
             page.open(address).await?;
             assert!(!has_downloaded_subjects(page).await?, "{address}");
         }

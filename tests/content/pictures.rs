@@ -5,17 +5,21 @@
 
 mod captions;
 mod colors;
+mod configurations;
 mod contrast;
 mod description;
 mod diagrams;
+mod disasters;
 mod fonts;
 mod legibility;
 mod meaning;
 mod messages;
 mod overviews;
+mod pipe;
 mod plain;
 mod plain_layout;
 mod playing;
+mod ranges;
 mod runs;
 mod services;
 mod stillness;

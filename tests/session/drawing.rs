@@ -41,9 +41,7 @@ fn each_error_names_its_line_and_an_accepted_form() {
         assert_eq!(error.line as usize, 3 + lines.lines().count(), "{lines}");
     }
 
-    for other in
-        ["compare raft 3", "cluster multi-raft stores=3", "cluster raft 3\nmeasure latency"]
-    {
+    for other in ["compare raft 3", "cluster raft 3\nmeasure latency"] {
         let error = open_scenario(&format!("{other}\npicture plain")).err().expect(other);
         assert!(error.message.starts_with("`picture` needs a single cluster"), "{error}");
     }

@@ -118,7 +118,7 @@ fn the_latency_breakdown_follows_the_last_write_of_the_run() {
 #[test]
 fn an_fsync_that_outlasts_the_write_does_not_look_finished() {
     let (mut player, mut session) = built_in("where-3-ms-go", 6);
-    player.go_on(&mut session).unwrap();
+    (0..2).for_each(|_| player.go_on(&mut session).unwrap());
 
     let frame = Frame { width: 860, height: 150 };
     let shapes = Strip::of_last_write(&session).unwrap().draw_low(frame);

@@ -181,7 +181,11 @@ fn a_slider_comes_before_the_summary_and_brings_the_cluster_back_after_a_plot() 
 fn a_released_link_opens_the_passage_with_its_block() {
     for lesson in built_in().filter(|lesson| lesson.overview().is_some()) {
         for part in 0..lesson.own_parts() {
-            let reading = Reading::new(Player::enter(lesson.clone(), part).unwrap().0);
+            let player = match lesson.has_fleet(part) {
+                true => Player::enter_on::<FleetSession>(lesson.clone(), part).unwrap().0,
+                false => Player::enter(lesson.clone(), part).unwrap().0,
+            };
+            let reading = Reading::new(player);
             for (number, stop) in (1..).zip(lesson.parts[part].numbered_stops()) {
                 let passage = reading.passages()[reading.linked(number)];
                 assert!(passage.blocks().contains(&stop.block), "{}/{}", lesson.id, part + 1);

@@ -6,9 +6,10 @@ use quorarium::lesson::check::{Answer, Guesses, LoneVerdicts, Overlaps, check};
 use quorarium::lesson::course::is_core;
 use quorarium::lesson::passage::{Kind, Passage};
 use quorarium::lesson::player::Player;
-use quorarium::lesson::reading::Reading;
+use quorarium::lesson::reading::{Reading, Run};
 use quorarium::scenario::picture_parts::Part;
-use quorarium::session::Session;
+use quorarium::session::fleet::FleetSession;
+use quorarium::session::{Session, Simulation};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -25,33 +26,44 @@ fn with_captions() -> impl Iterator<Item = &'static Lesson> {
 }
 
 /// Calls `look` after every click through a lesson, and reaches the goals with their solutions.
-fn read(lesson: &Lesson, mut look: impl FnMut(&Reading, &Session)) {
+fn read(lesson: &Lesson, mut look: impl FnMut(&Reading, &dyn Simulation)) {
     let lesson = Rc::new(lesson.clone());
     for part in 0..lesson.own_parts() {
-        let (player, mut session) = Player::enter(lesson.clone(), part).unwrap();
-        let mut reading = Reading::new(player);
-        for index in 0..reading.passages().len() {
-            while let Some(goal) = reading.open_goal().filter(|_| reading.at() < index) {
-                reading.player.show_solution(goal, &mut session).unwrap();
-                reading.catch_up(&session);
-            }
-            session = reading.go_to(index, &mut session).unwrap_or(session);
-            assert_eq!(reading.at(), index, "{}", lesson.id);
-            look(&reading, &session);
+        match lesson.has_fleet(part) {
+            true => read_part::<FleetSession>(&lesson, part, &mut look),
+            false => read_part::<Session>(&lesson, part, &mut look),
         }
+    }
+}
+
+fn read_part<R: Run>(
+    lesson: &Rc<Lesson>,
+    part: usize,
+    look: &mut impl FnMut(&Reading, &dyn Simulation),
+) {
+    let (player, mut run) = Player::enter_on::<R>(lesson.clone(), part).unwrap();
+    let mut reading = Reading::new(player);
+    for index in 0..reading.passages().len() {
+        while let Some(goal) = reading.open_goal().filter(|_| reading.at() < index) {
+            reading.player.show_solution(goal, &mut run).unwrap();
+            reading.catch_up(&run);
+        }
+        run = reading.go_to(index, &mut run).unwrap_or(run);
+        assert_eq!(reading.at(), index, "{}", lesson.id);
+        look(&reading, &run);
     }
 }
 
 #[test]
 fn the_reader_acts_within_three_stops_and_then_at_least_at_every_fifth() {
-    assert_eq!(with_captions().count(), 21);
+    assert_eq!(with_captions().count(), 31);
     for lesson in with_captions() {
         let mut are_active = Vec::new();
         read(lesson, |reading, session| {
             let Passage { kind, opens_stop, .. } = reading.passage();
             let has_task = matches!(kind, Kind::Question(_) | Kind::Goals | Kind::Slider);
             are_active.extend(opens_stop.then_some(false));
-            *are_active.last_mut().unwrap() |= has_task || reading.invited_move(session).is_some();
+            *are_active.last_mut().unwrap() |= has_task || reading.invitation(session).is_some();
         });
 
         let longest = are_active.split(|is_active| *is_active).map(<[bool]>::len).max();
@@ -66,14 +78,21 @@ fn a_lesson_draws_its_logs_in_one_way() {
     const NOTATION: [Part; 4] = [Part::Logs, Part::EntryTerms, Part::Indexes, Part::Commands];
     for lesson in with_captions() {
         let mut ways = BTreeMap::new();
-        read(lesson, |reading, session| {
+        read(lesson, |reading, run| {
+            // Multi-Raft draws no logs.
+            let Some(session) = run.as_session() else { return };
             let player = reading.shown();
             if !player.shows_diagram() && !player.shows_latency() {
                 let scene = player.description(session).assemble(session, session.scene()).scene;
-                ways.entry(NOTATION.map(|part| scene.shows(part))).or_insert(player.part() + 1);
+                let notation = NOTATION.map(|part| scene.shows(part));
+
+                // A subject replaces the logs, so it is not a second way to draw them.
+                if !Part::SUBJECTS.iter().any(|part| scene.shows(*part)) {
+                    ways.entry(notation).or_insert(player.part() + 1);
+                }
             }
         });
-        assert_eq!(ways.len(), 1, "{}: {ways:?}", lesson.id);
+        assert!(ways.len() <= 1, "{}: {ways:?}", lesson.id);
     }
 }
 

@@ -127,7 +127,7 @@ fn a_mistake_in_these_blocks_is_reported_on_its_line() {
         ("crash heal", "crash hael", "did you mean \"heal\"?"),
         ("Every node has the entry.", &*long, "a headline must be one line"),
         ("{leader.currentTerm}", "{leader.trem}", "trem"),
-        ("[\"1\", \"crash B\"]", "[\"1\"]", "write a value as"),
+        ("[\"1\", \"crash B\"]", "[]", "write a value as"),
         ("[\"1\", \"crash B\"]", "[\"1\", \"crush B\"]", "crash"),
         ("values = [\n  [\"1\", \"crash B\"],", "values = [", "a slider needs 2 to 7 values"),
     ] {

@@ -40,7 +40,7 @@ fn said(session: &Session, name: &str) -> String {
 }
 
 /// The shapes with all of these classes, at any depth.
-fn with_classes<'s>(shapes: &'s [Shape], classes: &str) -> Vec<&'s Shape> {
+pub fn with_classes<'s>(shapes: &'s [Shape], classes: &str) -> Vec<&'s Shape> {
     let mut found = Vec::new();
     for shape in shapes {
         if classes.split(' ').all(|class| shape.class.split(' ').any(|own| own == class)) {
@@ -53,11 +53,11 @@ fn with_classes<'s>(shapes: &'s [Shape], classes: &str) -> Vec<&'s Shape> {
     found
 }
 
-fn count(session: &Session, classes: &str) -> usize {
+pub fn count(session: &Session, classes: &str) -> usize {
     with_classes(&draw(session, LAPTOP).0, classes).len()
 }
 
-fn alternative(session: &Session) -> String {
+pub fn alternative(session: &Session) -> String {
     Description::of_step(session).assemble(session, session.scene()).words()
 }
 
@@ -223,9 +223,7 @@ fn a_part_that_the_cluster_cannot_have_is_an_error_that_names_its_line() {
         error("cluster paxos 3\n\npicture plain with locks"),
         "3: cannot draw locks, because that part needs ZooKeeper, or etcd without Kubernetes: remove it"
     );
-    assert!(
-        error("cluster etcd 3\npicture plain with machines").ends_with("use locks or tree instead")
-    );
+    assert!(error("cluster etcd 3\npicture plain with machines").contains(": use locks or tree"));
     assert!(
         error("cluster etcd 3\npicture plain with tree locks")
             .starts_with("2: a picture has no room for both")
@@ -266,7 +264,7 @@ fn crowded() -> Vec<String> {
 }
 
 /// Draws every so many steps of a story on a laptop, on a phone, in an embed and on a slide.
-fn problems(mut session: Session, allows_cuts: bool) -> Vec<String> {
+pub fn problems(mut session: Session, allows_cuts: bool) -> Vec<String> {
     const FRAMES_MAX: u64 = 150;
     let (fonts, last) = (Fonts::new(), session.position());
     let (mut wrong, mut known) = (Vec::new(), BTreeMap::<_, Point>::new());

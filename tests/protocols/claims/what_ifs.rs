@@ -1,5 +1,6 @@
 //! Whatever a reader does at a stop, the what-if says what matters, and every sentence of it is true.
 
+mod load;
 mod relevance;
 mod routes;
 mod truth;
@@ -81,10 +82,17 @@ impl Stop {
         let is_overview = |player: &Player| {
             Overview::ALL.iter().any(|overview| overview.id == player.lesson().id)
         };
-        let wording =
-            if player.is_some_and(is_overview) { Wording::Everyday } else { Wording::Technical };
+        let wording = match player {
+            Some(player) if is_overview(player) => Wording::Everyday,
+            Some(player) if player.shows_latency() => Wording::Timed,
+            _ => Wording::Technical,
+        };
 
-        let span = session.play_out(Span { from, probe: None }, asked.as_deref());
+        let mut span = Span { from, probe: None };
+        if wording == Wording::Timed {
+            span = session.probe_latency(span, asked.as_deref());
+        }
+        let span = session.play_out(span, asked.as_deref());
         let told = session.what_if(span, wording);
         let names = player.into_iter().flat_map(|player| player.lesson().names());
         Some(Played {

@@ -99,8 +99,42 @@ fn a_node_that_returns_or_joins_catches_up() {
     check(
         after_the_booking(),
         &["add D"],
-        &["D catches up, and becomes a voter.", "three of four"],
+        &[
+            "The membership change is complete",
+            "D catches up, and becomes a voter.",
+            "three of four",
+        ],
     );
+}
+
+#[test]
+fn a_membership_change_is_completed_or_rolled_back_or_cannot_finish() {
+    let during = |rest: &str| {
+        Stop::of_scenario(&format!(
+            "{RAFT}; heartbeat A; settle; network auto; reconfigure A D E; run until A.oldConfig != []; network manual{rest}"
+        ))
+    };
+    let told = |stop: Stop, line: &str| {
+        let played = stop.what_if(line).unwrap();
+        assert_eq!(truth::faults(&played), [""; 0], "{}", played.text());
+        played.text()
+    };
+
+    let complete = told(during(""), "crash C");
+    assert!(
+        complete.contains("The membership change is complete: the voters are A, D and E."),
+        "{complete}"
+    );
+    assert!(complete.contains("B was removed, but does not know it."), "{complete}");
+    let lost = told(during("; drop all"), "crash A");
+    assert!(
+        lost.starts_with("The membership change is rolled back: the voters are A, B and C."),
+        "{lost}"
+    );
+    let stuck = told(during(""), "crash B; crash C");
+    assert!(stuck.contains("cannot finish: A has only 1 of 3 old members."), "{stuck}");
+    let unchanged = told(Stop::of_scenario(RAFT), "crash C");
+    assert!(!unchanged.contains("membership"), "{unchanged}");
 }
 
 #[test]

@@ -28,6 +28,11 @@ const SENTENCES: &[(&str, Check)] = &[
     ("{}: {} of {} acceptors are down.", |played, words| {
         down(played) == (number(words[1]), number(words[2]))
     }),
+    ("The membership change is {}: the voters are {}.", |played, words| {
+        let members = played.world().membership();
+        let named = list(words[1]).map(|name| played.node(name));
+        !members.is_joint() && named.eq(members.voters.iter())
+    }),
     ("{}: every {} is down.", |played, _| down(played).0 == down(played).1),
     ("{}: no {} can reach a {}.", |played, _| {
         !played.world().cluster().nodes().any(|node| {
