@@ -7,6 +7,7 @@ use quorarium::lesson::Detail;
 use quorarium::lesson::overview::Kind;
 use quorarium::lesson::player::{Pending, Player, perform};
 use quorarium::render::layout::Beside;
+use quorarium::render::plain::why_rows;
 use quorarium::render::target::Target;
 use quorarium::render::{Frame, Shape};
 use quorarium::scenario::picture_parts::Part;
@@ -32,13 +33,12 @@ pub fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> 
     picture.shapes(Frame { width, height }, Beside::All, None)
 }
 
-/// The size in which the page draws the picture. It scales down only in the smallest window.
+/// The size in which the page draws the picture. It scales down only in the smallest window, or if groups do not fit side by side.
 fn scaled(player: &Player, session: &Session, (width, height): (u32, u32)) -> (u32, u32) {
-    let frame = player
-        .description(session)
-        .assemble(session, session.scene())
-        .frame_for(Frame { width, height });
-    if (width, height) == FRAMES[3] { (frame.width, frame.height) } else { (width, height) }
+    let picture = player.description(session).assemble(session, session.scene());
+    let frame = picture.frame_for(Frame { width, height });
+    let may_shrink = (width, height) == FRAMES[3] || why_rows(&picture.scene, width).is_some();
+    if may_shrink { (frame.width, frame.height) } else { (width, height) }
 }
 
 /// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.

@@ -1,6 +1,5 @@
 //! The key of a cluster's picture. It depends only on the protocol and the frame, so it holds still
-//! during a run, unless the members change or a lean picture leaves out what is not drawn.
-//! Notes about rare states take the end of its line.
+//! during a run, unless a lean picture leaves out what is not drawn. Notes about rare states take the end of its line.
 
 use super::{Key, SWATCH, Sample, voters};
 use crate::language::{lookup, tr};
@@ -35,7 +34,6 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec
 
     let shows = |class: &str| !scene.extras.is_lean || has_class(drawn, class);
     let mut key = Key::default();
-    voters::add_to_key(scene, &mut key);
     add_entries(scene, layout, &shows, &mut key);
     add_network(scene, layout, &shows, &mut key);
     if shows("known") {
@@ -59,6 +57,8 @@ pub(in crate::render) fn has_class(shapes: &[Shape], class: &str) -> bool {
 /// What had no room in the picture itself, and the faulty links whose looks are hard to guess.
 fn notes(scene: &Scene, layout: &Layout) -> Key {
     let mut notes = Key::default();
+    voters::add_to_key(scene, &mut notes);
+
     let mut note = |words| notes.add(Sample::Own(Vec::new(), 0), words);
     let candidates = rivals::left_out(scene, layout);
     if candidates > 0 {

@@ -2,6 +2,7 @@
 
 use super::super::super::plan::{Arrangement, ClientPlace, GAP, Plan};
 use super::super::super::walls::Walls;
+use super::super::super::words::Type;
 use super::super::super::{clients, ring};
 use super::super::{area, is_upright, take_area};
 use super::outline::{DEEPEST, SPINE};
@@ -65,9 +66,12 @@ fn clients_below(plan: &Plan) -> i32 {
 }
 
 fn least_height(plan: &Plan, rows: usize) -> i32 {
-    let row = plan.font.size * 3 + words_height(plan) + 2 * DEEPEST + GAP;
+    // A low, wide frame has the small type, and no room for more than the smallest servers and titles of one line.
+    let is_low = plan.font == Type::SMALL && !is_upright(plan);
+    let (server, label) = if is_low { (2, 3) } else { (3, 5) };
+    let row = plan.font.size * server + words_height(plan) + 2 * DEEPEST + GAP;
     // Three labels must fit even beside two rows.
-    let labels = 3 * (plan.font.size * 5 + 2 * DEEPEST);
+    let labels = 3 * (plan.font.size * label + 2 * DEEPEST);
     let beside = if is_upright(plan) { 0 } else { plan.contents.clients.len() };
     (row * count(rows)).max(labels).max(clients::column_height(plan) * count(beside))
         + clients_below(plan)
