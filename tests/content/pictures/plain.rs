@@ -250,6 +250,9 @@ fn the_zab_lecture_marks_entries_without_changing_their_colors() {
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn random_figures_are_legible_at_every_stop() {
+    /// The size of an entry that shrinks because its caption is about it, and it would otherwise be folded.
+    const SHRUNKEN: f32 = 12.7;
+
     let fonts = Fonts::new();
     sweep::each_usable(40, |seed| {
         let text = figures::random(seed)?;
@@ -261,7 +264,7 @@ fn random_figures_are_legible_at_every_stop() {
                 let texts = fonts.texts(&shapes, "stage");
                 let mut wrong = illegible(&texts, (width, frame.height));
                 wrong.extend(misleading(&session.scene(), &shapes));
-                let is_small = |it: &&Text| it.size < 14.0;
+                let is_small = |it: &&Text| it.size < 14.0 && (it.size - SHRUNKEN).abs() > 0.05;
                 wrong.extend(
                     texts.iter().filter(is_small).map(|it| format!("{} is small", it.text)),
                 );
