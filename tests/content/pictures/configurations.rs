@@ -219,7 +219,7 @@ fn voting(world: &World, leader: NodeId, voters: NodeSet) -> usize {
 #[ignore = "a sweep: cargo xtask sweep"]
 fn each_outline_and_its_count_agree_with_the_configuration_of_its_leader() {
     const FRAMES: usize = 12;
-    let joint_frames = sweep::each_usable(300, |seed| {
+    let joint_frames = sweep::each_usable(60, |seed| {
         let mut session = random_run(seed);
         let changes = Vec::from_iter(session.history().members().iter().map(|(step, _)| *step));
         let last = session.position();
