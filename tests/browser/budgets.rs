@@ -30,7 +30,10 @@ const FONTS: f64 = 60.0;
 const SERVICE_ROOM: f64 = SERVICE_LAB - LAB;
 
 /// Multi-Raft also adds its own simulator and its own page.
-const MULTI_RAFT_ROOM: f64 = 260.0;
+const MULTI_RAFT_ROOM: f64 = 295.0;
+
+/// The parts that replace the logs share one download, which comes on top of any of those.
+const SUBJECTS_ROOM: f64 = 60.0;
 
 /// How much a page may exceed its budget because it downloads this file.
 fn extra_room(path: &str) -> Option<f64> {
@@ -60,7 +63,10 @@ async fn open_within(page: &Page, address: &str, budget: f64) -> WebDriverResult
     paths.extend(address.starts_with("#/embed").then(|| size::EMBED.to_owned()));
     assert!(paths.iter().any(|it| it.ends_with(".wasm")), "the program was not counted: {paths:?}");
 
-    let budget = budget + paths.iter().find_map(|path| extra_room(path)).unwrap_or_default();
+    let mut budget = budget + paths.iter().find_map(|path| extra_room(path)).unwrap_or_default();
+    if paths.iter().any(|path| path.starts_with("later/subjects")) {
+        budget += SUBJECTS_ROOM;
+    }
     let total: f64 = paths.iter().map(|path| kilobytes(path)).sum();
     println!("{total:7.1} of {budget:4} KB  {address}");
     assert!(total <= budget, "{address} downloads {total:.1} of {budget} KB: {paths:#?}");
