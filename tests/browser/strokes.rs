@@ -41,9 +41,11 @@ fn parts_with_lines() -> Vec<(String, usize)> {
             {
                 continue;
             }
-            let lesson = compile::read(&fs::read_to_string(file.path()).unwrap()).unwrap().lesson;
-            // In a service's picture, the tag of a cut may stand on a node instead.
-            if lesson.id.starts_with("zookeeper") || lesson.id.starts_with("etcd") {
+            let source = fs::read_to_string(file.path()).unwrap();
+            let lesson = compile::read(&source).unwrap().lesson;
+            // In a service's picture, or among configurations, the tag of a cut may stand on a node instead.
+            let has_service = lesson.id.starts_with("zookeeper") || lesson.id.starts_with("etcd");
+            if has_service || source.contains("\"configurations\"") {
                 continue;
             }
             for (number, part) in (1..).zip(&lesson.parts) {
