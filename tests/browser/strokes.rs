@@ -20,6 +20,10 @@ const PHONE: (u32, u32) = (390, 844);
 const LAPTOP: (u32, u32) = (1366, 650);
 const CUT_TAG: &str = ".cut-here + .move-tag[data-side]";
 
+const BUSY_AFTER_PRESS: &str =
+    "const work = () => { for (const end = Date.now() + 300; Date.now() < end;); };
+    addEventListener('pointerdown', () => setTimeout(work), { once: true })";
+
 /// A story of five nodes that invites `cut B->A` at its first stop.
 const STORY: &str = "cluster raft 5\npicture plain\ntimeout A\nsettle\nnote A leads.\ninvite\ncut B->A\nnote B cannot reply.\n";
 
@@ -213,6 +217,10 @@ fn a_ring_isolates_its_node_from_any_angle() {
                 let angle = TAU * f64::from(2 * eighth + piece) / 16.0;
                 ((x + (54.0 * angle.cos()) as i64).clamp(1, 388), y + (54.0 * angle.sin()) as i64)
             };
+            // On a slow phone, the browser merges the moves that arrive while the page is busy.
+            if eighth % 2 == 1 {
+                page.evaluate(BUSY_AFTER_PRESS).await?;
+            }
             page.trace(&Vec::from_iter((0..=16).map(point))).await?;
             page.assert_cut_off(&leader, &format!("ring {eighth}")).await?;
         }

@@ -195,7 +195,7 @@ impl Pointer {
             }
             "pointermove" => {
                 let Some(drag) = &mut self.drag else { return Pointed::Nothing };
-                drag.line.extend(place(pointer, drawing, zoom));
+                drag.line.extend(moves(pointer).iter().filter_map(|to| place(to, drawing, zoom)));
                 if drag.is_press() {
                     return Pointed::Nothing;
                 }
@@ -303,6 +303,17 @@ impl Pointer {
 fn is_heartbeat(number: u64, scene: &Scene) -> bool {
     let message = scene.messages.iter().find(|message| message.number == number);
     message.is_none_or(|message| message.card.is_heartbeat)
+}
+
+/// The moves that an event stands for. A busy page gets one event for many moves, whose last point is no longer a ring.
+fn moves(pointer: &PointerEvent) -> Vec<PointerEvent> {
+    // The list is missing on a page without HTTPS, and empty in an event that a script has made.
+    let has_list = js_sys::Reflect::has(pointer, &"getCoalescedEvents".into()).unwrap_or_default();
+    let merged = if has_list { pointer.get_coalesced_events().to_vec() } else { Vec::new() };
+    if merged.is_empty() {
+        return vec![pointer.clone()];
+    }
+    merged.into_iter().map(JsCast::unchecked_into).collect()
 }
 
 /// The pointer's position in stage coordinates.
