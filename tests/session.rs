@@ -10,6 +10,7 @@ mod colors;
 mod compare;
 mod custom;
 mod descriptions;
+mod dials;
 mod drawing;
 mod find;
 mod history;

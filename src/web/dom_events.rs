@@ -102,7 +102,7 @@ impl Pressed {
     }
 }
 
-/// Reads a key press. Returns `None` if it uses Ctrl, Meta or Alt, was already handled, or belongs to a text field.
+/// Reads a key press. Returns `None` if it uses Ctrl, Meta or Alt, was already handled, or belongs to a text field or a dial.
 pub fn key(event: &Event) -> Option<Pressed> {
     let event = event.dyn_ref::<KeyboardEvent>()?;
     let name = event.key();
@@ -116,6 +116,12 @@ pub fn key(event: &Event) -> Option<Pressed> {
         return None;
     }
     let target = element(event.target());
+    // A dial keeps the arrow keys even where another slider leaves them to a presentation.
+    let is_dial = |target: &Element| target.matches(".dial [type=range]").unwrap_or_default();
+    if name.starts_with("Arrow") && target.as_ref().is_some_and(is_dial) {
+        return None;
+    }
+
     let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
     let kind = target.and_then(|target| target.get_attribute("type"));
     // Radio buttons are treated like sliders, because the arrow keys move between a question's answers.

@@ -133,7 +133,7 @@ const CORRECTIONS: &[Correction] = &[
 /// Reads what the page shows of its moment. Sentences and fingerprints are left out, because they may change while the
 /// moment stays the same.
 const MOMENT: &str = "const all = selector => [...document.querySelectorAll(selector)];
-    const slider = all('input[type=range][aria-valuetext]:not(.stop-dots *)').at(-1);
+    const slider = all('input[type=range][aria-valuetext]:not(.stop-dots *, .dials *)').at(-1);
     const states = ['candidate', 'down', 'follower', 'leader', 'paused'];
     const node = it => [it.getAttribute('aria-label').split(/[,:]/)[0], ...states.filter(state => it.classList.contains(state))];
     const store = it => [it.getAttribute('aria-label'), ...(it.querySelector('.gone') ? ['down'] : [])];

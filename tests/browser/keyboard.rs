@@ -21,7 +21,7 @@ const FOCUS: &str = "
         return [style.outlineStyle, style.outlineWidth, style.stroke, style.strokeWidth, style.display].join();
     }).join(';');
     const parts = { top: '.top', words: '.claim', stage: '.stage > :first-child', logs: '.stage > :last-child',
-        panel: '.panel', transport: '.transport', timeline: '.timeline', actions: '.acts-now', over: '.sheet' };
+        dials: '.dials', panel: '.panel', transport: '.transport', timeline: '.timeline', actions: '.acts-now', over: '.sheet' };
     const part = Object.keys(parts).find(name => it.closest(parts[name])) || 'elsewhere';
     const focused = looks();
     it.blur();
@@ -73,7 +73,7 @@ fn the_tab_key_goes_through_the_page_in_order() {
                 }
             }
             let mut order =
-                vec!["top", "words", "stage", "logs", "transport", "timeline", "actions"];
+                vec!["top", "words", "stage", "logs", "dials", "transport", "timeline", "actions"];
             order.retain(|part| *part != "logs" || lab.logs);
             assert_eq!(parts, order, "at {width}");
             // One stop in each picture: inside it the arrows lead on.
@@ -170,12 +170,7 @@ fn a_dialog_takes_the_focus_and_returns_it() {
             page.until("it is closed", "!document.querySelector('.panel')").await?;
             assert_eq!(page.focused_key().await?, home);
         }
-        for (menu, sheet) in [
-            ("cluster", "presets"),
-            ("cluster", "settings"),
-            ("menu", "keys"),
-            ("menu", "invariants"),
-        ] {
+        for (menu, sheet) in [("cluster", "settings"), ("menu", "keys"), ("menu", "invariants")] {
             for name in [menu, sheet] {
                 page.give_focus(&format!("[data-do='sheet {name}']")).await?;
                 page.keys(Key::Enter + "").await?;

@@ -346,17 +346,38 @@ fn only_a_fresh_lab_on_its_own_page_plays_at_once() {
 }
 
 #[test]
-fn a_fresh_lab_has_three_tags_from_its_election_until_the_first_action() {
+fn a_fresh_lab_has_its_label_from_its_election_until_the_first_action() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         page.open_as_reader("#/lab/raft").await?;
         page.sees(".stage", "Drag to cut").await?;
-        assert_eq!(page.count(".move-tag").await?, 3);
+        assert_eq!(page.count("button.move-tag").await?, 0);
 
-        page.press_labeled(".move-tag", "Crash").await?;
+        page.press_labeled(".acts-now button", "Crash").await?;
         page.sees(".acts-now", "restart B").await?;
         assert_eq!(page.count(".move-tag").await?, 0);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_dial_is_turned_by_key_and_by_pointer_and_rewinding_turns_it_back() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.lab_of("raft", "do run until leader != none").await?;
+        page.give_focus(".dial input[aria-label=Delay]").await?;
+        page.keys(Key::End + "").await?;
+        page.sees(".dial.turned", "200 ms").await?;
+        page.act("do run 1s").await?;
+        page.act("play").await?;
+        page.sees(".headline", "Elections keep failing").await?;
+
+        // A click on the middle of the track moves the thumb there.
+        page.press(".dial input[aria-label=Loss]").await?;
+        page.until("a loss", "document.querySelectorAll('.dial.turned').length === 2").await?;
+        page.act("seek 1").await?;
+        page.until("the defaults", "!document.querySelector('.dial.turned')").await?;
         page.assert_no_console_errors().await
     });
 }

@@ -13,7 +13,7 @@ const CONTROLS: &str =
 
 /// Records every place in which each band, and each control of the header, the caption and the bottom bar, is drawn from now on.
 const WATCH: &str = "const parts = ['.top', '.claim', '.stage', '.dock', '.track', '.panel', '.console', '.console form',
-        '.top :is(a, button)', '.brief .cite', '.dock :is(.buttons > *, select, .acts-now > *)'];
+        '.top :is(a, button)', '.brief .cite', '.dial input', '.dock :is(.buttons > *, select, .acts-now > *)'];
     const places = window.places = {};
     const look = () => {
         for (const part of parts) document.querySelectorAll(part).forEach((it, index) => {
@@ -66,7 +66,7 @@ fn a_stale_leaders_entry_is_overwritten_and_no_control_moves() {
             press(page, is_touch, "Leader in the minority").await?;
             press(page, is_touch, "Write at B").await?;
             let sides = page.text(".stage").await?;
-            for words in ["No quorum", "2 of 5 nodes", "Quorum", "3 of 5 nodes", "Network partition"] {
+            for words in ["No quorum", "2 of 5 nodes", "Quorum", "3 of 5 nodes"] {
                 assert!(sides.contains(words), "{sides}");
             }
             page.step_until("document.querySelectorAll('.node.leader').length === 2").await?;
@@ -147,7 +147,7 @@ fn space_presses_no_button_that_the_page_focuses_late() {
 }
 
 #[test]
-fn a_fresh_lab_has_at_most_21_controls_and_its_main_action() {
+fn a_fresh_lab_has_at_most_25_controls_and_its_main_action() {
     in_every_lab(async |page, lab| {
         // "Why?" and the timeline need a step.
         lab.open(page).await?;
@@ -155,7 +155,9 @@ fn a_fresh_lab_has_at_most_21_controls_and_its_main_action() {
         let script = format!("return {CONTROLS}.map(it => it.ariaLabel ?? it.textContent)");
         let names: Vec<String> = page.evaluate(&script).await?.convert()?;
         let main_action = usize::from(page.count(".acts-now > button").await? == 5);
-        assert!((20..=21).contains(&(names.len() - main_action)), "{names:#?}");
+        // Only the labs with three dials have the Challenges button.
+        let allowed = if page.count(".dials").await? > 0 { 24..=25 } else { 20..=21 };
+        assert!(allowed.contains(&(names.len() - main_action)), "{names:#?}");
         Ok(())
     });
 }

@@ -24,8 +24,8 @@ const FRAME: Duration = Duration::from_millis(90);
 /// How long the recording waits for the cluster to reach a state.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// The tag that invites a newcomer to crash the leader.
-const CRASH: &str = ".move-tag.main";
+/// The button that crashes the leader.
+const CRASH: &str = ".acts-now [data-do^='do crash']";
 
 /// The ends of a stroke between the upper three nodes and the lower two.
 const STROKE: [Point; 2] = [(50, 312), (440, 312)];
@@ -142,7 +142,7 @@ fn a_pointer_crashes_the_leader_and_cuts_the_network() {
         ])
         .await?;
         page.open_as_reader("#/lab/raft").await?;
-        page.sees(CRASH, "Crash").await?;
+        page.sees(".stage", "Drag to cut").await?;
         page.evaluate(POINTER).await?;
         let mut camera = Camera { page, mouse: (520, 330), buttons: 0, shots: Vec::new() };
         camera.send("mouseMoved").await?;

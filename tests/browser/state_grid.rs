@@ -9,7 +9,7 @@ fn a_state_is_typed_corrected_and_started_from() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/lab/raft").await?;
-        page.press_in_menu("view", "Can this happen?").await?;
+        page.press_in_menu("menu", "Can this happen?").await?;
         page.press_button("Type the starting state").await?;
         page.sees(".state-grid", "Starting state").await?;
         page.keys(Key::Left + "S1: 5 6 7" + Key::Enter + "S2: 5 8" + Key::Enter + "S3: 5 4")

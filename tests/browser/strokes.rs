@@ -284,7 +284,7 @@ fn every_lab_plays_its_first_request_also_after_a_reset() {
             "zab",
         ] {
             page.open_as_reader(&format!("#/lab/{lab}")).await?;
-            page.until("the tags", "document.querySelector('.move-tag')").await?;
+            page.until("the label", "document.querySelector('.move-tag')").await?;
             for is_reset in [false, true] {
                 if is_reset {
                     page.press("[data-do='sheet cluster']").await?;

@@ -17,6 +17,7 @@ mod defaults;
 #[doc(hidden)]
 pub mod deferred;
 pub mod design_choice;
+pub mod dials;
 pub mod digest;
 pub mod domain;
 pub mod epoch;

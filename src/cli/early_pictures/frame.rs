@@ -40,6 +40,9 @@ pub fn stagebox(state: &LabState, has_console: bool) -> String {
             "<div class=\"workbench open\">{stage}<div class=\"console-column\">{column}</div></div>"
         );
     }
+    if !run.session().world().protocol().profile().dials.is_empty() {
+        stage += "<div class=\"dials\"><div></div></div>";
+    }
     if state.shows_history() {
         stage += "<div class=\"client-history\"></div>";
     }

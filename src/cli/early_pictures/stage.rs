@@ -20,8 +20,9 @@ pub struct Grid {
 /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage, and not beside it.
 pub fn draw(state: &LabState, grid: &Grid, is_beside_console: bool) -> Vec<Vec<String>> {
     let shown = &state.run.shown;
-    let assemble =
-        |scene: &Scene| Description::default().assemble(state.run.session(), scene.clone());
+    let mut picture = Description::default();
+    picture.emphasis.has_dials = !state.run.session().world().protocol().profile().dials.is_empty();
+    let assemble = |scene: &Scene| picture.assemble(state.run.session(), scene.clone());
     let Assembled { scene, painter, .. } = assemble(&shown.scene);
     let before = shown.before.as_deref().map(|before| assemble(before).scene);
     let stage = if is_beside_console { stage::beside_console(&scene) } else { painter.stage };

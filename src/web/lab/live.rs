@@ -11,6 +11,7 @@ use super::state::sharing::BrowserEffect;
 use super::state::sharing::branch_edits::UNDO_MS;
 use super::state::stall_line::Stalls;
 use super::view::console;
+use super::view::dials::{self, Grip};
 use super::view::drawing::{Appearance, Drawing};
 use super::view::focus::Focus;
 use super::view::pointer::{self, Pointed, Pointer};
@@ -39,6 +40,7 @@ use quorarium_core::chunks::has_scenarios;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Query, View};
 use quorarium_core::render::description::Description;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -56,8 +58,8 @@ pub struct LiveLab {
     /// The most that an answer may give away.
     pub(crate) help: Help,
     pub(crate) stalls: Stalls,
-    /// The page's own tags on the picture.
-    pub(crate) tags: Vec<Tag>,
+    /// The line that a fresh lab invites the reader to draw.
+    pub(super) cut_label: Option<Tag>,
     /// What a slide shows next to the picture.
     pub on_slide: Html,
     /// The factor by which a slide enlarges the stage.
@@ -73,6 +75,8 @@ pub struct LiveLab {
     _touch_watch: Option<EventListener>,
     focus: Focus,
     pointer: Pointer,
+    grip: Option<Grip>,
+    dial_listeners: Rc<dials::Listeners>,
     _listeners: [EventListener; 7],
 }
 
@@ -96,6 +100,8 @@ impl LiveLab {
                 for_escape.update_if(move |lab| lab.take_pointer(&event));
             }
         };
+        let for_dials = handle.clone();
+        let hold = Callback::from(move |grip| for_dials.update_if(move |lab| lab.hold_dial(grip)));
         LiveLab {
             _listeners: [
                 browser::on(&gloo_utils::window(), "keydown", cancel_stroke),
@@ -113,7 +119,7 @@ impl LiveLab {
             allows_strokes: true,
             help: Help::Reasons,
             stalls: Stalls::Never,
-            tags: Vec::new(),
+            cut_label: None,
             on_slide: Html::default(),
             slide_zoom: 1.0,
             has_story: false,
@@ -125,6 +131,8 @@ impl LiveLab {
             _touch_watch: None,
             focus: Focus::default(),
             pointer: Pointer::default(),
+            grip: None,
+            dial_listeners: Rc::new(dials::Listeners { hold, act: handle.dispatch() }),
             handle,
         }
     }
@@ -188,6 +196,13 @@ impl LiveLab {
         true
     }
 
+    /// Follows the thumb of a dial. A thumb that is back where it started is let go at once, because no `change` event follows.
+    fn hold_dial(&mut self, (dial, position): Grip) -> bool {
+        let reading = dial.read(self.state.run.session().world().settings());
+        self.grip = reading.filter(|it| it.position != position).map(|_| (dial, position));
+        true
+    }
+
     /// Does what a dialog's command has left to the browser.
     fn carry_out(&self, effect: Option<BrowserEffect>) {
         match effect {
@@ -242,8 +257,11 @@ impl LiveLab {
         state.inquiry.help = if allows_actions { self.help } else { self.help.min(Help::Reasons) };
 
         let options = &state.view_options;
-        let has_caption_line =
-            !state.is_reading() && !options.is_presenting && options.view != View::Tables;
+        // A slide with dials needs the headline of failed attempts.
+        let has_caption_line = match options.is_presenting {
+            true => !state.dials().is_empty(),
+            false => !state.is_reading() && options.view != View::Tables,
+        };
         state.inquiry.stalls = if has_caption_line { self.stalls } else { Stalls::Never };
 
         let is_asked =
@@ -388,6 +406,7 @@ impl Playable for LiveLab {
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         self.sources.is_wanted |= matches!(action, UiAction::Source(_));
         self.focus.follow(&action);
+        self.grip = None;
         match action {
             _ if self.ends_drag(&action) => {}
             // Actions keep their order behind one that waits for the parser.
@@ -454,6 +473,7 @@ impl Playable for LiveLab {
         if let Some(picture) = picture {
             self.drawing.choose(picture, &mut self.state);
         }
+        self.state.allows_dials = self.has_story;
         self.follow_hands();
         self.explain();
         self.pointer.can_cut = self.can_cut();

@@ -13,7 +13,7 @@ use super::tools::ask::panel as ask;
 use super::tools::story;
 use super::view::toolbar::toolbar;
 use super::view::turns::Part;
-use super::view::{dialogs, first_tags, run_views};
+use super::view::{cut_label, dialogs, run_views};
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::embed::options::Controls;
@@ -307,7 +307,7 @@ impl Playable for LabPage {
             handle.changed();
         }
         self.lab.refresh();
-        self.lab.tags = first_tags::of(&self.lab.state, &self.lab.drawing);
+        self.lab.cut_label = cut_label::of(&self.lab.state, &self.lab.drawing);
     }
 
     fn after_render(&mut self) {

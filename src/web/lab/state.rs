@@ -11,6 +11,7 @@ mod captions;
 // Natively, only tests use the console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod console;
+mod dials;
 // Natively, only tests leave a script.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod excursion;
@@ -119,6 +120,8 @@ pub struct LabState {
     fresh: Option<fresh::Fresh>,
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
+    /// True if the page shows the protocol's dials.
+    pub(super) allows_dials: bool,
     /// True if the lab is on its own page and shows its bottom bar.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(super) has_lab_bar: bool,
@@ -181,6 +184,7 @@ impl LabState {
             inquiry: Inquiry::default(),
             fresh: None,
             waiting: Vec::new(),
+            allows_dials: false,
             #[cfg(any(target_arch = "wasm32", test))]
             has_lab_bar: false,
         }
@@ -436,10 +440,13 @@ impl LabState {
         };
 
         self.refusal.clear();
-        for statement in statements {
+        for statement in &statements {
             if self.refusal.is_empty() {
-                self.perform(&statement);
+                self.perform(statement);
             }
+        }
+        if self.refusal.is_empty() && matches!(statements[..], [Statement::Set { .. }]) {
+            self.respond_to_dial();
         }
 
         if is_strict

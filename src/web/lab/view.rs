@@ -19,13 +19,15 @@ pub(crate) mod client_history;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod console;
 #[cfg(target_arch = "wasm32")]
+pub(super) mod cut_label;
+#[cfg(target_arch = "wasm32")]
 mod cutting;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod dialogs;
 #[cfg(target_arch = "wasm32")]
-pub mod drawing;
+pub(super) mod dials;
 #[cfg(target_arch = "wasm32")]
-pub(super) mod first_tags;
+pub mod drawing;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod focus;
 #[cfg(target_arch = "wasm32")]

@@ -105,6 +105,7 @@ impl<S: Service> Layer<S> {
                 variables: Some(variables),
                 picture: own.picture.or(lower.picture),
                 words: own.words,
+                dials: own.dials,
                 ..*lower
             };
             let kinds = [below.messages(), S::Message::KINDS].concat();

@@ -4,6 +4,7 @@ use super::NodeStatus;
 use super::cluster::MemberRole;
 use super::defaults;
 use super::design_choice::DesignChoice;
+use super::dials::Dial;
 use super::domain::{Domain, Numbering};
 use super::inspect::{Glyph, Vocabulary};
 use super::leadership::{Direction, Leadership};
@@ -94,6 +95,8 @@ pub struct Profile {
     pub words: Words,
     /// What its lab is about, if that is more than writes and crashes. It gets a button in the bar.
     pub main_action: Option<MainAction>,
+    /// The dials beside the cluster in its lab.
+    pub dials: &'static [Dial],
 }
 
 impl Profile {
@@ -155,6 +158,7 @@ impl Profile {
         picture: None,
         words: defaults::WORDS,
         main_action: None,
+        dials: &[],
     };
 }
 

@@ -197,6 +197,12 @@ impl History {
         self.branches.key_moments(self.current)
     }
 
+    /// The steps of the current branch after which an option was set.
+    #[doc(hidden)]
+    pub fn steps_with_settings(&self) -> Vec<u64> {
+        self.branches.settings(self.current)
+    }
+
     /// The colors of the terms, epochs or ballots on the current branch.
     #[doc(hidden)]
     pub fn palette(&self) -> Palette {

@@ -8,12 +8,14 @@ use crate::web::lab::view::bubble::bubble;
 use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::stroke::Cut;
 use crate::web::lab::view::stroke::guide::Guide;
-use crate::web::lab::view::tags;
+use crate::web::lab::view::{cut_label, tags};
 use quorarium_core::language::lookup;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::Point;
 use quorarium_core::render::description::Description;
 use quorarium_core::render::target::Target;
+use quorarium_core::session::Session;
+use quorarium_core::session::why_not::{Span, WhatIf, Wording};
 use web_sys::{Event, HtmlElement};
 use yew::prelude::*;
 
@@ -22,10 +24,11 @@ use yew::prelude::*;
 pub(crate) struct Code {
     bubble: fn(&LabState, &Description, Target) -> Option<Html>,
     play_what_if: fn(&mut LabState),
+    what_if: fn(&Session, Span, Wording) -> WhatIf,
 }
 
 // A what-if is built from the same code as the Why panel's answers, so the two share a chunk.
-lazy!(CODE: Code, hands_on in views, style_sheets!("bubble.css"), Code { bubble, play_what_if: LabState::play_what_if });
+lazy!(CODE: Code, hands_on in views, style_sheets!("bubble.css"), Code { bubble, play_what_if: LabState::play_what_if, what_if: Session::what_if });
 
 impl LiveLab {
     /// Downloads the code for a bubble or a what-if as soon as the reader wants one.
@@ -57,6 +60,12 @@ impl LiveLab {
         }
     }
 
+    /// Says what has changed since a step. Returns `None` until the code for that has been downloaded.
+    pub(crate) fn changes_since(&self, from: u64) -> Option<WhatIf> {
+        let (span, state) = (Span { from, probe: None }, &self.state);
+        Some((self.handle.load(CODE)?.what_if)(state.run.session(), span, state.hands_on.wording))
+    }
+
     /// The tags of the stop's move, once the picture has come to that stop.
     fn invited_tags(&self) -> Vec<tags::Tag> {
         let invited = self.state.hands_on.invited.as_ref();
@@ -73,7 +82,9 @@ impl LiveLab {
             Some((target, code)) => {
                 (code.bubble)(&self.state, &self.drawing.chosen, target).unwrap_or_default()
             }
-            None => html! { <>{ tags::view(&self.tags) }{ tags::view(&self.invited_tags()) }</> },
+            None => {
+                html! { <>{ self.cut_label.as_ref().map(cut_label::view) }{ tags::view(&self.invited_tags()) }</> }
+            }
         }
     }
 
@@ -82,9 +93,12 @@ impl LiveLab {
         let bubble = self.state.bubble().filter(|_| self.handle.loaded(CODE).is_some());
         let anchors: Vec<Anchor> = match bubble {
             Some(target) => vec![Anchor::FirstOf(vec![target])],
-            None => {
-                self.tags.iter().chain(&self.invited_tags()).map(|tag| tag.anchor.clone()).collect()
-            }
+            None => self
+                .cut_label
+                .iter()
+                .chain(&self.invited_tags())
+                .map(|tag| tag.anchor.clone())
+                .collect(),
         };
         if let Some(stage) =
             self.drawing.stage.cast::<HtmlElement>().filter(|_| !anchors.is_empty())
@@ -99,10 +113,11 @@ impl LiveLab {
             return None;
         }
         let invited = self.invited_tags();
-        let (tag, sides) = self.tags.iter().chain(&invited).find_map(|tag| match &tag.anchor {
-            Anchor::Cut(sides) => Some((tag, sides)),
-            _ => None,
-        })?;
+        let (tag, sides) =
+            self.cut_label.iter().chain(&invited).find_map(|tag| match &tag.anchor {
+                Anchor::Cut(sides) => Some((tag, sides)),
+                _ => None,
+            })?;
 
         let ends = pinning::dotted_line(&self.drawing.stage.cast::<HtmlElement>()?, sides)?;
         let tenths = |pixels: f64| (10.0 * pixels / self.drawing.scale()) as i32;

@@ -10,7 +10,7 @@ use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::status::status;
 use crate::web::lab::view::timeline::timeline;
 use crate::web::lab::view::turns::Part;
-use crate::web::lab::view::{headline, run_views, words};
+use crate::web::lab::view::{dials, headline, run_views, words};
 use crate::web::widgets::dialog::notice;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
@@ -68,9 +68,19 @@ impl LabParts<'_> {
         })
     }
 
-    /// Draws the cluster, and below it the clients' history if that is shown.
+    /// Draws the cluster, and below it the dials and the clients' history if those are shown.
     pub fn picture(&self) -> Html {
-        html! { <>{ self.cluster() }if self.state.shows_history() { { self.lab.drawing.history.view() } }</> }
+        html! { <>{ self.cluster() }{ self.dials() }if self.state.shows_history() { { self.lab.drawing.history.view() } }</> }
+    }
+
+    fn dials(&self) -> Option<Html> {
+        let (state, lab) = (self.state, self.lab);
+        // The last line of these pictures has more than a key.
+        let is_line_taken = lab.drawing.plain_height().is_some()
+            || state.view_options.shows_quorums
+            || state.run.shown.scene.speed.is_some();
+        (!state.dials().is_empty() && !lab.drawing.is_history)
+            .then(|| dials::view(state, lab.grip, &lab.dial_listeners, is_line_taken))
     }
 
     /// Draws the cluster in two layers, because nodes and messages change on every frame while the shapes next to them
@@ -141,9 +151,10 @@ impl LabParts<'_> {
             if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
             }
-            let headline = &match state.introduction() {
-                Some((headline, _)) => headline,
-                None => state.reworded(headline),
+            let headline = &match (state.introduction(), state.run.stall_line.failures()) {
+                (Some((headline, _)), _) => headline,
+                (None, Some(failures)) => failures.headline.clone(),
+                (None, None) => state.reworded(headline),
             };
 
             // The caption's place is kept for the whole run, so that nothing moves when a caption appears.

@@ -3,7 +3,7 @@
 use super::LabState;
 use super::inquiry::Help;
 use crate::web::action::UiAction;
-use quorarium_core::session::why_not::{Stall, StallWatch};
+use quorarium_core::session::why_not::{Failures, Stall, StallWatch};
 
 /// When a page reports a stall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,6 +19,8 @@ pub(crate) enum Stalls {
 pub(crate) struct StallLine {
     watch: StallWatch,
     shown: Option<Stall>,
+    /// True if attempts that keep failing have the headline, in place of each single one.
+    holds_headline: bool,
     /// The step at which playback has left the line to a stall.
     kept_at: Option<u64>,
     /// True if the reader has gone to the current step by hand.
@@ -36,6 +38,11 @@ pub(crate) struct StallLine {
 impl StallLine {
     pub fn shown(&self) -> Option<&Stall> {
         self.shown.as_ref()
+    }
+
+    /// The failed attempts that have the headline.
+    pub fn failures(&self) -> Option<&Failures> {
+        self.watch.failures().filter(|_| self.holds_headline)
     }
 
     /// Starts over, because the run has taken another course.
@@ -108,6 +115,14 @@ impl LabState {
         self.inquiry.stalls != Stalls::Always || scene.step == 0 || is_by_hand || is_news
     }
 
+    /// False in a lesson, which has its own headlines, in the past, and while some harm has the headline.
+    fn may_hold_headline(&self) -> bool {
+        let session = self.run.session();
+        self.inquiry.stalls == Stalls::Always
+            && !session.history().is_in_the_past()
+            && !session.world().news().is_harm()
+    }
+
     /// Brings the line up to date. This is cheap enough for every frame.
     pub(super) fn follow_stall(&mut self) {
         let step = self.run.step();
@@ -120,15 +135,19 @@ impl LabState {
             line.kept_at = self.playback.is_caption_read(step).then_some(step);
         }
 
-        line.shown = None;
+        let was_holding = line.failures().is_some() && !line.is_stepping;
+        (line.shown, line.holds_headline) = (None, false);
         let is_free = line.kept_at.is_some() || (!is_running && !self.describes_step());
-        if !self.reports_stalls() || !(is_free || is_running) {
+        if !self.reports_stalls() || !(is_free || is_running || was_holding) {
             return;
         }
 
         let mut watch = std::mem::take(&mut self.run.stall_line.watch);
-        match watch.follow(self.run.session()) {
-            Some(stall) if is_free => self.show_stall(stall),
+        let stall = watch.follow(self.run.session()).cloned();
+        let holds_headline = watch.failures().is_some() && self.may_hold_headline();
+        self.run.stall_line.holds_headline = holds_headline;
+        match stall {
+            Some(stall) if is_free || holds_headline => self.show_stall(&stall),
             Some(_) => {}
             None => self.run.stall_line.announced = None,
         }

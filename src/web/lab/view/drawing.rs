@@ -323,6 +323,8 @@ impl Drawing {
         picture.emphasis.is_on_slide |= options.is_presenting;
         picture.emphasis.favors_logs |= options.is_presenting;
         picture.emphasis.has_outlines = options.shows_quorums;
+        let hides_dials = self.size.is_narrow() && options.panel.is_some();
+        picture.emphasis.has_dials = !state.dials().is_empty() && !hides_dials;
         picture.emphasis.is_lean = state.has_lab_bar && !state.reader.is_on();
         picture
     }

@@ -14,6 +14,9 @@ pub fn brief(state: &LabState) -> Html {
     if let Some(stall) = state.run.stall_line.shown() {
         return stall_line(state, stall);
     }
+    if let Some(cause) = state.run.stall_line.failures().and_then(|it| it.cause.as_ref()) {
+        return html! { <p class="brief"><b>{ cause }</b>{ " " }{ why_button() }{ off(state.run.rules_off()) }</p> };
+    }
     if let Some(caption) = state.playback.caption() {
         return html! {
             <p class="brief playing">
@@ -48,8 +51,9 @@ pub fn brief(state: &LabState) -> Html {
 fn stall_line(state: &LabState, stall: &Stall) -> Html {
     // A new key makes a new element, whose highlight starts again.
     let presses = state.run.stall_line.presses;
+    let failing = state.run.stall_line.failures().map(|_| "failing");
     html! {
-        <p class={classes!("brief", "stall-line", (presses > 0).then_some("prompted"))}>
+        <p class={classes!("brief", "stall-line", failing, (presses > 0).then_some("prompted"))}>
             <span class="stall-cause">
                 <span><b key={presses}>{ &stall.cause }</b></span>
                 { off(state.run.rules_off()) }

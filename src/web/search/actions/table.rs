@@ -338,8 +338,8 @@ pub static ACTIONS: &[Action] = &[
     Action {
         title: msg!("Change the number of nodes"),
         how: msg!("Click the lab's name in the header. A different size starts a new run."),
-        phrases: "change the cluster size, resize the cluster, set the number of servers, more nodes, fewer nodes, change \
-            the quorum size, make a bigger cluster, make a smaller cluster, run 7 nodes, run 9 nodes, larger cluster, \
+        phrases: "change the cluster size, resize the cluster, set the number of servers, more nodes, fewer nodes, \
+            make a bigger cluster, make a smaller cluster, run 7 nodes, run 9 nodes, larger cluster, \
             use 3 nodes instead of 5",
         needs: Needs::Lab,
         does: "sheet cluster",
@@ -349,11 +349,11 @@ pub static ACTIONS: &[Action] = &[
     Action {
         title: msg!("Change the seed"),
         how: msg!(
-            "Click the lab's name in the header. Another seed gives different random timing."
+            "Click the lab's name and then Settings. Another seed gives different random timing."
         ),
         phrases: "set the random seed, randomize the run, try a different run",
         needs: Needs::Lab,
-        does: "sheet cluster",
+        does: "sheet settings",
         control: ".sheet [data-do^='set-up seed']",
         ..IN_A_LAB
     },
@@ -403,7 +403,7 @@ pub static ACTIONS: &[Action] = &[
         title: msg!("Change the protocol's options"),
         how: msg!("Click the lab's name and then Settings."),
         phrases: "open the settings, settings, preferences, options, configure the protocol, change parameters, enable \
-            PreVote, turn on CheckQuorum, change the disk speed",
+            PreVote, turn on CheckQuorum, change the disk speed, change the quorum size",
         needs: Needs::Lab,
         does: "sheet settings",
         ..IN_A_LAB

@@ -92,6 +92,23 @@ pub struct TimelineData<'a> {
     pub is_low: bool,
 }
 
+/// The steps that get a mark which their records do not show.
+#[derive(Default)]
+struct Notable {
+    moments: Vec<u64>,
+    /// The steps after which an option was set.
+    settings: Vec<u64>,
+}
+
+impl Notable {
+    fn of(session: &Session) -> Notable {
+        Notable {
+            moments: session.key_moments(),
+            settings: session.history().steps_with_settings(),
+        }
+    }
+}
+
 /// The drawn timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
@@ -133,7 +150,7 @@ pub fn of(
             is_low,
             ..leaders
         }
-        .draw_in(scene.words, &session.key_moments(), width)
+        .draw_in(scene.words, &Notable::of(session), width)
     })
 }
 
@@ -145,8 +162,8 @@ pub fn of_bar(
     branches: &[BranchSummary],
     width: u32,
 ) -> Timeline {
-    let moments = session.key_moments();
-    with_leaders(session, scene, branches, &|it| it.single_lane(scene.words, &moments, width))
+    let notable = Notable::of(session);
+    with_leaders(session, scene, branches, &|it| it.single_lane(scene.words, &notable, width))
 }
 
 /// Calls `draw` with the data that the lane of the leaders needs.
@@ -195,19 +212,20 @@ impl TimelineData<'_> {
 
     /// The whole picture at this width.
     pub fn draw(&self, width: u32) -> Timeline {
-        self.draw_in(&Words::USUAL, &[], width)
+        self.draw_in(&Words::USUAL, &Notable::default(), width)
     }
 
-    /// The same in a protocol's own words, and with the steps of the key moments. They are not fields,
+    /// The same in a protocol's own words, and with the notable steps. They are not fields,
     /// because callers build this struct.
-    fn draw_in(&self, words: &Words, moments: &[u64], width: u32) -> Timeline {
+    fn draw_in(&self, words: &Words, notable: &Notable, width: u32) -> Timeline {
+        let Notable { moments, settings } = notable;
         if self.is_low || width < NARROW {
-            let mut timeline = self.single_lane(words, moments, width);
+            let mut timeline = self.single_lane(words, notable, width);
             network::shade(self, &timeline.scale, HEIGHT.cast_signed() * 10, &mut timeline.shapes);
             return timeline;
         }
         let scale = self.scale(moments, width);
-        let mut shapes = leaders::shapes(self, words, &scale);
+        let mut shapes = leaders::shapes(self, words, settings, &scale);
         if self.has_leaders {
             let at = Point::new(scale.left() - 140, LEADERS_TOP * 10 + 162);
             let title = if self.proposers.is_empty() { lookup(words.lane) } else { tr!("Highest") };
@@ -236,9 +254,10 @@ impl TimelineData<'_> {
         Timeline { shapes, width, height: (bottom / 10).unsigned_abs(), track: HEIGHT, scale }
     }
 
-    fn single_lane(&self, words: &Words, moments: &[u64], width: u32) -> Timeline {
+    fn single_lane(&self, words: &Words, notable: &Notable, width: u32) -> Timeline {
+        let Notable { moments, settings } = notable;
         let scale = self.scale(moments, width).without_titles(width);
-        let mut shapes = leaders::shapes(self, words, &scale);
+        let mut shapes = leaders::shapes(self, words, settings, &scale);
         shapes.extend(branches::forks(self.branches, &scale));
         shapes.extend(key_moments::dots(moments, &scale));
         shapes.push(self.playhead(&scale, HEIGHT.cast_signed()));

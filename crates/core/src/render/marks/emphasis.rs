@@ -65,6 +65,9 @@ pub struct Emphasis {
     /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
     #[doc(hidden)]
     pub is_lean: bool,
+    /// True if a lab's dials lie over the end of the key's line.
+    #[doc(hidden)]
+    pub has_dials: bool,
     /// True while a question asks whether the clients' history is linearizable, which the tag of a violation would give away.
     #[doc(hidden)]
     pub hides_violations: bool,
@@ -227,6 +230,7 @@ impl Emphasis {
         (extras.omits.epochs, extras.is_on_slide) = (hides_epochs, self.is_on_slide);
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         (extras.omits.commands, extras.is_lean) = (self.hides_commands, self.is_lean);
+        extras.has_dials = self.has_dials;
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
     }
 }

@@ -10,6 +10,7 @@ use super::layout::tenths;
 use super::sign::{self, Sign};
 use crate::language::tr;
 use crate::render::{Anchor, Form, Frame, Point, Shape};
+use crate::session::showing::scene::Scene;
 
 /// The space between two items.
 const SPACE: i32 = 140;
@@ -22,6 +23,18 @@ pub(crate) fn height(frame: Frame) -> i32 {
     match frame.height {
         ..230 => 0,
         _ => (tenths(frame.height) / 15).clamp(220, if frame.is_narrow() { 240 } else { 360 }),
+    }
+}
+
+/// The width of a lab's dials, as `static/dials.css` lays them out.
+const DIALS: i32 = 7_000;
+
+/// The right end of a key that has room up to `right` without the dials. On a slide, they take the whole line.
+pub(in crate::render) fn end(scene: &Scene, frame: Frame, right: i32) -> i32 {
+    match scene.extras.has_dials {
+        true if scene.extras.is_on_slide => 0,
+        true => right.min(tenths(frame.width) - DIALS),
+        false => right,
     }
 }
 

@@ -6,6 +6,7 @@
 
 mod calm;
 mod card;
+mod crowd;
 mod lane;
 mod placing;
 mod stack;
@@ -133,6 +134,11 @@ struct Shown<'a> {
 }
 
 impl Shown<'_> {
+    /// True if the reader or the text has picked out this message.
+    fn is_singled_out(&self) -> bool {
+        matches!(self.rank, Rank::Selected | Rank::Named | Rank::Lie)
+    }
+
     fn is_docked(&self) -> bool {
         self.rank == Rank::Next
     }
@@ -216,6 +222,7 @@ pub(in crate::render) fn draw(
         tokens = token::shapes(scene, layout, placed);
     }
 
-    let tinting = messages.iter().filter(|it| !it.is_dot && !it.is_docked());
+    let tinting =
+        messages.iter().filter(|it| !it.is_dot && !it.is_docked() && !crowd::is_faded(scene, it));
     Layers { trails: lane::trails(scene, layout, tinting), cards, tokens }
 }

@@ -7,6 +7,7 @@ mod answer;
 mod cause;
 mod churn;
 mod client;
+mod failures;
 mod fate;
 mod fix;
 mod journeys;
@@ -21,6 +22,8 @@ mod trial;
 mod wait;
 mod what_if;
 
+#[doc(hidden)]
+pub use failures::Failures;
 pub use fate::{Fate, Mark};
 #[doc(hidden)]
 pub use probe::Writer;
@@ -126,6 +129,11 @@ impl Session {
                 let outcome = wait.outcome(&end);
                 why.outlook = Outlook::Ends;
                 why.forecast = tr!("Let the cluster run for {time}. {outcome}", time, outcome);
+
+                let retries = Retries::read(self.history(), &wait);
+                if retries.keep_failing_until(end.steps()) {
+                    why.answer = [retries.cause(world), why.answer].concat();
+                }
             }
             Trial::Lasts => {
                 why.outlook = Outlook::Stalled;

@@ -63,6 +63,9 @@ pub struct Extras {
     /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
     #[doc(hidden)]
     pub is_lean: bool,
+    /// True if a lab's dials lie over the end of the key's line.
+    #[doc(hidden)]
+    pub has_dials: bool,
     /// The details that the picture leaves out.
     #[doc(hidden)]
     pub omits: Omitted,

@@ -4,6 +4,7 @@ use super::design_choices::DESIGN_CHOICES;
 use super::node::*;
 use super::options::{BACKOFF, OPTIONS, RETRY_AFTER};
 use super::rules::*;
+use crate::protocol::dials::Dial;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
@@ -78,7 +79,15 @@ pub(super) const PROFILE: Profile = Profile {
     }),
     phases: PHASES,
     words: Words::USUAL,
+    dials: &[Dial::DELAY, Dial::LOSS, BACKOFF_DIAL],
     ..Profile::PLAIN
+};
+
+/// No delay stops a proposer that backs off, so this switch takes the place of a timeout.
+const BACKOFF_DIAL: Dial = Dial {
+    name: msg!("Backoff"),
+    options: &[BACKOFF.name],
+    positions: &[(msg!("off"), &["off"]), (msg!("on"), &["on"])],
 };
 
 const PHASES: &[MessagePhase] = &[

@@ -3,6 +3,7 @@
 use super::design_choices::DESIGN_CHOICES;
 use super::options::*;
 use super::rules::*;
+use crate::protocol::dials::Dial;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
@@ -80,6 +81,7 @@ pub(super) const PROFILE: Profile = Profile {
     messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
     phases: PHASES,
     words: Words::USUAL,
+    dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],
     ..Profile::PLAIN
 };
 

@@ -3,6 +3,7 @@
 use super::design_choices::DESIGN_CHOICES;
 use super::options::*;
 use super::rules::*;
+use crate::protocol::dials::Dial;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
@@ -85,7 +86,23 @@ pub(super) const PROFILE: Profile = Profile {
     phases: PHASES,
     // SNAP and NEWLEADER remove transactions too, and "truncated" would suggest TRUNC.
     words: Words { truncated: msg!("discarded"), ..Words::USUAL },
+    dials: &[Dial::DELAY, Dial::LOSS, TIMEOUT_DIAL],
     ..Profile::PLAIN
+};
+
+/// A longer `sync-limit` alone cures no slow network, because a new leader then still times out while it synchronizes.
+const TIMEOUT_DIAL: Dial = Dial {
+    name: msg!("Timeout"),
+    options: &[SYNC_LIMIT.name, INIT_LIMIT.name],
+    positions: &[
+        ("20 ms", &["20ms", "40ms"]),
+        ("40 ms", &["40ms", "80ms"]),
+        ("75 ms", &["75ms", "150ms"]),
+        ("200 ms", &["200ms", "400ms"]),
+        ("300 ms", &["300ms", "600ms"]),
+        ("600 ms", &["600ms", "1200ms"]),
+        ("1 s", &["1s", "2s"]),
+    ],
 };
 
 const PHASES: &[MessagePhase] = &[

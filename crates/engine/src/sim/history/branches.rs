@@ -291,6 +291,19 @@ impl Branches {
         steps.collect()
     }
 
+    /// The steps of a branch and its ancestors after which an option was set, in order. The setup does not count.
+    pub fn settings(&self, index: usize) -> Vec<u64> {
+        let actions = self.ancestry(index).into_iter().rev().flat_map(|(index, shared)| {
+            let branch = &self.0[index];
+            let count = shared.actions.saturating_sub(branch.begins().actions);
+            branch.actions.iter().take(count as usize)
+        });
+        let is_setting =
+            |action: &Action| matches!(action, Action::Set { .. } | Action::SetLocal(_));
+        let settings = actions.filter(|(step, action)| *step > 0 && is_setting(action));
+        settings.map(|(step, _)| *step).collect()
+    }
+
     /// The action with this number, counted from 0 at the set-up.
     fn act(&self, index: usize, number: u64) -> Option<&(u64, Action)> {
         let branch = &self.0[self.owner(index, |branch| number < branch.begins().actions)];

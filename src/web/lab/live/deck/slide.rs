@@ -124,6 +124,10 @@ pub fn step_words(state: &LabState) -> Html {
         return story_words(state, &Place::of(state));
     }
 
+    if let Some(words) = failure_words(state) {
+        return words;
+    }
+
     let (step, scene) = (state.run.step(), &state.run.shown.scene);
     if let Some(heading) = state.run.session().heading().filter(|_| step == 0) {
         return words(lookup(heading), "", "");
@@ -139,8 +143,20 @@ pub fn step_words(state: &LabState) -> Html {
     words(&scene.headline, &format!("{} {why}", told.says), told.source())
 }
 
+/// The headline and the cause of attempts that keep failing, unless a what-if has its own answer.
+fn failure_words(state: &LabState) -> Option<Html> {
+    let line = &state.run.stall_line;
+    let failures = line.failures().filter(|_| state.what_if_words().is_none())?;
+    let cause = line.shown().map(|stall| &stall.cause).or(failures.cause.as_ref());
+    Some(words(&failures.headline, cause.map_or("", String::as_str), ""))
+}
+
 /// The words of a story. Its first slide has the title, with the first caption below it if that is at step 0.
 pub(super) fn story_words(state: &LabState, place: &Place) -> Html {
+    if let Some(words) = failure_words(state) {
+        return words;
+    }
+
     let mut words = Words::of_what_if(state).unwrap_or_else(|| Words::at(place, state));
     let is_first = state.run.step() == 0
         && place.passed.is_none_or(|it| it == 0)

@@ -1,4 +1,4 @@
-//! The menu that a lab's name opens, with the choice of cluster size, seed and quorum sizes.
+//! The menu that a lab's name opens, with the cluster's size. Settings adds the seed and the quorum sizes.
 
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::recording::READ_ONLY;
@@ -46,9 +46,9 @@ pub fn menu(state: &LabState) -> Html {
             { paired_lab(state) }
             if is_live {
                 <div class="size">
-                    { size_and_seed(state) }
+                    <div class="pairs">{ size(state) }</div>
                     <p class="dim">
-                        { tr!("Changing these settings starts a new run.") }
+                        { tr!("A different size starts a new run.") }
                         if can_grow { { " " }{ tr!("To add a node to the running cluster, click the leader and then More.") } }
                     </p>
                 </div>
@@ -73,12 +73,14 @@ fn paired_lab(state: &LabState) -> Option<Html> {
     )
 }
 
-pub fn size_and_seed(state: &LabState) -> Html {
-    let scene = &state.run.shown.scene;
-    // If nodes have different roles, the size counts the nodes of one role.
-    let counts =
-        |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
-    let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
+/// The role that the cluster's size counts if nodes have different roles, and that size.
+fn sized_part(state: &LabState) -> (Option<&'static MemberRole>, usize) {
+    let mut parts = state.run.shown.scene.parts().into_iter();
+    parts.find(|(part, _)| part.is_none_or(|part| part.sized)).unwrap_or_default()
+}
+
+fn size(state: &LabState) -> Html {
+    let (scene, (part, count)) = (&state.run.shown.scene, sized_part(state));
     let others = scene.members().count() - count;
     let refusals = state.run.session().world().protocol().refusals();
     // A bare number would split servers into separate proposers, acceptors and learners.
@@ -87,15 +89,22 @@ pub fn size_and_seed(state: &LabState) -> Html {
         None => size.to_string(),
     };
     html! {
+        <label>
+            <span>{ capitalised(part.map_or(tr!("nodes"), |part| lookup(part.plural))) }</span>
+            <select class="field" data-do="set-up cluster {}">
+                { for (1..=NODES_MAX.saturating_sub(others)).filter(|size| refusals.allow_size(*size)).map(|size| html! {
+                    <option value={members(size)} selected={size == count}>{ size }</option>
+                }) }
+            </select>
+        </label>
+    }
+}
+
+pub fn size_and_seed(state: &LabState) -> Html {
+    let (_, count) = sized_part(state);
+    html! {
         <div class="pairs">
-            <label>
-                <span>{ capitalised(part.map_or(tr!("nodes"), |part| lookup(part.plural))) }</span>
-                <select class="field" data-do="set-up cluster {}">
-                    { for (1..=NODES_MAX.saturating_sub(others)).filter(|size| refusals.allow_size(*size)).map(|size| html! {
-                        <option value={members(size)} selected={size == count}>{ size }</option>
-                    }) }
-                </select>
-            </label>
+            { size(state) }
             <label>
                 <span>{ tr!("Seed") }</span>
                 { memo(Field {

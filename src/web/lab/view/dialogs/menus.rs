@@ -40,7 +40,6 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
                 if state.has_history() { { switch(icon::CALLS, tr!("Client history"), state.shows_history(), "client-history".into()) } }
                 { item(icon::MENU, tr!("List of steps"), "", "panel steps") }
                 if !state.is_recording() { { item(icon::DELIVER, tr!("Messages in flight"), "", "sheet messages") } }
-                if is_lab { { can_this_happen(state) } }
             </div>
         </>
     }
@@ -55,15 +54,11 @@ fn switch(data: &'static str, name: &str, is_on: bool, action: String) -> Html {
     }
 }
 
-fn can_this_happen(state: &LabState) -> Option<Html> {
-    state.can_ask().then(|| item(icon::FORK, tr!("Can this happen?"), "", "explore open"))
-}
-
 /// `is_lab` is true on the lab's own page.
 pub fn more(state: &LabState, is_lab: bool) -> Html {
     html! {
         <>
-            if is_lab { { can_this_happen(state) } }
+            if is_lab && state.can_ask() { { item(icon::FORK, tr!("Can this happen?"), "", "explore open") } }
             { item(icon::TICK, tr!("Invariants"), "", "sheet invariants") }
             if is_lab {
                 <div class="items phone">{ item(icon::STAGE, tr!("View"), view_label(state.view_options.view).1, "sheet view") }</div>

@@ -2,7 +2,7 @@
 
 use super::plan::{Footer, Plan};
 use crate::language::tr;
-use crate::render::parts::key::{Key, Sample};
+use crate::render::parts::key::{self, Key, Sample};
 use crate::render::parts::sign::Sign;
 use crate::render::{Form, Length, Point, Shape};
 
@@ -20,8 +20,9 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
     cells.add(Sample::Cell("ok"), tr!("chosen"));
     cells.add(Sample::Cell("hol"), tr!("accepted, not chosen"));
 
-    let [left, split, right] = [plan.whole.left, plan.rows.left, plan.whole.right];
-    if plan.frame.width < IN_TWO_PARTS {
+    let [left, split] = [plan.whole.left, plan.rows.left];
+    let right = key::end(plan.scene, plan.frame, plan.whole.right);
+    if plan.frame.width < IN_TWO_PARTS || plan.scene.extras.has_dials {
         add_replies(plan, &mut cells);
         return cells.shape(left, right, plan.frame).into_iter().collect();
     }

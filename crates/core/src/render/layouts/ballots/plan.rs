@@ -66,6 +66,15 @@ impl Footer {
     }
 }
 
+/// The whole frame, without the last line if a lab's dials lie over that.
+fn above_dials(scene: &Scene, frame: Frame) -> Bounds {
+    let whole = Bounds::of(frame);
+    match scene.extras.has_dials {
+        true => Bounds { bottom: Bounds::within(frame).bottom, ..whole },
+        false => whole,
+    }
+}
+
 pub struct Plan<'s> {
     pub scene: &'s Scene,
     pub frame: Frame,
@@ -98,7 +107,7 @@ impl<'s> Plan<'s> {
         match footer {
             Footer::Key => {}
             Footer::Legend => whole.bottom = tenths(frame.height) - LEGEND,
-            Footer::Dock => whole.bottom = tenths(frame.height) - LOW_DOCK,
+            Footer::Dock => whole.bottom = above_dials(scene, frame).bottom - LOW_DOCK,
         }
 
         let acceptors: Vec<usize> = acceptors(scene).collect();
@@ -208,7 +217,7 @@ impl<'s> Plan<'s> {
         let right = if self.is_aligned { first } else { self.network.right };
         let area = match self.footer {
             Footer::Key => Bounds { right, ..self.network },
-            Footer::Dock => Bounds::of(self.frame),
+            Footer::Dock => above_dials(self.scene, self.frame),
             // The outlines are the subject of such a picture, and their legend leaves no room for a card.
             Footer::Legend => return Docks::AtNodes(Vec::new()),
         };

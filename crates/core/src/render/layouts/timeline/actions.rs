@@ -2,6 +2,7 @@
 
 use super::scale::Scale;
 use super::{LEADERS, LEADERS_TOP, TimelineData};
+use crate::protocol::sort::sort_by_number;
 use crate::render::{Form, Length, Point, Shape};
 use crate::sim::event::EventKind;
 
@@ -12,6 +13,7 @@ const CUT: &str = "M-2-1.500 5 3M-2 1.500 5-3M-3.500-4.200a1.600 1.600 0 1 0 .1 
 const HEAL: &str = "M0-4.500v9M-4.500 0h9";
 const LIE: &str = "M-5-2Q0-3.500 5-2Q5 3 2 3L0 1.500-2 3Q-5 3-5-2z";
 const DROP: &str = "M-3.500-3.500l7 7m0-7-7 7";
+const SET: &str = "M-5-2.500h10M-5 2.500h10M2-4.500v4M-2 .5v4";
 
 /// The radius of an icon, and the least distance between two centers, in tenths of a pixel.
 const RADIUS: i32 = 95;
@@ -36,13 +38,15 @@ fn outline(kind: EventKind) -> Option<&'static str> {
 /// Places the icons from left to right. An icon moves a little to clear the previous one, and is left out if that is not
 /// enough or if it repeats the previous one. Dropped messages, and then writes, are left out altogether if the icons would cover
 /// much of the lane.
-pub(super) fn placed(history: &TimelineData, scale: &Scale) -> Vec<Icon> {
+pub(super) fn placed(history: &TimelineData, settings: &[u64], scale: &Scale) -> Vec<Icon> {
+    let by_hand = history.steps().filter(|(_, record)| record.by_hand);
+    let events = by_hand.filter_map(|(step, record)| Some((step, outline(record.kind)?)));
+    let mut all = Vec::from_iter(events.chain(settings.iter().map(|step| (*step, SET))));
+    sort_by_number(&mut all, |(step, _)| *step);
+
     let place = |left_out: &[&str]| {
         let mut icons: Vec<Icon> = Vec::new();
-        for (step, record) in history.steps().filter(|(_, record)| record.by_hand) {
-            let Some(outline) = outline(record.kind).filter(|it| !left_out.contains(it)) else {
-                continue;
-            };
+        for &(step, outline) in all.iter().filter(|(_, outline)| !left_out.contains(outline)) {
             let (wanted, (last, previous)) =
                 (scale.x(step).0, icons.last().copied().unwrap_or((-PITCH, "")));
             let x = wanted.max(last + PITCH);

@@ -22,11 +22,16 @@ pub(super) struct LeaderSpan {
 }
 
 /// Draws the spans, which cover the whole branch, with the icons of the reader's actions on top of them.
-pub(super) fn shapes(history: &TimelineData, words: &Words, scale: &Scale) -> Vec<Shape> {
+pub(super) fn shapes(
+    history: &TimelineData,
+    words: &Words,
+    settings: &[u64],
+    scale: &Scale,
+) -> Vec<Shape> {
     let rect = |width| Form::Rect { width: Length(width), height: px(LEADERS), corner: px(5) };
     let at = |left| Point::new(left, LEADERS_TOP * 10);
     let mut shapes = vec![Shape::new("rail", "rail", at(scale.left()), rect(scale.span()))];
-    let icons = actions::placed(history, scale);
+    let icons = actions::placed(history, settings, scale);
     for (index, span) in spans(history).into_iter().enumerate() {
         let (left, end) = (scale.edge(span.first), scale.x(history.last_step()).0 + 40);
         let width = (scale.edge(span.until).min(end) - left - 10).max(5);

@@ -34,7 +34,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         consequences: None,
         is_low: false,
     }
-    .draw_in(session.scene().words, &session.key_moments(), width)
+    .draw_in(session.scene().words, &Notable::of(session), width)
 }
 
 /// Every place that an outline names with a large letter, and every other corner.

@@ -28,6 +28,7 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec
 
     // The speed meter has the right end of the line.
     let right = footer.right - scene.speed.as_ref().map_or(0, |it| METER.width(it) + 200);
+    let right = super::end(scene, frame, right);
     let notes = notes(scene, layout);
     let end = (right - notes.width()).max(footer.left);
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();

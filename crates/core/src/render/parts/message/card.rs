@@ -2,7 +2,7 @@
 //! it has a copy of the token, a name and one line.
 
 use super::token::{Face, GLOW};
-use super::{Rank, Shown, lane, words};
+use super::{Rank, Shown, crowd, lane, words};
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
@@ -51,7 +51,7 @@ fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
 /// Across a partition's wall, a card would seem to belong to the other side. It is left out, unless it
 /// is singled out and its own side has room.
 fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
-    let is_singled_out = matches!(shown.rank, Rank::Selected | Rank::Named | Rank::Lie);
+    let is_singled_out = shown.is_singled_out();
     let at_receiver = || docks::of(layout, &shown.message.to).filter(|_| is_singled_out);
     let dock = docks::of(layout, shown.dock_owner()).or_else(at_receiver)?;
 
@@ -66,7 +66,9 @@ fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
 pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
     // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
     let is_calm = messages.iter().all(|it| it.is_dot);
+    let is_crowded = crowd::is_crowded(scene);
     let is_worth_a_card = |it: &&Shown| match it.rank {
+        _ if is_crowded => it.is_singled_out() || it.rank == Rank::Hovered,
         _ if layout.is_calm() => !it.message.is_reply && !it.message.card.is_heartbeat,
         Rank::Heartbeat => is_calm && !it.message.is_reply,
         Rank::Report => !is_superseded(messages, it.message),

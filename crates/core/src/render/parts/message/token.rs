@@ -4,7 +4,7 @@
 use super::lane::reach;
 use super::placing::Placed;
 use super::stack::Stack;
-use super::{Rank, Shown, words};
+use super::{Rank, Shown, crowd, words};
 use crate::protocol::command::written;
 use crate::protocol::inspect::LogCell;
 use crate::render::parts::font::Font;
@@ -289,7 +289,10 @@ fn shape(scene: &Scene, token: Placed, area: Option<Bounds>) -> Shape {
         parts.push(Shape::new("hit", "hit", Point::new(left - at.x.0, top - at.y.0), form));
     }
 
-    let class = format!("msg {} {}", face.class, scene.hue(top.message.epoch));
+    let mut class = format!("msg {} {}", face.class, scene.hue(top.message.epoch));
+    if stack.all.iter().all(|shown| crowd::is_faded(scene, shown)) {
+        class += " receded";
+    }
     finish(scene, stack, Shape::new("deciding", class, at, Form::Group { parts }))
 }
 

@@ -12,7 +12,7 @@ use crate::protocol::time::Micros;
 use crate::protocol::timers::TimerKind;
 use crate::sim::action::Action;
 use crate::sim::local::Local;
-use crate::sim::network::{DISK, Endpoint, LATENCY, LOSS};
+use crate::sim::network::{DISK, Endpoint, LATENCY};
 use crate::sim::world::World;
 use std::ops::RangeInclusive;
 
@@ -138,7 +138,6 @@ fn conflict(world: &World, fired: &Timeout, action: &Action) -> Option<String> {
     let name = |node: &NodeId| world.cluster().name(*node);
 
     let (delay, follower) = match action {
-        Action::Set { option, .. } if option == LOSS.name => (fault(world, action)?, None),
         Action::Set { option, .. } if option == fired.option.name => (longest(), None),
         Action::Set { option, .. } => {
             let (_, _, says) = delays(world, true).into_iter().find(|(name, ..)| name == option)?;

@@ -29,12 +29,16 @@ const STEPS_MAX: usize = 2_000;
 /// A failure is a pattern if it occurs this many times.
 const REPEATED: usize = 3;
 
+/// A wait that ends by itself still consists of failures if it outlasts this many timeouts.
+const MANY: usize = 8;
+
 /// No attempt takes more than this many requests with their replies, so a longer timeout is not too short.
 const EXCHANGES_MAX: u64 = 8;
 
 /// A timer with which a node gave up on its leader or on its own attempt.
 #[derive(Clone, Debug)]
 pub(super) struct Timeout {
+    step: u64,
     node: NodeId,
     /// The timer's position among the protocol's timers.
     timer: usize,
@@ -70,6 +74,8 @@ pub(super) struct Retries {
     losses: Vec<Action>,
     /// The nodes that keep timing out.
     pub restless: NodeSet,
+    /// The step by which there have been many timeouts.
+    many_at: Option<u64>,
 }
 
 #[derive(Default)]
@@ -118,7 +124,14 @@ impl Retries {
             }
             pattern => pattern,
         };
-        Retries { timeout, pattern, losses, restless }
+        let many_at = tally.timeouts.get(MANY - 1).map(|timeout| timeout.step);
+        Retries { timeout, pattern, losses, restless, many_at }
+    }
+
+    /// True if many attempts fail before a step, for a reason that they show.
+    pub fn keep_failing_until(&self, step: u64) -> bool {
+        (self.pattern.is_some() || !self.losses.is_empty())
+            && self.many_at.is_some_and(|many_at| many_at < step)
     }
 
     /// What the failed attempts show, in sentences: the losses, and then the pattern with its name first.
@@ -304,6 +317,7 @@ impl Timeout {
         let local =
             before.locals().election_timeout(node).filter(|_| spec.kind == TimerKind::Election);
         Some(Timeout {
+            step: event.step,
             node,
             timer,
             spec,

@@ -3,6 +3,7 @@
 //! A run is deterministic, so one trial tells how a wait goes on until the reader's next action.
 //! Most frames therefore only compare a few numbers.
 
+use super::failures::{FailureWatch, Failures};
 use super::remedy::{self, Remedy};
 use super::retries::Retries;
 use super::trial::{self, Trial};
@@ -49,6 +50,7 @@ pub struct StallWatch {
     next_check_at: Micros,
     found: Option<Found>,
     stall: Option<Stall>,
+    attempts: FailureWatch,
 }
 
 #[derive(Debug)]
@@ -70,10 +72,20 @@ impl StallWatch {
             *self = StallWatch { course, since: world.now(), ..StallWatch::default() };
         }
 
-        if self.step.replace(world.steps()) != Some(world.steps()) && self.is_due(world) {
-            self.check(history);
+        if self.step.replace(world.steps()) != Some(world.steps()) {
+            let is_due = self.is_due(world);
+            if is_due {
+                self.check(history);
+            }
+            self.attempts.follow(history, is_due);
         }
         self.stall.as_ref()
+    }
+
+    /// The elections or proposals that keep failing, at the last step that was followed.
+    #[doc(hidden)]
+    pub fn failures(&self) -> Option<&Failures> {
+        self.attempts.failures()
     }
 
     fn is_due(&self, world: &World) -> bool {
