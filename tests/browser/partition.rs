@@ -66,7 +66,7 @@ fn a_stale_leaders_entry_is_overwritten_and_no_control_moves() {
             press(page, is_touch, "Leader in the minority").await?;
             press(page, is_touch, "Write at B").await?;
             let sides = page.text(".stage").await?;
-            for words in ["No quorum", "2 of 5 nodes", "Quorum", "3 of 5 nodes"] {
+            for words in ["No quorum", "Quorum"] {
                 assert!(sides.contains(words), "{sides}");
             }
             page.step_until("document.querySelectorAll('.node.leader').length === 2").await?;

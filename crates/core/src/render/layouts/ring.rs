@@ -63,9 +63,16 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         };
         bands(usual).or_else(|| bands(table::beside(scene, frame, beside)))
     };
+    // The nodes of a transaction do not stay on the ring, so no wall can run through it.
+    let in_place = || {
+        partition::in_place(&sides, connected(scene, frame, beside, usual))
+            .filter(|_| !scene.has_transaction())
+    };
     let radius = usual_radius(scene, usual, frame);
     let mut layout = if sides.is_empty() {
         connected(scene, frame, beside, usual)
+    } else if let Some(layout) = in_place() {
+        layout
     } else if let Some((bands, dock)) = in_bands() {
         in_sides(scene, frame, beside, bands, (radius, dock))
     } else {
@@ -84,7 +91,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         layout.clients = client::around_ring(scene, &layout);
     }
     rivals::make_room(scene, &mut layout);
-    layout.labels.extend(partition::network_labels(scene, &layout));
+    partition::label_network(scene, &mut layout);
     layout
 }
 
@@ -116,7 +123,7 @@ fn connected(scene: &Scene, frame: Frame, beside: Beside, rows: Rows) -> Layout 
     complete(scene, frame, beside, (rows, Areas::default()), polygon)
 }
 
-/// Lays out the nodes of a partitioned network above their shared dock: as one ring in each band, or
+/// Lays out the nodes of sides that cannot stay in place, above their shared dock: as one ring in each band, or
 /// without bands as one ring in which no two nodes are level, so that walls fit between them.
 fn in_sides(
     scene: &Scene,
@@ -167,8 +174,8 @@ fn complete(
     let whole = Bounds { right: tenths(frame.width), bottom: tenths(frame.height), ..network };
     let (right, below) =
         (Bounds { left: network.right, ..whole }, Bounds { top: network.bottom, ..whole });
-    let mut links = links(scene);
-    links.retain(|(from, to)| !areas.separates(*from, *to));
+    let pairs = (0..size).flat_map(|from| (from + 1..size).map(move |to| (from, to)));
+    let links = pairs.filter(|(from, to)| !areas.separates(*from, *to)).collect();
     Layout {
         frame,
         beside,
@@ -244,16 +251,4 @@ fn position(rank: usize, size: usize, in_side: bool) -> (i32, i32) {
 /// The distance from the upright axis of a ring of radius 1000 to its line, so far above or below its middle.
 fn half_chord(height: i32) -> i32 {
     f64::from(1_000_000 - height * height).sqrt() as i32
-}
-
-/// All nodes send each other messages; where one leads the others through phases, only it does. Once any link is cut, a
-/// missing line would read as a cut too, so all are drawn.
-fn links(scene: &Scene) -> Vec<(usize, usize)> {
-    let size = scene.nodes.len();
-    match scene.hub().filter(|_| scene.cuts.is_empty()) {
-        Some(hub) => {
-            (0..size).filter(|it| *it != hub).map(|it| (it.min(hub), it.max(hub))).collect()
-        }
-        None => (0..size).flat_map(|from| (from + 1..size).map(move |to| (from, to))).collect(),
-    }
 }

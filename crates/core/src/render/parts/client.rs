@@ -80,7 +80,7 @@ pub(in crate::render) fn client_position(index: usize, layout: &Layout) -> Point
 /// Places each client at the edge of the network, as near to its node as there is room.
 pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
     let mut free = Room::new(Bounds::of(layout.frame));
-    free.take(layout.docks.rooms());
+    free.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
     for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {
         free.take(node::claims(place, node, scene, layout));
     }
@@ -102,7 +102,7 @@ pub(in crate::render) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Opti
         // A line that passes through another node would seem to end there, and a card on it would seem to be the client's.
         let others = (0..layout.places.len()).filter(|other| *other != client.node);
         let obstacles = others.map(|other| layout.body(other)).chain(layout.docks.rooms());
-        let obstacles = Vec::from_iter(obstacles);
+        let obstacles = Vec::from_iter(obstacles.chain(layout.partition.wall_bounds()));
         let spot = forms.find_map(|((room, is_below), spares_links)| {
             let is_free = |spot: &Spot| {
                 let bounds = spot.bounds();

@@ -249,6 +249,11 @@ impl Layout {
         self.partition != Areas::default()
     }
 
+    /// True if a partition has moved the nodes and their rows.
+    pub(crate) fn is_regrouped(&self) -> bool {
+        self.is_partitioned() && !self.partition.is_in_place()
+    }
+
     /// True if the nodes form a ring, which has an area of the picture to itself.
     pub(in crate::render) fn is_ring(&self) -> bool {
         self.rows.table.network.right > 0

@@ -54,8 +54,23 @@ pub(in crate::render) fn is_lossy(scene: &Scene, from: usize, to: usize) -> bool
 fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     layout.links.iter().map(|&(from, to)| {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
-        link(scene, (from, to), start, &layout.way(start, end, end, 1_000))
+        let mut link = link(scene, (from, to), start, &layout.way(start, end, end, 1_000));
+        if is_idle(scene, from, to) {
+            link.class += " idle";
+        }
+        link
     })
+}
+
+/// True for a healthy link between two followers, in a protocol whose followers talk only to their leader.
+fn is_idle(scene: &Scene, from: usize, to: usize) -> bool {
+    let is_follower = |node: usize| {
+        scene.hub().is_some_and(|hub| hub != node) && scene.nodes[node].program.is_none()
+    };
+    is_follower(from)
+        && is_follower(to)
+        && mark_position(scene, from, to).is_none()
+        && !is_lossy(scene, from, to)
 }
 
 /// A link is a thin visible line, and a thick invisible one that is easier to click.

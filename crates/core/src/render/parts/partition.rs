@@ -1,11 +1,16 @@
 //! Draws a network partition: a gray area for each side, a wall between the sides, and labels that say which side has a
-//! quorum. Links that are cut without partitioning the network keep their scissors.
+//! quorum. A ring keeps its nodes in place if it can, and any other partition regroups them. Links that are cut without
+//! partitioning the network keep their scissors.
 
 mod areas;
+mod in_place;
+mod ring_walls;
 #[cfg(test)]
 mod tests;
 
 pub(in crate::render) use areas::{Areas, grouped, sort_rows};
+pub(in crate::render) use in_place::in_place;
+pub(in crate::render) use ring_walls::{RingWalls, distance};
 
 use super::count::{share, subject};
 use super::font::Font;
@@ -26,7 +31,7 @@ const SWATCH: i32 = 150;
 
 /// Puts the partition behind the shapes that a stage draws beside its nodes.
 pub(in crate::render) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<Shape> {
-    let Areas { sides, boxes, walls, labels, has_wide_walls, .. } = &layout.partition;
+    let Areas { sides, boxes, walls, ring_walls, labels, has_wide_walls, .. } = &layout.partition;
     if sides.is_empty() {
         return beside;
     }
@@ -38,14 +43,15 @@ pub(in crate::render) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shap
             Labels::AboveLogs | Labels::AboveNodes => {
                 label_above(scene, layout, *side, *bounds, &mut parts);
             }
-            Labels::Legend => {}
+            Labels::Legend | Labels::OnRing => {}
         }
     }
     for (from, to) in walls {
         wall(*from, *to, *has_wide_walls, &mut parts);
     }
+    parts.extend(ring_walls.shapes());
     let rows = layout.rows;
-    for side in sides.iter().skip(1).filter(|_| rows.table.is_stacked) {
+    for side in sides.iter().skip(1).filter(|_| rows.table.is_stacked && layout.is_regrouped()) {
         let first = side.nodes.iter().next().unwrap_or_default();
         let at = |x| Point::new(x, rows.middle(first.index()) - rows.pitch / 2);
         parts.push(zigzag("barrier thin", at(rows.table.left), at(rows.table.right), 15));
@@ -62,12 +68,11 @@ pub(in crate::render) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shap
             parts.push(Shape::text("", "side-label", Point::new(x, y + 145), Anchor::Start, text));
         }
     }
-    for (place, part) in parts.iter_mut().enumerate() {
-        part.key = format!("part{place}");
-    }
+    number(&mut parts);
     let spoken: Vec<String> = sides.iter().map(|side| named_label(scene, side)).collect();
     let spoken = format!("{}. {}.", tr!("Network partition"), spoken.join(". "));
-    let whole = Shape::new("partition", "partition", Point::default(), Form::Group { parts });
+    let class = if layout.is_regrouped() { "partition" } else { "partition in-place" };
+    let whole = Shape::new("partition", class, Point::default(), Form::Group { parts });
     std::iter::once(whole.labelled("img", spoken)).chain(beside).collect()
 }
 
@@ -250,21 +255,34 @@ fn title(
     Shape::text(format!("side{place}"), "side-label", Point::new(x.0, y.0 + 170), anchor, words)
 }
 
-/// The labels that stand above the nodes, where a line to another side may pass.
-pub(in crate::render) fn network_labels(scene: &Scene, layout: &Layout) -> Option<Shape> {
-    if layout.partition.labels != Labels::AboveNodes {
-        return None;
+/// Adds the labels that stand among the nodes, where a line to another side may pass.
+pub(in crate::render) fn label_network(scene: &Scene, layout: &mut Layout) {
+    let mut parts = Vec::new();
+    match layout.partition.labels {
+        Labels::AboveNodes => {
+            for (side, area) in &layout.partition.boxes {
+                let corner = Point::new(area.left + 100, area.top);
+                parts.push(title(scene, layout, *side, corner, Anchor::Start));
+            }
+        }
+        Labels::OnRing => {
+            for (bounds, plate) in in_place::labels(scene, layout) {
+                layout.lettered.push(bounds);
+                parts.extend(plate);
+            }
+            number(&mut parts);
+        }
+        _ => return,
     }
-    let boxes = layout.partition.boxes.iter();
-    let titles = boxes.map(|(side, it)| {
-        title(scene, layout, *side, Point::new(it.left + 100, it.top), Anchor::Start)
-    });
-    Some(Shape::new(
-        "sides",
-        "network-labels",
-        Point::default(),
-        Form::Group { parts: titles.collect() },
-    ))
+    let group = Form::Group { parts };
+    layout.labels.push(Shape::new("sides", "network-labels", Point::default(), group));
+}
+
+/// Gives the parts of a group their keys.
+fn number(parts: &mut [Shape]) {
+    for (place, part) in parts.iter_mut().enumerate() {
+        part.key = format!("part{place}");
+    }
 }
 
 /// Draws a side's label in its first line, and as many of its counts as fit at the other end of that line.

@@ -197,7 +197,7 @@ fn name(scene: &Scene, node: NodeId) -> &str {
 fn panel(scene: &Scene, layout: &Layout, ranking: &Ranking) -> Option<Shape> {
     let table = layout.rows.table;
     let reserved = panel_height(scene, layout.frame, layout.beside, table.network.right);
-    if reserved == 0 || layout.is_partitioned() {
+    if reserved == 0 || layout.is_regrouped() {
         return None;
     }
 

@@ -291,7 +291,9 @@ impl Logs<'_> {
 
         has_lines_below(scene, layout)
             && is_free_below(scene, layout.rows, place)
-            && next.is_none_or(|next| !layout.partition.separates(place, next))
+            && next.is_none_or(|next| {
+                !(layout.is_regrouped() && layout.partition.separates(place, next))
+            })
             && !self.has_gauges(place)
             && !values::is_right_below(scene, layout)
     }
@@ -345,7 +347,7 @@ impl Logs<'_> {
             Some(_) => rows.gap() - if self.shows_knowledge() { 70 } else { 20 },
             None if rows.middle(place) != rows.first => rows.gap() / 2 + 40,
             // The indexes move up to make room, unless the tally or a side's label stands above them.
-            None if self.layout.is_partitioned() => label,
+            None if self.layout.is_regrouped() => label,
             None if !scene.tallies().is_empty() && rows.table.tally == Tally::Above => label,
             None => rows.head() - rows.table.tally_area.top - 170,
         };

@@ -135,7 +135,7 @@ fn clients_keep_their_status_and_a_partitioned_phone_keeps_three_entries() {
     );
     for height in [240, 300, 420] {
         let drawn = drawn(&scene(&isolated, "", &[]), Frame { height, ..PHONE });
-        assert!(drawn.contains("A|x←1|x←2|x←3|"), "{drawn}");
+        assert!(drawn.contains("|x←1|x←2|x←3|B|"), "{drawn}");
     }
 }
 

@@ -1,6 +1,8 @@
-//! The geometry of a partition. Nodes are reordered so that each side is contiguous, whichever nodes it has.
+//! The geometry of a partition, and the layouts that regroup the nodes so that each side is contiguous.
 
+use super::ring_walls::RingWalls;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::profile::Picture;
 use crate::protocol::sort::sort_by_number;
 use crate::render::parts::layout::{Beside, Bounds, Layout, Rows, count, length, tenths};
 use crate::render::parts::table::{self, Tally};
@@ -17,6 +19,8 @@ pub struct Areas {
     /// The part of each band that its nodes have. It is empty if the sides are not bands.
     networks: Vec<Bounds>,
     pub(super) walls: Vec<(Point, Point)>,
+    /// The walls of a ring whose nodes have stayed in place. Its areas hold only rows.
+    pub(super) ring_walls: RingWalls,
     /// True if the walls have room for a label.
     pub(super) has_wide_walls: bool,
     pub(super) labels: Labels,
@@ -33,6 +37,8 @@ pub(super) enum Labels {
     AboveLogs,
     /// In the first line of each side, above its nodes.
     AboveNodes,
+    /// Near the nodes of each side, which have stayed in place.
+    OnRing,
     /// Below the picture.
     #[default]
     Legend,
@@ -57,12 +63,26 @@ const LOWEST_NETWORK: i32 = 440;
 const LOWEST_WITH_TALLY: i32 = 260;
 
 impl Areas {
+    pub(super) fn without_geometry(sides: &[Side], labels: Labels) -> Areas {
+        Areas { sides: sides.to_vec(), labels, ..Areas::default() }
+    }
+
+    /// True if the nodes and the rows are where they would be without the partition.
+    pub(crate) fn is_in_place(&self) -> bool {
+        self.labels == Labels::OnRing
+    }
+
+    /// The places that the walls through a ring cover.
+    pub(crate) fn wall_bounds(&self) -> impl Iterator<Item = Bounds> {
+        self.ring_walls.bounds()
+    }
+
     /// True if the labels of the sides take the count's place.
     pub(crate) fn replaces_count(&self) -> bool {
         self.has_counts
     }
 
-    fn side_of(&self, node: usize) -> Option<usize> {
+    pub(super) fn side_of(&self, node: usize) -> Option<usize> {
         self.sides.iter().position(|side| side.nodes.contains(NodeId(node as u8)))
     }
 
@@ -151,7 +171,7 @@ impl Areas {
         let left = MARGIN * 2;
         let right = rows.bracket - MARGIN * 2;
         let mut areas =
-            Areas { sides: sides.to_vec(), labels, has_wide_walls, has_counts, ..Areas::default() };
+            Areas { has_wide_walls, has_counts, ..Areas::without_geometry(sides, labels) };
         let mut top = above + MARGIN;
         if is_stacked {
             sort_rows(sides, &mut rows);
@@ -196,8 +216,8 @@ pub(crate) fn sort_rows(sides: &[Side], rows: &mut Rows) {
     }
 }
 
-/// Lays out a stage that has no room for bands. The members of each role swap places so that each side gets one area, and
-/// a legend below the picture labels the sides.
+/// Lays out a stage that has no room for bands. The members of each role swap places so that each side gets one area,
+/// except in the columns of Basic Paxos, where a wall fits between any two nodes. A legend below the picture labels the sides.
 pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> Layout) -> Layout {
     let sides = scene.sides();
     if sides.is_empty() {
@@ -206,7 +226,10 @@ pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> La
     let (_, legend) = super::legend(scene, &sides, frame);
     let mut layout = lay_out(Frame { height: frame.height.saturating_sub(legend), ..frame });
     let mut areas = Areas { sides, ..Areas::default() };
-    let members = scene.members_by_side();
+    let mut members = scene.members_by_side();
+    if scene.picture == Picture::Ballots {
+        sort_by_number(&mut members, |node| *node as u64);
+    }
     for (part, _) in scene.parts() {
         let nodes: Vec<usize> =
             members.iter().copied().filter(|node| scene.nodes[*node].part == part).collect();

@@ -104,7 +104,7 @@ fn joint_consensus_needs_a_majority_of_both_configurations() {
 }
 
 #[test]
-fn every_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall() {
+fn every_regrouped_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall() {
     for (lines, _) in CASES.iter().filter(|(_, labels)| !labels.is_empty()) {
         let scene = session(lines).scene();
         let stage = stage::of(&scene);
@@ -112,7 +112,7 @@ fn every_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall()
             for beside in [Beside::All, Beside::Logs, Beside::Nothing] {
                 let layout = (stage.layout)(&scene, frame, beside);
                 let Areas { sides, boxes, .. } = &layout.partition;
-                for (place, side) in sides.iter().enumerate() {
+                for (place, side) in sides.iter().enumerate().filter(|_| layout.is_regrouped()) {
                     for node in side.nodes.iter() {
                         let at = Bounds::around(layout.places[node.index()], 2, 2);
                         let around = boxes.iter().filter(|(_, area)| area.meets(&at));
@@ -136,8 +136,72 @@ fn every_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall()
     }
 }
 
+/// Each cluster with a partition whose sides are neighbors on the ring.
+const NEIGHBORS: [(&str, &str); 8] = [
+    ("cluster raft 5; ELECT; request x=1; run 50ms", "isolate leader"),
+    ("cluster raft 5", "partition E A | B C D"),
+    ("cluster raft 5", "partition A | B C | D E"),
+    ("cluster raft 3", "isolate C"),
+    ("cluster raft 7", "isolate B"),
+    ("cluster raft 9", "partition A B | C D E F G H I"),
+    ("cluster multi-paxos 4", "partition A B | C D"),
+    ("cluster zab 5; ELECT; run 50ms", "partition C D | A B E"),
+];
+
 #[test]
-fn a_log_moves_with_its_node() {
+fn a_wall_between_neighbors_moves_no_node_and_no_row() {
+    for (cluster, partition) in NEIGHBORS {
+        let scenes = [session(cluster), session(&format!("{cluster}; {partition}"))];
+        let scenes = scenes.map(|session| session.scene());
+        // The frames that are both narrow and low have no room for a wall.
+        for frame in
+            FRAMES.into_iter().filter(|frame| !frame.is_narrow() || frame.height > frame.width)
+        {
+            let [before, after] =
+                scenes.each_ref().map(|scene| (stage::of(scene).layout)(scene, frame, Beside::All));
+            let case = format!("{cluster}; {partition} in {frame:?}");
+            assert_eq!((&before.places, before.rows), (&after.places, after.rows), "{case}");
+
+            let walls = Vec::from_iter(after.partition.wall_bounds().map(|wall| wall.padded(20)));
+            for (one, from) in after.places.iter().enumerate() {
+                let is_clear = |wall: &Bounds| distance(wall.middle(), *from) > after.radius;
+                assert!(walls.iter().all(is_clear), "{case}");
+                for (other, to) in after.places.iter().enumerate() {
+                    let is_walled = walls.iter().any(|wall| wall.is_crossed_by(*from, *to));
+                    assert!(is_walled || !after.partition.separates(one, other), "{case}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_lab_labels_every_side_that_stays_in_place() {
+    let written = "cluster raft 5; timeout A; ELECT; request x=1; run 50ms";
+    let pairs = ["A B | C D E", "B C | D E A", "C D | E A B", "D E | A B C", "E A | B C D"];
+    let lone = ["A", "B", "C", "D", "E"].map(|node| format!("isolate {node}"));
+    for partition in pairs.map(|sides| format!("partition {sides}")).iter().chain(&lone) {
+        let scene = session(&format!("{written}; {partition}")).scene();
+        for frame in [Frame { width: 1_366, height: 438 }, FRAMES[0], FRAMES[4]] {
+            let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
+            assert_eq!(in_place::labels(&scene, &layout).len(), 2, "{partition} in {frame:?}");
+        }
+    }
+}
+
+#[test]
+fn an_isolated_acceptor_keeps_its_place_in_the_column() {
+    for acceptor in ["A1", "A2", "A3"] {
+        let scene = session(&format!("cluster paxos 3; isolate {acceptor}")).scene();
+        let layout = (stage::of(&scene).layout)(&scene, FRAMES[6], Beside::All);
+        let nodes = scene.nodes.iter().zip(&layout.places);
+        let column = nodes.filter(|(node, _)| node.name.starts_with('A')).map(|(_, at)| at.y.0);
+        assert!(column.is_sorted(), "{acceptor}");
+    }
+}
+
+#[test]
+fn a_log_moves_with_its_node_if_the_sides_interleave() {
     let scene = session(CASES[0].0).scene();
     for frame in FRAMES {
         let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);

@@ -125,3 +125,13 @@ fn a_lock_on_a_phone_keeps_its_tally() {
     let text = drawn(lines, Frame { width: 390, height: 356 }).text();
     assert!(text.contains("2 of 3|C has counted|"), "{text}");
 }
+
+#[test]
+fn zab_draws_its_healthy_links_between_followers_faintly() {
+    let elected = |protocol| format!("cluster {protocol} 5; run until leader != none; run 50ms");
+    let links = |lines: &str| ["link", "idle"].map(|class| drawn(lines, LAB).count(class));
+
+    assert_eq!(links(&elected("zab")), [10, 6]);
+    assert_eq!(links(&format!("{}; cut A-B", elected("zab"))), [10, 5]);
+    assert_eq!(links(&elected("raft")), [10, 0]);
+}
