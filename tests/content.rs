@@ -5,6 +5,7 @@ mod headlines;
 mod languages;
 mod lessons;
 mod manual;
+mod map;
 mod pictures;
 mod presets;
 mod reference;

@@ -7,8 +7,12 @@
 //!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
 
+#[path = "build/challenges.rs"]
+mod challenges;
 #[path = "build/content_lists.rs"]
 mod content_lists;
+#[path = "build/map.rs"]
+mod map;
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -98,16 +102,14 @@ fn main() {
          /// The id, the title and the description of each path, what it follows, and its lessons.\n\
          pub(crate) static PATHS: &[([&str; 4], &[&str])] = &[{paths}];\n"
     );
-    write("lists/course.rs", &made);
+    let ladders = lessons(&folder.join(challenges::FOLDER));
+    write("lists/course.rs", &(made + &challenges::list(&ladders)));
+    files.extend(ladders.into_iter().map(|lesson| (format!("{}.md", lesson.id), lesson.text)));
     write("course_files.rs", &format!("&{files:?}"));
-    let experiments = experiments();
-    let titles = experiments.iter().map(|(name, text)| {
-        (name, text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(name))
-    });
-    write("lists/experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
-    write("experiments.rs", &format!("&{experiments:?}"));
+    write_experiments();
     write_exercises();
     content_lists::write_all();
+    map::write_all();
 
     let names = [vec![("en".to_string(), "English".to_string())], languages("name")].concat();
     write("lists/languages.rs", &format!("&{names:?}"));
@@ -224,6 +226,16 @@ fn texts(root: &Path, folders: &[&str]) -> Vec<(String, String)> {
     let mut all: Vec<_> = files.collect();
     all.sort();
     all
+}
+
+/// Writes the titles of the experiments, and for the command line their texts.
+fn write_experiments() {
+    let experiments = experiments();
+    let titles = experiments.iter().map(|(name, text)| {
+        (name, text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(name))
+    });
+    write("lists/experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
+    write("experiments.rs", &format!("&{experiments:?}"));
 }
 
 /// The name and the text of each experiment, in the order of their files.

@@ -6,6 +6,7 @@ pub mod editor;
 pub mod field;
 pub mod icon;
 pub mod loader;
+pub mod map_links;
 pub mod measured;
 pub mod memo;
 pub mod number_field;

@@ -150,7 +150,7 @@ fn write_reference_pages() {
     write_list("reference_pages", summaries.chain(others));
 }
 
-fn write_list(name: &str, rows: impl IntoIterator<Item = String>) {
+pub fn write_list(name: &str, rows: impl IntoIterator<Item = String>) {
     let rows: String = rows.into_iter().map(|row| row + ",\n").collect();
     write(&format!("lists/{name}.rs"), &format!("&[\n{rows}]"));
 }
@@ -193,7 +193,7 @@ fn read(path: &Path) -> String {
 }
 
 /// The table in a TOML file, which is empty if there is no such file.
-fn table(path: &Path) -> toml::Table {
+pub fn table(path: &Path) -> toml::Table {
     if !path.exists() {
         return toml::Table::new();
     }
@@ -205,6 +205,6 @@ fn string<'a>(table: &'a toml::Value, key: &str) -> &'a str {
     value.unwrap_or_else(|| panic!("a table in content/ has no \"{key}\": {table:?}"))
 }
 
-fn strings(array: Option<&toml::Value>) -> Vec<String> {
+pub fn strings(array: Option<&toml::Value>) -> Vec<String> {
     items(array).filter_map(toml::Value::as_str).map(String::from).collect()
 }

@@ -20,6 +20,8 @@ pub mod course;
 pub mod exercise;
 mod format_1;
 mod format_4;
+#[doc(hidden)]
+pub mod map;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
 #[doc(hidden)]
@@ -57,7 +59,7 @@ use serde::{Deserialize, Serialize};
 pub const FORMAT: u8 = 1;
 
 /// The version of the compiled format.
-const COMPILED: u8 = 8;
+const COMPILED: u8 = 9;
 
 /// The first bytes of compiled lessons; the version follows.
 const MARK: &[u8] = b"quorarium";
@@ -290,6 +292,8 @@ pub enum Block {
     Overview(Overview),
     /// In the first part, the settings of a lesson that shows only what its text is about.
     Layout(Layout),
+    /// The statements that follow each of the reader's moves at the part's goals.
+    Turn(String),
 }
 
 impl Block {
@@ -297,14 +301,12 @@ impl Block {
         matches!(self, Block::Picture(it) if it.shows_latency())
     }
 
-    /// True if it only affects the picture or the lecturer's notes, and adds nothing to the text.
+    /// True if it only affects the picture, the controls or the lecturer's notes, and adds nothing to the text.
     #[doc(hidden)]
     pub fn is_setting(&self) -> bool {
-        use Block::{Controls, Headline, Layout, Note, Overview, Picture, Quorums};
-        matches!(
-            self,
-            Picture(_) | Quorums | Headline(_) | Controls(_) | Note(_) | Overview(_) | Layout(_)
-        )
+        use Block::{Controls, Headline, Layout, Note, Overview, Picture, Quorums, Turn};
+        matches!(self, Picture(_) | Quorums | Headline(_) | Note(_))
+            || matches!(self, Controls(_) | Overview(_) | Layout(_) | Turn(_))
     }
 
     /// The details that it introduces.
@@ -442,7 +444,7 @@ impl Lesson {
     #[doc(hidden)]
     pub fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         match bytes.strip_prefix(MARK) {
-            // Formats 6 to 8 only added kinds of blocks and of details.
+            // Formats 6 to 9 only added kinds of blocks and of details.
             Some([5..=COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
             Some([other, ..]) => Err(DecodeError::OtherVersion(*other)),
             _ => Err(DecodeError::Foreign),

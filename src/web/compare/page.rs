@@ -12,6 +12,7 @@ use crate::web::player::{
 };
 use crate::web::widgets::editor::{Editor, Rejected};
 use crate::web::widgets::icon;
+use crate::web::widgets::map_links::to_lesson;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
@@ -19,6 +20,7 @@ use quorarium_core::assist::check::{Check, all_errors, with_warnings};
 use quorarium_core::compare::report::milliseconds;
 use quorarium_core::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::map;
 use quorarium_core::link::{Link, Query, View, quotable};
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::still::WIDTH;
@@ -201,6 +203,7 @@ impl Playable for ComparePage {
                     <div class="question">
                         <h1>{ lookup(&comparison.question) }</h1>
                         <p>{ lookup(&comparison.about) }</p>
+                        { map::COMPARISONS.lesson(&self.name).map(to_lesson) }
                     </div>
                 }
                 { self.content() }

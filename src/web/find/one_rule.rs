@@ -8,12 +8,15 @@ use crate::web::pace::Pace;
 use crate::web::player::header::{Toolbar, view_tab, views};
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use quorarium_core::find::counterexample::Counterexample;
 use quorarium_core::find::{Case, Credit, still};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::Entry;
+use quorarium_core::lesson::map;
 use quorarium_core::link::{Link, Query, View};
 use quorarium_core::protocol::invariant;
 use quorarium_core::render::still::WIDTH;
@@ -199,6 +202,11 @@ impl OneRule {
         }
     }
 
+    /// The lesson that teaches the rule, or else the one that introduces the protocol.
+    fn lesson(&self) -> Option<&'static Entry> {
+        map::RULES.lesson(self.case.rule.id).or_else(|| map::LABS.lesson(self.protocol()))
+    }
+
     fn diagram(&self) -> Option<Html> {
         let (found, searching) = self.found.as_ref().zip(self.searching.as_ref())?;
         Some(match self.is_side_by_side {
@@ -227,7 +235,10 @@ impl Playable for OneRule {
                     if self.found.is_some() {
                         <p class="says">{ tr!("The search looks for only one kind of violation. That violation may lead to others, and different runs may fail in different ways.") }</p>
                     }
-                    <a class="btn" href={format!("#/find/{}", self.protocol())}>{ tr!("Try another rule") }</a>
+                    <div class="ways">
+                        if self.searching.is_none() { { without_rule(self.case.rule.id, Some(self.case.address())) } }
+                        <a class="btn" href={format!("#/find/{}", self.protocol())}>{ tr!("Try another rule") }</a>
+                    </div>
                 </aside>
                 if let Some(searching) = &self.searching {
                     <section class="result" aria-busy={self.is_busy().to_string()}>
@@ -236,6 +247,7 @@ impl Playable for OneRule {
                         if let Some(diagram) = self.diagram() {
                             { diagram }
                             <p class="small">{ status::small_print(&self.case, searching.progress()) }</p>
+                            <div>{ self.lesson().map(to_lesson) }</div>
                         }
                     </section>
                 }

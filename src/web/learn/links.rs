@@ -6,9 +6,10 @@ use crate::web::browser::location;
 use crate::web::player::header::{Toolbar, labeled};
 use crate::web::site::lab_address;
 use crate::web::widgets::icon;
+use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::lesson::Place;
-use quorarium_core::lesson::course::{TRANSLATED, lessons};
+use quorarium_core::lesson::course::{CHALLENGES, Challenge, TRANSLATED, challenged_in, lessons};
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
@@ -49,6 +50,7 @@ impl LessonPart {
     }
 
     /// The address and title of what comes next: the next part, the next lesson, the path's ending, or the list of lessons.
+    /// The last challenge leads back to its lab.
     pub(super) fn next(&self) -> (String, String) {
         let here = self.order.iter().position(|part| *part == self.at);
         let next = self.order.get(here.map_or(0, |here| here + 1)).copied();
@@ -60,6 +62,10 @@ impl LessonPart {
             };
             return (self.address_of(part), title.to_string());
         }
+        if let Some(lab) = self.lab_of_challenges() {
+            return lab;
+        }
+
         let next = self.place_in_course().and_then(|place| place.next);
         match next.as_ref().and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
             // An embed does not know the reader's earlier progress, so it skips the review questions.
@@ -73,6 +79,14 @@ impl LessonPart {
             ),
             None => (self.address_of_list(), tr!("all lessons").to_string()),
         }
+    }
+
+    /// The address and the name of the lab that lists this lesson's parts as its challenges.
+    fn lab_of_challenges(&self) -> Option<(String, String)> {
+        let LessonSource::Ours(id) = &self.source else { return None };
+        let protocol = find_protocol(challenged_in(id)?)?;
+        let name = tr!("{protocol} lab", protocol = lookup(protocol.title));
+        Some((lab_address(protocol.name), name))
     }
 
     /// True if this is a translation of a built-in lesson, and the lesson after it has none.
@@ -140,17 +154,18 @@ impl LessonPart {
         Toolbar { title: self.crumb(), center: Html::default(), tools: open }
     }
 
-    /// The lesson's title, and its place on the reader's path or in its course.
+    /// The lesson's title, after its lab or its place on the reader's path or in its course.
     fn crumb(&self) -> Html {
-        let place = self.place_in_course().filter(|_| self.source.sibling("").is_some());
+        let (address, place) = self.lab_of_challenges().unwrap_or_else(|| {
+            let place = match self.place_in_course().filter(|_| self.source.sibling("").is_some()) {
+                Some(Place { number, of, .. }) => tr!("Lesson {number} of {of}", number, of),
+                None => tr!("Lessons").to_string(),
+            };
+            (self.address_of_list(), place)
+        });
         html! {
             <p class="crumb">
-                <a class="dim place" href={self.address_of_list()}>
-                    { match place {
-                        Some(place) => tr!("Lesson {number} of {of}", number = place.number, of = place.of),
-                        None => tr!("Lessons").to_string(),
-                    } }
-                </a>
+                <a class="dim place" href={address}>{ place }</a>
                 <b>{ self.own(&self.lesson.title) }</b>
             </p>
         }
@@ -205,9 +220,9 @@ impl LessonPart {
         }
     }
 
-    /// Draws the links from the summary of a built-in lesson to its reference page and its practice topics.
+    /// Draws the links from the summary of a built-in lesson to its challenges, its reference page and its practice topics.
     pub(super) fn see_also(&self, protocol: Option<&str>) -> Html {
-        html! { if matches!(self.source, LessonSource::Ours(_)) { { self.lab(protocol) }{ self.reference() }{ self.practice() } } }
+        html! { if matches!(self.source, LessonSource::Ours(_)) { { self.lab(protocol) }{ self.challenges() }{ self.reference() }{ self.practice() } } }
     }
 
     /// Draws the link from a translation to its protocol's lab, which is where its reader can go on in their own language.
@@ -219,6 +234,15 @@ impl LessonPart {
                 <div class="to-translated-lab"><a class="btn" href={lab_address(protocol)} {target}>{ icon::icon(icon::STAGE) }{ tr!("Try it yourself in the lab") }</a></div>
             }
         }
+    }
+
+    /// Draws the links to the challenges whose endings link to this lesson. An embed has none.
+    fn challenges(&self) -> Html {
+        let link = |challenge: &Challenge| {
+            html! { <p class="see-also">{ tr!("Challenge") }{ ": " }<a class="web" href={challenge.address()}>{ lookup(challenge.title) }</a></p> }
+        };
+        let own = CHALLENGES.iter().filter(|challenge| challenge.taught_in == self.lesson.id);
+        own.filter(|_| self.page.embedding().is_none()).map(link).collect()
     }
 
     /// Draws the link to the reference page for the lesson's protocol.

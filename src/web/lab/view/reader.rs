@@ -10,7 +10,11 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::map_links::to_lesson;
 use quorarium_core::language::tr;
+use quorarium_core::lesson::course::Entry;
+use quorarium_core::lesson::map;
+use quorarium_core::link::Source;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
@@ -150,6 +154,7 @@ fn controls(state: &LabState) -> Html {
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
+            if place.next().is_none() && !is_what_if { { lesson(state).map(to_lesson) } }
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
             }
@@ -157,6 +162,16 @@ fn controls(state: &LabState) -> Html {
                 <button type="button" class="btn to-lab" data-do={Command::OpenInLab}>{ icon(icon::STAGE) }{ to_lab }</button>
             }
         </div>
+    }
+}
+
+/// The lesson that teaches a built-in scenario. An embed links to none, because its host has a course of its own.
+fn lesson(state: &LabState) -> Option<&'static Entry> {
+    match state.sharing.origin.as_ref()?.source.as_ref()? {
+        Source::Named(name) if !state.sharing.is_embedded => {
+            map::SCENARIOS.lesson(&format!("{}/{name}", state.run.session().protocol()))
+        }
+        _ => None,
     }
 }
 

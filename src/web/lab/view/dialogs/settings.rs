@@ -6,8 +6,11 @@ use crate::web::topics::{self, Topic};
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::memo::memo;
+use quorarium_core::find::listed_rules;
 use quorarium_core::language::{lookup, msg, tr};
+use quorarium_core::lesson::map;
 use quorarium_core::protocol::invariant;
 use quorarium_core::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use quorarium_core::protocol::rule::{Rule, Switch};
@@ -116,7 +119,8 @@ fn rules(state: &LabState) -> Html {
             html! { if count > 0 { <span class="off">{ tr!("{count} off", count) }</span> } };
         let row = |(it, name): &(&'static Rule, &'static str)| {
             let dormant = DormantRule::of(it, state.run.session().world()).filter(|_| !is_on(it));
-            html! { <>{ rule(it, name, is_on(it)) }{ dormant.map(|it| needs(state, &it)) }</> }
+            let onward = (!is_on(it) && state.has_lab_bar).then(|| onward(state, it)).flatten();
+            html! { <>{ rule(it, name, is_on(it)) }{ dormant.map(|it| needs(state, &it)) }{ onward }</> }
         };
         let body = rules.iter().map(row).collect();
         let size = if rules.len() == 1 {
@@ -128,6 +132,19 @@ fn rules(state: &LabState) -> Html {
     };
     let rules: Vec<_> = all.iter().map(|(rule, _)| *rule).collect();
     topics::rules::group(&rules).into_iter().map(topic).collect()
+}
+
+/// Leads to what goes wrong without a rule, because a running cluster seldom shows it. A rule that has neither a goal nor a
+/// counterexample leads to its lesson.
+fn onward(state: &LabState, rule: &Rule) -> Option<Html> {
+    // The recipes' rules are listed for two services.
+    let listed = listed_rules().filter(|(_, row)| row.rule == rule.id).map(|(name, _)| name);
+    let protocol = listed.min_by_key(|name| *name != state.run.session().protocol());
+    let search = protocol.map(|name| format!("#/find/{name}?rule={}", rule.id));
+
+    let link =
+        without_rule(rule.id, search).or_else(|| map::RULES.lesson(rule.id).map(to_lesson))?;
+    Some(html! { <div class="rule-link">{ link }</div> })
 }
 
 /// Says what a rule that is off still needs, and offers those settings.

@@ -6,9 +6,12 @@ use crate::web::lab::state::explained::Order;
 use crate::web::lab::state::inquiry::{Help, Topic};
 use crate::web::lab::view::rule_source::{Excerpt, Sources};
 use crate::web::lab::view::run_views::ViewCache;
+use crate::web::widgets::map_links::to_lesson;
 use crate::web::widgets::memo::Memo;
 use quorarium_core::catalog::is_custom;
 use quorarium_core::language::{displayed, lookup, tr};
+use quorarium_core::lesson::course::Entry;
+use quorarium_core::lesson::map;
 use quorarium_core::protocol::fact::Citation;
 use quorarium_core::protocol::rule::Rule;
 use quorarium_core::render::roll_call;
@@ -31,6 +34,8 @@ pub struct WhyPanel {
     offers_remedies: bool,
     /// True if the panel offers to explain the current step instead.
     offers_step: bool,
+    /// The name of the lab, if the panel links to a lesson. It does not in a lesson, an embed or a slide.
+    lab: Option<&'static str>,
     /// The color of the roll call's check marks.
     hue: String,
     /// True if the explanation is about an entry or a variable.
@@ -74,6 +79,7 @@ impl WhyPanel {
             placeholder,
             offers_remedies: state.help() == Help::Remedies,
             offers_step: state.inquiry.topic != Topic::Step && explained.why.is_some(),
+            lab: state.has_lab_bar.then(|| state.run.session().protocol()),
             hue: call.map(|it| roll_call::hue(&state.run.shown.scene, it)).unwrap_or_default(),
             panel: views.reasons.clone(),
             is_of_thing: matches!(thing, Some(Target::Cell(..) | Target::Variable(..))),
@@ -96,9 +102,12 @@ impl Memo for WhyPanel {
                     { wait::explanation(why_not, &self.names, &self.hue) }
                     if self.offers_remedies { { wait::remedies(why_not) } }
                     { headline(Order::WaitFirst) }
+                    { self.lesson().map(to_lesson) }
                 </>
             },
-            (None, Some(why)) => html! { <>{ self.answer(why) }{ self.ways() }</> },
+            (None, Some(why)) => {
+                html! { <>{ self.answer(why) }{ self.lesson().map(to_lesson) }{ self.ways() }</> }
+            }
             (None, None) => html! { <><p class="mid">{ self.placeholder }</p>{ self.ways() }</> },
         };
         html! {
@@ -125,6 +134,21 @@ impl WhyPanel {
                 if !self.is_of_thing { <p class="because"><span class="cite">{ section }</span></p> }
             </>
         }
+    }
+
+    /// The rule that the answer names.
+    fn deciding_rule(&self) -> Option<&'static Rule> {
+        match self.why_not.as_ref().filter(|_| self.order != Some(Order::HeadlineFirst)) {
+            Some(why_not) => why_not.rule,
+            None => self.why.as_ref()?.sentences.first()?.rule,
+        }
+    }
+
+    /// The lesson of the deciding rule, or else the one that introduces the lab.
+    fn lesson(&self) -> Option<&'static Entry> {
+        let lab = self.lab?;
+        let of_rule = self.deciding_rule().and_then(|rule| map::RULES.lesson(rule.id));
+        of_rule.or_else(|| map::LABS.lesson(lab))
     }
 
     fn ways(&self) -> Html {
@@ -174,12 +198,7 @@ impl WhyPanel {
 
         let marked = |it: &Citation| it.rule.line.filter(|_| !it.facts.is_empty());
         let mut rules = Vec::from_iter(citations.iter().map(|it| (it.rule, marked(it))));
-        let deciding =
-            match self.why_not.as_ref().filter(|_| self.order != Some(Order::HeadlineFirst)) {
-                Some(why_not) => why_not.rule,
-                None => self.why.as_ref().and_then(|why| why.sentences.first()?.rule),
-            };
-        if let Some(rule) = deciding {
+        if let Some(rule) = self.deciding_rule() {
             let cited =
                 rules.iter().position(|(it, _)| it.id == rule.id).map(|at| rules.remove(at));
             rules.insert(0, cited.unwrap_or((rule, None)));

@@ -1,0 +1,29 @@
+//! The links that lead from a run to the lesson that teaches it, and from a rule to what happens without it.
+
+use super::icon::{self, icon};
+use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::Entry;
+use quorarium_core::lesson::map::goal_without;
+use quorarium_core::link::lesson_source::LessonSource;
+use yew::prelude::*;
+
+/// The link to a lesson. It names the first part, which skips the review questions.
+pub fn to_lesson(lesson: &Entry) -> Html {
+    let href = LessonSource::Ours(lesson.id.to_string()).address(0);
+    html! {
+        <a class="btn to-lesson" {href}>
+            { icon(icon::BOOK) }<span>{ tr!("Lesson") }{ " " }<b>{ lookup(lesson.title) }</b></span>
+        </a>
+    }
+}
+
+/// The link to a goal that has the rule off, or else to the rule's counterexample. `search` is the address of the rule in
+/// Find a bug, if it is there.
+pub fn without_rule(rule: &str, search: Option<String>) -> Option<Html> {
+    let (href, data, label) = match goal_without(rule) {
+        Some(goal) => (goal, icon::FLAG, tr!("Try it yourself")),
+        // An address with a step starts the search without asking for a guess.
+        None => (search? + "&k=0", icon::SEARCH, tr!("Show a counterexample")),
+    };
+    Some(html! { <a class="btn" {href}>{ icon(data) }{ label }</a> })
+}
