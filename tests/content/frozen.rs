@@ -21,6 +21,7 @@ const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
 const FORMAT_6: &[u8] = include_bytes!("../data/frozen/own-format6.lesson");
 const FORMAT_7: &[u8] = include_bytes!("../data/frozen/own-format7.lesson");
 const FORMAT_8: &[u8] = include_bytes!("../data/frozen/own-format8.lesson");
+const FORMAT_9: &[u8] = include_bytes!("../data/frozen/own-format9.lesson");
 const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
 const A0462045: &[u8] = include_bytes!("../data/frozen/own-a0462045.lesson");
 const RELEASE_3DE75EDD: &[u8] = include_bytes!("../data/frozen/own-3de75edd.lesson");
@@ -60,12 +61,13 @@ fn a_course_lesson_of_format_4_keeps_its_place_and_its_lost_condition() {
 }
 
 #[test]
-fn compiled_lessons_of_formats_5_to_8_equal_their_source() {
+fn compiled_lessons_of_formats_5_to_9_equal_their_source() {
     for (bytes, text) in [
         (FORMAT_5, include_str!("../data/frozen/own-format5.md")),
         (FORMAT_6, include_str!("../data/frozen/own-format6.md")),
         (FORMAT_7, include_str!("../data/frozen/own-format7.md")),
         (FORMAT_8, include_str!("../data/frozen/own-format8.md")),
+        (FORMAT_9, include_str!("../data/frozen/own-format9.md")),
         (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
         (A0462045, include_str!("../data/frozen/own-a0462045.md")),
         (RELEASE_3DE75EDD, include_str!("../data/frozen/own-3de75edd.md")),
@@ -75,7 +77,7 @@ fn compiled_lessons_of_formats_5_to_8_equal_their_source() {
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
         assert_eq!(
             source.lesson.overview().is_some(),
-            [FORMAT_7, FORMAT_8, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
+            [FORMAT_7, FORMAT_8, FORMAT_9, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
             "the layout"
         );
         check(&source).unwrap();

@@ -12,6 +12,8 @@ impl LessonPart {
     pub(super) fn bar(&self, run: &RunState, controls: Option<Html>, offers_lab: bool) -> Html {
         let reading = &self.reading;
         let is_first = reading.at() == 0 && self.before().is_none() && !reading.is_in_what_if();
+        let is_challenge = reading.player.has_turn() && reading.passage().kind == Kind::Goals;
+        let can_restart = reading.has_open_goal() || is_challenge;
         let offers_lab = offers_lab && reading.passage().kind != Kind::Summary;
 
         // The buttons stay in place and clickable at every stop, so that they keep the focus.
@@ -21,10 +23,10 @@ impl LessonPart {
                     { icon(icon::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
                 </button>
                 { self.main_button(run) }
-                <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || reading.has_open_goal()} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
+                <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || can_restart} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
                     { icon(icon::RESET) }<span>{ tr!("Replay") }</span>
                 </button>
-                <button type="button" class="btn quiet restart" hidden={!reading.has_open_goal()} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
+                <button type="button" class="btn quiet restart" hidden={!can_restart} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
                     { icon(icon::RESET) }<span>{ tr!("Restart part") }</span>
                 </button>
                 { self.progress() }
@@ -59,6 +61,9 @@ impl LessonPart {
                 (tr!("Next lesson (in English)"), LessonCommand::NextPart)
             }
             _ if is_end => (tr!("Next"), LessonCommand::NextPart),
+            _ if reading.player.is_in_ladder() && reading.next().is_none() => {
+                (tr!("Next challenge"), LessonCommand::Continue)
+            }
             _ => (tr!("Continue"), LessonCommand::Continue),
         };
         let leading_icon =

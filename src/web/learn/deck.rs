@@ -101,6 +101,7 @@ impl Deck for LessonDeck {
                 self.go_on(lesson, Stride::Step, false);
                 Ok(())
             }
+            UiAction::Press(_) if lesson.is_in_turns() => page.apply(action),
             action => deck::apply(page, action),
         }
     }

@@ -241,6 +241,7 @@ impl FleetLesson {
             invited: invited.map(|action| (&*action.label, icon_of(action))),
             what_if: self.what_if(),
             has_moves: self.tried().is_some(),
+            turn: None,
             has_movement: self.movement().is_some(),
         })
     }

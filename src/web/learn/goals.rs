@@ -2,6 +2,7 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
+use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::tr;
 use quorarium_core::lesson::passage::Passage;
@@ -19,6 +20,13 @@ impl LessonPart {
         let (shown, all) = (self.reading.shown(), self.lesson.parts[self.at].goals());
         let open = shown.goals().enumerate().find(|(_, (_, goal))| !goal.is_reached);
         let title = match open {
+            Some(_) if all == 1 && self.reading.player.is_in_ladder() => {
+                tr!(
+                    "Challenge {number} of {all}",
+                    number = self.at + 1,
+                    all = self.lesson.own_parts()
+                )
+            }
             Some(_) if all == 1 => tr!("Your goal").to_string(),
             Some((index, _)) => tr!("Goal {number} of {all}", number = index + 1, all),
             None => tr!("Goal reached").to_string(),
@@ -67,6 +75,14 @@ impl LessonPart {
                         }
                     </span>
                 </div>
+                if let Some(line) = state.turn.filter(|_| self.reading.open_goal() == Some(at)) {
+                    <p class="turn">
+                        if line.is_empty() { { self.opening(state) } } else { { with_marks(line, state.marks) } }
+                        if self.reading.player.offers_explanation() && !state.is_replaying {
+                            { " " }<button type="button" class="btn explain" data-do={LessonCommand::ShowSolution(at)}>{ tr!("Show the explanation") }</button>
+                        }
+                    </p>
+                }
                 if !goal.task.buttons.is_empty() {
                     <div class="tries">{ for goal.task.buttons.iter().enumerate().map(button) }</div>
                 }

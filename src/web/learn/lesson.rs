@@ -3,6 +3,7 @@
 mod commands;
 mod glide;
 mod stage;
+mod turns;
 
 use super::deck;
 use super::figure::Figure;
@@ -35,6 +36,7 @@ use quorarium_core::render::layout::Beside;
 use quorarium_core::render::target::Target;
 use quorarium_core::session::Session;
 use std::cell::RefCell;
+use turns::TurnLine;
 use yew::prelude::*;
 
 thread_local! {
@@ -54,6 +56,7 @@ pub struct LabLesson {
     glide: Option<Glide>,
     /// What the link under the pointer or the focus points at.
     looked_at: Option<Target>,
+    turn_line: TurnLine,
 }
 
 /// Starts a part, or resumes it if the reader is returning from a lab.
@@ -81,6 +84,9 @@ pub fn page(
     if state.sharing.from_lesson.take().is_some() {
         state.run.retranslate();
     }
+    if reading.player.has_turn() {
+        state.playback.set_speed(turns::SPEED);
+    }
     state.view_options.view = View::Stage;
     state.view_options.shows_history = lesson.parts[at].shows_history().then_some(true);
 
@@ -97,6 +103,7 @@ pub fn page(
             has_movement: false,
             glide: None,
             looked_at: None,
+            turn_line: TurnLine::default(),
             part,
             lab,
         };
@@ -134,7 +141,8 @@ impl LabLesson {
                 || (self.has_movement && !reading.player.has_strayed(session)),
             invited: invited.map(|invited| (&*invited.label, icon_of(&invited.action))),
             what_if: state.what_if_words(),
-            has_moves: state.excursion.has_moves(),
+            has_moves: state.excursion.has_moves() || self.can_undo_move(),
+            turn: self.is_in_turns().then_some(&self.turn_line.words),
         }
     }
 
@@ -151,16 +159,17 @@ impl LabLesson {
 
     /// The controls of the cluster, if the reader is meant to use any.
     fn cluster_controls(&self) -> Option<Html> {
-        let (state, is_acting) = (&self.lab.state, self.part.reading.is_acting());
+        let state = &self.lab.state;
+        let has_clock = self.part.reading.is_acting() && !self.is_in_turns();
         // A what-if plays by itself. An embed has no lab to go to, so it also allows free play.
         if state.what_if_words().is_some() && self.part.page.embedding().is_none() {
             return None;
         }
 
         let has_acts = !self.offered().is_empty();
-        (is_acting || has_acts).then(|| html! {
+        (has_clock || has_acts).then(|| html! {
             <>
-                if is_acting {
+                if has_clock {
                     { play_button("play", state.playback.is_running(), state.playback.hold()) }
                     <button type="button" class="btn icon" data-do="step" title={tr!("Step forward (.)")} aria-label={tr!("Step forward (.)")}>{ icon(icon::FORWARD) }</button>
                 }
@@ -208,7 +217,8 @@ impl Playable for LabLesson {
         let root = self.lab.root();
         let state = &self.lab.state;
         let is_narrated = (self.part.reading.is_acting() || state.excursion.has_left())
-            && state.what_if_words().is_none();
+            && state.what_if_words().is_none()
+            && (!self.is_in_turns() || !state.refusal.is_empty());
         Root {
             announcements: if is_narrated { root.announcements.clone() } else { Html::default() },
             ..root
@@ -281,6 +291,9 @@ impl Playable for LabLesson {
         self.part.follow_replay(self.is_replaying());
         self.offer_moves();
         self.choose_picture();
+        if self.is_in_turns() {
+            self.describe_turn();
+        }
         self.lab.refresh();
     }
 

@@ -99,6 +99,7 @@ impl LessonPart {
         let heading = match (self.reading.heading(), self.reading.passage().kind) {
             _ if self.reading.is_in_what_if() => Heading::Generated,
             _ if run.what_if.is_some() && !self.reading.has_open_goal() => Heading::Generated,
+            (_, Kind::Goals) if run.turn.is_some() => Heading::Title,
             // The author's headline would give away the answer that the run is about to show.
             (_, Kind::Answer(block)) if run.is_replaying => Heading::Question(block),
             (heading, _) => heading,
@@ -181,6 +182,26 @@ impl LessonPart {
         in_view.rfind(|block| has_task && self.paragraph(*block).is_some())
     }
 
+    /// The headline and the paragraph that describe the start of a challenge. The first move outdates them, so they are drawn in
+    /// the place of the line about that move.
+    fn opening_blocks(&self) -> [Option<usize>; 2] {
+        let passage = self.reading.passage();
+        let blocks = || passage.blocks().filter(|_| passage.kind == Kind::Goals);
+        [
+            blocks().find(|block| self.reading.shown().headline_of(*block).is_some()),
+            blocks().find(|block| self.paragraph(*block).is_some()),
+        ]
+    }
+
+    pub(super) fn opening(&self, run: &RunState) -> Html {
+        let [headline, paragraph] = self.opening_blocks();
+        let headline = headline.and_then(|block| self.reading.shown().headline_of(block));
+        let headline =
+            headline.map(|words| authored(&self.lesson.lang, with_marks(words, run.marks)));
+        let paragraph = paragraph.and_then(|block| Some(self.text(block, self.paragraph(block)?)));
+        html! { <>{ headline }{ " " }{ paragraph }</> }
+    }
+
     fn is_long(&self, block: usize) -> bool {
         let words = self.paragraph(block).map(|text| word_count(&plain(text)));
         words > Some(WORDS_ON_SLIDE)
@@ -209,6 +230,9 @@ impl LessonPart {
         };
 
         match plain {
+            _ if run.turn.is_some() && self.opening_blocks().contains(&Some(block)) => {
+                Html::default()
+            }
             Block::Headline(_) if self.reading.heading() != Heading::Headline(block) => {
                 let words = with_marks(shown.headline_of(block).unwrap_or_default(), run.marks);
                 html! { <b class="lead">{ authored(&self.lesson.lang, words) }{ " " }</b> }

@@ -78,6 +78,8 @@ pub struct RunState<'a> {
     pub(crate) what_if: Option<WhatIfWords>,
     /// True if the reader has made moves that Undo can take back.
     pub has_moves: bool,
+    /// At a goal that is played in turns, the line that says what the last move did. It is empty before the first one.
+    pub turn: Option<&'a str>,
 }
 
 impl LessonPart {

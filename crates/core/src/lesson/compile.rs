@@ -11,6 +11,7 @@ mod overview;
 mod picture;
 mod plain_picture;
 mod slider;
+mod turn;
 
 use super::markdown::{self, Braces};
 use super::prose::{LinkTarget, plain};

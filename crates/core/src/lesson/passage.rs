@@ -229,14 +229,16 @@ impl Divider<'_> {
     }
 
     /// Adds something for the reader to do. It comes with its setup, unless that is a caption with a picture of its own,
-    /// or a line, which has no room for both.
+    /// or a line, which has no room for both. A goal that is played in turns always does, so that its part opens there.
     fn add_task(&mut self, kind: Kind, end: usize) {
         let start = self.passages.last().map_or(0, |last| last.start);
         let (caption, settings) = (&self.blocks[start..self.end()], &self.blocks[self.end()..end]);
         let changes_picture = caption.iter().any(|block| matches!(block, Block::Diagram(_)))
             || settings.iter().any(|block| matches!(block, Block::Picture(_) | Block::Quorums));
 
-        self.is_open &= !(self.has_line || self.has_captions && changes_picture);
+        let is_challenge =
+            kind == Kind::Goals && self.blocks.iter().any(|block| matches!(block, Block::Turn(_)));
+        self.is_open &= is_challenge || !(self.has_line || self.has_captions && changes_picture);
         self.join(kind, end);
     }
 

@@ -16,11 +16,12 @@ mod script;
 mod setback;
 mod stage;
 mod trial;
+mod turn;
 mod view;
 
 #[doc(hidden)]
 pub use rewind::{ReaderAction, Rewind, actions_since};
-pub(super) use script::without_invitation;
+pub(super) use script::{numbered, without_invitation};
 pub use script::{perform, statements};
 #[doc(hidden)]
 pub use setback::{Repair, Setback};
@@ -64,6 +65,7 @@ pub struct Player {
     slider_branches: Vec<String>,
     /// The latest judgment of an attempt that has gone wrong.
     review: Option<Rc<setback::Review>>,
+    moves: turn::Moves,
     wrong: Vec<PlayError>,
     /// What the stops of the part draw, once a plain picture has needed that.
     reserved: Rc<OnceCell<Reserved>>,
@@ -139,6 +141,7 @@ impl Player {
             slid: None,
             slider_branches: Vec::new(),
             review: None,
+            moves: turn::Moves::default(),
             wrong: Vec::new(),
             reserved: Rc::default(),
         };
@@ -244,7 +247,9 @@ impl Player {
     pub fn solution(&self, session: &dyn Simulation) -> Option<String> {
         let from =
             self.goals_from.as_ref().filter(|_| self.goals().all(|(_, it)| !it.was_shown))?;
-        session.solution(from, format!("{}/{}", self.lesson.id, self.part + 1))
+        let name = format!("{}/{}", self.lesson.id, self.part + 1);
+        let file = session.solution(from, name.clone())?;
+        if self.has_turn() { self.with_moves(&file, &name) } else { Some(file) }
     }
 
     /// True if everything in the part was done: its questions answered and its goals reached.
@@ -515,7 +520,8 @@ impl Player {
     pub fn update_goals(&mut self, session: &mut dyn Simulation) {
         // Another session may have replaced the one that had the goals.
         self.set_goals(session);
-        let reached = session.goals_reached();
+        session.as_session().into_iter().for_each(|run| self.forget_undone_moves(run));
+        let reached = self.verdicts(session);
         let goals = self.seen.iter_mut().filter_map(|seen| match seen {
             ShownBlock::Goal(goal) => Some(goal),
             _ => None,
@@ -608,9 +614,17 @@ impl Player {
     ) -> Result<(), PlayError> {
         let Some(ShownBlock::Goal(goal)) = self.seen.get(block) else { return Ok(()) };
         let solution = goal.task.solution.clone();
-        let done = perform(session, &solution);
+        let part = self.part;
+        let done = match session.as_session_mut() {
+            Some(run) if self.has_turn() => {
+                self.make_moves(&Vec::from_iter(numbered(&solution)), run)
+            }
+            _ => {
+                perform(session, &solution).map_err(|error| PlayError { part, block: None, error })
+            }
+        };
         self.update_goals(session);
-        done.map_err(|error| PlayError { part: self.part, block: Some(block), error })
+        done.map_err(|wrong| PlayError { block: wrong.block.or(Some(block)), ..wrong })
     }
 
     fn wrong_in(&self, block: usize, message: &str) -> PlayError {

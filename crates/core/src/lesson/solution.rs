@@ -1,11 +1,11 @@
 //! Solutions that students hand in. A solution is a scenario with a line `lesson ID/PART`. Everything before that line
 //! is ignored: the cluster and the goals come from the lesson, and only the later actions are replayed.
 
-use super::player::{Pending, PlayError, Player, statements};
+use super::player::{Pending, PlayError, Player, numbered};
 use super::{Do, Lesson};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::{first_word, parse, parse_line};
+use crate::scenario::parse::{first_word, parse};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Place, Statement};
 use crate::session::Simulation;
@@ -79,13 +79,22 @@ impl Solution {
         if goals.is_empty() {
             return Err(no_goal());
         }
-        if let Some((line, it)) =
-            self.moves.iter().find(|(_, it)| !goals.iter().any(|goal| allows(goal, it)))
-        {
+        let turn = player.turn().unwrap_or_default();
+        let is_allowed = |statement: &Statement| {
+            goals.iter().any(|goal| allows(goal, statement))
+                || turn.iter().any(|(_, own)| own == statement)
+        };
+        if let Some((line, it)) = self.moves.iter().find(|(_, it)| !is_allowed(it)) {
             return Err(Diagnostic::of_line(*line, format!("this part does not allow `{it}`")));
         }
-        session.perform_all(&self.moves)?;
-        Ok(session.goals_reached())
+
+        match session.as_session_mut() {
+            Some(run) if player.has_turn() => {
+                player.make_moves(&self.moves, run).map_err(of_lesson)?;
+            }
+            _ => session.perform_all(&self.moves)?,
+        }
+        Ok(player.verdicts(&session))
     }
 
     /// Grades a part of either kind, whether it runs one cluster or Multi-Raft.
@@ -132,7 +141,7 @@ fn measures_speed(goal: &Do) -> bool {
 }
 
 pub(super) fn parsed(text: &str) -> impl Iterator<Item = Statement> {
-    statements(text).flat_map(|(_, line)| parse_line(line).unwrap_or_default())
+    numbered(text).map(|(_, statement)| statement)
 }
 
 /// The option, rule or honest node that a statement changes, or the way in which it destroys data. It is `None` for an ordinary action.

@@ -13,4 +13,5 @@ pub(super) mod perform;
 pub(super) mod rehearsal;
 pub(super) mod rejections;
 pub(super) mod simulation;
+mod turn;
 pub(super) mod wait;

@@ -17,6 +17,10 @@ pub(crate) struct HandsOn {
     pub withheld: Vec<Control>,
     /// At a goal, the lines of its solution. A bubble has the kinds of action that they need.
     pub solution: Option<Vec<String>>,
+    /// True at a goal that is played in turns, where the reader decides who starts an election.
+    pub is_in_turns: bool,
+    /// The client that a lesson has chosen for the next write.
+    pub writer: Option<String>,
     /// True while an action comes from the page around an embed, which also decides what is played after it.
     pub is_from_host: bool,
     pub(super) bubble: Option<Target>,

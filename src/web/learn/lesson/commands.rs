@@ -10,6 +10,7 @@ use crate::web::lab::state::sharing::FromLesson;
 use crate::web::learn::figure::Figure;
 use crate::web::learn::part::{CONTINUE, button};
 use crate::web::learn::sight::Wanted;
+use crate::web::pace::Pace;
 use crate::web::player::Playable;
 use crate::web::player::page::Destination;
 use quorarium_core::lesson::player::{Player, statements};
@@ -24,6 +25,7 @@ impl LabLesson {
             _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
             _ if self.lab.ends_drag(&action) => {}
             _ if self.lab.state.is_invited(&action) => self.go_on(),
+            _ if self.is_in_turns() && self.act_in_turns(&action) => {}
             UiAction::Reset => self.run(LessonCommand::Restart),
             UiAction::TogglePlay if is_acting || self.lab.state.is_lecturers_detour() => {
                 if self.part.reading.is_in_what_if() && !self.is_replaying() {
@@ -75,11 +77,8 @@ impl LabLesson {
         let before = state.run.shown.fingerprint;
         let is_uncovered = state.view_options.sheet.is_none() && !state.console.is_open;
         match action {
-            // A Byzantine node's message opens its menu instead, so that the reader can change it first.
             UiAction::Press(Target::Message(number)) | UiAction::Open(Target::Message(number))
-                if self.part.reading.player.delivers()
-                    && !state.is_stack(number)
-                    && state.run.session().world().lies(number).is_empty() =>
+                if self.delivers_at_click(number) =>
             {
                 self.lab.apply(UiAction::Statement(format!("deliver #{number}")))?
             }
@@ -97,6 +96,14 @@ impl LabLesson {
             self.part.reading.follow_action();
         }
         Ok(())
+    }
+
+    /// A Byzantine node's message opens its menu instead, so that the reader can change it first.
+    pub(super) fn delivers_at_click(&self, message: u64) -> bool {
+        let state = &self.lab.state;
+        self.part.reading.player.delivers()
+            && !state.is_stack(message)
+            && state.run.session().world().lies(message).is_empty()
     }
 
     pub fn run(&mut self, command: LessonCommand) {
@@ -152,6 +159,7 @@ impl LabLesson {
     pub fn go_back(&mut self) {
         match self.part.reading.previous::<Session>() {
             _ if self.lab.state.excursion.has_moves() => self.lab.state.undo(),
+            _ if self.can_undo_move() => self.undo_move(),
             _ if self.part.reading.is_in_what_if() => self.return_to_story(),
             Some(previous) => self.go_to(previous, false),
             None => self.part.leave(false, self.is_presenting()),
@@ -251,8 +259,10 @@ impl LabLesson {
         let state = &mut self.lab.state;
         state.playback.end_replay(&mut state.run);
         for line in lines {
-            state.apply(UiAction::Statement(line));
-            if !state.refusal.is_empty() {
+            if !(self.is_in_turns() && self.make_move(&line)) {
+                self.lab.state.apply(UiAction::Statement(line));
+            }
+            if !self.lab.state.refusal.is_empty() {
                 break;
             }
         }
@@ -297,6 +307,9 @@ impl LabLesson {
             let (mut state, address) = (lab.state, part.address());
             state.playback.end_replay(&mut state.run);
             state.hands_on = HandsOn::default();
+            if part.reading.player.has_turn() {
+                state.playback.set_speed(Pace::new().speed);
+            }
             state.stay();
             state.choose_picture(lab.drawing.chosen.as_viewers_choice());
             // A goal may depend on its manual timers, and the lesson takes the attempt back.

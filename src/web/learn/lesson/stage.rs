@@ -124,7 +124,9 @@ impl LabLesson {
 
         self.lab.allows_strokes = !is_at_goal || self.offered().contains(&Control::Partition);
 
-        let has_bubbles = !self.is_presenting();
+        // A presenter has no other way to start an election with the pointer.
+        let is_in_turns = self.is_in_turns();
+        let has_bubbles = !self.is_presenting() || is_in_turns;
         let lines = reading.player.goals().flat_map(|(_, goal)| statements(&goal.task.solution));
         self.lab.state.hands_on.solution =
             is_at_goal.then(|| lines.map(|(_, line)| line.to_string()).collect());
@@ -140,12 +142,16 @@ impl LabLesson {
         let hands_on = &mut state.hands_on;
         (hands_on.invited, hands_on.has_bubbles, hands_on.withheld) =
             (invited, has_bubbles, withheld);
+        (hands_on.is_in_turns, hands_on.writer) = (is_in_turns, None);
+        if is_in_turns {
+            self.choose_request();
+        }
     }
 
     /// Tells the lab what to draw.
     pub(super) fn choose_picture(&mut self) {
         (self.lab.help, self.lab.appearance.history) = (self.help(), self.reveals());
-        let is_told = self.lab.state.what_if_words().is_some();
+        let is_told = self.lab.state.what_if_words().is_some() || self.is_in_turns();
         self.lab.stalls = if self.part.reading.is_acting() && !is_told {
             Stalls::AfterPlay
         } else {
@@ -179,7 +185,7 @@ impl LabLesson {
 
         appearance.highlights.lit = pointed_at.into_iter().map(in_picture).collect();
         appearance.highlights.focus = if is_replaying { Vec::new() } else { shown.focus(session) };
-        if !is_replaying {
+        if !is_replaying && !state.hands_on.is_in_turns {
             let next = || match session.proposers().is_empty() || reading.is_at_goal() {
                 true => shown.next_write(session),
                 false => shown.next_value(session),

@@ -2,12 +2,12 @@
 
 use super::super::compile::exercise::ExerciseLines;
 use super::super::compile::{BlockLines, Source};
-use super::super::player::statements;
+use super::super::player::numbered;
 use super::super::{Block, Exercise, has_cluster};
 use crate::experiment::Experiment;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::parse::parse;
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::Statement;
 use crate::scenario::unquoted;
@@ -52,12 +52,6 @@ fn script(block: &Block) -> Option<&str> {
         Block::Do(goal) => Some(&goal.solution),
         _ => None,
     }
-}
-
-fn numbered(text: &str) -> impl Iterator<Item = (u32, Statement)> {
-    let of_line =
-        |(line, text)| parse_line(text).unwrap_or_default().into_iter().map(move |it| (line, it));
-    statements(text).flat_map(of_line)
 }
 
 /// Moves warnings about a block to its place in the file.

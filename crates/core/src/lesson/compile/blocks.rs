@@ -41,10 +41,11 @@ struct PredictText {
 }
 
 /// The info strings that an error suggests. `column` is accepted too, but only earlier lessons need it.
-const WORDS: [&str; 17] = [
+const WORDS: [&str; 18] = [
     "scenario",
     "predict",
     "do",
+    "turn",
     "slider",
     "exercise",
     "compare",
@@ -147,6 +148,8 @@ impl Reader<'_> {
             return self.exercise_part(raw);
         }
         self.previous_exercise = None;
+        let is_goal = |block: &RawBlock| matches!(block, RawBlock::Fence(word, _) if word == "do");
+        let has_goal = raw.blocks.iter().any(|(_, block)| is_goal(block));
         let (mut blocks, mut lines_of_blocks) = (Vec::new(), Vec::new());
         for (line, block) in raw.blocks {
             let (block, statements) = match block {
@@ -171,6 +174,12 @@ impl Reader<'_> {
         if blocks.is_empty() {
             self.complain(raw.line, format!("the part \"{}\" is empty", raw.title));
         }
+        if !has_goal
+            && let Some(turn) = blocks.iter().position(|block| matches!(block, Block::Turn(_)))
+        {
+            let message = "this turn has no goal: add a do block below it, or remove the turn";
+            self.complain(lines_of_blocks[turn].begins, message);
+        }
         self.check_overview(&blocks, &lines_of_blocks, raw.line);
         let part = Part { title: raw.title, blocks, hides: Vec::new() };
         (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: None })
@@ -191,6 +200,7 @@ impl Reader<'_> {
             }
             "predict" => self.toml(text, line).map(|read| self.predict(read, text, line)),
             "do" => self.toml::<DoText>(text, line).map(|read| self.goal(read, text, line)),
+            "turn" => Some((self.turn(text, line), line)),
             "picture" => self.toml(text, line).map(|read| (self.picture(read, line), line)),
             "slider" => self.toml(text, line).map(|read| (self.slider(read, text, line), line)),
             "headline" => Some((self.headline(text, line), line)),
@@ -331,7 +341,7 @@ impl Reader<'_> {
     }
 
     /// Checks the words of a statement's condition against the present cluster.
-    fn check_words(&mut self, statement: &Statement, line: u32) {
+    pub(super) fn check_words(&mut self, statement: &Statement, line: u32) {
         self.note_picture(statement);
         let Some(cluster) = &self.cluster else { return };
         let vocabulary = Vocabulary::new(cluster.facts(), Some(&self.introduced));

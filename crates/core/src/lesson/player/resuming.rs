@@ -26,10 +26,7 @@ impl Player {
     /// What [`Player::resume`] needs, apart from the text of the run.
     #[doc(hidden)]
     pub fn record(&self, run: &dyn Simulation) -> Query {
-        let print_point = |point: &BranchPoint| {
-            let HistoryPoint { step, actions } = run.point_in_text(point);
-            format!("{step} {actions} {}", point.branch)
-        };
+        let print_point = |point: &BranchPoint| print_point(point, run);
 
         let mut record = Query::default();
         record.push("script", &self.script_digest().to_string());
@@ -58,6 +55,7 @@ impl Player {
         for (block, point) in &self.reached {
             record.push("reached", &format!("{block} {}", print_point(point)));
         }
+        self.record_moves(&mut record, run);
 
         record
     }
@@ -91,6 +89,7 @@ impl Player {
         }
 
         self.stop = stop;
+        self.resume_moves(record);
         self.slider_branches = record.values("slider");
         self.update_goals(run);
         true
@@ -138,6 +137,7 @@ impl Player {
             Block::Scenario(text) => super::without_invitation(text),
             Block::Predict(predict) => &predict.until,
             Block::Do(task) => &task.check,
+            Block::Turn(text) => text,
             _ => "",
         });
 
@@ -152,6 +152,11 @@ fn visit(run: &mut dyn Simulation, point: &BranchPoint) {
         let place = Bookmark { branch: point.branch.clone(), step: point.at.step };
         let _ = run.perform_all(&[(0, place.statement())]);
     }
+}
+
+pub(super) fn print_point(point: &BranchPoint, run: &dyn Simulation) -> String {
+    let HistoryPoint { step, actions } = run.point_in_text(point);
+    format!("{step} {actions} {}", point.branch)
 }
 
 pub(super) fn parse_point(text: &str) -> Option<BranchPoint> {

@@ -63,17 +63,17 @@ pub(super) fn copy_at(run: &Session, point: &BranchPoint) -> Option<Session> {
 pub(super) fn find(
     run: &Session,
     start: &BranchPoint,
+    actions: &[ReaderAction],
     trials: &Trials,
     is_fit: &dyn Fn(&Session) -> bool,
 ) -> Rewind {
-    let actions = actions_since(run, start.at);
     let branch = BranchPoint::of(run).branch;
     let rewind = |point: BranchPoint, kept: usize, proof| {
-        let label = label(run, &actions, kept, point.at);
+        let label = label(run, actions, kept, point.at);
         Rewind { point, undone: actions.len() - kept, label, proof }
     };
     let latest = |trials: &Trials, after: Option<HistoryPoint>| {
-        let later = candidates(&actions).take_while(|(_, at)| Some(*at) > after);
+        let later = candidates(actions).take_while(|(_, at)| Some(*at) > after);
         later.take_while(|_| trials.can_go_on()).find_map(|(kept, at)| {
             let point = BranchPoint { branch: branch.clone(), at };
             let proof = trials.find(&copy_at(run, &point).filter(is_fit)?)?;

@@ -6,6 +6,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::invitation;
 use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::statement::Statement;
 use crate::session::Simulation;
 use crate::session::opening::setup;
 use crate::text::is_invisible;
@@ -45,6 +46,13 @@ pub fn statements(text: &str) -> impl Iterator<Item = (u32, &str)> {
         text.lines().map(|line| line.trim_matches(|c: char| c.is_whitespace() || is_invisible(c))),
     );
     lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
+}
+
+/// The valid statements of a text, with their lines.
+pub(in crate::lesson) fn numbered(text: &str) -> impl Iterator<Item = (u32, Statement)> {
+    statements(text).flat_map(|(line, text)| {
+        parse_line(text).unwrap_or_default().into_iter().map(move |statement| (line, statement))
+    })
 }
 
 /// True if a condition holds now.

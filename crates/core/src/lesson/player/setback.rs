@@ -195,7 +195,7 @@ impl Player {
         let first_world = copy_at(run, start).as_ref().unwrap_or(run).world().clone();
         let trials = |wanted: &[usize]| {
             let tasks = self.goals().map(|(_, goal)| &goal.task).collect();
-            Trials::new(tasks, wanted, first_world.clone())
+            Trials::new(tasks, wanted, first_world.clone(), self.turn())
         };
 
         let repairs = trials(&[*place]).needed_repairs(&copy_at(run, &run.point())?);
@@ -214,7 +214,8 @@ impl Player {
         };
         let open = self.open_goals();
         let rewind = known.unwrap_or_else(|| {
-            rewind::find(run, start, &trials(&open).trusting_lost(&open), &is_fit)
+            let actions = self.own_actions(run, start.at);
+            rewind::find(run, start, &actions, &trials(&open).trusting_lost(&open), &is_fit)
         });
         Some(Setback { block, is_lost, reason: reason.clone(), repair, rewind: Some(rewind) })
     }

@@ -33,6 +33,8 @@ pub(super) struct Trials<'a> {
     tasks: Vec<&'a Do>,
     /// The world in which the goals were set.
     start: World,
+    /// What follows each move, if the goals are played in turns.
+    turn: Option<Vec<(u32, Statement)>>,
     wanted: Vec<Condition>,
     /// The conditions under which a trial gives up, each with the place in `wanted` of the goal that it loses.
     hopeless: Vec<(usize, Condition)>,
@@ -45,7 +47,12 @@ pub(super) struct Trials<'a> {
 
 impl<'a> Trials<'a> {
     /// A search for the goals at these places in `tasks`, in ascending order.
-    pub fn new(tasks: Vec<&'a Do>, wanted: &[usize], start: World) -> Trials<'a> {
+    pub fn new(
+        tasks: Vec<&'a Do>,
+        wanted: &[usize],
+        start: World,
+        turn: Option<Vec<(u32, Statement)>>,
+    ) -> Trials<'a> {
         let solutions = |tasks: &[&Do]| -> Vec<Statement> {
             tasks.iter().flat_map(|task| parsed(&task.solution)).collect()
         };
@@ -69,6 +76,7 @@ impl<'a> Trials<'a> {
             hopeless: Vec::new(),
             tasks,
             start,
+            turn,
             plans,
             solutions: [own, whole],
             budget: Cell::new(BUDGET),
@@ -149,7 +157,7 @@ impl<'a> Trials<'a> {
         repairs.filter(|it| world.check(it).is_ok() && is_allowed(it)).collect()
     }
 
-    /// Plays moves on a copy, skipping the impossible ones, and then lets it run. Returns what it did if that reached the goals.
+    /// Plays moves on a copy, skipping the impossible ones. Returns what it did if that reached the goals.
     fn attempt(
         &self,
         run: &Session,
@@ -161,25 +169,62 @@ impl<'a> Trials<'a> {
         }
 
         let mut copy = run.copy();
+        let moves = [opening, plan].concat();
+        let made = match &self.turn {
+            Some(turn) => self.play_in_turns(&mut copy, &moves, turn),
+            None => self.play(&mut copy, &moves),
+        };
+
+        let cost = copy.position().saturating_sub(run.position()) + COPY_COST;
+        self.budget.set(self.budget.get().saturating_sub(cost));
+        made
+    }
+
+    /// Lets the cluster run on after the last move.
+    fn play(&self, copy: &mut Session, moves: &[Statement]) -> Option<Vec<Statement>> {
         let hopeless = self.hopeless.iter().map(|(_, condition)| condition);
         copy.set_goals(self.wanted.iter().chain(hopeless).cloned());
         let is_won = |it: &Session| !it.goals_reached()[..self.wanted.len()].contains(&false);
         let is_over = |it: &Session| is_won(it) || self.is_lost(it);
 
-        let ending = match run.world().network_manual() {
+        let ending = match copy.world().network_manual() {
             true => Statement::Settle,
             false => Statement::Step(WAIT_EVENTS),
         };
-        let mut moves = Vec::new();
-        for statement in opening.iter().chain(plan).chain([&ending]) {
-            if !is_over(&copy) {
-                moves.extend(copy.rehearse(statement, WAIT_EVENTS, &is_over));
+        let mut made = Vec::new();
+        for statement in moves.iter().chain([&ending]) {
+            if !is_over(copy) {
+                made.extend(copy.rehearse(statement, WAIT_EVENTS, &is_over));
             }
         }
+        is_won(copy).then_some(made)
+    }
 
-        let cost = copy.position().saturating_sub(run.position()) + COPY_COST;
-        self.budget.set(self.budget.get().saturating_sub(cost));
-        is_won(&copy).then_some(moves)
+    /// Judges the goals only after each turn, as the player does.
+    fn play_in_turns(
+        &self,
+        copy: &mut Session,
+        moves: &[Statement],
+        turn: &[(u32, Statement)],
+    ) -> Option<Vec<Statement>> {
+        let (mut made, mut won) = (Vec::new(), vec![false; self.wanted.len()]);
+        for action in moves {
+            if copy.perform(action).is_err() {
+                continue;
+            }
+            copy.play_turn(turn).ok()?;
+            made.push(action.clone());
+
+            let holds = |condition: &Condition| condition.holds(copy.facts()) == Ok(true);
+            won.iter_mut().zip(&self.wanted).for_each(|(is_won, goal)| *is_won |= holds(goal));
+            if !won.contains(&false) {
+                return Some(made);
+            }
+            if self.hopeless.iter().any(|(goal, lost)| !won[*goal] && holds(lost)) {
+                break;
+            }
+        }
+        None
     }
 
     /// A goal that was reached cannot be lost, and the next goal may even need a state in which its `lost` holds.

@@ -297,6 +297,9 @@ impl Move {
             Move::Propose { value, .. } => tr!("You proposed {value}", value),
             Move::Deliver(_) => tr!("You delivered a message").into(),
             Move::Drop(_) => tr!("You dropped a message").into(),
+            Move::Other { statement, .. } if let Statement::Elect { leader, .. } = &**statement => {
+                tr!("You chose {name} as the prospective leader", name = &leader.text)
+            }
             Move::Other { .. } => match self.node_verb() {
                 Some((NodeVerb::Pause, name)) => tr!("You paused {name}", name),
                 Some((NodeVerb::Resume, name)) => tr!("You resumed {name}", name),

@@ -58,6 +58,11 @@ pub trait Simulation {
     fn as_session(&self) -> Option<&Session> {
         None
     }
+    /// The same, for changing it.
+    #[doc(hidden)]
+    fn as_session_mut(&mut self) -> Option<&mut Session> {
+        None
+    }
     /// Adds a lesson's display names to those of the scenario.
     #[doc(hidden)]
     fn add_names(&mut self, _names: &[(String, String)]) {}
@@ -70,6 +75,9 @@ pub trait Simulation {
 
 impl Simulation for Session {
     fn as_session(&self) -> Option<&Session> {
+        Some(self)
+    }
+    fn as_session_mut(&mut self) -> Option<&mut Session> {
         Some(self)
     }
     fn add_names(&mut self, names: &[(String, String)]) {

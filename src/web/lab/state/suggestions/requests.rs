@@ -82,7 +82,8 @@ pub fn choices(state: &LabState) -> Vec<Suggestion> {
     }
     let (command, (verb, is_read)) = (state.next_command(), verb(state));
     let request = |node: NodeId| {
-        let (name, client) = (&scene.nodes[node.index()].name, free_client(scene, node));
+        let name = &scene.nodes[node.index()].name;
+        let client = state.hands_on.writer.clone().unwrap_or_else(|| free_client(scene, node));
         let action = format!("do request {command} to {name} as {client}");
         Suggestion::new(icon(is_read), verb, target(state, name), action)
     };

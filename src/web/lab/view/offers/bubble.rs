@@ -79,7 +79,12 @@ pub fn acts(state: &LabState, picture: &Description, target: Target) -> Vec<Act>
 
     let is_allowed =
         |act: &Act| act.usual.is_some_and(|control| !hands_on.withheld.contains(&control));
+    let election = election(state, target);
+    let has_oracle = election.is_some();
     let is_offered = |act: &Act| match kind(act.action.trim_start_matches("do ")) {
+        "timeout" if hands_on.is_in_turns => {
+            (act.usual.is_some() && !has_oracle) || is_timer_of_solution(state, act)
+        }
         "timeout" if hands_on.hides_timers => false,
         // A server has a request that needs no typing.
         "request" if is_server => false,
@@ -90,6 +95,7 @@ pub fn acts(state: &LabState, picture: &Description, target: Target) -> Vec<Act>
     let (mut acts, more) = super::of(state, target).unwrap_or_default();
     acts.extend(more);
     acts.retain(is_offered);
+    acts.extend(election);
 
     let has_invited = acts
         .iter()
@@ -107,6 +113,27 @@ pub fn acts(state: &LabState, picture: &Description, target: Target) -> Vec<Act>
         _ => 3,
     });
     acts
+}
+
+/// In turns, the reader plays the part of a protocol's oracle.
+fn election(state: &LabState, target: Target) -> Option<Act> {
+    let Target::Node(place) = target else { return None };
+    state.run.node(place).filter(|_| state.hands_on.is_in_turns)?;
+    let statement = state.run.session().oracles_choice(NodeId(place as u8))?;
+    Some(act(icons::BOLT, tr!("Elect"), None, statement))
+}
+
+/// True if the solution fires a timer of this name at any node, or this node's timer without naming it.
+fn is_timer_of_solution(state: &LabState, act: &Act) -> bool {
+    let words = Vec::from_iter(act.action.split(' '));
+    let ["do", "timeout", node, timer] = words[..] else { return false };
+    state.hands_on.solution.iter().flatten().any(|line| {
+        match Vec::from_iter(line.split_whitespace())[..] {
+            ["timeout", own] => own == node && timer != "heartbeat",
+            ["timeout", _, own] | [own @ "heartbeat", _] => own == timer,
+            _ => false,
+        }
+    })
 }
 
 /// The word that an action has in common with the lines of a solution that it can stand for.
@@ -136,16 +163,25 @@ fn invited(state: &LabState, target: Target) -> Option<Act> {
 fn request(state: &LabState, picture: &Description, target: Target) -> Option<Act> {
     let (session, scene) = (state.run.session(), &state.run.shown.scene);
     let asked = state.asked_for.as_deref();
-    let button =
-        |label, statement: String| act(icons::PEN, label, None, statement).usual(Control::Request);
+    let button = |label: &str, statement: String| {
+        act(icons::PEN, label, None, statement).usual(Control::Request)
+    };
 
     let writer = match target {
         Target::Node(place) if !scene.nodes.get(place)?.up => return None,
         Target::Node(place) if scene.proposers().contains(&place) => {
+            let label = match asked.filter(|_| state.hands_on.is_in_turns) {
+                Some(value) => tr!("Propose {value}", value = state.reworded(value)),
+                None => tr!("Propose").to_string(),
+            };
             return Some(button(
-                tr!("Propose"),
+                &label,
                 session.next_proposal(NodeId(place as u8), asked).to_string(),
             ));
+        }
+        Target::Node(place) if state.hands_on.is_in_turns => {
+            let leader = scene.nodes[place].leads().then_some(NodeId(place as u8))?;
+            Writer { to: Some(leader), ..Writer::default() }
         }
         Target::Node(place) if picture.shows(Part::Logs) && state.hands_on.withheld.is_empty() => {
             Writer { to: Some(NodeId(place as u8)), ..Writer::default() }

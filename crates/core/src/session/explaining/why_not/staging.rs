@@ -1,5 +1,6 @@
 //! Undoes an author's staging: the messages, timers and elections that a story moves by hand.
 
+use crate::protocol::cluster::NodeId;
 use crate::protocol::options::OptionSpec;
 use crate::session::Session;
 use crate::sim::world::World;
@@ -19,6 +20,15 @@ impl Session {
             statements.push(format!("set {} {}", option.name, option.default));
         }
         statements
+    }
+
+    /// The statement with which the oracle names a running node as the leader of all that it reaches, if there is an oracle.
+    #[doc(hidden)]
+    pub fn oracles_choice(&self, leader: NodeId) -> Option<String> {
+        let world = self.world();
+        let is_possible =
+            world.protocol().has_oracle(world.settings()) && world.host(leader).is_awake();
+        is_possible.then(|| election(world, leader))
     }
 }
 
@@ -41,8 +51,11 @@ fn last_choice(world: &World) -> Option<String> {
     let leader = world.best_candidate()?;
     let group = world.reachable_voters(leader);
     let are_waiting = group.iter().all(|it| world.host(it).timers.iter().all(Option::is_none));
+    are_waiting.then(|| election(world, leader))
+}
 
+fn election(world: &World, leader: NodeId) -> String {
     let cluster = world.cluster();
-    let names: Vec<&str> = group.iter().map(|it| cluster.name(it)).collect();
-    are_waiting.then(|| format!("elect {} with {}", cluster.name(leader), names.join(" ")))
+    let names = Vec::from_iter(world.reachable_voters(leader).iter().map(|it| cluster.name(it)));
+    format!("elect {} with {}", cluster.name(leader), names.join(" "))
 }

@@ -154,7 +154,11 @@ fn why_deposed(change: &Change, former: NodeId) -> String {
 
 /// The nodes that the reader has timed out, and that have not become the leader.
 pub(super) fn defeats(change: &Change) -> Vec<Finding> {
-    let Some(leader) = working_leader(change.after) else { return Vec::new() };
+    // If the timers run by themselves, a cluster without a leader has a greater problem than one defeat.
+    let (world, leader) = (change.after, working_leader(change.after));
+    if leader.is_none() && !(world.timers_manual() && has_leaders(world)) {
+        return Vec::new();
+    }
     change
         .touched(EventKind::Timer)
         .iter()
@@ -162,10 +166,12 @@ pub(super) fn defeats(change: &Change) -> Vec<Finding> {
         .collect()
 }
 
-fn defeat(change: &Change, node: NodeId, leader: NodeId) -> Option<Finding> {
-    let is_follower = change.before.leader() != Some(node) && change.after.voters().contains(node);
+fn defeat(change: &Change, node: NodeId, leader: Option<NodeId>) -> Option<Finding> {
+    // A leader's timer is its heartbeat.
+    let has_led = change.before.status(node).is_some_and(|status| status.leads);
+    let is_follower = !has_led && change.after.voters().contains(node);
     let has_won = change.records().any(|(_, record)| record.elected && record.leader == node.0);
-    if node == leader || !is_follower || has_won {
+    if Some(node) == leader || !is_follower || has_won {
         return None;
     }
 
@@ -181,13 +187,14 @@ fn defeat(change: &Change, node: NodeId, leader: NodeId) -> Option<Finding> {
 
     // A real election in a later term would have deposed the leader.
     let epoch = |node| change.before.status(node).map(|status| status.epoch);
-    let is_ignored =
-        epoch(node) == epoch(leader) && !change.records().any(|(_, record)| record.elected);
+    let ignored_for = leader.filter(|leader| {
+        epoch(node) == epoch(*leader) && !change.records().any(|(_, record)| record.elected)
+    });
     let reason = match rejection {
         _ if !change.after.reaches_quorum(node, Commit) => {
             tr!("It cannot reach {quorum}.", quorum = change.quorum())
         }
-        _ if is_ignored => {
+        _ if let Some(leader) = ignored_for => {
             tr!(
                 "The other nodes still hear from {leader}, so they deny {node} their votes.",
                 leader = change.name(leader),
@@ -217,7 +224,10 @@ fn has_returned(change: &Change, node: NodeId, leader: NodeId) -> bool {
     let is_new = node.index() >= before.cluster().size();
     let follows =
         is_in_touch(world, node, leader) && world.status(node).is_some_and(|status| !status.leads);
-    if is_new || !follows || !world.voters().contains(node) {
+    // Under an oracle, a node joins a leader only in an election.
+    let awaits_oracle = world.protocol().has_oracle(world.settings())
+        && !change.records().any(|(_, record)| record.elected);
+    if is_new || !follows || awaits_oracle || !world.voters().contains(node) {
         return false;
     }
 

@@ -90,8 +90,18 @@ pub(super) fn obstacle(change: &Change, settles: bool) -> Option<Finding> {
     let role = leader_role(world);
     let says = match world.leader() {
         Some(_) => tr!("No {role} can reach {quorum}.", role, quorum = change.quorum()),
+        None if world.timers_manual() => tr!("There is no {role}.", role),
         None => tr!("No {role} is elected.", role),
     };
+
+    // In a challenge, the cluster only waits for the reader, unless the reader's candidate has just lost.
+    if world.timers_manual() {
+        // While a leader is left, the fate of its writes matters more.
+        let advice =
+            world.leader().is_none().then(|| tr!("No election starts until you start one."));
+        let finding = Finding::new(says, Weight::Essential).because(advice.unwrap_or_default());
+        return nodes::defeats(change).is_empty().then_some(finding);
+    }
     Some(stalled(change, says, &Wait::Leader))
 }
 

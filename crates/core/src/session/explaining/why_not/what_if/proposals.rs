@@ -158,7 +158,8 @@ fn nothing_chosen(change: &Change) -> Option<Finding> {
     };
     let holders: NodeSet = world.cluster().voters().iter().filter(has_accepted).collect();
     let mut reason = String::new();
-    if can_decide(world) {
+    // In a challenge, the reader knows that they have yet to propose.
+    if can_decide(world) && !world.timers_manual() {
         reason += tr!("No running proposer has a proposal that can succeed.");
     }
     if !holders.is_empty() {
