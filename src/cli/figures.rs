@@ -13,7 +13,7 @@ use quorarium_core::exercise::catalog::find_exercise_lesson;
 use quorarium_core::experiment::Experiment;
 use quorarium_core::find::{Case, NO_RULE};
 use quorarium_core::lesson::compile::has_front_matter;
-use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::course::parts_of;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::practice::find_family;
@@ -136,9 +136,7 @@ fn name_problem(name: &str) -> Option<String> {
         (Kind::Lab | Kind::MultiRaft | Kind::Comparison | Kind::Experiment, Some(_)) => {
             built_in().any(|it| it.0 == name)
         }
-        (Kind::Lesson, Some((_, rest))) => {
-            is_part(rest, |id| Some(lessons().find(|it| it.id == id)?.parts.into()))
-        }
+        (Kind::Lesson, Some((_, rest))) => is_part(rest, parts_of),
         (Kind::Exercise, Some((_, rest))) => {
             is_part(rest, |id| Some(find_exercise_lesson(id)?.parts.len()))
         }

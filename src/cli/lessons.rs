@@ -43,7 +43,8 @@ pub fn compile(Compile { paths, out }: &Compile, limits: Limits) -> Result<u8, F
     for (name, bytes) in compiled(&collection) {
         save(&out.join(name), bytes)?;
     }
-    say(format!("compiled {} into {}", plural(collection.lessons.len(), "lesson"), out.display()));
+    let lessons = plural(collection.originals().count(), "lesson");
+    say(format!("compiled {lessons} into {}", out.display()));
     Ok(0)
 }
 

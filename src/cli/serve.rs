@@ -107,6 +107,8 @@ fn list_address() -> String {
 fn compile(path: &Path, limits: Limits) -> Result<(Files, String), Failure> {
     let mut collection = Lessons::read_valid(&[path.to_path_buf()], limits)?.collection;
     let title = collection.outline.take().map_or("Preview".to_string(), |outline| outline.title);
+    // A preview opens at its list, so that must have every lesson.
+    collection.lessons.append(&mut collection.unnumbered);
     collection.number(title);
     say(format!("{}: compiled {}", path.display(), plural(collection.lessons.len(), "lesson")));
     let address = match &collection.lessons[..] {

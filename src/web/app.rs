@@ -13,7 +13,7 @@ use gloo_events::EventListener;
 use quorarium_core::catalog::{find_protocol, is_custom};
 use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::language::{is_translating, lookup, tr};
-use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::course::{challenged_in, lessons};
 use quorarium_core::link::lesson_source::is_list;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
@@ -286,6 +286,7 @@ fn document_title(route: &Route) -> String {
                     tr!("{title}, part {part}", title = lookup(entry.title), part)
                 }
                 (Some(entry), Err(_)) => lookup(entry.title).to_string(),
+                (None, _) if challenged_in(id).is_some() => tr!("Challenges").to_string(),
                 (None, _) => title(route).to_string(),
             }
         }

@@ -40,7 +40,7 @@ use list::List;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::exercise::catalog::find_exercise_lesson;
 use quorarium_core::language::{ENGLISH, in_english, lookup, tr};
-use quorarium_core::lesson::course::{Outline, lessons};
+use quorarium_core::lesson::course::{Outline, parts_of};
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::player::Player;
@@ -261,7 +261,7 @@ async fn bytes(address: &str) -> Result<Vec<u8>, String> {
 /// lesson switches the page to the lesson's language.
 async fn fetch(source: &LessonSource, is_shown: bool) -> Result<Lesson, String> {
     // A host may have put lessons of its own next to the built-in ones.
-    let is_built_in = matches!(source, LessonSource::Ours(id) if lessons().any(|it| it.id == id));
+    let is_built_in = matches!(source, LessonSource::Ours(id) if parts_of(id).is_some());
     let read = async |address: &str| match Lesson::from_bytes(&bytes(address).await?) {
         Err(DecodeError::OtherVersion(_)) if is_built_in => Err(lookup(OUTDATED).to_string()),
         decoded => decoded.map_err(|it| it.to_string()),

@@ -5,6 +5,8 @@
 
 #[cfg(target_arch = "wasm32")]
 mod local;
+#[cfg(target_arch = "wasm32")]
+pub mod progress;
 pub mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

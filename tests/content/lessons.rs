@@ -2,6 +2,7 @@
 
 mod breaks;
 mod bytes;
+mod challenges;
 mod combinations;
 mod command;
 mod course;
@@ -23,6 +24,7 @@ mod setbacks;
 mod solutions;
 mod standard;
 mod stops;
+mod turns;
 mod wording;
 mod writing;
 

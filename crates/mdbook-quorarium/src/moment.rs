@@ -155,19 +155,20 @@ fn twin(session: &Session, settings: &Settings, from: u64, view: Option<View>) -
 
 fn lesson(name: &str) -> Result<Moment, String> {
     let (id, part) = name.split_once('/').unwrap_or((name, "1"));
-    let Some(entry) = course::lessons().find(|entry| entry.id == id) else {
+    let Some(parts) = course::parts_of(id) else {
         let ids: Vec<&str> = course::lessons().map(|entry| entry.id).collect();
         return Err(unknown("lesson", id, &ids));
     };
-    let parts = entry.parts;
-    if !part.parse::<u8>().is_ok_and(|part| (1..=parts).contains(&part)) {
-        return Err(format!("\"{}\" has no part {part}: its last part is {parts}", entry.title));
+    let entry = course::lessons().find(|entry| entry.id == id);
+    let title = entry.map_or("Challenges", |entry| entry.title);
+    if !part.parse::<usize>().is_ok_and(|part| (1..=parts).contains(&part)) {
+        return Err(format!("\"{title}\" has no part {part}: its last part is {parts}"));
     }
     Ok(Moment {
         kind: Kind::Lesson,
         attribute: ("lesson", name.to_string()),
         step: None,
-        title: entry.title.to_string(),
+        title: title.to_string(),
         address: format!("#/learn/{name}"),
         twin: Twin::Nothing,
         warning: None,

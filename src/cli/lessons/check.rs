@@ -156,13 +156,13 @@ fn check_lessons(
     if failed {
         return Ok(1);
     }
-    let exercises = match assembled.lessons.iter().map(|(_, it)| exercises(it)).sum::<usize>() {
+    let exercises = match assembled.originals().map(|(_, it)| exercises(it)).sum::<usize>() {
         0 => String::new(),
         count => format!(", {}", plural(count, "exercise")),
     };
     say(format!(
         "{}, {}, {}, {}{exercises}: all checks passed",
-        plural(assembled.lessons.len(), "lesson"),
+        plural(assembled.originals().count(), "lesson"),
         plural(total.parts, "part"),
         plural(total.answers.len(), "question"),
         plural(total.goals, "goal")

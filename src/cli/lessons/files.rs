@@ -71,6 +71,7 @@ impl Lessons {
             collection.paths.clear();
         }
         collection.lessons.retain(|(path, _)| wanted.contains(path));
+        collection.unnumbered.retain(|(path, _)| wanted.contains(path));
         collection.translations.retain(|(path, _)| wanted.contains(path));
         collection.recall.take_if(|(path, _)| !wanted.contains(path));
         collection.wrong.retain(|(path, _)| wanted.contains(path) || is_course(path));

@@ -238,11 +238,16 @@ impl LessonPart {
 
     /// Draws the links to the challenges whose endings link to this lesson. An embed has none.
     fn challenges(&self) -> Html {
-        let link = |challenge: &Challenge| {
-            html! { <p class="see-also">{ tr!("Challenge") }{ ": " }<a class="web" href={challenge.address()}>{ lookup(challenge.title) }</a></p> }
+        let is_own = |challenge: &&Challenge| challenge.taught_in == self.lesson.id;
+        let own = Vec::from_iter(CHALLENGES.iter().filter(is_own));
+        let link = |(index, challenge): (usize, &&Challenge)| {
+            html! { <>if index > 0 { { " · " } }<a class="web" href={challenge.address()}>{ lookup(challenge.title) }</a></> }
         };
-        let own = CHALLENGES.iter().filter(|challenge| challenge.taught_in == self.lesson.id);
-        own.filter(|_| self.page.embedding().is_none()).map(link).collect()
+        html! {
+            if !own.is_empty() && self.page.embedding().is_none() {
+                <p class="see-also">{ tr!("Challenges") }{ ": " }{ for own.iter().enumerate().map(link) }</p>
+            }
+        }
     }
 
     /// Draws the link to the reference page for the lesson's protocol.

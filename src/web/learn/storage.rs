@@ -4,39 +4,16 @@ use super::fleet::PartOf;
 use crate::web::browser::files;
 use crate::web::player::page::{Keeper, Page};
 use quorarium_core::lesson::course::lessons;
-use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::last_part::LastPart;
 use quorarium_core::link::Query;
 use quorarium_core::link::lesson_source::{LessonSource, RESUME};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The name under which the progress is stored.
-const KEPT: &str = "quorarium-progress";
+pub use crate::web::storage::progress::{load_progress, save_progress};
 
 /// The name under which the built-in course's last part is stored. Another course adds its folder.
 const LAST_PART: &str = "quorarium-last-part";
-
-thread_local! {
-    /// Progress is also kept in memory, because an embed has no storage but still moves from part to part.
-    static OF_THIS_VISIT: RefCell<Progress> = RefCell::default();
-}
-
-/// Loads the progress in all lessons that this browser has recorded.
-pub fn load_progress() -> Progress {
-    let mut all: Progress = files::stored(KEPT).parse().unwrap_or_default();
-    OF_THIS_VISIT.with_borrow(|done| all.merge(done));
-    all
-}
-
-/// Stores the progress.
-pub fn save_progress(progress: &Progress) {
-    // The stored progress is merged in, because another tab may have added to it.
-    let mut all = load_progress();
-    all.merge(progress);
-    files::store(KEPT, &all.to_string());
-    OF_THIS_VISIT.set(all);
-}
 
 fn name_of_last_part(course: &LessonSource) -> String {
     match course {

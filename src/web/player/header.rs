@@ -6,6 +6,7 @@ use crate::web::language;
 use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::transport::button;
 use quorarium_core::language::tr;
+use quorarium_core::lesson::course::challenged_in;
 use quorarium_core::link::route::Route;
 use quorarium_core::session::branch_name::shown_name;
 use quorarium_core::session::consequences::rules_off_label;
@@ -67,6 +68,11 @@ pub fn menu_button(
 fn navigation(open: Option<Sheet>, has_content: bool) -> Html {
     let section = match Route::parse(&location::fragment()) {
         Route::Home => "",
+        Route::Learn { lesson, .. }
+            if lesson.split('/').next().and_then(challenged_in).is_some() =>
+        {
+            "labs"
+        }
         Route::Learn { .. } | Route::Reference { .. } => "learn",
         Route::Practice { .. } | Route::Write { .. } => "practice",
         Route::Studio { .. } | Route::Teach { .. } => "teach",

@@ -18,6 +18,7 @@ const FIRST_IN_SHEET: &[&str] = &[
     ".sheet .links [lang][aria-current]",
     ".sheet .items > :is(a,button)",
     ".sheet:not(.partition) .body :is(input,select,textarea,.code.rich,.listing)",
+    ".sheet .up-next",
     ".sheet .presets a",
     ".sheet .links a",
     ".sheet .body button:enabled",

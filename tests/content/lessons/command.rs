@@ -9,9 +9,8 @@ use std::fs;
 fn check_counts_what_holds() {
     let (code, printed, complaints) = quorarium(&["check", "lessons"]);
     assert_eq!((code, complaints.as_str()), (Some(0), ""));
-    let parts: usize =
-        COURSE.lessons.iter().chain(&COURSE.recall).map(|(_, it)| it.lines.len()).sum();
-    let begins = format!("{} lessons, {parts} parts, ", COURSE.lessons.len());
+    let parts: usize = COURSE.originals().chain(&COURSE.recall).map(|(_, it)| it.lines.len()).sum();
+    let begins = format!("{} lessons, {parts} parts, ", COURSE.originals().count());
     let lines: Vec<&str> = printed.lines().collect();
     assert!(
         lines[0].starts_with(&begins) && lines[0].ends_with(" goals: all checks passed"),

@@ -60,6 +60,8 @@ fn slug(name: &str) -> String {
 pub struct Collection {
     /// Each lesson with the path of its file.
     pub lessons: Vec<(String, Source)>,
+    /// The lessons that `course.toml` keeps outside the numbered course, each with the path of its file.
+    pub unnumbered: Vec<(String, Source)>,
     /// Each translation with the path of its file.
     pub translations: Vec<(String, Source)>,
     /// The outline, if the lessons form a course.
@@ -78,6 +80,9 @@ pub struct Collection {
 #[serde(deny_unknown_fields)]
 struct CourseText {
     title: Option<String>,
+    /// The folders whose lessons stand outside the numbered course.
+    #[serde(default)]
+    unnumbered: Vec<String>,
     #[serde(default)]
     part: Vec<PartText>,
     #[serde(default)]
@@ -126,11 +131,15 @@ pub fn assemble_with(
     made.lessons.sort_by(|(a, _), (b, _)| natural_order(a, b));
     made.gather_terms();
     made.resolve();
+
+    let course_file = files.iter().find(|file| is_course_file(file.name()));
+    let course = course_file.and_then(|file| made.read_course(file));
     made.hide_what_comes_later();
     made.recall();
-    if let Some(file) = files.iter().find(|file| is_course_file(file.name())) {
-        made.check_course(file);
+    if let Some((file, course)) = course_file.zip(course) {
+        made.check_course(file, course);
     }
+
     made.join_translations();
     made.wrong.sort();
     made.wrong.dedup();
@@ -327,16 +336,30 @@ impl Collection {
 
     /// Everything that can be played.
     pub fn all(&self) -> impl Iterator<Item = &(String, Source)> {
-        self.lessons.iter().chain(&self.translations).chain(&self.recall)
+        self.originals().chain(&self.translations).chain(&self.recall)
+    }
+
+    /// The lessons with and without a number.
+    #[doc(hidden)]
+    pub fn originals(&self) -> impl Iterator<Item = &(String, Source)> {
+        self.lessons.iter().chain(&self.unnumbered)
+    }
+
+    /// Reads `course.toml`, and sets aside the lessons that it leaves unnumbered.
+    fn read_course(&mut self, file: &File) -> Option<CourseText> {
+        let course: CourseText = from_toml(&normalize(&file.text), 1)
+            .map_err(|error| self.complain(&file.path, error.line, error.message))
+            .ok()?;
+
+        let is_unnumbered = |path: &str| course.unnumbered.iter().any(|it| it == folder_of(path));
+        self.unnumbered = self.lessons.extract_if(.., |(path, _)| is_unnumbered(path)).collect();
+        Some(course)
     }
 
     /// Checks that a course has a part for every folder that holds a lesson, and reads its paths.
-    fn check_course(&mut self, file: &File) {
+    fn check_course(&mut self, file: &File, course: CourseText) {
         let text = normalize(&file.text);
-        let CourseText { title, part: folders, path: paths } = match from_toml(&text, 1) {
-            Ok(course) => course,
-            Err(error) => return self.complain(&file.path, error.line, error.message),
-        };
+        let CourseText { title, part: folders, path: paths, .. } = course;
         let homeless: Vec<String> = self
             .lessons
             .iter()
@@ -387,9 +410,8 @@ impl Collection {
         for (path, Source { lesson, id_line, lines, .. }) in &mut self.translations {
             let mut complain =
                 |line, message| self.wrong.push((path.clone(), Diagnostic::of_line(line, message)));
-            let Some((_, original)) =
-                self.lessons.iter_mut().find(|(_, it)| it.lesson.id == lesson.id)
-            else {
+            let mut originals = self.lessons.iter_mut().chain(&mut self.unnumbered);
+            let Some((_, original)) = originals.find(|(_, it)| it.lesson.id == lesson.id) else {
                 complain(
                     *id_line,
                     format!(
@@ -441,7 +463,7 @@ fn script(part: &Part) -> Vec<&str> {
     for block in &part.blocks {
         match block {
             Block::Scenario(text) => all.push(super::player::without_invitation(text)),
-            Block::Compare(text) | Block::Diagram(text) => all.push(&**text),
+            Block::Compare(text) | Block::Diagram(text) | Block::Turn(text) => all.push(&**text),
             Block::Predict(predict) => {
                 // The order of the choices depends on the question's wording, so they are compared in sorted order.
                 let mut holds: Vec<&str> = predict.choices.iter().map(|it| &*it.holds).collect();

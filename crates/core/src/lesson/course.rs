@@ -51,15 +51,54 @@ impl Entry {
     }
 }
 
+/// A goal that a lab offers. Each is one part of a lesson that stands outside the numbered course.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Challenge {
+    /// The id of the lesson that it is a part of, such as `raft-challenges`.
+    pub lesson: &'static str,
+    /// The name of its protocol, and so of its lab.
+    pub protocol: &'static str,
+    /// The number of its part, from 1.
+    pub part: usize,
+    /// Its title.
+    pub title: &'static str,
+    /// The id of the lesson that its ending links to.
+    pub taught_in: &'static str,
+    /// The id of the rule that it turns off.
+    pub rule_off: Option<&'static str>,
+}
+
+impl Challenge {
+    /// The address of its part.
+    pub fn address(&self) -> String {
+        LessonSource::Ours(self.lesson.to_string()).address(self.part - 1)
+    }
+}
+
 include!(concat!(env!("OUT_DIR"), "/lists/course.rs"));
 
-/// The name and the text of each lesson's file, for a command line that has no folder of them.
+/// The name and the text of each lesson's file, for a command line that has no folder of them. The challenges come last.
 #[cfg(not(target_arch = "wasm32"))]
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course_files.rs"));
 
 /// All lessons, in order.
 pub fn lessons() -> impl Iterator<Item = &'static Entry> {
     COURSE.iter().flat_map(|part| part.lessons)
+}
+
+/// The protocol whose challenges are the parts of this built-in lesson.
+#[doc(hidden)]
+pub fn challenged_in(id: &str) -> Option<&str> {
+    id.strip_suffix("-challenges").filter(|protocol| WITH_CHALLENGES.contains(protocol))
+}
+
+/// The number of parts of a built-in lesson, which may be one of challenges.
+#[doc(hidden)]
+pub fn parts_of(id: &str) -> Option<usize> {
+    let last_challenge = || Some(CHALLENGES.iter().rfind(|it| it.lesson == id)?.part);
+    lessons().find(|it| it.id == id).map(|it| it.parts.into()).or_else(last_challenge)
 }
 
 /// All lessons without their descriptions, in the form that the lessons of every course have.
@@ -91,6 +130,12 @@ impl Overview {
         Overview::FIRST,
         Overview { id: "zab-overview", protocol: "ZAB", path: Some("zab") },
     ];
+
+    /// The overview for a protocol's lab. Multi-Paxos shares that of Paxos.
+    pub fn of_protocol(name: &str) -> Option<Overview> {
+        let family = name.trim_start_matches("multi-");
+        Overview::ALL.into_iter().find(|it| it.protocol.eq_ignore_ascii_case(family))
+    }
 
     /// The title of the lesson.
     pub fn title(&self) -> &'static str {

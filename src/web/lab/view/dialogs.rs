@@ -2,6 +2,7 @@
 
 mod about;
 mod branches;
+mod challenges;
 mod cluster;
 mod code;
 mod compare;
@@ -15,6 +16,7 @@ mod search;
 mod settings;
 pub(crate) mod share;
 
+use super::toolbar::has_challenges;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
@@ -66,6 +68,10 @@ pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<C
         Sheet::Cluster => (state.run.lab_title(), cluster::menu(state)),
         Sheet::About => (state.run.title(), about::about(state)),
         Sheet::Invariants => (tr!("Invariants"), invariants::invariants(state)),
+        Sheet::Presets if has_challenges(state) => {
+            let protocol = state.run.session().protocol();
+            (tr!("Things to try"), challenges::with_challenges(protocol, presets::presets(state)))
+        }
         Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
         Sheet::Branches => (tr!("Branches"), branches::branches(state)),
         Sheet::More => (tr!("More"), menus::more(state, has_story)),

@@ -3,10 +3,11 @@
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
 use crate::web::player::header::{
-    Toolbar, branch_button, menu_button, rules_off_chip, warning_chip,
+    Toolbar, branch_button, labeled, menu_button, rules_off_chip, warning_chip,
 };
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::WITH_CHALLENGES;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Query, View};
 use quorarium_core::session::scene::Scene;
@@ -17,7 +18,7 @@ fn warning(scene: &Scene) -> Option<Html> {
     let noted = &scene.consequences;
     let quorums = || {
         let title = tr!("Two quorums that must intersect may have no node in common.");
-        Some(warning_chip(noted.unsafe_quorums.clone()?, title.into(), "sheet cluster"))
+        Some(warning_chip(noted.unsafe_quorums.clone()?, title.into(), "sheet settings"))
     };
     let liars = || {
         let title = tr!(
@@ -44,7 +45,10 @@ pub fn toolbar(state: &LabState) -> Toolbar {
             { icon(icon::MORE) }
         </>
     };
-    let leads_to = "presets settings branches about code";
+    let leads_to = match has_challenges(state) {
+        true => "settings branches about",
+        false => "presets settings branches about code",
+    };
     Toolbar {
         title: html! {
             <>
@@ -53,7 +57,18 @@ pub fn toolbar(state: &LabState) -> Toolbar {
             </>
         },
         center: view_button(state),
-        tools: warning(scene).unwrap_or_default(),
+        tools: html! { <>{ challenges_button(state) }{ for warning(scene) }</> },
+    }
+}
+
+/// True if the lab's list of scenarios also has challenges. A recording has no such list.
+pub(super) fn has_challenges(state: &LabState) -> bool {
+    WITH_CHALLENGES.contains(&state.run.session().protocol()) && !state.is_recording()
+}
+
+fn challenges_button(state: &LabState) -> Html {
+    html! {
+        if has_challenges(state) { { labeled("btn challenges", icon::FLAG, tr!("Challenges"), "sheet presets") } }
     }
 }
 
