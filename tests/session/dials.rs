@@ -122,7 +122,7 @@ fn loss_costs_the_leader_and_a_short_timeout_keeps_replacing_it() {
         won.sort_unstable();
         (leaderless, won[won.len() / 2])
     });
-    assert_eq!(table, [([0, 6, 10], 184), ([0, 4, 9], 184), ([5, 10, 10], 19)]);
+    assert_eq!(table, [([0, 6, 10], 185), ([0, 4, 9], 187), ([5, 10, 10], 19)]);
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn first_failures(session: &mut Session) -> Option<Failures> {
 
 #[test]
 fn failed_attempts_get_one_headline_and_their_cause() {
-    let (elections, trip) = ("Elections keep failing.", "A round trip takes up to 600 ms.");
+    let (elections, trip) = ("Elections keep failing.", "A round trip takes up to 500 ms.");
     for (protocol, dial, headline, cause) in [
         ("raft", ("Delay", "200"), elections, trip),
         ("zab", ("Delay", "200"), elections, trip),

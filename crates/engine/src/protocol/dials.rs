@@ -40,7 +40,8 @@ impl Dial {
             ("10 ms", &["5ms..15ms"]),
             ("30 ms", &["15ms..45ms"]),
             ("100 ms", &["50ms..150ms"]),
-            ("200 ms", &["100ms..300ms"]),
+            // In a wider range, a lucky round trip would beat the longest default election timeout, which is 300 ms.
+            ("200 ms", &["150ms..250ms"]),
         ],
     };
 
