@@ -59,7 +59,9 @@ window.judgeLesson = () => {
     window.lastText = text;
   }
 
-  const isHidden = hasBar && box(select("#caption")).bottom > box(select(".lesson-bar")).top + 10;
+  // The later steps of an argument are only numbers so far, and the button reveals them.
+  const revealed = select("#caption .present:not(:last-child)") ?? select("#caption");
+  const isHidden = hasBar && box(revealed).bottom > box(select(".lesson-bar")).top + 10;
   const scrolls = button.matches(".scrolls");
   if (isHidden && !scrolls && !select(".hint, .opt.on")) problems.push("nothing says that there is more text");
 
