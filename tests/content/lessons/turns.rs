@@ -99,6 +99,25 @@ fn a_move_is_described_although_there_is_no_leader() {
 }
 
 #[test]
+fn a_leader_that_has_missed_an_election_is_not_called_deposed_nor_a_cut_network_healed() {
+    let (mut player, mut run) = enter(LESSON);
+    play(&mut player, &mut run, &["cut A-B", "cut A-C", "heal A-C"]);
+    assert_eq!(player.shown_move(&run).unwrap().0, "You healed a link");
+    play(&mut player, &mut run, &["isolate A", "isolate B", "heal A-*"]);
+    assert_eq!(player.shown_move(&run).unwrap().0, "You healed some of the links");
+
+    let (mut player, mut run) = enter(&LESSON.replace(TURN, "settle\n"));
+    play(&mut player, &mut run, &["cut A-B", "timeout B"]);
+    let from = player.shown_move(&run).unwrap().1;
+    let answer = run.what_if(Span { from, probe: None }, Wording::Technical);
+    assert!(
+        answer.details[0].starts_with("A has not heard of the election"),
+        "{:?}",
+        answer.details
+    );
+}
+
+#[test]
 fn rewind_counts_only_moves() {
     let (mut player, mut run) = enter(LESSON);
     play(&mut player, &mut run, &["request x=1", "crash C", "request x=2"]);

@@ -69,6 +69,9 @@ const SENTENCES: &[(&str, Check)] = &[
     ("{} still believes that it leads, but cannot reach a {}.", |played, words| {
         played.leads(words[0]) && !played.has_quorum(words[0])
     }),
+    ("{} has not heard of the election, and still believes that it leads.", |played, words| {
+        played.leads(words[0]) && played.world().leader() != Some(played.node(words[0]))
+    }),
     ("{} cannot reach a {}, and has stepped down.", |played, words| {
         !played.leads(words[0]) && !played.has_quorum(words[0])
     }),

@@ -287,6 +287,9 @@ impl Move {
             Move::Cut(_) if self.is_one_link() => tr!("You cut a link").into(),
             Move::Cut(_) => tr!("You split the network").into(),
             Move::Heal(_) if self.is_one_link() => tr!("You healed a link").into(),
+            Move::Heal(links) if world.links().cuts().any(|cut| !links.contains(&cut)) => {
+                tr!("You healed some of the links").into()
+            }
             Move::Heal(_) => tr!("You healed the network").into(),
             Move::Request { client, command, .. }
                 if let Some([action, _]) = lock_labels(command) =>

@@ -95,7 +95,7 @@ fn election(change: &Change, leader: NodeId, is_named: bool) -> Option<Finding> 
         Some(_) => tr!("{leader} is the new {role}.", leader = name, role),
         None => tr!("{leader} is elected as the {role}.", leader = name, role),
     };
-    let reason = former.map(|former| why_deposed(change, former)).unwrap_or_default();
+    let reason = former.map(|former| why_deposed(change, former, leader)).unwrap_or_default();
     match is_named {
         true if reason.is_empty() => None,
         true => Some(Finding::new(reason, Weight::Background).at(step)),
@@ -104,7 +104,7 @@ fn election(change: &Change, leader: NodeId, is_named: bool) -> Option<Finding> 
 }
 
 /// What has happened to the former leader. Its crash needs no words.
-fn why_deposed(change: &Change, former: NodeId) -> String {
+fn why_deposed(change: &Change, former: NodeId, successor: NodeId) -> String {
     let (before, world) = (&change.before, change.after);
     let (leader, quorum) = (change.name(former), change.quorum());
     let Some(status) = world.status(former) else { return String::new() };
@@ -129,7 +129,10 @@ fn why_deposed(change: &Change, former: NodeId) -> String {
             && !is_in_touch(before, *node, former)
             && is_in_touch(world, *node, former)
     };
-    if let Some(node) = change.touched(EventKind::Timer).iter().find(|node| *node != former) {
+    let timed_out = change.touched(EventKind::Timer).iter().find(|node| *node != former);
+    if timed_out.is_some() && status.leads && former != successor {
+        tr!("{leader} has not heard of the election, and still believes that it leads.", leader)
+    } else if let Some(node) = timed_out {
         tr!(
             "{node}'s timeout started an election, which deposed {leader}.",
             node = change.name(node),
