@@ -36,6 +36,7 @@ mod ask;
 mod authors;
 mod axe;
 mod book;
+mod challenges;
 mod client_history;
 mod code_links;
 mod compare;

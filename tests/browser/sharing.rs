@@ -156,21 +156,6 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
 }
 
 #[test]
-fn a_lab_lists_its_challenges_and_downloads_only_the_one_that_is_opened() {
-    const DOWNLOADED: &str =
-        "performance.getEntriesByType('resource').some(it => it.name.includes('-challenges'))";
-    in_raft_lab(async |page, lab| {
-        lab.open(page).await?;
-        page.press(".top .challenges").await?;
-        page.until("six challenges", "document.querySelectorAll('.ladder a').length === 6").await?;
-        assert!(!page.is_true(DOWNLOADED).await?);
-
-        page.press(".ladder a[href$='/4']").await?;
-        page.until("the challenge", "document.querySelector('.led p.rule-off')").await
-    });
-}
-
-#[test]
 fn presets_open_and_the_browser_goes_back_over_no_single_step() {
     in_two_labs(async |page, lab| {
         let preset = lab.preset.as_ref().expect("it has one");

@@ -27,7 +27,7 @@ impl LessonPart {
                     { icon(icon::RESET) }<span>{ tr!("Replay") }</span>
                 </button>
                 <button type="button" class="btn quiet restart" hidden={!can_restart} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
-                    { icon(icon::RESET) }<span>{ tr!("Restart part") }</span>
+                    { icon(icon::RESET) }<span>{ if is_challenge { tr!("Restart") } else { tr!("Restart part") } }</span>
                 </button>
                 { self.progress() }
                 if controls.is_none() { { self.as_text() } }

@@ -303,7 +303,10 @@ impl LessonPart {
         }
 
         let is_own = self.lesson.recalled_in(self.at).is_none();
-        if is_own && self.reading.is_done() && self.progress.add(&self.lesson.id, self.at) {
+        // The last challenge is solved at its ending, although the summary is still to come.
+        let is_solved = self.reading.player.is_in_ladder() && self.reading.follows_goal();
+        let is_done = self.reading.is_done() || is_solved;
+        if is_own && is_done && self.progress.add(&self.lesson.id, self.at) {
             storage::save_progress(&self.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
             score::report(&self.lesson.id);

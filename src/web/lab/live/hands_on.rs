@@ -131,10 +131,11 @@ impl LiveLab {
         })
     }
 
-    /// Closes the bubble at a press anywhere but on it or on an object. Returns true if it has closed.
+    /// Closes the bubble at a press elsewhere, and returns true if it has closed. The bar's buttons keep it open, because Crash
+    /// would otherwise name another node by the time of the click.
     pub(super) fn dismiss_bubble(&mut self, event: &Event) -> bool {
-        let pressed =
-            || dom_events::element(event.target())?.closest(".bubble, [data-key]").ok()?;
+        let keeps_open = ".bubble, [data-key], .acts-now";
+        let pressed = || dom_events::element(event.target())?.closest(keeps_open).ok()?;
         let closes =
             event.type_() == "pointerdown" && self.state.bubble().is_some() && pressed().is_none();
         if closes {

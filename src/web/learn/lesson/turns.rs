@@ -1,8 +1,10 @@
 //! A goal that is played in turns: what the reader's actions mean there, and the line that says what a move did.
 
 use super::LabLesson;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::lab::state::input;
+use crate::web::lab::state::sharing::LabTask;
+use crate::web::lab::state::suggestions::repairs;
 use crate::web::pace::Speed;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::statement::Statement;
@@ -36,6 +38,12 @@ impl LabLesson {
             Some(UiAction::Statement(line)) => return self.make_move(&line),
             Some(UiAction::Open(Target::Message(number))) if self.delivers_at_click(number) => {
                 return self.make_move(&format!("deliver #{number}"));
+            }
+            Some(_) if matches!(LabTask::of(action), Some(LabTask::HealEverything)) => {
+                self.finish_turn();
+                for (_, line) in repairs(&self.lab.state.run.shown.scene) {
+                    self.make_move(&line);
+                }
             }
             Some(UiAction::StepBy(..0)) if self.can_undo_move() => self.undo_move(),
             // A bubble has to offer what is possible after the turn, because that is when its move is made.
