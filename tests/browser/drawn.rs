@@ -55,7 +55,8 @@ fn elements(shapes: &[Shape]) -> Vec<String> {
 
 /// The pictures of a session in the sizes that they have on the page: the stage, what the nodes have, the timeline.
 fn drawn_here(session: &Session, [on, beside, below]: [Frame; 3]) -> [Vec<String>; 3] {
-    let (scene, before) = (session.scene(), session.previous_scene());
+    let (mut scene, before) = (session.scene(), session.previous_scene());
+    scene.extras.has_dials = !session.world().protocol().profile().dials.is_empty();
     let stage = stage::of(&scene);
     let look = StageParams { frame: on, clock: scene.now, selected: None, beside: Beside::All };
     let seen = Seen { selected: None, before: before.as_ref() };

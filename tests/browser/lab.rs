@@ -365,12 +365,12 @@ fn a_fresh_lab_has_its_label_from_its_election_until_the_first_action() {
 fn a_dial_is_turned_by_key_and_by_pointer_and_rewinding_turns_it_back() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         page.lab_of("raft", "do run until leader != none").await?;
         page.give_focus(".dial input[aria-label=Delay]").await?;
         page.keys(Key::End + "").await?;
         page.sees(".dial.turned", "200 ms").await?;
         page.act("do run 1s").await?;
-        page.act("play").await?;
         page.sees(".headline", "Elections keep failing").await?;
 
         // A click on the middle of the track moves the thumb there.

@@ -445,8 +445,10 @@ impl LabState {
                 self.perform(statement);
             }
         }
-        if self.refusal.is_empty() && matches!(statements[..], [Statement::Set { .. }]) {
-            self.respond_to_dial();
+        if self.refusal.is_empty()
+            && let [Statement::Set { option, .. }] = &statements[..]
+        {
+            self.respond_to_dial(&option.text);
         }
 
         if is_strict

@@ -1,4 +1,4 @@
-//! Decides whether a lab shows its protocol's dials, and responds to one that has nothing to act on.
+//! Decides whether a lab shows its protocol's dials, and makes the effect of a drag visible.
 
 use super::LabState;
 use quorarium_core::language::tr;
@@ -19,14 +19,20 @@ impl LabState {
         }
     }
 
-    /// Nothing moves in a lab that waits for a proposal, so a dial would seem to be broken.
-    pub(super) fn respond_to_dial(&mut self) {
-        let (scene, session) = (&self.run.shown.scene, self.run.session());
-        let awaits_proposal = matches!(scene.workload, Workload::Proposals(_))
-            && session.next_due().is_none()
-            && scene.messages.is_empty();
-        if awaits_proposal && !self.dials().is_empty() && self.view_options.sheet.is_none() {
+    /// A dial would seem to be broken in a lab that is paused, or that waits for a proposal.
+    pub(super) fn respond_to_dial(&mut self, option: &str) {
+        let has_dial = self.dials().iter().any(|dial| dial.options.contains(&option));
+        if !has_dial || self.view_options.sheet.is_some() {
+            return;
+        }
+
+        let scene = &self.run.shown.scene;
+        let is_idle = self.run.session().next_due().is_none();
+        if is_idle && matches!(scene.workload, Workload::Proposals(_)) && scene.messages.is_empty()
+        {
             self.refusal = tr!("Propose a value to see the effect of this setting.").to_string();
+        } else if !is_idle && !self.playback.is_playing && !self.playback.reduced_motion {
+            self.toggle_play();
         }
     }
 }
@@ -94,6 +100,7 @@ mod tests {
     fn the_headline_holds_still_until_the_dial_is_dragged_back() {
         let mut lab = fresh("raft");
         play(&mut lab, 0..15);
+        lab.pause();
         drag(&mut lab, 0, 5);
         let mut headlines = play(&mut lab, 15..75);
         headlines.dedup();
