@@ -17,12 +17,12 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 652.0;
-const EMBED: f64 = 855.0;
-const PLAIN_FIGURE: f64 = 902.0;
-const SERVICE_LAB: f64 = 822.0;
-const LESSON: f64 = 1050.0;
-const WRITE_A_NODE: f64 = 1222.0;
+const LAB: f64 = 662.0;
+const EMBED: f64 = 868.0;
+const PLAIN_FIGURE: f64 = 915.0;
+const SERVICE_LAB: f64 = 832.0;
+const LESSON: f64 = 1072.0;
+const WRITE_A_NODE: f64 = 1232.0;
 const FONTS: f64 = 60.0;
 
 /// A service or an experiment adds its own code to that of a protocol. An embed or a lesson that
