@@ -46,6 +46,11 @@ impl Spot {
         }
     }
 
+    /// The same, with the free width that a long reply takes.
+    pub(in crate::render) fn with_spare(self) -> Bounds {
+        Bounds { right: self.bounds().right + self.spare, ..self.bounds() }
+    }
+
     /// As much of a status as fits. Of a command and its reply, that may be only the reply.
     pub(in crate::render) fn fitted(self, status: &str) -> String {
         if Font::LABEL.width(status) <= self.room {

@@ -60,7 +60,7 @@ pub(in crate::render) fn in_place(sides: &[Side], mut layout: Layout) -> Option<
 pub(super) fn labels(scene: &Scene, layout: &Layout) -> Vec<(Bounds, Vec<Shape>)> {
     let mut room = Room::new(layout.rows.table.network);
     room.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
-    room.take(layout.clients.iter().flatten().map(|spot| spot.bounds()));
+    room.take(layout.clients.iter().flatten().map(|spot| spot.with_spare()));
     for (place, node) in scene.nodes.iter().enumerate() {
         room.take(node::claims(place, node, scene, layout));
     }
