@@ -280,6 +280,12 @@ fn a_wait_that_ends_by_luck_after_many_attempts_still_needs_its_remedy() {
     assert!(check_run(paxos, 145_835_487).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
 }
 
+#[test]
+fn a_learner_has_counted_an_early_acceptance_in_the_step_in_which_it_arrived() {
+    let paxos = catalog::loaded().find(|entry| entry.profile().name == "paxos").unwrap();
+    assert!(check_run(paxos, 278_640_546).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
+}
+
 macro_rules! protocols {
     ($($test:ident)*) => {$(
         #[test]

@@ -65,7 +65,9 @@ fn learning(now: &Present<Paxos>, me: NodeId, node: &Paxos, n: Ballot) -> Option
     let proposal = Vote { n, value: now.ghost.values_of(n).next()?.clone() };
     let count = counts::replies(now, me, &proposal, learner.accepts.acceptors(&proposal));
 
-    let round = round(now, n, count).with_silence(msg!("{node}'s Accepted is missing."));
+    let mut round = round(now, n, count).with_silence(msg!("{node}'s Accepted is missing."));
+    // A learner counts for every proposer, and two of them can use the same round number.
+    round.attempt = (round.attempt << u8::BITS) | u64::from(n.node.0);
     Some(round.with_early_messages())
 }
 
