@@ -166,3 +166,12 @@ fn a_mix_of_disks_from_different_times_gets_a_warning_or_stays_safe() {
     }
     assert!(warnings >= 10, "only {warnings} states got a warning");
 }
+
+#[test]
+fn a_vote_that_is_impossible_in_the_latest_term_is_assumed_to_be_older() {
+    let text = "cluster raft 4\ngiven A log=[10] currentTerm=10\ngiven B log=[10] currentTerm=10\n\
+        given B votedFor=B\ngiven C votedFor=B\ngiven D votedFor=C\n";
+    let assumed = assumed_lines(&open(text), text, &["log", "votedFor"]);
+    assert!(assumed.contains("given D currentTerm=9"), "{assumed}");
+    assert_eq!(open(&(text.to_owned() + &assumed)).impossible_start(), None, "{assumed}");
+}

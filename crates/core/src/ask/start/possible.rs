@@ -110,12 +110,12 @@ fn with_stated(
 }
 
 /// An implied value is one that another node has too, as a log or a promise is. Otherwise it is the start of such a log, the
-/// number of an entry, the next term or a vote for some node.
+/// number of an entry, the next or the previous term, or a vote for some node.
 fn candidates(variable: &str, world: &World) -> Vec<Value> {
     let cluster = world.cluster();
     let known = values_of(variable, world);
     let nearby = known.iter().flat_map(|value| match value {
-        Value::Number(number) => vec![Value::Number(number + 1)],
+        Value::Number(number) => [number + 1, number.saturating_sub(1)].map(Value::Number).to_vec(),
         Value::List(items) => {
             (1..items.len()).map(|end| Value::List(items[..end].to_vec())).collect()
         }
