@@ -3,8 +3,10 @@
 use super::{ends, fates};
 use crate::support::sweep;
 use quorarium::catalog;
-use quorarium::protocol::cluster::NodeId;
+use quorarium::protocol::cluster::{NodeId, NodeSet};
 use quorarium::protocol::erased::AnyProtocol;
+use quorarium::protocol::headline::CountKind;
+use quorarium::protocol::waiting::Focus;
 use quorarium::scenario::statement::Statement;
 use quorarium::session::Session;
 use quorarium::session::why_not::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
@@ -158,6 +160,7 @@ fn check_relevant(mut session: Session, subject: Subject, why: &WhyNot) -> Resul
         let mut next = session.world().clone();
         next.advance(false).is_some_and(|it| !it.changed && next.last_notable_step() < it.step)
             && !session.world().labels().any(|it| it.from.node().and(it.to.node()).is_none())
+            && counted_votes(&next) == counted_votes(session.world())
     };
     let steps = (0..30).take_while(|_| is_routine(&session) && session.step()).count();
     // The number of recent elections changes with time alone.
@@ -176,6 +179,13 @@ fn check_relevant(mut session: Session, subject: Subject, why: &WhyNot) -> Resul
             later.map(|it| it.to_string()).unwrap_or_default()
         )),
     }
+}
+
+/// The votes that each node has counted. A ZAB server keeps them in no variable, so the event does not say that they changed.
+fn counted_votes(world: &World) -> Vec<(NodeId, NodeSet)> {
+    let rounds = world.rounds(Focus::Oldest).into_iter();
+    let elections = rounds.filter(|round| round.count.kind == CountKind::Votes);
+    elections.map(|round| (round.counter, round.count.known)).collect()
 }
 
 fn has_reason(why: &WhyNot) -> bool {
@@ -284,6 +294,13 @@ fn a_wait_that_ends_by_luck_after_many_attempts_still_needs_its_remedy() {
 fn a_learner_has_counted_an_early_acceptance_in_the_step_in_which_it_arrived() {
     let paxos = catalog::loaded().find(|entry| entry.profile().name == "paxos").unwrap();
     assert!(check_run(paxos, 278_640_546).iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
+}
+
+#[test]
+fn the_answer_may_change_when_a_server_counts_a_vote() {
+    let zookeeper = catalog::loaded().find(|entry| entry.profile().name == "zookeeper").unwrap();
+    let waits = check_run(zookeeper, 193_163_245);
+    assert!(waits.iter().any(|(outlook, _)| *outlook == Outlook::Stalled));
 }
 
 macro_rules! protocols {
