@@ -69,6 +69,8 @@ struct Operator {
     with_data: BTreeSet<Name>,
     /// Those whose data belongs to a member that was removed.
     outdated: BTreeSet<Name>,
+    /// For each server that `Remove` has outdated, the members that it knew and that are still members.
+    former_peers: BTreeMap<Name, BTreeSet<Name>>,
     backups: BTreeMap<&'static str, BTreeMap<Name, bool>>,
 }
 
@@ -80,6 +82,7 @@ impl Operator {
             members: founders.iter().map(|name| (*name, false)).collect(),
             with_data: founders.iter().copied().collect(),
             outdated: BTreeSet::new(),
+            former_peers: BTreeMap::new(),
             backups: BTreeMap::new(),
         };
         records.iter().for_each(|record| drop(operator.perform(record.step)));
@@ -182,6 +185,7 @@ impl Operator {
                     self.run(format!("crash {name}"));
                 }
                 self.outdated.insert(name);
+                self.former_peers.insert(name, self.members.keys().copied().collect());
                 return self.model.change(&format!("remove {name}"));
             }
             Force(name) => self.force(name),
@@ -210,6 +214,11 @@ impl Operator {
 
     fn perform(&mut self, step: Step) -> Record {
         let outcome = self.act(step);
+        self.former_peers.retain(|name, _| self.outdated.contains(name));
+        for peers in self.former_peers.values_mut() {
+            peers.retain(|peer| self.members.contains_key(peer));
+        }
+
         self.run("run 1500ms".to_string());
         Record { step, outcome, seen: SERVERS.map(|name| self.see(name)) }
     }
@@ -232,12 +241,16 @@ impl Operator {
         Seen::Voter { members, has_leader: !campaigns, revision, keys }
     }
 
-    /// False if a change has cost the quorum, or an old member lives on. etcd's state then depends on timing.
+    /// False if a change has cost the quorum, or an old member may live on. etcd's state then depends on timing.
     fn is_predictable(&self, step: Step) -> bool {
         let is_change = matches!(step, Add(_) | AddLearner(_) | Promote(_) | Remove(_));
         let lives_on =
             matches!(step, Restart(name) if self.outdated.contains(name) && self.is_up(name));
-        !(lives_on || is_change && self.leaders().is_empty())
+
+        // A member may or may not have applied its own removal, so it is certain to exit only if a peer rejects it.
+        let is_alone = matches!(step, Restart(name)
+            if self.former_peers.get(name).is_some_and(|peers| !peers.iter().any(|peer| self.is_up(peer))));
+        !(lives_on || is_alone || is_change && self.leaders().is_empty())
     }
 }
 
