@@ -10,6 +10,7 @@ use quorarium::lesson::prose::Prose;
 use quorarium::lesson::reading::{Heading, Reading, Run};
 use quorarium::lesson::{Block, Lesson, overview};
 use quorarium::link::Query;
+use quorarium::render::description::Assembled;
 use quorarium::render::target::Target;
 use quorarium::session::fleet::FleetSession;
 use quorarium::session::{Session, watching};
@@ -140,6 +141,24 @@ fn a_question_keeps_all_text_since_the_last_movement() {
             }
         }
     }
+}
+
+#[test]
+fn a_label_replaces_a_role_from_its_step_to_the_end_of_the_argument() {
+    let labeled = ARGUMENT.replace("(look:B)", "(look:B as the heir)");
+    let mut reader = Reader::<Session>::open(&lesson(&labeled), 0);
+
+    let mut is_drawn = Vec::new();
+    for _ in 0..4 {
+        reader.go_on();
+        let Reader { reading, run } = &reader;
+        let mut picture = reading.shown().description(run);
+        picture.label(reading.labels(run));
+
+        let Assembled { scene, painter, .. } = picture.assemble(run, run.scene());
+        is_drawn.push((painter.stage.describe)(&scene).contains("B, follower, the heir"));
+    }
+    assert_eq!(is_drawn, [false, true, true, false]);
 }
 
 #[test]

@@ -64,6 +64,7 @@ fn nested<'de, D: Deserializer<'de>, T: Deserialize<'de>>(data: D) -> Result<T, 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinkTarget {
     /// A target to highlight on the stage: `A`, `leader`, `A->B RequestVote`, `A-B`, `A.log[3]`, `A.votedFor`.
+    /// In an argument, `A as the voter` also labels a node.
     Look(String),
     /// A rule.
     Rule(String),

@@ -164,11 +164,12 @@ impl LabLesson {
         let is_introduction =
             Overview::ALL.iter().any(|overview| overview.id == self.part.lesson.id);
 
+        let mut picture = shown.description(session);
         let mut pointed_at = Vec::from_iter(self.looked_at);
         if !is_replaying && !reading.is_in_what_if() {
             pointed_at.extend(reading.pointed_at(session));
+            picture.label(reading.labels(session));
         }
-        let mut picture = shown.description(session);
         state.hands_on.hides_timers = !picture.shows(Part::Timers) && is_introduction;
         state.hands_on.wording = match is_introduction {
             true => Wording::Everyday,

@@ -113,6 +113,7 @@ impl Player {
             invited_client: self.invited_client(session),
             words: self.lesson.names().to_vec(),
             cited_entries: Vec::new(),
+            labels: Vec::new(),
         }
     }
 

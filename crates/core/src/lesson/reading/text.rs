@@ -89,20 +89,48 @@ impl Reading {
 
     /// Everything that the `look:` links of an argument's present step point at.
     pub fn pointed_at(&self, session: &Session) -> Vec<Target> {
-        let Kind::Item { list, item } = self.passage().kind else { return Vec::new() };
-        let Block::Prose(Prose::List(_, items)) = &self.player.blocks()[list] else {
+        let steps = self.steps_so_far();
+        let looks = looks(&steps[steps.len().saturating_sub(1)..]);
+        if looks.is_empty() {
             return Vec::new();
-        };
-
-        let mut links = Vec::new();
-        let texts = items.get(item).into_iter().flatten().flat_map(Prose::texts);
-        texts.for_each(|text| targets(text, &mut links));
+        }
 
         let scene = session.scene();
-        let resolve = |link: &LinkTarget| match link {
-            LinkTarget::Look(target) => resolve_target(target, &scene),
-            _ => None,
-        };
-        links.into_iter().filter_map(resolve).collect()
+        looks.iter().filter_map(|target| resolve_target(target, &scene)).collect()
     }
+
+    /// The nodes that an argument has given a label so far, as in `look:B as the voter`. A later label comes first.
+    #[doc(hidden)]
+    pub fn labels(&self, session: &Session) -> Vec<(usize, String)> {
+        let label = |target: &String| {
+            let (node, label) = target.split_once(" as ")?;
+            match resolve_target(node, &session.scene())? {
+                Target::Node(node) => Some((node, label.trim().to_string())),
+                _ => None,
+            }
+        };
+        looks(self.steps_so_far()).iter().rev().filter_map(label).collect()
+    }
+
+    /// The steps of an argument up to the present one, or none outside an argument.
+    fn steps_so_far(&self) -> &[Vec<Prose>] {
+        if let Kind::Item { list, item } = self.passage().kind
+            && let Block::Prose(Prose::List(_, items)) = &self.player.blocks()[list]
+        {
+            return items.get(..=item).unwrap_or_default();
+        }
+        &[]
+    }
+}
+
+/// The targets of the `look:` links in some steps of an argument.
+fn looks(steps: &[Vec<Prose>]) -> Vec<String> {
+    let mut links = Vec::new();
+    steps.iter().flatten().flat_map(Prose::texts).for_each(|text| targets(text, &mut links));
+
+    let look = |link: &LinkTarget| match link {
+        LinkTarget::Look(target) => Some(target.clone()),
+        _ => None,
+    };
+    links.into_iter().filter_map(look).collect()
 }

@@ -109,6 +109,14 @@ impl Description {
         }
     }
 
+    /// Writes these words in place of the roles of their nodes, in the plain picture.
+    #[doc(hidden)]
+    pub fn label(&mut self, labels: Vec<(usize, String)>) {
+        if let Some(Plain { settings, .. }) = &mut self.plain {
+            settings.labels = labels;
+        }
+    }
+
     /// The picture for a reader who has the lab's controls.
     pub fn for_acting(self) -> Description {
         self.off_script(FOR_ACTING)

@@ -38,6 +38,8 @@ pub struct PlainSettings {
     pub(crate) named_indexes: Vec<u64>,
     /// The entries that the text points at.
     pub(crate) cited_entries: Vec<CitedEntry>,
+    /// The nodes that stand for the variables of an argument, each with the words that replace its role.
+    pub(crate) labels: Vec<(usize, String)>,
 }
 
 /// An entry in the log of one node.

@@ -94,9 +94,18 @@ pub(super) fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     }
 }
 
-/// What the picture says about a node in place of its role: the entry that its stale read missed, the value that a proposer has given up, a participant's lock, or
-/// the signatures that a replica has for the subject.
+/// What an argument calls a node.
+fn label<'a>(plan: &'a Plan, index: usize) -> Option<&'a String> {
+    let mut labels = plan.scene.extras.settings.labels.iter();
+    labels.find(|(node, _)| *node == index).map(|(_, label)| label)
+}
+
+/// What the picture says about a node in place of its role: its label, the entry that its stale read missed, the value that a proposer
+/// has given up, a participant's lock, or the signatures that a replica has for the subject.
 fn remark(plan: &Plan, index: usize) -> Option<String> {
+    if let Some(label) = label(plan, index) {
+        return Some(label.clone());
+    }
     if let Some(cell) = entries::unapplied(plan.scene, &plan.scene.nodes[index]) {
         return Some(tr!("{entry} not applied", entry = named(plan.scene, &written(cell.name()))));
     }
@@ -124,8 +133,12 @@ fn remark(plan: &Plan, index: usize) -> Option<String> {
     Some(tr!("{count} signed", count = prepares.signers.len()))
 }
 
-/// The role with its class, if it is shown. A crash is always shown, and a remark only if it fits.
+/// The role with its class, if it is shown. A label or a crash is always shown, and another remark only if it fits.
 fn shown_role(plan: &Plan, index: usize, room: i32) -> Option<(String, &'static str)> {
+    if let Some(label) = label(plan, index) {
+        return Some((label.clone(), "word strong"));
+    }
+
     let node = &plan.scene.nodes[index];
     if node.up && !plan.scene.shows(Part::Roles) {
         return None;
