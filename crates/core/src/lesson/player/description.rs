@@ -60,7 +60,7 @@ impl Player {
                 PictureKind::Full
             }
             Some(choice) => choice.kind,
-            None if self.style.has_plain_picture => PictureKind::Plain,
+            None if self.style.has_plain_picture && !self.is_set_up_as_full() => PictureKind::Plain,
             None => PictureKind::Full,
         };
         if kind == PictureKind::Full {
@@ -77,6 +77,20 @@ impl Player {
     /// What the scenario's `picture`, `name` and `group` lines choose, if it has any.
     fn scenarios_choice(&self, session: &Session) -> Option<PictureChoice> {
         session.chooses_picture().then(|| session.picture(None))
+    }
+
+    /// True if this part's cluster is set up with `picture full`. A run that was saved in an earlier version of the lesson
+    /// lacks that line.
+    fn is_set_up_as_full(&self) -> bool {
+        let parts = self.lesson.parts[..=self.part].iter().rev();
+        let mut openings = parts.filter_map(|part| match part.blocks.first() {
+            Some(Block::Scenario(text)) => Some(text),
+            _ => None,
+        });
+
+        let set_up =
+            openings.find(|text| statements(text).any(|(_, line)| line.starts_with("cluster ")));
+        set_up.is_some_and(|text| statements(text).any(|(_, line)| line == "picture full"))
     }
 
     /// The settings of this stop alone.

@@ -11,7 +11,8 @@ use crate::session::Simulation;
 
 /// Records from a0462045 leave out the questions that the reader skipped, which matters where a rewritten part has several.
 /// These are the digests of those parts' scripts in that release, with the positions of their questions.
-const RELEASED_QUESTIONS: [(u64, [usize; 2]); 3] = [
+const RELEASED_QUESTIONS: [(u64, [usize; 2]); 4] = [
+    (6_913_608_279_395_947_498, [4, 10]), // why-agree/5
     (4_591_264_286_816_285_777, [4, 12]), // raft-roles/5
     (13_074_091_155_999_596_590, [4, 7]), // two-phase-commit-blocking/1
     (8_573_585_344_834_764_389, [2, 5]),  // multi-raft-cockroach/4

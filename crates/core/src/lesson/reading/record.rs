@@ -6,7 +6,7 @@
 use super::{Answer, Reading, Run};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
-use crate::lesson::player::Player;
+use crate::lesson::player::{Pending, Player};
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::link::Query;
 use crate::protocol::digest::Digest;
@@ -58,7 +58,9 @@ impl Reading {
         let has_come_to = |passage: &Passage| self.player.has_come_to(passage);
         self.at = self.passages.iter().rposition(has_come_to).unwrap_or_default();
         let has_strayed = self.player.has_strayed(&run);
-        let named = self.named_in(record, is_same_script);
+        // A rewrite may have moved the words above a question to an earlier stop, where the reader would not see their choice.
+        let chosen = self.open_choice().filter(|_| !is_same_script);
+        let named = chosen.or_else(|| self.named_in(record, is_same_script));
         let index = named.unwrap_or_else(|| self.guess(record, has_passage, has_strayed));
 
         // The oldest records lack this key, and others have it although the reader had not acted yet.
@@ -114,6 +116,12 @@ impl Reading {
         record.push("run", &run.to_text());
         self.solution.iter().for_each(|text| record.push("solution", text));
         record
+    }
+
+    /// The passage of the question that is open, if the reader has made a choice there.
+    fn open_choice(&self) -> Option<usize> {
+        let is_open = |answer: &&Answer| self.player.pending() == Pending::Question(answer.block);
+        self.asking(self.answers.iter().find(is_open)?.block)
     }
 
     /// The passage that a record names, if it can still be found.
