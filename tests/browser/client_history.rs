@@ -63,6 +63,7 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.viewport(390, 844).await?;
         page.open("#/learn/linearizability/2").await?;
+        page.continue_until(".ask.open").await?;
         page.sees(BAND, "Click each bar").await?;
         page.reach_control(".client-history", "").await?;
         let bars = "[...document.querySelectorAll('.call-bar')].filter(it => it.getBoundingClientRect().bottom < innerHeight)";
@@ -73,12 +74,13 @@ fn a_lesson_on_a_phone_shows_the_bars_and_hides_the_verdict_until_the_answer() {
         page.sees(BAND, "Linearizable: the dots").await?;
 
         page.open("#/learn/linearizability/1").await?;
+        page.continue_until(".ask.open").await?;
         page.sees(BAND, "get x → 1").await?;
         let says = "[...document.querySelectorAll('.stage, .warnings')].map(it => it.textContent).join()";
         assert!(page.is_true(&format!("!/stale|violated/.test({says})")).await?);
         page.press_labeled(".opt", "No, because").await?;
         page.lead_on("Run and see").await?;
-        page.sees(".warnings[role=status]", "Linearizability violated").await
+        page.sees(BAND, "Not linearizable").await
     });
 }
 
@@ -89,6 +91,7 @@ fn the_reader_places_the_dots_with_the_mouse_and_the_keyboard() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn/linearizability/1").await?;
+        page.continue_until(".ask.open").await?;
         page.sees(FEEDBACK, "Click each bar").await?;
         let start = page.fingerprint().await?;
 
@@ -99,7 +102,7 @@ fn the_reader_places_the_dots_with_the_mouse_and_the_keyboard() {
             page.keys(Key::Left + "").await?;
         }
 
-        page.sees(FEEDBACK, "c2's get x → 1 contradicts this order").await?;
+        page.sees(FEEDBACK, "Ben's get x → 1 contradicts this order").await?;
         assert_eq!((page.count(".call-dot").await?, page.fingerprint().await?), (3, start));
         page.assert_no_console_errors().await
     });

@@ -1,9 +1,11 @@
 //! The feedback for a reader who places the dots of a client history.
 
 use super::COURSE;
-use quorarium::lesson::player::Player;
+use super::reader::Reader;
+use quorarium::lesson::passage::Kind;
 use quorarium::render::Frame;
 use quorarium::render::client_history::dots::{Board, Dots};
+use quorarium::session::Session;
 use quorarium::session::client_history::ClientHistory;
 use quorarium::sim::linearize::Finding;
 use std::collections::BTreeSet;
@@ -14,8 +16,9 @@ const ROOMS: [Frame; 2] = [Frame { width: 900, height: 156 }, Frame { width: 296
 /// The history at the first question of a part of the lesson on linearizability.
 fn history(part: usize) -> ClientHistory {
     let (_, source) = COURSE.lessons.iter().find(|it| it.1.lesson.id == "linearizability").unwrap();
-    let (_, session) = Player::enter(Rc::new(source.lesson.clone()), part - 1).unwrap();
-    ClientHistory::of(&session)
+    let mut reader = Reader::<Session>::open(&Rc::new(source.lesson.clone()), part - 1);
+    reader.go_until(|kind| matches!(kind, Kind::Question(_)));
+    ClientHistory::of(&reader.run)
 }
 
 /// The placements that a few presses of the arrow keys on each bar produce.

@@ -69,7 +69,8 @@ fn update(band: &mut Band, state: &LabState, reveals: Reveals) {
     if reveals == Reveals::Nothing {
         band.picture = Html::default();
     } else if reveals == Reveals::Exercise && !history.calls.is_empty() {
-        band.picture = html! { <DotPlacer history={history.clone()} room={frame} /> };
+        let names = state.run.session().display_names();
+        band.picture = html! { <DotPlacer history={history.clone()} room={frame} {names} /> };
     } else if drawn.is_none_or(|drawn| drawn.history != history) {
         let finding = (reveals == Reveals::Verdict).then(|| history.judge());
         let drawn = draw(&history, finding.as_ref(), frame.width, Some(frame.height));

@@ -24,6 +24,10 @@ pub const STYLE: &str = style_sheets!("history-pictures.css");
 const BAR: i32 = 21;
 const LANE: (i32, i32) = (31, 40);
 
+/// The lanes of a history that has the whole stage, and so at least this much height for them, spread further apart.
+const STAGE_ROOM: i32 = 180;
+const LANE_ON_STAGE: i32 = 72;
+
 /// The number of lanes in a picture whose height is free.
 const LANES_MAX: usize = 10;
 
@@ -82,7 +86,7 @@ pub fn draw(
         note_lines = notes.len() as i32;
     };
     let lanes = plan.lanes.max(1) as i32;
-    let pitch = room.map_or(LANE.1, |room| (room / lanes).clamp(LANE.0, LANE.1));
+    let pitch = room.map_or(LANE.1, |room| lane_height(room, lanes));
     let bottom = height.map_or(top + lanes * pitch + note_lines * LINE, |height| height as i32);
     let mut pen = PixelPen::default();
     let class = if account.culprit.is_some() { "call-verdict violated" } else { "call-verdict" };
@@ -122,6 +126,11 @@ pub(crate) fn draw_all(history: &ClientHistory, account: &Account, width: u32) -
         frame: Frame { width: across.unsigned_abs(), height },
         words: account.verdict.clone(),
     }
+}
+
+/// The height of each lane, if all of them together have this much room.
+fn lane_height(room: i32, lanes: i32) -> i32 {
+    (room / lanes).clamp(LANE.0, if room < STAGE_ROOM { LANE.1 } else { LANE_ON_STAGE })
 }
 
 /// The width of the column with the clients' names.

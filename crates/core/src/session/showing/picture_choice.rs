@@ -1,6 +1,6 @@
 //! What a scenario's `picture`, `name` and `group` lines say at the present step.
 
-use crate::language::{NameScope, lookup};
+use crate::language::{DisplayNames, NameScope, lookup};
 use crate::protocol::cluster::{ClientId, NodeSet};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::profile::{Picture, Workload};
@@ -171,16 +171,22 @@ impl Session {
     /// Makes generated sentences use the author's display names, until the result is dropped.
     #[doc(hidden)]
     pub fn use_display_names(&self) -> NameScope {
+        NameScope::enter(self.display_names())
+    }
+
+    /// The author's display names, if the present picture shows them.
+    #[doc(hidden)]
+    pub fn display_names(&self) -> Option<DisplayNames> {
         // The full picture has room only for the short names, and the sentences must agree with it.
         let mut names = self.naming.names.iter().chain(self.named_by_lesson()).peekable();
         if names.peek().is_none() || self.picture(None).kind == PictureKind::Full {
-            return NameScope::enter(None);
+            return None;
         }
 
         // A list of nodes is recognized only if all of its names are known.
         let unchanged = self.world().cluster().names().iter().map(|name| (name, name));
         let all = names.chain(unchanged).map(|(own, name)| (own.clone(), name.clone()));
-        NameScope::enter(Some(all.collect()))
+        Some(all.collect())
     }
 
     /// The display name of a node or a client.

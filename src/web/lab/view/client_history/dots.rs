@@ -1,7 +1,7 @@
 //! Lets the reader place a dot on each bar of a client history, with the pointer or the keyboard.
 
 use crate::web::widgets::memo::memo_keyed;
-use quorarium_core::language::tr;
+use quorarium_core::language::{DisplayNames, NameScope, tr};
 use quorarium_core::render::Frame;
 use quorarium_core::render::client_history::dots::{Board, Dots, Track};
 use quorarium_core::session::client_history::ClientHistory;
@@ -12,6 +12,8 @@ use yew::prelude::*;
 pub struct Props {
     pub history: ClientHistory,
     pub room: Frame,
+    /// The placer redraws by itself, while the names of its page are not in use.
+    pub names: Option<DisplayNames>,
 }
 
 #[derive(Default)]
@@ -45,6 +47,7 @@ impl Component for DotPlacer {
     }
 
     fn update(&mut self, ctx: &Context<Self>, (call, change): (usize, Move)) -> bool {
+        let _names = NameScope::enter(ctx.props().names.clone());
         let board = Board::new(&ctx.props().history, ctx.props().room);
         match change {
             Move::Point(x) => {
@@ -61,6 +64,7 @@ impl Component for DotPlacer {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let _names = NameScope::enter(ctx.props().names.clone());
         let board = Board::new(&ctx.props().history, ctx.props().room);
         let Frame { width, height } = board.frame;
         let shapes = board.shapes(&self.dots).into_iter();

@@ -4,7 +4,7 @@
 //! answer to the lesson's question.
 
 use super::plan::{Bar, Plan};
-use super::{Account, BAR, LANE, LINE, label, lane_shapes, lines, name_width};
+use super::{Account, BAR, LANE, LINE, label, lane_height, lane_shapes, lines, name_width};
 use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
@@ -62,7 +62,7 @@ impl<'a> Board<'a> {
         let (plan, width) = Plan::of_all(history, labels, room.width as i32 - left - 1);
 
         let lanes = plan.lanes.max(1) as i32;
-        let pitch = ((room.height as i32 - TOP - LINE) / lanes).clamp(LANE.0, LANE.1);
+        let pitch = lane_height(room.height as i32 - TOP - LINE, lanes);
         let frame = Frame {
             width: (left + width + 1).unsigned_abs(),
             height: room.height.max((TOP + lanes * pitch + LINE).unsigned_abs()),
@@ -147,7 +147,7 @@ impl<'a> Board<'a> {
                 None => tr!("No dot. Press an arrow key to place one.").to_string(),
             },
             corner: (self.left + bar.from, self.top(bar) - 2),
-            size: (bar.to - bar.from, self.pitch),
+            size: (bar.to - bar.from, self.pitch.min(LANE.1)),
         };
         self.plan.bars.iter().filter(|bar| self.history.is_checked(bar.call)).map(track).collect()
     }
