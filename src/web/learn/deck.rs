@@ -51,6 +51,7 @@ impl Deck for LessonDeck {
                 "of-lesson",
                 is_summary.then_some("summing-up"),
                 part.has_long_setup().then_some("dense"),
+                part.has_argument().then_some("proving"),
                 lesson.picture_classes()
             ),
             words: match is_on_detour(lesson) && run.what_if.is_none() {

@@ -175,6 +175,14 @@ impl LessonPart {
         self.setup(&self.reading.passage()).is_some_and(|block| self.is_long(block))
     }
 
+    /// True if this stop has an argument, or will have one. Its slides then share a type size in which the whole list fits.
+    pub(super) fn has_argument(&self) -> bool {
+        let later = self.reading.passages().iter().skip(self.reading.at() + 1);
+        let mut stop =
+            self.reading.stop().iter().chain(later.take_while(|passage| !passage.opens_stop));
+        stop.any(|passage| matches!(passage.kind, Kind::Item { .. }))
+    }
+
     fn setup(&self, passage: &Passage) -> Option<usize> {
         let has_task = matches!(passage.kind, Kind::Question(_) | Kind::Goals);
         let folded = self.reading.folded(passage);
