@@ -45,7 +45,13 @@ pub fn is_setup(part: &[Block], passage: Range<usize>) -> bool {
     let next = below
         .iter()
         .find(|block| is_task(block) || matches!(block, Block::Headline(_) | Block::Scenario(_)));
-    part[passage].iter().any(is_text) && (is_opening || next.is_some_and(is_task))
+
+    // A list of several points explains something, even if the reader's next move follows it.
+    let explains =
+        |block: &Block| matches!(block, Block::Prose(Prose::List(_, items)) if items.len() > 1);
+    let own = &part[passage];
+    own.iter().any(is_text)
+        && (is_opening || next.is_some_and(is_task) && !own.iter().any(explains))
 }
 
 /// True if a block continues the passage of the one above it: a caption's line, or a list after its introduction.
