@@ -12,9 +12,11 @@ use slide::story_words;
 use super::LiveLab;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
+use crate::web::browser::location;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
+use crate::web::lab::view::reader::lecture_summary;
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
 use crate::web::player::{Playable, Remote, find};
 use crate::web::present::command::Command;
@@ -96,14 +98,19 @@ impl Deck for LabDeck {
 /// Goes to the next or the previous cue. If the run has no stops, this goes to a headline or a step.
 fn turn(state: &mut LabState, is_forward: bool, stride: Stride) {
     let place = Place::of(state);
-    // A presentation remote cannot press the link back to a problem, so the click after the last stop does.
-    if is_forward
-        && (place.next(), state.run.step()) == (None, state.run.shown.last_step)
-        && let Some(from) = &state.sharing.from
-        && matches!(Route::parse(from), Route::Practice { .. })
-    {
-        return visit_presenting(from);
+    // A presentation remote cannot press the link back to a problem or on to a summary, so the click after the last stop does.
+    if is_forward && place.next().is_none() && !state.playback.is_replaying() {
+        if let Some(from) = &state.sharing.from
+            && matches!(Route::parse(from), Route::Practice { .. })
+            && state.run.step() == state.run.shown.last_step
+        {
+            return visit_presenting(from);
+        }
+        if let Some(summary) = lecture_summary(state) {
+            return location::visit(&summary.address());
+        }
     }
+
     match is_forward {
         _ if place.cues.is_empty() => state.apply(stride.action(is_forward)),
         true => moves::run(state, moves::Command::Next),

@@ -11,11 +11,12 @@ use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbr
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::map_links::to_lesson;
-use quorarium_core::language::tr;
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map;
 use quorarium_core::link::Source;
 use quorarium_core::live::style_sheets;
+use quorarium_core::reference_pages::ReferencePage;
 use quorarium_core::render::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::plain_contents::NodeMark;
@@ -154,7 +155,9 @@ fn controls(state: &LabState) -> Html {
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
-            if place.next().is_none() && !is_what_if { { lesson(state).map(to_lesson) } }
+            if place.next().is_none() && !is_what_if {
+                { lecture_summary(state).map(to_summary) }{ lesson(state).map(to_lesson) }
+            }
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
             }
@@ -165,14 +168,27 @@ fn controls(state: &LabState) -> Html {
     }
 }
 
-/// The lesson that teaches a built-in scenario. An embed links to none, because its host has a course of its own.
-fn lesson(state: &LabState) -> Option<&'static Entry> {
+/// The name of the built-in scenario that is open. An embed links nowhere from it, because its host has a course of its own.
+fn scenario_name(state: &LabState) -> Option<&str> {
     match state.sharing.origin.as_ref()?.source.as_ref()? {
-        Source::Named(name) if !state.sharing.is_embedded => {
-            map::SCENARIOS.lesson(&format!("{}/{name}", state.run.session().protocol()))
-        }
+        Source::Named(name) if !state.sharing.is_embedded => Some(name),
         _ => None,
     }
+}
+
+/// The lesson that teaches a built-in scenario.
+fn lesson(state: &LabState) -> Option<&'static Entry> {
+    map::SCENARIOS.lesson(&format!("{}/{}", state.run.session().protocol(), scenario_name(state)?))
+}
+
+/// The summary of a lecture's protocol, which has the rules that the lecture has shown by example.
+pub fn lecture_summary(state: &LabState) -> Option<&'static ReferencePage> {
+    let is_lecture = scenario_name(state)?.starts_with("lecture");
+    ReferencePage::named(state.run.session().protocol()).filter(|_| is_lecture)
+}
+
+pub fn to_summary(summary: &ReferencePage) -> Html {
+    html! { <a class="btn to-lesson" href={summary.address()}>{ icon(icon::BOOK) }<span>{ lookup(summary.title) }</span></a> }
 }
 
 fn play_button(is_playing: bool) -> Html {

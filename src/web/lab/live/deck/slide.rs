@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::view::acts::acts;
-use crate::web::lab::view::reader::{caption, progress, way_back};
+use crate::web::lab::view::reader::{caption, lecture_summary, progress, to_summary, way_back};
 use crate::web::lab::view::toolbar::{back_link, origin};
 use crate::web::lab::view::what_if::undo_button;
 use crate::web::lab::view::words::rules_off_badge;
@@ -48,6 +48,8 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
     let (step, last) = (state.run.step(), state.run.shown.last_step);
     let meanwhile = state.run.explanation_at(step).and_then(|told| told.meanwhile.as_ref());
     let is_asking = extras.is_asking;
+    let is_last_slide =
+        extras.story.is_some_and(|place| place.next().is_none()) && !state.is_lecturers_detour();
     let layout = Layout {
         class: extras.class,
         words: extras.words,
@@ -62,6 +64,7 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
                     { rules_off_badge(state) }
                 }
                 if let Some((name, address)) = origin(state) { { back_link(name, presenting(&address), None) } }
+                if is_last_slide { { lecture_summary(state).map(to_summary) } }
             </>
         },
         address: audience::address(lab),
