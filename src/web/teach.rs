@@ -1,10 +1,11 @@
 //! The Teach page, with the ready-made lectures, figures to embed and an account of grading, and the print previews of
 //! worksheets and stories.
 //!
-//! [`outline`] describes a lecture, and [`choices`] holds the form of a worksheet. Neither needs the DOM.
+//! [`outline`] describes a lecture, [`plan`] a whole class, and [`choices`] holds the form of a worksheet. None of them needs the DOM.
 
 mod choices;
 mod outline;
+mod plan;
 
 #[cfg(target_arch = "wasm32")]
 pub mod handout;

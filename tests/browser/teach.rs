@@ -50,6 +50,66 @@ fn a_teacher_presents_a_lecture_embeds_a_figure_and_prints_a_worksheet_in_three_
 }
 
 #[test]
+fn a_lesson_and_the_plan_are_presented_and_a_lecture_leads_to_its_summary() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.enter_as_a_teacher().await?;
+        page.press_labeled(".syllabus a", "ZooKeeper: fencing tokens").await?;
+        page.sees(".presenting", "Two writers at once").await?;
+
+        page.enter_as_a_teacher().await?;
+        page.press_labeled(".plan a", "Paxos: choosing one value").await?;
+        page.sees(".presenting", "Paxos").await?;
+        for _ in 0..30 {
+            if page.count(".presenting .to-lesson").await? == 0 {
+                page.keys(Key::PageDown).await?;
+                page.settle().await?;
+            }
+        }
+        page.sees(".presenting .to-lesson", "Basic Paxos summary").await?;
+
+        page.keys(Key::PageDown).await?;
+        page.sees(".reference-page h1", "Basic Paxos").await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn the_proofs_of_the_plan_fit_their_slides_and_label_their_nodes() {
+    const IS_COMPLETE: &str = "document.querySelector('#caption .present:nth-child(5)')";
+    const FITS: &str = "document.querySelector('#caption ol').getBoundingClientRect().top
+        >= document.querySelector('.narrative').getBoundingClientRect().top";
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        for (width, height) in [(1920, 1080), (1024, 768)] {
+            page.viewport(width, height).await?;
+            for (proof, label) in
+                [("A chosen value", "in both"), ("Leader Completeness", "the voter")]
+            {
+                page.open("#/teach/plan").await?;
+                page.press_labeled(".plan a", proof).await?;
+                page.until("the slide", "document.querySelector('.presenting #caption')").await?;
+                for _ in 0..30 {
+                    if !page.is_true(IS_COMPLETE).await? {
+                        page.keys(Key::PageDown).await?;
+                        page.settle().await?;
+                    }
+                }
+
+                page.sees(".stage", label).await?;
+                assert!(
+                    page.is_true(&format!("{IS_COMPLETE} && {FITS}")).await?,
+                    "{proof} at {width}"
+                );
+            }
+        }
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn the_browser_prints_the_sheets_of_the_command_line_and_nothing_else() {
     let Some(browser) = Browser::open() else { return };
     let topics = worksheet::topics(&["raft", "zab-sync"]).unwrap();

@@ -2,14 +2,17 @@
 
 use super::outline::{minutes, questions};
 use super::thumbnail::thumbnail;
-use super::{HANDOUT, WORKSHEETS};
+use super::{HANDOUT, WORKSHEETS, plan};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, location};
 use crate::web::pages::Draw;
 use crate::web::player::{Playable, Remote, player};
+use crate::web::present::presenting;
 use crate::web::site;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::{COURSE, CoursePart, Entry};
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::live::style_sheets;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
@@ -72,13 +75,22 @@ impl Playable for Teach {
 
     fn view(&self) -> Html {
         let (lectures, figures) = self.cards.split_at(LECTURES.len());
+        let (on_consensus, others): (Vec<_>, Vec<_>) =
+            lectures.iter().zip(LECTURE_CARDS).partition(|(_, lecture)| {
+                site::CONSENSUS_LABS.iter().any(|(protocol, ..)| *protocol == lecture.protocol)
+            });
         html! {
             <div class="teach-body">
                 { title() }
                 <section id="lectures">
                     { heading(tr!("Ready-made lectures"), manual_link("teaching.html#presenter-mode", tr!("Presenting in the manual"))) }
                     <p>{ tr!("Go from stop to stop with the arrow keys or a presentation remote, and press W for the speaker notes. If a student asks “what if?”, crash a node or partition the network, and then return to the lecture.") }</p>
-                    <ul class="shelf">{ for lectures.iter().zip(LECTURE_CARDS).map(lecture) }{ own_story() }</ul>
+                    <ul class="shelf">{ for on_consensus.into_iter().map(lecture) }{ class_plan() }</ul>
+                </section>
+                { lessons() }
+                <section>
+                    { heading(tr!("More lectures"), Html::default()) }
+                    <ul class="shelf">{ for others.into_iter().map(lecture) }{ own_story() }</ul>
                 </section>
                 { offline() }
                 <section id="embedding">
@@ -126,6 +138,7 @@ fn title() -> Html {
         <div class="teach-title">
             <h1>{ tr!("Teach with a live cluster") }</h1>
             <nav aria-label={tr!("Other teaching tools")}>
+                { link(icon::SCREEN, "lessons", tr!("Present a lesson")) }
                 { link(icon::COPY, "embedding", tr!("Embed a figure")) }
                 { link(icon::PEN, WORKSHEETS, tr!("Print a worksheet")) }
                 { link(icon::TICK, "grading", tr!("Grade solutions")) }
@@ -175,6 +188,41 @@ fn lecture((it, LectureCard { stops, .. }): (&Card, &LectureCard)) -> Html {
         </>
     };
     card(it, rest)
+}
+
+fn class_plan() -> Html {
+    let item = |plan::Item { minutes, kind, title, address }: &plan::Item| {
+        html! {
+            <li>
+                <a href={*address}>{ lookup(title) }</a>
+                <small>{ lookup(kind) }{ " · " }{ tr!("{minutes} minutes", minutes) }</small>
+            </li>
+        }
+    };
+    html! {
+        <li class="own plan" id="plan">
+            <h3>{ tr!("Paxos and Raft in {minutes} minutes", minutes = plan::minutes()) }</h3>
+            <ol>{ for plan::ITEMS.iter().map(item) }</ol>
+        </li>
+    }
+}
+
+/// Lists the whole course, with links that open each lesson in presenter mode.
+fn lessons() -> Html {
+    let lesson = |lesson: &Entry| {
+        let href = presenting(&LessonSource::Ours(lesson.id.to_string()).address(0));
+        html! { <li><a {href}>{ lookup(lesson.title) }</a></li> }
+    };
+    let chapter = |chapter: &CoursePart| {
+        html! { <div><h3>{ lookup(chapter.title) }</h3><ul>{ for chapter.lessons.iter().map(lesson) }</ul></div> }
+    };
+    html! {
+        <section id="lessons">
+            { heading(tr!("Present a lesson"), Html::default()) }
+            <p>{ tr!("Every lesson also works as slides, with questions for the room to vote on and proofs that build up step by step.") }</p>
+            <div class="syllabus">{ for COURSE.iter().map(chapter) }</div>
+        </section>
+    }
 }
 
 fn offline() -> Html {

@@ -153,7 +153,8 @@ impl Route {
                 Route::Studio { name: parts[1..].join("/"), query: query.to_string() }
             }
             ["teach"]
-            | ["teach", "embedding" | "worksheets" | "grading" | "handout" | "offline"] => {
+            | ["teach", "worksheets" | "handout"]
+            | ["teach", "plan" | "lessons" | "embedding" | "grading" | "offline"] => {
                 Route::Teach { name: parts[1..].join("/"), query: query.to_string() }
             }
             _ => Route::Unknown(path.to_string()),

@@ -22,7 +22,7 @@ pub struct LectureCard {
     pub questions: usize,
 }
 
-/// The lectures with their texts, in the order of the course. Code in the web app should use
+/// The lectures with their texts, starting with those on consensus. Code in the web app should use
 /// [`LECTURE_CARDS`] instead.
 pub static LECTURES: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/lectures.rs"));
 
