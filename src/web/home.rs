@@ -154,8 +154,13 @@ fn introduction() -> Html {
         "Learn how {names} keep servers in agreement when nodes crash and networks fail.",
         names
     );
-    let (before, after) = sentence.split_once(names).unwrap_or_default();
-    html! { <p class="brief">{ before }<b>{ names }</b>{ after }</p> }
+    html! { <p class="brief">{ with_markup(&sentence, names, html! { <b>{ names }</b> }) }</p> }
+}
+
+/// A sentence in which `markup` takes the place of some words.
+fn with_markup(sentence: &str, words: &str, markup: Html) -> Html {
+    let (before, after) = sentence.split_once(words).unwrap_or_default();
+    html! { <>{ before }{ markup }{ after }</> }
 }
 
 /// Links to this page in the browser's language, in the words of that language.
@@ -206,7 +211,7 @@ fn link(href: String, label: &str) -> Html {
 
 /// Draws the three ways in: for students, for people who want to experiment, and for teachers.
 fn entrances() -> Html {
-    let entrance = |href: &'static str, title: &str, text: &str, links: Html| {
+    let entrance = |href: &'static str, title: &str, text: Html, links: Html| {
         html! {
             <section>
                 <h2><a {href}>{ title }{ icon(icon::ONWARD) }</a></h2>
@@ -217,19 +222,23 @@ fn entrances() -> Html {
     };
 
     let overviews = Overview::ALL.iter().filter(|it| it.id != Overview::FIRST.id);
+    let systems = tr!("etcd, Kubernetes and ZooKeeper");
+    let to_systems = html! { <a href="#/learn?chapter=real-systems">{ systems }</a> };
     let learn = entrance(
         "#/learn",
         tr!("Learn"),
-        tr!("Predict what a cluster will do, then see it run."),
+        with_markup(&tr!("From quorums to {systems}.", systems), systems, to_systems),
         overviews.map(|it| link(it.address(), lookup(it.title()))).collect(),
     );
 
     let labs = site::CONSENSUS_LABS.iter();
+    let labs = labs.map(|(name, title, _)| link(site::lab_address(name), title));
+    let challenges = link("#/learn/raft-challenges/1".to_string(), tr!("Challenges"));
     let experiment = entrance(
         "#/lab/raft",
         tr!("Experiment in a lab"),
-        tr!("Crash nodes, cut links and rewind."),
-        labs.map(|(name, title, _)| link(site::lab_address(name), title)).collect(),
+        tr!("Crash nodes, cut links and rewind.").into(),
+        labs.chain([challenges]).collect(),
     );
 
     let tools = [
@@ -240,7 +249,7 @@ fn entrances() -> Html {
     let teach = entrance(
         "#/teach",
         tr!("Teach or embed"),
-        tr!("Put a live cluster in your lecture or your page."),
+        tr!("Put a live cluster in your lecture or your page.").into(),
         tools.iter().map(|(address, label)| link(address.to_string(), label)).collect(),
     );
 

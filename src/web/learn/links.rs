@@ -9,7 +9,9 @@ use crate::web::widgets::icon;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::lesson::Place;
-use quorarium_core::lesson::course::{CHALLENGES, Challenge, TRANSLATED, challenged_in, lessons};
+use quorarium_core::lesson::course::{
+    CHALLENGES, Challenge, TRANSLATED, challenged_in, lessons, place_in_chapter,
+};
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
@@ -154,20 +156,30 @@ impl LessonPart {
         Toolbar { title: self.crumb(), center: Html::default(), tools: open }
     }
 
-    /// The lesson's title, after its lab or its place on the reader's path or in its course.
+    /// The lesson's title, after its lab or its place among the other lessons.
     fn crumb(&self) -> Html {
-        let (address, place) = self.lab_of_challenges().unwrap_or_else(|| {
-            let place = match self.place_in_course().filter(|_| self.source.sibling("").is_some()) {
-                Some(Place { number, of, .. }) => tr!("Lesson {number} of {of}", number, of),
-                None => tr!("Lessons").to_string(),
-            };
-            (self.address_of_list(), place)
-        });
+        let (address, place) = self
+            .lab_of_challenges()
+            .unwrap_or_else(|| (self.address_of_list(), self.whereabouts()));
         html! {
             <p class="crumb">
                 <a class="dim place" href={address}>{ place }</a>
                 <b>{ self.own(&self.lesson.title) }</b>
             </p>
+        }
+    }
+
+    /// Says where the lesson stands on the reader's path, in its built-in chapter, or in a teacher's course.
+    fn whereabouts(&self) -> String {
+        if let (LessonSource::Ours(id), None) = (&self.source, &self.page.path)
+            && let Some(place) = place_in_chapter(id)
+        {
+            return place;
+        }
+
+        match self.place_in_course().filter(|_| self.source.sibling("").is_some()) {
+            Some(Place { number, of, .. }) => tr!("Lesson {number} of {of}", number, of),
+            None => tr!("Lessons").to_string(),
         }
     }
 

@@ -1,6 +1,6 @@
 //! The course: its lessons in order, as lists show them, and the terms that they explain. It is compiled in.
 
-use crate::language::ENGLISH;
+use crate::language::{ENGLISH, lookup, tr};
 use crate::link::lesson_source::{LessonSource, along};
 use serde::{Deserialize, Serialize};
 
@@ -86,6 +86,17 @@ pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course_f
 /// All lessons, in order.
 pub fn lessons() -> impl Iterator<Item = &'static Entry> {
     COURSE.iter().flat_map(|part| part.lessons)
+}
+
+/// Where a built-in lesson stands in its chapter, such as "Raft · Lesson 1 of 14". Its number in the whole course would tell a
+/// newcomer who starts with an overview that they have skipped many lessons.
+#[doc(hidden)]
+pub fn place_in_chapter(id: &str) -> Option<String> {
+    COURSE.iter().find_map(|chapter| {
+        let number = chapter.lessons.iter().position(|lesson| lesson.id == id)? + 1;
+        let place = tr!("Lesson {number} of {of}", number, of = chapter.lessons.len());
+        Some(format!("{} · {place}", lookup(chapter.title)))
+    })
 }
 
 /// The protocol whose challenges are the parts of this built-in lesson.
@@ -206,6 +217,16 @@ impl Outline {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_overview_is_the_first_lesson_of_its_chapter() {
+        for Overview { id, protocol, .. } in Overview::ALL {
+            let place = place_in_chapter(id).unwrap();
+            assert!(place.starts_with(&format!("{protocol} · Lesson 1 of ")), "{place}");
+        }
+        assert_eq!(place_in_chapter("quorums").unwrap(), "Foundations · Lesson 2 of 5");
+        assert_eq!(place_in_chapter("raft-challenges"), None);
+    }
 
     #[test]
     fn fifteen_lessons_are_the_core_and_each_overview_begins_its_path() {

@@ -75,8 +75,7 @@ impl Body<'_> {
 
     fn introduction(&self, about: &str) -> String {
         let lesson = self.writer.lesson;
-        let place = lesson.place.iter();
-        let place = place.map(|it| tr!("Lesson {number} of {of}", number = it.number, of = it.of));
+        let place = crate::lesson::course::place_in_chapter(&lesson.id).into_iter();
         let minutes = tr!("{minutes} minutes", minutes = lesson.minutes);
         let facts: Vec<String> =
             place.chain([minutes]).chain(lesson.papers.iter().map(|it| source_name(it))).collect();
