@@ -218,6 +218,7 @@ fn a_scorm_package_keeps_its_score_and_its_position() {
     );
     assert!(folder.join("quorarium.html").is_file(), "Share links to the offline copy");
     browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         host(page).await?;
         page.evaluate("cmi['cmi.core.lesson_location'] = 4; show('scorm/scorm.html#')").await?;
         enter(page, "iframe[src]").await?;

@@ -116,6 +116,7 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn/raft-on-disk/1").await?;
+        page.continue_until(".ask.open").await?;
         page.keys("1").await?;
         page.keys(".").await?;
         page.until("an answer", "document.querySelector('.feedback')").await?;
@@ -130,7 +131,7 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         assert_eq!(page.fingerprint().await?, changed, "what was done in the lab is lost");
         // Restarting restores the author's run, and asks again.
         page.keys("r").await?;
-        page.until("asked again", "document.querySelector('.ask.open')").await?;
+        page.continue_until(".ask.open").await?;
         let start = page.fingerprint().await?;
         page.keys("1.").await?;
         page.changed(&start, "an answer").await?;
@@ -146,7 +147,7 @@ fn an_answer_is_shown_when_its_step_was_seen() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
-        page.open("#/learn/three-answers/3").await?;
+        page.open("#/learn/three-answers/4").await?;
         page.keys("2").await?;
         let watched = "
             const done = arguments[arguments.length - 1];
@@ -248,6 +249,7 @@ fn lesson_pages_are_accessible_at_every_size() {
         }
         // Answered, with a rule opened, and in the dark.
         page.open("#/learn/raft-on-disk/1").await?;
+        page.continue_until(".ask.open").await?;
         page.keys("1..").await?;
         page.until("an answer", "document.querySelector('.feedback')").await?;
         page.find(By::Css(".narrative :is(.term, .of-rule)")).await?.click().await?;
@@ -342,6 +344,7 @@ fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
         assert_eq!(page.evaluate(STAGE).await?.json(), before.json(), "the picture has moved");
 
         page.visit("#/learn/raft-reads/2").await?;
+        page.continue_until(".goals").await?;
         page.sees(".goals", "Goal 1 of").await?;
         let start = page.fingerprint().await?;
         page.press_labeled(".acts-now button", "Crash leader A").await?;

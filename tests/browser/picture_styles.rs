@@ -20,7 +20,7 @@ const PLACES: [(&str, &str); 21] = [
     ("#/embed/zab?scenario=lecture", ".simple"),
     ("#/learn/raft-figure-8/2", ".simple"),
     ("#/learn/raft-figure-8/2?present=1", ".node"),
-    ("#/learn/linearizability/2", ".node"),
+    ("#/learn/linearizability/2?stop=3", ".client-history svg"),
     ("#/learn/multi-raft-tikv/2", ".fleet"),
     ("#/embed/learn/raft-replication/2", ".simple"),
     ("#/multi-raft?scenario=losing-a-store&k=9000000", ".fleet"),

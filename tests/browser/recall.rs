@@ -45,6 +45,7 @@ fn one_press_delivers_where_the_reader_is_the_network() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/learn/flp/4").await?;
+        page.continue_until(".goals").await?;
         let before = page.fingerprint().await?;
         let (x, y) = page.middle(".stage [data-key^=message-]").await?;
         page.pointer().move_to(x, y).click().perform().await?;

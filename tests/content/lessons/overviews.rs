@@ -3,7 +3,6 @@
 use super::{COURSE, OTHER, file, listed, source};
 use quorarium::lesson::collection::assemble;
 use quorarium::lesson::compile::read;
-use quorarium::lesson::course::is_core;
 use quorarium::lesson::overview::Kind;
 use quorarium::lesson::player::Player;
 use quorarium::lesson::prose::plain;
@@ -67,12 +66,9 @@ fn what_an_overview_cannot_show_is_an_error() {
 }
 
 #[test]
-fn the_core_lessons_are_stops_with_short_captions() {
+fn all_lessons_are_stops_with_short_captions() {
     for lesson in COURSE.lessons.iter().map(|(_, source)| &source.lesson) {
-        if lesson.overview().is_none() {
-            assert!(!is_core(&lesson.id), "{}", lesson.id);
-            continue;
-        }
+        assert!(lesson.overview().is_some(), "{}", lesson.id);
 
         let parts = &lesson.parts[..lesson.own_parts()];
         let count: usize = parts.iter().map(|part| part.numbered_stops().len()).sum();

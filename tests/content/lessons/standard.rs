@@ -1,16 +1,18 @@
 //! The lessons with captions move, let their reader act, keep one notation, and ask questions that cannot be guessed.
 
 use super::COURSE;
-use quorarium::lesson::Lesson;
+use super::wording::texts;
 use quorarium::lesson::check::{Answer, Guesses, LoneVerdicts, Overlaps, check};
-use quorarium::lesson::course::is_core;
+use quorarium::lesson::course::{Overview, is_core};
 use quorarium::lesson::passage::{Kind, Passage};
-use quorarium::lesson::player::Player;
+use quorarium::lesson::player::{Outcome, Player, Question, ShownBlock};
+use quorarium::lesson::prose::plain;
 use quorarium::lesson::reading::{Reading, Run};
+use quorarium::lesson::{Block, Lesson};
 use quorarium::scenario::picture_parts::Part;
 use quorarium::session::fleet::FleetSession;
 use quorarium::session::{Session, Simulation};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// How many percentage points a blind guess may differ from chance.
@@ -56,7 +58,7 @@ fn read_part<R: Run>(
 
 #[test]
 fn the_reader_acts_within_three_stops_and_then_at_least_at_every_fifth() {
-    assert_eq!(with_captions().count(), 31);
+    assert_eq!(with_captions().count() + Overview::ALL.len(), lessons().count());
     for lesson in with_captions() {
         let mut are_active = Vec::new();
         read(lesson, |reading, session| {
@@ -72,9 +74,65 @@ fn the_reader_acts_within_three_stops_and_then_at_least_at_every_fifth() {
     }
 }
 
+/// The words that a passage adds to its stop, without hints, the feedback on wrong choices, More and the summary.
+fn words_in_view(lesson: &Lesson, reading: &Reading) -> usize {
+    let (passage, blocks) = (reading.passage(), &lesson.parts[reading.player.part()].blocks);
+    let folded = reading.folded(&passage);
+    let in_view = |block: usize| match (&blocks[block], passage.kind) {
+        (Block::Remember(_), _) => Vec::new(),
+        // Every step of an argument has the whole list as its block.
+        (_, Kind::Item { item: 1.., .. }) => Vec::new(),
+        (Block::Do(task), _) => vec![&task.goal],
+        (Block::Slider(slider), _) => vec![&slider.values[0].reading],
+        (Block::Predict(question), Kind::Question(_)) => {
+            question.choices.iter().map(|choice| &choice.says).chain([&question.ask]).collect()
+        }
+        (Block::Predict(question), _) => {
+            let ShownBlock::Question(Question { outcome: Some(Outcome::Right(right)), .. }) =
+                reading.shown().seen()[block]
+            else {
+                panic!("the question has no answer")
+            };
+            vec![&question.ask, &question.choices[right].says, &question.choices[right].why]
+        }
+        (other, _) => texts(other),
+    };
+
+    let shown = passage.blocks().filter(|block| !folded.contains(block)).flat_map(in_view);
+    shown.map(|text| plain(text).split_whitespace().count()).sum()
+}
+
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
-fn a_lesson_draws_its_logs_in_one_way() {
+fn the_median_stop_has_at_most_60_words_and_few_have_over_120() {
+    let mut all = Vec::new();
+    for lesson in lessons() {
+        let (mut stops, mut first_move) = (Vec::new(), None);
+        read(lesson, |reading, run| {
+            let Passage { kind, opens_stop, .. } = reading.passage();
+            stops.extend(opens_stop.then_some(0));
+            *stops.last_mut().unwrap() += words_in_view(lesson, reading);
+            if matches!(kind, Kind::Goals | Kind::Slider) || reading.invitation(run).is_some() {
+                first_move.get_or_insert(stops.len());
+            }
+        });
+
+        stops.retain(|words| *words > 0);
+        stops.sort_unstable();
+        let (median, most) = (stops[stops.len() / 2], stops[stops.len() - 1]);
+        println!("{}: first move {first_move:?}, median {median}, at most {most}", lesson.id);
+        all.extend(stops);
+    }
+
+    all.sort_unstable();
+    let (median, long) = (all[all.len() / 2], all.iter().filter(|words| **words > 120).count());
+    println!("{} stops, median {median}, {long} over 120 words", all.len());
+    assert!(median <= 60 && long * 20 <= all.len());
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test --only slow"]
+fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
     const NOTATION: [Part; 4] = [Part::Logs, Part::EntryTerms, Part::Indexes, Part::Commands];
     for lesson in with_captions() {
         let mut ways = BTreeMap::new();
@@ -82,8 +140,9 @@ fn a_lesson_draws_its_logs_in_one_way() {
             // Multi-Raft draws no logs.
             let Some(session) = run.as_session() else { return };
             let player = reading.shown();
-            if !player.shows_diagram() && !player.shows_latency() {
-                let scene = player.description(session).assemble(session, session.scene()).scene;
+            let picture = player.description(session);
+            if picture.is_plain() && !player.shows_diagram() && !player.shows_latency() {
+                let scene = picture.assemble(session, session.scene()).scene;
                 let notation = NOTATION.map(|part| scene.shows(part));
 
                 // A subject replaces the logs, so it is not a second way to draw them.
@@ -99,18 +158,25 @@ fn a_lesson_draws_its_logs_in_one_way() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
+    let is_plain = |lesson: &Lesson, part: usize| {
+        if lesson.has_fleet(part) {
+            return lesson.style(part).has_plain_picture;
+        }
+        let (player, session) = Player::enter(Rc::new(lesson.clone()), part).unwrap();
+        player.description(&session).is_plain()
+    };
+
+    let mut wrong = BTreeSet::new();
     for later in lessons() {
         for (part, id) in (later.own_parts()..).zip(&later.recalls) {
             let reviewed = lessons().find(|lesson| lesson.id == *id).unwrap();
-            let plain = (0..reviewed.own_parts())
-                .filter(|part| reviewed.style(*part).has_plain_picture)
-                .count();
-
-            let (player, session) = Player::enter(Rc::new(later.clone()), part).unwrap();
-            let is_plain = player.description(&session).is_plain();
-            assert_eq!(is_plain, 2 * plain > reviewed.own_parts(), "{id}");
+            let plain = (0..reviewed.own_parts()).filter(|part| is_plain(reviewed, *part)).count();
+            if is_plain(later, part) != (2 * plain > reviewed.own_parts()) {
+                wrong.insert(id);
+            }
         }
     }
+    assert!(wrong.is_empty(), "{wrong:?}");
 }
 
 #[test]

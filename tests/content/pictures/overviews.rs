@@ -42,7 +42,7 @@ fn scaled(player: &Player, session: &Session, (width, height): (u32, u32)) -> (u
 }
 
 /// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.
-/// It takes the lessons whose ids have this ending.
+/// It takes the lessons whose ids have this ending, without the stops that have the lab's own picture, which has its own sweep.
 pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
     for (_, source) in COURSE
         .lessons
@@ -61,7 +61,10 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u
                     break;
                 }
                 let name = format!("{}/{}, stop {}", lesson.id, part + 1, index + 1);
-                look(&name, stop.kind, &player.up_to(stop.end), &session, from);
+                let shown = player.up_to(stop.end);
+                if shown.description(&session).is_plain() || shown.outlines_quorums() {
+                    look(&name, stop.kind, &shown, &session, from);
+                }
             }
         }
     }
