@@ -16,7 +16,7 @@ use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map;
 use quorarium_core::link::Source;
 use quorarium_core::live::style_sheets;
-use quorarium_core::reference_pages::ReferencePage;
+use quorarium_core::reference_pages::{REFERENCE, ReferencePage};
 use quorarium_core::render::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::plain_contents::NodeMark;
@@ -155,8 +155,9 @@ fn controls(state: &LabState) -> Html {
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
             { progress(&place) }
+            // The bar has room for only one link.
             if place.next().is_none() && !is_what_if {
-                { lecture_summary(state).map(to_summary) }{ lesson(state).map(to_lesson) }
+                { lecture_summary(state).map(to_summary).or_else(|| lesson(state).map(to_lesson)) }
             }
             if state.view_options.can_present {
                 <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
@@ -187,8 +188,12 @@ pub fn lecture_summary(state: &LabState) -> Option<&'static ReferencePage> {
     ReferencePage::named(state.run.session().protocol()).filter(|_| is_lecture)
 }
 
-pub fn to_summary(summary: &ReferencePage) -> Html {
-    html! { <a class="btn to-lesson" href={summary.address()}>{ icon(icon::BOOK) }<span>{ lookup(summary.title) }</span></a> }
+fn to_summary(summary: &ReferencePage) -> Html {
+    html! {
+        <a class="btn to-lesson" href={summary.address()}>
+            { icon(icon::BOOK) }<span>{ lookup(REFERENCE) }{ " " }<b>{ lookup(summary.title) }</b></span>
+        </a>
+    }
 }
 
 fn play_button(is_playing: bool) -> Html {

@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::view::acts::acts;
-use crate::web::lab::view::reader::{caption, lecture_summary, progress, to_summary, way_back};
+use crate::web::lab::view::reader::{caption, lecture_summary, progress, way_back};
 use crate::web::lab::view::toolbar::{back_link, origin};
 use crate::web::lab::view::what_if::undo_button;
 use crate::web::lab::view::words::rules_off_badge;
@@ -64,7 +64,9 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
                     { rules_off_badge(state) }
                 }
                 if let Some((name, address)) = origin(state) { { back_link(name, presenting(&address), None) } }
-                if is_last_slide { { lecture_summary(state).map(to_summary) } }
+                if let Some(summary) = lecture_summary(state).filter(|_| is_last_slide) {
+                    <a class="btn to-lesson" href={summary.address()}>{ lookup(summary.title) }</a>
+                }
             </>
         },
         address: audience::address(lab),
