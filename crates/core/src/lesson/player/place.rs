@@ -101,16 +101,21 @@ impl Player {
         self.invitation_in(block)
     }
 
-    /// The display name of the client whose request the reader is about to send.
-    pub(super) fn invited_client(&self, session: &Session) -> Option<String> {
+    /// The display names of the clients whose requests the reader has just sent and is about to send. The first is still idle
+    /// in the picture from which its request sets out.
+    pub(super) fn invited_clients(&self, session: &Session) -> Vec<String> {
         let unseen = self.seen.len() - usize::from(matches!(self.pending(), Pending::Moves(_)));
-        let next =
-            (unseen..self.blocks().len()).find(|block| !self.blocks()[*block].is_setting())?;
-        let (invitation, statement) = self.invitation_in(next)?;
-        match InvitedMove::new(invitation, &statement, session)?.action {
-            Move::Request { client, .. } => Some(session.display_name(&client.to_string())),
-            _ => None,
-        }
+        let played = (0..unseen).rfind(|block| matches!(self.blocks()[*block], Block::Scenario(_)));
+        let next = (unseen..self.blocks().len()).find(|block| !self.blocks()[*block].is_setting());
+
+        let client = |block: usize| {
+            let (invitation, statement) = self.invitation_in(block)?;
+            match InvitedMove::new(invitation, &statement, session)?.action {
+                Move::Request { client, .. } => Some(session.display_name(&client.to_string())),
+                _ => None,
+            }
+        };
+        played.into_iter().chain(next).filter_map(client).collect()
     }
 
     fn invitation_in(&self, block: usize) -> Option<(Invitation, Statement)> {

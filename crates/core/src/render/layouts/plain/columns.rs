@@ -1,4 +1,4 @@
-//! Arranges groups side by side, with the clients above the nodes. Each log stands below its node, or in a table below all
+//! Arranges the nodes and their groups side by side, with the clients above the nodes. Each log stands below its node, or in a table below all
 //! groups if the columns are too narrow for that.
 
 use super::obstacle::Obstacle;
@@ -11,6 +11,9 @@ use crate::render::parts::layout::{Bounds, count, outer_radius, tenths};
 
 /// The space between two groups, which a partition needs.
 const BETWEEN: i32 = 160;
+
+/// The space below many clients, in which their straight lines can be told apart.
+const CLIENT_LINES: i32 = 600;
 
 /// The most lines of a name below its node.
 const NAME_LINES_MAX: usize = 4;
@@ -72,10 +75,11 @@ pub(super) fn obstacle(plan: &Plan) -> Option<Obstacle> {
     {
         return Some(Obstacle::Name(plan.name(*node).to_string()));
     }
-    let clients =
-        plan.callers.iter().map(|caller| clients::width(plan, caller) + plan.font.size * 7);
+    // Many clients have room only for their outcomes, without their commands.
+    let status = plan.font.size * if plan.has_many_clients() { 5 } else { 7 };
+    let clients = plan.callers.iter().map(|caller| clients::width(plan, caller) + status);
     match clients.sum::<i32>() > plan.footer.width() {
-        true if plan.callers.len() > 3 => Some(Obstacle::TooManyClients),
+        true if plan.has_many_clients() => Some(Obstacle::TooManyClients),
         true => plan
             .callers
             .iter()
@@ -106,7 +110,7 @@ pub(super) fn arrange(plan: &mut Plan, top: i32) -> i32 {
         plan.entries.width + 2 * (logs::PADDING + GAP) <= pitch && !table::has_variables(plan);
 
     let above = if plan.callers.is_empty() { GAP } else { clients::height(plan) + GAP };
-    let box_top = top + above + 2 * GAP;
+    let box_top = top + above + if plan.has_many_clients() { CLIENT_LINES } else { 2 * GAP };
     let y = box_top + 2 * GAP + outer_radius(plan.radius);
     let name_top = y + outer_radius(plan.radius);
     let role_top = name_top + name_height;

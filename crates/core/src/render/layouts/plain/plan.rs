@@ -1,7 +1,7 @@
 //! The places in a plain picture, and the choice among its arrangements.
 
 use super::grid::Grid;
-use super::obstacle::Obstacle;
+use super::obstacle::{Obstacle, RING_CLIENTS_MAX};
 use super::subjects::{self, Subject};
 use super::variables::Column;
 use super::walls::Walls;
@@ -150,7 +150,7 @@ impl<'a> Plan<'a> {
         });
         plan.logs.retain(|(node, _)| *node < scene.nodes.len());
         let is_shown = |caller: &Caller| {
-            let is_invited = scene.extras.settings.invited_client.as_ref() == Some(&caller.name);
+            let is_invited = scene.extras.settings.invited_clients.contains(&caller.name);
             scene.shows(Part::Clients)
                 && (scene.shows(Part::IdleClients) || is_invited || !caller.is_idle())
         };
@@ -179,13 +179,16 @@ impl<'a> Plan<'a> {
         plan
     }
 
-    /// Chooses a ring or columns, and falls back to rows.
+    /// Chooses a ring, or columns for groups or many clients, and falls back to rows.
     fn arrange_with_logs(&mut self) {
         let has_groups = !self.contents.groups.is_empty();
         self.obstacle =
             if has_groups { columns::obstacle(self) } else { ring::arrange(self).err() };
         if !has_groups && self.obstacle.is_none() {
             return;
+        }
+        if self.obstacle == Some(Obstacle::TooManyClients) && columns::obstacle(self).is_none() {
+            self.obstacle = None;
         }
 
         // The first pass finds the height, and the second centers the picture.
@@ -259,6 +262,11 @@ impl<'a> Plan<'a> {
         self.places.truncate(self.scene.nodes.len());
         let blank = Layout::blank(self.frame, beside, self.places.len(), self.radius);
         Layout { links: self.links(), places: self.places, ..blank }
+    }
+
+    /// True if there are more clients than a ring holds. In columns, their arcs would merge with those of the servers.
+    pub fn has_many_clients(&self) -> bool {
+        self.contents.clients.len() > RING_CLIENTS_MAX
     }
 
     pub fn is_narrow(&self) -> bool {

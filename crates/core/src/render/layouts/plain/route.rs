@@ -38,6 +38,15 @@ impl Route {
                 let out = |it: Point| Point::new(it.x.0 - pull, it.y.0);
                 Route([start, out(start), out(end), end])
             }
+            Arrangement::Columns
+                if plan.has_many_clients() && ranks[0].is_some() != ranks[1].is_some() =>
+            {
+                let [client, node] = if ranks[0].is_none() { ends } else { [ends[1], ends[0]] };
+                let start = Point::new(client.middle().x.0, client.bottom - 30);
+                let route =
+                    Route::straight(start, along(node.middle(), start, node.width() / 2 + 10));
+                if ranks[0].is_none() { route } else { route.reversed() }
+            }
             Arrangement::Columns if !(are_neighbors && has_gap) => {
                 let [(start, first), (end, second)] = [0, 1].map(|side| {
                     let (y, out) = match ranks[side] {
