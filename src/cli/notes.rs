@@ -2,7 +2,7 @@
 
 use super::output::warn;
 use quorarium_core::render::description::Description;
-use quorarium_core::render::{invitation, plain};
+use quorarium_core::render::{Frame, invitation, plain, space_time};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 use quorarium_core::session::bookmark::Bookmark;
@@ -11,23 +11,38 @@ use quorarium_core::wording::plural;
 /// The width in pixels of a figure in a column of documentation.
 pub const FIGURE_WIDTH: u32 = 688;
 
-/// Prints why a plain picture has fallen back to rows, at the first stop where it has, or else at the present step.
-pub fn on_rows(name: &str, session: &mut Session, width: u32) {
+/// The height of a figure with a diagram, which has no say in what fits.
+const DIAGRAM_HEIGHT: u32 = 420;
+
+/// Prints why a plain picture has fallen back to rows, or what a diagram leaves out. It looks at the stops, and then at the
+/// present step.
+pub fn on_layout(name: &str, session: &mut Session, width: u32) {
     if !session.chooses_picture() {
         return;
     }
     let reason = |session: &Session| {
         let description = Description::of_step(session);
-        let picture = (description.kind == PictureKind::Plain)
-            .then(|| description.assemble(session, session.scene()))?;
-        plain::why_rows(&picture.scene, width)
+        match description.kind {
+            PictureKind::Plain => {
+                let scene = description.assemble(session, session.scene()).scene;
+                Some(format!(
+                    "the nodes are drawn in rows, because {}",
+                    plain::why_rows(&scene, width)?
+                ))
+            }
+            PictureKind::SpaceTime => {
+                space_time::omission(session, Frame { width, height: DIAGRAM_HEIGHT })?;
+                Some("the diagram leaves out earlier rounds: to show them, add a `note` where they end".to_string())
+            }
+            _ => None,
+        }
     };
 
     let mut steps = Vec::from_iter(session.stops().iter().map(|stop| stop.step));
     steps.retain(|step| *step <= session.last_step());
     let at_stop = steps.into_iter().find_map(|step| session.at_step(step, reason));
     if let Some(reason) = at_stop.or_else(|| reason(session)) {
-        warn(format!("{name}: note: at {width} px, the nodes are drawn in rows, because {reason}"));
+        warn(format!("{name}: note: at {width} px, {reason}"));
     }
 }
 

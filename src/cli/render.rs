@@ -214,7 +214,7 @@ fn session(arguments: &Arguments, input: &Input, limits: Limits) -> Result<Sessi
     }
     let draws_cluster = !arguments.history && arguments.space_time.is_none();
     if draws_cluster && matches!(arguments.format(), Format::Svg | Format::Png | Format::Gif) {
-        notes::on_rows(&input.name, &mut session, story::layout_width(arguments));
+        notes::on_layout(&input.name, &mut session, story::layout_width(arguments));
     }
     if let Some(step) = arguments.at {
         let last = session.last_step();

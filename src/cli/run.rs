@@ -124,7 +124,7 @@ pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), 
         0 => input.name.clone(),
         above => format!("{}:{}", input.name, above + 1),
     };
-    notes::on_rows(&place, &mut session, notes::FIGURE_WIDTH);
+    notes::on_layout(&place, &mut session, notes::FIGURE_WIDTH);
     notes::on_invitations(&place, &mut session);
     if missing.is_empty() { Ok(()) } else { Err(input.failure(1, &missing)) }
 }

@@ -47,3 +47,28 @@ fn a_figure_that_rests_beyond_its_last_stop_is_noted() {
     );
     assert!(page("raft/figure-8", 9).contains("has 8 stops"));
 }
+
+#[test]
+fn a_diagram_tells_its_reader_and_its_author_which_rounds_it_leaves_out() {
+    let first =
+        "cluster paxos proposers=2 acceptors=3\npicture space-time\npropose P1 tea\nsettle\n";
+    for (more, is_cut) in [("", false), ("propose P2 milk\nsettle\n", true)] {
+        let text = format!("{first}{more}note Tea is chosen.\n");
+        assert_eq!(notes("rounds.scenario", &text).contains("leaves out earlier rounds"), is_cut);
+
+        let (_, image, _) = quorarium(&["render", &file("rounds.scenario", &text), "--stop", "1"]);
+        assert_eq!(image.contains("Not shown: earlier rounds, begun by P1."), is_cut);
+    }
+}
+
+#[test]
+fn five_clients_stand_above_their_servers_instead_of_in_a_list() {
+    let requests = (1..=5)
+        .zip("AABDE".chars())
+        .map(|(client, server)| format!("request exists /a as c{client} to {server}\n"));
+    let text = format!(
+        "cluster zookeeper 5\npicture plain without logs\nrun 1s\n{}run 50ms\nnote Each client uses one server.\n",
+        String::from_iter(requests)
+    );
+    assert_eq!(notes("clients.scenario", &text), "");
+}

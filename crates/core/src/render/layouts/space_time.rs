@@ -14,7 +14,8 @@ mod legend;
 use crate::language::tr;
 use crate::render::parts::layout::{Bounds, tenths};
 use crate::render::parts::{key, tally};
-use crate::render::{Frame, Shape};
+use crate::render::{Form, Frame, Shape};
+use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::past::causal_past::CausalPast;
 use crate::session::showing::scene::Scene;
@@ -78,7 +79,8 @@ pub fn section(session: &Session, step: u64, width: u32, arrangement: Arrangemen
             (notable.saturating_sub(EXAMINED).max(1), step.min(notable + TRAILING))
         }
     };
-    session.space_time(from, to)
+    let is_figure = session.picture(None).kind == PictureKind::SpaceTime;
+    SpaceTime { is_figure, ..session.space_time(from, to) }
 }
 
 /// The diagram at a scene's step, with that scene's tally and highlight. If there is a causal
@@ -128,7 +130,19 @@ pub fn title(space_time: &SpaceTime) -> String {
     }
 }
 
+/// The sentence with which a figure of this size says that its earlier rounds do not fit.
+#[doc(hidden)]
+pub fn omission(session: &Session, frame: Frame) -> Option<String> {
+    let weave = section(session, session.position(), frame.width, Arrangement::Rounds);
+    let shapes = picture(&weave, &session.scene(), frame, Arrangement::Rounds, None);
+    shapes.into_iter().find_map(|shape| match shape.form {
+        Form::Text { text, .. } if shape.key == by_rounds::OMISSION => Some(text),
+        _ => None,
+    })
+}
+
 /// What both arrangements draw from.
+#[derive(Clone, Copy)]
 struct Diagram<'a> {
     weave: &'a SpaceTime,
     /// The present step.

@@ -56,6 +56,9 @@ pub struct SpaceTime {
     /// True if the cluster takes commands from clients that are not nodes.
     #[doc(hidden)]
     pub has_clients: bool,
+    /// True if an author has chosen the diagram as a figure, which then says what it leaves out.
+    #[doc(hidden)]
+    pub is_figure: bool,
 }
 
 impl SpaceTime {

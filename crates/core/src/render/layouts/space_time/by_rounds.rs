@@ -25,6 +25,9 @@ const LINE: i32 = 150;
 /// The space between the subtitles and the first lane.
 const WORD_ROOM: i32 = 240;
 
+/// The key of the sentence about the rounds that are left out.
+pub(super) const OMISSION: &str = "omission";
+
 /// A column with its labels and its position.
 struct Band<'c, 'w> {
     column: &'c Column<'w>,
@@ -40,7 +43,12 @@ pub(super) fn shapes(diagram: &Diagram, columns: &mut Vec<Column>) -> Vec<Shape>
     let room = (diagram.area.right - left).max(1);
     let least = |it| Band::new(diagram, columns, it).least_width(diagram).min(room);
     let first = first_shown(columns, &columns.iter().map(least).collect::<Vec<_>>(), room);
+    let omission = omission(diagram, &columns[..first]);
     columns.drain(..first);
+
+    // That sentence takes its line from the lanes.
+    let bottom = diagram.area.bottom - if omission.is_some() { LINE + LINE / 3 } else { 0 };
+    let diagram = &Diagram { area: Bounds { bottom, ..diagram.area }, ..*diagram };
 
     let mut bands: Vec<Band> = columns.iter().map(|it| Band::new(diagram, columns, it)).collect();
     spread(diagram, &mut bands, left, room);
@@ -62,6 +70,7 @@ pub(super) fn shapes(diagram: &Diagram, columns: &mut Vec<Column>) -> Vec<Shape>
         all.extend(band.ticks(diagram, &lanes));
     }
     all.extend(lanes.figures(diagram));
+    all.extend(omission);
 
     if bands.is_empty() {
         let at = Point::new(left, diagram.area.top + 260);
@@ -70,6 +79,35 @@ pub(super) fn shapes(diagram: &Diagram, columns: &mut Vec<Column>) -> Vec<Shape>
     }
     set_tab_stop(&mut all);
     all
+}
+
+/// The sentence below a figure that names whoever began the rounds that do not fit. A caption may be about them.
+fn omission(diagram: &Diagram, omitted: &[Column]) -> Option<Shape> {
+    if omitted.is_empty() || !diagram.weave.is_figure {
+        return None;
+    }
+
+    let mut names: Vec<&str> = Vec::new();
+    for exchange in omitted.chunk_by(|one, next| one.exchange == next.exchange) {
+        let name = sender(diagram, &exchange[0]);
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+
+    let named = tr!("Not shown: earlier rounds, begun by {names}.", names = names.join(", "));
+    let fits = Font::LABEL.width(&named) <= diagram.area.width();
+    let words = if fits { named } else { tr!("Not shown: earlier rounds.").to_string() };
+    let at = Point::new(diagram.area.left, diagram.area.bottom - LINE / 5);
+    Some(Shape::text(OMISSION, "lab2", at, Anchor::Start, words))
+}
+
+/// The name of the node or the client that sent a column's first message.
+fn sender<'a>(diagram: &Diagram<'a>, column: &Column<'a>) -> &'a str {
+    match &column.broadcasts[0].first().from {
+        MessageEnd::Node(node) => &diagram.weave.names[*node],
+        MessageEnd::Client(name) => name,
+    }
 }
 
 /// The position of the first column that is drawn. Exchanges are shown whole if one of them fits.
@@ -177,13 +215,9 @@ impl<'c, 'w> Band<'c, 'w> {
     /// The lines of its subtitle. There are none if it needs more than two.
     fn subtitle(&self, diagram: &Diagram) -> Vec<String> {
         let first = self.column.broadcasts[0].first();
-        let sender = match &first.from {
-            MessageEnd::Node(node) => &diagram.weave.names[*node],
-            MessageEnd::Client(name) => name,
-        };
         let index = Some(first.wording.index).filter(|it| *it > 0);
         let facts = [
-            ("sender", Value::Word(sender.clone())),
+            ("sender", Value::Word(sender(diagram, self.column).to_string())),
             ("index", Value::Word(index.map_or("?".to_string(), |it| it.to_string()))),
         ];
 
