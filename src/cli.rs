@@ -72,6 +72,8 @@ enum Command {
     Open(serve::Open),
     /// Write a small copy of the web app, to publish with a site that has embeds.
     EmbedFolder(embed_folder::Arguments),
+    /// Write a still of each figure in your own pages, which readers see until they click. Exit code 0: success; 1: a figure has an error; 2: invalid input.
+    Stills(figures::stills::Arguments),
     /// Run scenarios or judge typed histories, and check their expectations. Exit code 0: all passed; 1: a scenario failed; 2: a file is invalid or unreadable; 3: a history is too hard to decide.
     Run(run::Arguments),
     /// Run a comparison of protocols and print the differences. Exit code 0: success; 2: the comparison is invalid or cannot be run.
@@ -193,6 +195,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Serve(arguments) => serve::serve(&arguments, limits),
         Command::Open(arguments) => serve::open(&arguments, limits),
         Command::EmbedFolder(arguments) => embed_folder::write(&arguments),
+        Command::Stills(arguments) => figures::stills::write(&arguments, limits),
         Command::Run(arguments) => Ok(run::run(&arguments, limits)),
         Command::Compare { file, strict } => print(compare::report(&file, limits, strict)?),
         Command::Measure(arguments) => measure::run(&arguments, limits),

@@ -13,9 +13,62 @@
   // Seconds until an embed that does not answer is said to be missing.
   const PATIENCE = 30;
 
+  /**
+   * The value of `stills` in the script's address or of its attribute, or null if the site has not asked for stills.
+   * @returns {string | null}
+   */
+  const stillsSetting = () => {
+    const tags = [...document.querySelectorAll('script[src*="embed.js"]')];
+    return tags.map(tag => tag.dataset.stills ?? new URL(tag.src).searchParams.get('stills')).find(value => value !== null) ?? null;
+  };
+
+  // The attributes that change a still, and the width below which a figure is laid out for a phone.
+  const DRAWN = ['step', 'stop', 'view', 'controls', 'panels', 'lang'];
+  const NARROW = 480;
+
+  /**
+   * The name that `quorarium stills` gives the still of a figure. It is the FNV-1a hash of the figure's words and options.
+   * @param {Element} stage
+   * @param {string} text
+   * @returns {string}
+   */
+  const stillName = (stage, text) => {
+    const lines = text.split('\n').map(line => line.split(/[ \t\r]/).filter(Boolean).join(' ')).filter(Boolean);
+    const bytes = new TextEncoder().encode([...lines, ...DRAWN.map(name => stage.getAttribute(name) ?? '')].join('\n'));
+    const hash = bytes.reduce((hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n), 0xcbf29ce484222325n);
+    return `${hash.toString(16).padStart(16, '0')}.still`;
+  };
+
+  /**
+   * @typedef {object} Still
+   * @property {string} caption
+   * @property {number | null} step The position at which the live figure has to open.
+   * @property {SVGSVGElement[]} pictures One for a column of text, and one for a phone.
+   * @property {CSSStyleSheet} dark The colors of the dark theme.
+   */
+
+  /**
+   * Reads a packed still, and fails if it is none.
+   * @param {Response | Promise<Response>} response
+   * @returns {Promise<Still>}
+   */
+  const readStill = async response => {
+    const json = (await response).body.pipeThrough(new DecompressionStream('deflate-raw'));
+    const { still, caption, step, pictures } = await new Response(json).json();
+    if (still !== 1) throw Error('This still has an unknown version.');
+
+    // The site decides when a still is dark, and a strict policy would reject a style element.
+    const STYLE = /<style>(?:@media[^{]*\{(.*?)\})?<\/style>/s;
+    const dark = new CSSStyleSheet();
+    dark.replaceSync(`@media screen {${pictures.map(text => text.match(STYLE)?.[1] ?? '').join('')}}`);
+    const parsed = pictures.map(text => new DOMParser().parseFromString(text.replace(STYLE, ''), 'image/svg+xml').documentElement);
+    return { caption, step, pictures: parsed, dark };
+  };
+
   // A sheet, since a strict policy of the host refuses style attributes. The fallback and the frame share a cell. The
   // outline is never drawn: its colour is that of the host's text, in red, green and blue however the host wrote it.
-  // A fallback wraps whatever the host's styles say, because a long line would widen the whole page on a phone.
+  // A fallback wraps whatever the host's styles say, because a long line would widen the whole page on a phone. A still
+  // downloads no font, so whichever one it gets is scaled to about the width of Inter.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; margin-block: 1em }
@@ -27,6 +80,28 @@
     ::slotted(*) { max-width: 100% }
     iframe { visibility: hidden }
     .live iframe { visibility: visible }
+    :is(.asking, .pictured) slot, .live figure { visibility: hidden }
+    .pictured slot, .live figure button { display: none }
+    .pictured iframe { height: 0; min-height: 100% }
+    figure {
+      grid-area: 1/1; position: relative; isolation: isolate; box-sizing: border-box; margin: 0; padding-bottom: 76px; overflow: hidden;
+      border: 1px solid #8884; border-radius: 12px; cursor: pointer; letter-spacing: normal; text-transform: none;
+    }
+    svg { display: block; width: 100%; max-height: 100%; overflow: visible; font-size-adjust: ch-width .6 }
+    svg > .paper { transform: scale(20); transform-origin: center }
+    figure button {
+      position: absolute; inset: auto auto 16px 12px; height: 44px; padding: 0 18px; border: 0; border-radius: 10px;
+      background: #0e1320; color: #fff; font: 600 15px Inter, system-ui, sans-serif; cursor: inherit; outline-offset: 2px;
+    }
+    figure.dark button { background: #f0f3f8; color: #0e1320 }
+    figure[aria-busy] { cursor: progress }
+    @media print {
+      figure { padding: 0 }
+      svg { height: auto; max-height: 80vh }
+      :not(.live) > figure { height: auto !important }
+      figure button, .live.still figure { display: none }
+      .still slot { visibility: visible }
+    }
     @media print { :host { break-inside: avoid } .still slot { display: block } :is(.still, div:not(.live)) iframe { display: none } }
   `);
 
@@ -63,6 +138,7 @@
     static #looks = new MutationObserver(Stage.#follow);
     static #near = new IntersectionObserver(
       seen => seen.forEach(it => it.isIntersecting && it.target.#open()), { rootMargin: '300px' });
+    static #sizes = new ResizeObserver(entries => requestAnimationFrame(() => entries.forEach(entry => entry.target.#fitStill())));
     static {
       matchMedia('(prefers-color-scheme: dark)').addEventListener('change', Stage.#follow);
       document.addEventListener('transitionend', Stage.#follow);
@@ -75,6 +151,8 @@
     #home;
     #origin;
     #isReady;
+    /** @type {Still & { figure: HTMLElement } | undefined} What the reader sees until they click. It keeps its room afterward. */
+    #still;
     // The error of an embed that waits for its reader to press Retry.
     #problem;
     #timer;
@@ -124,10 +202,13 @@
     attributeChangedCallback(name, before, value) {
       const frame = this.#frame;
       if (!Stage.#all.has(this)) return;
+      // The still that the mdBook plugin has put into the element shows the figure as it was written.
+      if (before !== value && !['theme', 'label'].includes(name)) delete this.dataset.still;
       if (frame && name === 'theme') this.#paint();
       else if (frame && name === 'label') this.#entitle();
       else if (frame && name === 'step' && value) {
         if (frame.src) this.#send({ type: 'seek', step: /^\d+$/.test(value) ? +value : value });
+        else if (before !== value) this.#load();
       } else if (before !== value) this.#load();
     }
 
@@ -163,14 +244,80 @@
       frame.height = this.height ?? 420;
       this.#entitle();
       this.#box.replaceChildren(slot, frame);
-      Stage.#near.observe(this);
       if (frame.loading === 'eager') this.#open();
+      else this.#awaitReader(frame);
+    }
+
+    /**
+     * Shows the figure's still if it has one, and otherwise opens the figure once the reader comes near.
+     * @param {HTMLIFrameElement} frame
+     */
+    async #awaitReader(frame) {
+      const packed = this.layout === 'slide' ? undefined : this.#packedStill();
+      this.#box.classList.toggle('asking', !!packed);
+      const still = packed && await readStill(packed).catch(() => undefined);
+
+      // The figure may have changed meanwhile, or a method may have opened it.
+      if (frame !== this.#frame) return;
+      this.#box.classList.remove('asking');
+      if (frame.src) return;
+      if (still) keepingTarget(() => this.#showStill(still));
+      else Stage.#near.observe(this);
+    }
+
+    /** @returns {Response | Promise<Response> | undefined} */
+    #packedStill() {
+      if (this.dataset.still) {
+        const bytes = atob(this.dataset.still.replaceAll('-', '+').replaceAll('_', '/'));
+        return new Response(Uint8Array.from(bytes, byte => byte.charCodeAt(0)));
+      }
+
+      const folder = stillsSetting();
+      const text = this.#text ?? this.scenario;
+      if (folder === null || !text) return;
+      const address = `${folder.includes('/') ? folder.replace(/\/$/, '') : new URL('stills', this.#home)}/${stillName(this, text)}`;
+      return fetch(address, { cache: 'no-cache' });
+    }
+
+    /** @param {Still} still */
+    #showStill(still) {
+      const figure = document.createElement('figure');
+      const button = document.createElement('button');
+      button.textContent = 'Explore this figure';
+      figure.append(button);
+      figure.onclick = () => {
+        figure.ariaBusy = true;
+        button.textContent = 'Loading…';
+        this.#open();
+      };
+      // These keys go through the live figure.
+      figure.onkeydown = ({ key }) => { if (key === 'ArrowRight' || key === 'ArrowLeft') figure.click(); };
+      still.pictures.forEach(picture => Object.assign(picture, { role: 'img', ariaLabel: still.caption }));
+
+      this.#still = { ...still, figure };
+      this.shadowRoot.adoptedStyleSheets = [sheet, still.dark];
+      this.#box.prepend(figure);
+      this.#box.classList.add('pictured');
+      if (this.height) figure.style.height = `${this.height}px`;
+      this.#fitStill();
+      this.#paint();
+      Stage.#sizes.observe(this);
+    }
+
+    // Chooses the still's picture by the room that there is. An element in a closed tab has none yet.
+    #fitStill() {
+      const picture = this.#still?.pictures[(this.clientWidth || innerWidth) < NARROW ? 1 : 0];
+      if (!picture || picture.parentNode === this.#still.figure) return;
+      this.#still.pictures.forEach(other => other.remove());
+      this.#still.figure.prepend(picture);
     }
 
     #unload() {
       this.#box.className = '';
       this.#box.replaceChildren();
-      this.#frame = this.#step = this.#isReady = this.#problem = this.#opening = undefined;
+      Stage.#near.unobserve(this);
+      Stage.#sizes.unobserve(this);
+      this.#still = this.#frame = this.#step = this.#isReady = this.#problem = this.#opening = undefined;
       this.#queue = [];
       this.#fragments.splice(0).forEach(it => it.remove());
       this.#fail('The embed was reloaded or removed.');
@@ -182,9 +329,10 @@
       if (this.#frame?.src !== '') return;
       this.#theme = this.#wanted();
       let what = this.#text ? 'text' : this.scenario || `learn/${this.lesson}`;
-      const { step, stop, view, controls, faults, panels, layout } = this;
+      const { stop, view, controls, faults, panels, layout } = this;
+      const step = this.step ?? this.#still?.step ?? null;
       // A deck goes through a story from its first stop.
-      const said = { k: step, stop: layout === 'slide' ? null : stop, v: view, controls, faults, panels, layout, theme: this.#theme, fit: this.height ? null : 'content' };
+      const said = { k: step, stop: layout === 'slide' ? null : stop, v: view, controls, faults, panels, layout, theme: this.#theme, fit: this.height || this.#still ? null : 'content' };
       for (const key in said) {
         if (said[key] !== null) what += `${what.includes('?') ? '&' : '?'}${key}=${encodeURIComponent(said[key])}`;
       }
@@ -194,11 +342,15 @@
         const says = document.createElement('p');
         const retry = document.createElement('button');
         retry.textContent = 'Retry';
-        retry.onclick = () => this.#load();
+        retry.onclick = () => {
+          this.#load();
+          this.#open();
+        };
         says.setAttribute('role', 'alert');
         says.append("Couldn't load this embed. ", retry);
         this.#box.append(says);
-        this.#box.className = 'lost';
+        this.#box.classList.add('lost');
+        if (this.#still) this.#still.figure.lastChild.hidden = true;
         this.#fail(message);
         this.#emit({ type: 'error', message });
       }, PATIENCE * 1000);
@@ -227,6 +379,7 @@
     }
 
     #paint() {
+      if (this.#still) this.#still.dark.disabled = !this.#still.figure.classList.toggle('dark', this.#wanted() === 'dark');
       if (this.#frame?.src && this.#theme !== this.#wanted()) {
         this.#send({ type: 'theme', theme: this.#theme = this.#wanted() });
       }
@@ -271,7 +424,12 @@
 
     // Gives the deck its fragments, and moves it along while the lecturer uses the embed's own controls.
     #leadDeck({ cue, cues }) {
+      // The step of an only stop is not known until the embed is ready.
+      if (cues === 1 && !this.#isReady) return this.state().then(() => this.#leadDeck({ cue, cues }), () => {});
       if (this.#opening?.cues !== cues) {
+        // A story with one stop would never move, so a deck starts it before that stop.
+        const isPlayed = cues === 1 && this.#step > 0 && !this.hasAttribute('step') && this.closest('.reveal');
+        if (isPlayed) this.#goTo(--cue);
         this.#opening = { cue, cues };
         const watch = new MutationObserver(() => this.#followDeck());
         this.#fragments.forEach(it => it.remove());
@@ -286,7 +444,12 @@
 
     #followDeck() {
       const cue = this.#opening.cue + this.#fragments.filter(it => it.matches('.visible')).length;
-      if (cue !== this.#cue) this.#send({ type: 'cue', cue: this.#cue = cue });
+      if (cue !== this.#cue) this.#goTo(this.#cue = cue);
+    }
+
+    /** @param {number} cue Its index, or -1 for the start of the run. */
+    #goTo(cue) {
+      this.#send(cue < 0 ? { type: 'seek', step: 0 } : { type: 'cue', cue });
     }
 
     #wake({ title, retry, message }) {
@@ -296,7 +459,11 @@
       this.#problem = retry && message;
       if (retry) this.#fail(message);
       // On paper a still is better than a frame, which may be cut or not loaded.
-      keepingTarget(() => this.#box.className = this.querySelector('img') ? 'live still' : 'live');
+      const hadFocus = this.#still?.figure.ariaBusy && [this, document.body].includes(document.activeElement);
+      keepingTarget(() => this.#box.className = `live${this.querySelector('img') ? ' still' : ''}${this.#still ? ' pictured' : ''}`);
+      // A reader who has asked for the figure goes on to use it.
+      if (hadFocus) this.#frame.focus({ preventScroll: true });
+      this.#still?.figure.removeAttribute('aria-busy');
       this.#queue.splice(0).forEach(message => this.#send(message));
     }
 
@@ -394,9 +561,17 @@
     }
   };
 
+  // VitePress and Docusaurus first compare the page with their own copy, and must not find a figure in it. They get this long.
+  const HYDRATION_MS = 3000;
+
+  /** @returns {boolean} */
+  const isHydrating = () => document.documentElement.dataset.hasHydrated === 'false'
+    || ('__VP_HASH_MAP__' in window && !document.getElementById('app')?.__vue_app__);
+
   // Many sites replace their content without loading a new page.
   const watchBlocks = () => {
-    if (!document.querySelector('script[src*="embed.js?blocks"], script[src*="embed.js"][data-blocks]')) return;
+    if (!document.querySelector('script[src*="embed.js?blocks"], script[src*="embed.js"][data-blocks]') && stillsSetting() === null) return;
+    if (isHydrating() && performance.now() < HYDRATION_MS) return setTimeout(watchBlocks, 20);
     showBlocks();
     new MutationObserver(showBlocks).observe(document, { childList: true, subtree: true, characterData: true });
   };

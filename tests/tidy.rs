@@ -30,7 +30,7 @@ const LAYERS: Layers = &[
     &["chunks.rs", "compare", "exercise", "experiment", "find", "handout", "practice", "trace"],
     &["lesson", "link", "assist", "start_cluster.rs", "reference_pages.rs"],
     &["summaries"],
-    &["ask", "reference.rs", "static_pages"],
+    &["ask", "figure_stills", "reference.rs", "static_pages"],
     &["web", "cli", "class_list", "api", "deprecated", "main.rs", "lib.rs"],
 ];
 

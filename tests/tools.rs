@@ -5,6 +5,7 @@ mod class_lists;
 mod cli;
 mod deprecated;
 mod embed_folder;
+mod figure_stills;
 mod figures;
 mod handouts;
 mod input;

@@ -3,6 +3,7 @@
 //! It leaves out the static pages, the early pictures and the offline copy. What the program downloads later is stored in
 //! compressed packs, which `unpack.js` reads.
 
+use super::figures::stills;
 use super::output::{save, save_with_folder, say};
 use super::serve::offline;
 use super::serve::page::{self, Files};
@@ -12,7 +13,7 @@ use std::path::{Component, Path, PathBuf};
 use std::{fs, io};
 
 /// Lists the files that were written, so that the next version replaces those and no others.
-const LIST: &str = "quorarium-files.txt";
+pub const LIST: &str = "quorarium-files.txt";
 const LIST_HEADER: &str = "quorarium embed-folder 1\n";
 
 /// The files that no embed needs, by the start of their paths.
@@ -38,7 +39,18 @@ pub fn write(Arguments { out, page }: &Arguments) -> Result<u8, Failure> {
     let failed = |error| Failure::of_path(out, error);
     let earlier = earlier_files(out).map_err(failed)?;
     let files = shrunk(page::load(page.as_deref())?).map_err(failed)?;
+    let is_same = |(name, bytes): (&String, &Vec<u8>)| {
+        fs::read(out.join(name)).is_ok_and(|old| old == *bytes)
+    };
+    let is_upgrade = !files.iter().all(is_same);
     replace(out, &earlier, &files)?;
+
+    // Another version may draw the same figure differently.
+    if is_upgrade && stills::remove_except(&out.join(stills::FOLDER), &[])? > 0 {
+        say(
+            "The stills were for the previous version, and have been deleted: run `quorarium stills` again.",
+        );
+    }
 
     let kilobytes = files.values().map(Vec::len).sum::<usize>() / 1_000;
     say(format!("wrote {} files ({kilobytes} KB) to {}", files.len() + 1, out.display()));

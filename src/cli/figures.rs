@@ -1,7 +1,8 @@
-//! Checks the figures in an author's own pages, for `quorarium check`.
+//! Finds and checks the figures in an author's own pages, for `quorarium check` and `quorarium stills`.
 
 mod find;
 mod options;
+pub mod stills;
 
 use super::input::{Input, Limits, built_in};
 use super::output::say;
@@ -29,19 +30,29 @@ const EXTENSIONS: [&str; 7] = ["md", "mdx", "qmd", "markdown", "rst", "html", "h
 
 /// Checks pages and folders of pages, and returns the exit code. The result is `None` if the paths have lessons, or no figures.
 pub fn check(paths: &[PathBuf], limits: Limits, strict: Strict) -> Option<u8> {
-    let listed = paths.iter().map(|path| folder::files(path).ok().filter(|_| path.exists()));
-    let mut files = listed.collect::<Option<Vec<_>>>()?.concat();
-    files.retain(|file| {
-        file.extension()
-            .is_some_and(|it| EXTENSIONS.iter().any(|known| it.eq_ignore_ascii_case(known)))
-    });
-    let pages: Vec<_> = files.iter().map(|file| Input::read(file, limits.file_size())).collect();
-
+    let pages = pages(paths, limits).ok()?;
     let texts = || pages.iter().flatten().map(|page| &*page.text);
     if texts().any(is_lesson) || texts().all(|text| find::figures(text).is_empty()) {
         return None;
     }
+
+    stills::note_missing(paths, pages.iter().flatten());
     pages.into_iter().map(|page| exit_code(page.map(|it| check_page(&it, limits, strict)))).max()
+}
+
+/// Reads the pages among these paths and below them.
+fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>>, Failure> {
+    let mut files = Vec::new();
+    for path in paths {
+        let listed = path.metadata().and_then(|_| folder::files(path));
+        files.extend(listed.map_err(|error| Failure::of_path(path, error))?);
+    }
+
+    files.retain(|file| {
+        file.extension()
+            .is_some_and(|it| EXTENSIONS.iter().any(|known| it.eq_ignore_ascii_case(known)))
+    });
+    Ok(files.iter().map(|file| Input::read(file, limits.file_size())).collect())
 }
 
 /// A page for Hugo or Zola may have the same kind of front matter, but not with a lesson's keys.
@@ -64,7 +75,7 @@ fn check_page(page: &Input, limits: Limits, strict: Strict) -> u8 {
 
 fn check_figure(
     page: &Input,
-    Figure { line, text, is_name }: &Figure,
+    Figure { line, text, is_name, .. }: &Figure,
     limits: Limits,
     strict: Strict,
 ) -> Result<(), Failure> {
@@ -75,6 +86,9 @@ fn check_figure(
     note_resting_stop(page, *line, text);
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
+        if query.get("s").is_some() {
+            return check_encoded(page, *line, &query, limits, strict);
+        }
         let is_built_in = query.get("course").or(query.get("file")).is_none();
         let problem = name_problem(path).or_else(|| rule_problem(path, &query));
         return problem.filter(|_| is_built_in).map_or(Ok(()), |it| Err(wrong(&it)));
@@ -85,16 +99,46 @@ fn check_figure(
 
     // With these blank lines, an error has the number of its line in the page.
     let input = Input { name: page.name.clone(), text: "\n".repeat(line - 1) + text };
+    if parse(text).is_ok_and(|it| figure::page_of(&it).is_none() && it.protocols().is_empty()) {
+        return Err(wrong(
+            "this figure has no cluster: start it with a line such as `cluster raft 3`",
+        ));
+    }
+    check_scenario(&input, limits, strict)
+}
+
+/// Checks the scenario in an address. Its lines are not the page's, so an error gives both places.
+fn check_encoded(
+    page: &Input,
+    line: usize,
+    query: &Query,
+    limits: Limits,
+    strict: Strict,
+) -> Result<(), Failure> {
+    let Some(text) = encoded_text(query) else {
+        let message = "this figure's address is damaged: copy its code from the studio again";
+        return Err(page.failure(1, &[Diagnostic::of_line(line as u32, message)]));
+    };
+    check_scenario(
+        &Input { name: format!("{}:{line}: encoded scenario", page.name), text },
+        limits,
+        strict,
+    )
+}
+
+/// The scenario in the parameter `s`.
+fn encoded_text(query: &Query) -> Option<String> {
+    Link::parse(query.get("s")?.text()).0.unpacked()
+}
+
+fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
     match parse(&input.text) {
-        Ok(it) if it.is_comparison() => compare::open(&input, strict).map(drop),
+        Ok(it) if it.is_comparison() => compare::open(input, strict).map(drop),
         Ok(it) if it.is_experiment() => {
             Experiment::open(&input.text).map(drop).map_err(|it| input.failure(1, &[it]))
         }
-        Ok(it) if it.protocols().is_empty() => {
-            Err(wrong("this figure has no cluster: start it with a line such as `cluster raft 3`"))
-        }
         Ok(it) if !it.is_fleet() && it.section.is_none() => {
-            run::check_story(&input, limits, strict)?;
+            run::check_story(input, limits, strict)?;
 
             // The page runs fewer steps than the command line does.
             let opened = open_with_capacity(&input.text, LAB_STEPS_MAX)
@@ -104,7 +148,7 @@ fn check_figure(
                 .first()
                 .map_or(Ok(()), |it| Err(input.failure(1, std::slice::from_ref(it))))
         }
-        _ => run::check_story(&input, limits, strict),
+        _ => run::check_story(input, limits, strict),
     }
 }
 

@@ -7,7 +7,7 @@ use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::wording::plural;
 
 /// The flag of every command that reads scenarios.
-#[derive(clap::Args, Clone, Copy)]
+#[derive(clap::Args, Clone, Copy, Default)]
 pub struct Strict {
     /// Treat warnings as errors, such as a warning about a check that can never fail.
     #[arg(long)]

@@ -60,6 +60,7 @@ mod every_page;
 mod experiments;
 mod fault_table;
 mod faults;
+mod figure_stills;
 mod find;
 mod first_screen;
 mod fleet;

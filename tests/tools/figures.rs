@@ -1,7 +1,10 @@
 //! `quorarium check` finds the errors in the figures of an author's pages.
 
 use crate::support::program::{folder, quorarium, written};
+use quorarium::link::Link;
 use quorarium::web::embed::options::{Controls, Panel, Theme};
+use quorarium::web::embed::snippets::{Content, Snippet, Tool};
+use quorarium::web::embed::spec::Spec;
 
 const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
 
@@ -106,4 +109,36 @@ fn every_value_that_an_embed_takes_passes_in_a_block() {
     written(&site, "page.md", format!("```quorarium\n{}raft/figure-8\n```\n", options.concat()));
     let (code, _, errors) = quorarium(&["check", "--strict", site.to_str().unwrap()]);
     assert_eq!(code, Some(0), "{errors}");
+}
+
+#[test]
+fn an_encoded_figure_is_played_in_every_form_that_the_studio_has_written() {
+    let site = folder("figures-encoded");
+    let content = Content { title: "Figure", ..Content::default() };
+    let tools = [
+        Tool::Html,
+        Tool::Iframe,
+        Tool::MdBook,
+        Tool::Docusaurus,
+        Tool::MkDocs,
+        Tool::VitePress,
+        Tool::Sphinx,
+        Tool::Hugo,
+        Tool::Reveal,
+    ];
+    for tool in tools {
+        for (node, expected) in [("A", "1 figure: all checks passed"), ("Z", "encoded scenario:2:")]
+        {
+            let query = Link::packed(&format!("cluster raft 3\ncrash {node}\n")).print();
+            let spec = Spec::parse("raft", &format!("{query}&f=0000000000000000")).0;
+            written(&site, "page.md", Snippet::new(tool, &spec, "/q/", content).lines);
+
+            let (code, report, errors) = quorarium(&["check", site.to_str().unwrap()]);
+            assert!((report + &errors).contains(expected), "{tool:?}: {errors}");
+            assert_eq!(code, Some(i32::from(node == "Z")));
+        }
+    }
+
+    written(&site, "page.md", "<quorarium-stage scenario=\"raft?s=1abcd\"></quorarium-stage>");
+    assert!(quorarium(&["check", site.to_str().unwrap()]).2.contains("address is damaged"));
 }

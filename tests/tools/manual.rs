@@ -84,6 +84,8 @@ fn run(step: &Step, folder: &Path) {
         Step::Run { line, code, output } => {
             let programs = Path::new(PROGRAM).parent().unwrap().display();
             let path = format!("{programs}:{}", env::var("PATH").unwrap());
+            // Without the stand-in, this command would build the whole web app.
+            let line = &line.replace("embed-folder", "embed-folder --page site");
             let mut shell = Command::new("sh");
             shell.args(["-c", line]).current_dir(folder).env("PATH", path).env("TMPDIR", folder);
             if line.contains("go test") {

@@ -90,6 +90,21 @@ fn a_refused_export_gives_advice_and_leaves_no_file() {
 }
 
 #[test]
+fn a_story_with_one_stop_plays_its_run() {
+    let frames = |text: &str| {
+        let session = open_scenario(text).unwrap().session;
+        let mut images = Images::of_story(session, "main", Look::default()).unwrap();
+        let mut animation = Animation::new(&mut images, 0..1).unwrap();
+        while animation.draw_next_stop() {}
+        animation.frames().len()
+    };
+
+    let text = "cluster raft 3\npicture plain\ntimeout A\nsettle\nnote A leads.\n";
+    assert!(frames(text) > 20);
+    assert_eq!(frames(&format!("{text}crash A\nnote A is down.\n")), 1);
+}
+
+#[test]
 fn the_zone_example_moves_and_is_a_small_file() {
     let session = open_scenario(&manual_figures()[0]).unwrap().session;
     let mut images = Images::of_story(session, "main", Look::default()).unwrap();

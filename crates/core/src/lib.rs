@@ -25,6 +25,9 @@ mod deprecated;
 #[doc(hidden)]
 pub mod exercise;
 pub mod experiment;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod figure_stills;
 pub mod find;
 #[doc(hidden)]
 pub mod handout;

@@ -82,6 +82,15 @@ impl Link {
         Link { source: Some(Source::Packed(bytes)), ..Link::default() }
     }
 
+    /// The scenario that the link carries, read without a browser.
+    #[cfg(not(target_arch = "wasm32"))]
+    #[doc(hidden)]
+    pub fn unpacked(&self) -> Option<String> {
+        let Some(Source::Packed(bytes)) = &self.source else { return None };
+        String::from_utf8(miniz_oxide::inflate::decompress_to_vec_with_limit(bytes, TEXT_MAX).ok()?)
+            .ok()
+    }
+
     /// Reads the part after the `?`. Unknown and malformed parameters are left out, and listed in sentences.
     pub fn parse(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = (Link::default(), Vec::new());

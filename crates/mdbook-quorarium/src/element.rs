@@ -7,7 +7,8 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use quorarium_core::link::Kind;
+use quorarium_core::language::ENGLISH;
+use quorarium_core::link::{Kind, to_base64url};
 use quorarium_core::text::escaped;
 use std::fmt::Write;
 
@@ -23,7 +24,11 @@ pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
         .attributes()
         .filter(|(name, _)| has_view || *name != "view")
         .map(|(name, value)| (name, value.to_string()));
-    for (name, value) in step.into_iter().chain([label]).chain(settings) {
+    // A still has English words, so a figure in another language loads by itself.
+    let is_english = block.settings.attribute("lang").is_none_or(|tag| tag == ENGLISH);
+    let stand_in = moment.stand_in.as_ref().filter(|_| is_english);
+    let stand_in = stand_in.map(|still| ("data-still", to_base64url(&still.packed())));
+    for (name, value) in step.into_iter().chain([label]).chain(settings).chain(stand_in) {
         let _ = write!(attributes, " {name}=\"{}\"", on_one_line(&value));
     }
     let still = match &moment.twin {

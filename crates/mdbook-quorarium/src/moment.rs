@@ -6,6 +6,7 @@ use crate::settings::{Settings, Still};
 use miniz_oxide::deflate::compress_to_vec;
 use quorarium_core::catalog;
 use quorarium_core::catalog::find_protocol;
+use quorarium_core::figure_stills;
 use quorarium_core::lesson::course;
 use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
 use quorarium_core::presets;
@@ -31,6 +32,8 @@ pub struct Moment {
     pub address: String,
     /// The still that readers see without the embed.
     pub twin: Twin,
+    /// The still that the element shows until its reader clicks, if the book asks for that.
+    pub stand_in: Option<figure_stills::Still>,
     /// A problem that does not stop the build.
     pub warning: Option<String>,
 }
@@ -117,11 +120,19 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
         Twin::Diagram(diagram) => mermaid::size_warning(&session, diagram, "from="),
         _ => None,
     };
+    let title = still::heading(&session).to_string();
+    let has_caption = block.settings.attribute("panels").is_none_or(|it| it.contains("caption"));
+    let view = link.view.unwrap_or(View::Stage);
+    let stand_in = match block.settings.waits_for_click {
+        true => figure_stills::Still::of_lab(session, None, view, has_caption),
+        false => None,
+    };
     Ok(Moment {
         kind: Kind::Lab,
+        stand_in,
         attribute: ("scenario", named),
         step: Some(step),
-        title: still::heading(&session).to_string(),
+        title,
         address: format!("#/lab/{protocol}?{query}"),
         twin,
         warning,
@@ -171,6 +182,7 @@ fn lesson(name: &str) -> Result<Moment, String> {
         title: title.to_string(),
         address: format!("#/learn/{name}"),
         twin: Twin::Nothing,
+        stand_in: None,
         warning: None,
     })
 }

@@ -14,6 +14,8 @@ const WIDTH: u32 = 750;
 pub struct Settings {
     /// The format of the still.
     pub still: Still,
+    /// True if the live figure is downloaded only when the reader clicks its still.
+    pub waits_for_click: bool,
     /// The width of a picture, in pixels.
     width: Option<u32>,
     /// The attributes that are passed to the element unchanged, in the order of [`ATTRIBUTES`].
@@ -64,7 +66,7 @@ impl Settings {
     /// The names of all settings.
     pub fn names() -> Vec<&'static str> {
         let names = ATTRIBUTES.iter().map(|(name, _)| *name);
-        ["still", "width"].into_iter().chain(names).collect()
+        ["still", "stills", "width"].into_iter().chain(names).collect()
     }
 
     /// Applies a setting, or returns false if there is no setting with this name. The error lists the allowed values.
@@ -74,6 +76,10 @@ impl Settings {
                 let names = STILLS.map(|(name, _)| name);
                 let found = STILLS.iter().find(|(name, _)| *name == value);
                 self.still = found.ok_or_else(|| unknown("still", value, &names))?.1;
+            }
+            "stills" => {
+                let wrong = |_| format!("stills must be true or false, not \"{value}\"");
+                self.waits_for_click = value.parse().map_err(wrong)?;
             }
             "width" => {
                 let pixels = value.parse::<u32>().ok();

@@ -321,3 +321,20 @@ fn a_diagram_too_long_for_mermaid_builds_with_a_warning() {
     assert!(output.status.success(), "{warning}");
     assert!(warning.contains("one.md:3: warning: ") && warning.contains("Use from="), "{warning}");
 }
+
+#[test]
+fn a_book_that_asks_for_stills_has_one_in_each_figure() {
+    let chapter = "```quorarium scenario=raft/figure-8\n```\n\n```quorarium scenario=compare/lost-leader\n```\n\n\
+        ```quorarium scenario=raft/figure-8 stills=false\n```\n\n```quorarium lesson=quorums/1\n```\n";
+    let has_stills = |name, toml: &str| {
+        let html = built(name, toml, chapter).unwrap();
+        let elements = html.split("<quorarium-stage").skip(1);
+        Vec::from_iter(elements.map(|element| attribute(element, "data-still").is_some()))
+    };
+
+    assert_eq!(
+        has_stills("with-stills", &format!("{PAGE}stills = true\n")),
+        [true, true, false, false]
+    );
+    assert_eq!(has_stills("without-stills", PAGE), [false; 4]);
+}

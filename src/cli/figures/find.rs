@@ -3,7 +3,10 @@
 //! A CommonMark parser would miss the blocks that MkDocs indents in tabs and notes, so this reads the page line by line.
 
 const LANGUAGE: &str = "quorarium";
-const ELEMENT: &str = "<quorarium-stage";
+
+/// How the element begins in HTML, in Vue, and as the shortcode for Hugo.
+const ELEMENTS: [&str; 3] =
+    ["<quorarium-stage", "<component is=\"quorarium-stage\"", "{{< quorarium "];
 
 /// A scenario, or the name of one.
 #[derive(Debug, PartialEq, Eq)]
@@ -13,6 +16,8 @@ pub struct Figure {
     pub text: String,
     /// True if the text is the value of a `scenario` attribute.
     pub is_name: bool,
+    /// The tag of its element. A block has none, and sets its options in its text instead.
+    pub tag: Option<String>,
 }
 
 impl Figure {
@@ -23,20 +28,30 @@ impl Figure {
             lines.iter().filter(|it| !it.trim().is_empty()).map(|it| indent(it)).min().unwrap_or(0);
         let text =
             lines[blank..].iter().flat_map(|it| [it.get(margin..).unwrap_or_default(), "\n"]);
-        Figure { line: index + blank + 1, text: text.collect(), is_name: false }
+        Figure { line: index + blank + 1, text: text.collect(), is_name: false, tag: None }
     }
 
     /// The figure that a `scenario=` or `lesson=` in a tag or a fence names. A template's placeholder is not a name.
     fn named(index: usize, attributes: &str) -> Option<Figure> {
-        let value = |name| {
-            attributes
-                .split_whitespace()
-                .find_map(|it| Some(it.strip_prefix(name)?.trim_matches(['"', '\'', '/'])))
-        };
-        let lesson = || value("lesson=").map(|it| format!("learn/{it}"));
-        let text = value("scenario=").map(str::to_string).or_else(lesson)?;
-        (!text.contains('{')).then_some(Figure { line: index + 1, text, is_name: true })
+        let lesson = || attribute(attributes, "lesson").map(|it| format!("learn/{it}"));
+        let text = attribute(attributes, "scenario").or_else(lesson)?;
+        (!text.contains('{')).then_some(Figure { line: index + 1, text, is_name: true, tag: None })
     }
+
+    /// The value of an option such as `stop`, as the page reads it.
+    pub fn option(&self, name: &str) -> Option<String> {
+        match &self.tag {
+            Some(tag) => attribute(tag, name),
+            None => super::options::value(&self.text, name).map(str::to_string),
+        }
+    }
+}
+
+/// The value of an attribute that has no spaces in it.
+fn attribute(tag: &str, name: &str) -> Option<String> {
+    let value =
+        tag.split_whitespace().find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
+    Some(html_escape::decode_html_entities(value.trim_matches(['"', '\'', '/'])).into_owned())
 }
 
 /// The number of lines that a block takes, and its figures.
@@ -144,9 +159,21 @@ fn elements(index: usize, lines: &[&str]) -> Option<Block> {
         starts.map(|(at, _)| lines.join("\n").split_off(at))
     };
 
-    let stages = starting_with(ELEMENT).filter_map(|rest| element(index, &rest));
+    let stages =
+        ELEMENTS.into_iter().flat_map(starting_with).filter_map(|rest| element(index, &rest));
+    let frames = starting_with("<iframe").filter_map(|rest| frame(index, &rest));
     let blocks = starting_with("<pre").filter_map(|rest| preformatted(index, &rest, false));
-    Some((1, stages.chain(blocks).collect()))
+    Some((1, stages.chain(frames).chain(blocks).collect()))
+}
+
+/// An iframe whose address carries a scenario.
+fn frame(index: usize, rest_of_page: &str) -> Option<Figure> {
+    let address = attribute(rest_of_page.split('>').next()?, "src")?;
+    let (_, name) = address.split_once("#/embed/").filter(|(_, name)| name.contains("s=1"))?;
+
+    // An iframe never waits for a click.
+    let tag = Some("loading=eager".to_string());
+    Some(Figure { line: index + 1, text: name.to_string(), is_name: true, tag })
 }
 
 /// A block of code in HTML. One that a highlighter has marked up is left out, because its source is another file.
@@ -180,7 +207,8 @@ fn classes(tags: &str) -> impl Iterator<Item = &str> {
 
 fn element(index: usize, rest_of_page: &str) -> Option<Figure> {
     let markup = rest_of_page.split("</quorarium-stage").next()?;
-    Figure::named(index, markup.split('>').next()?).or_else(|| {
+    let tag = markup.split('>').next()?;
+    let figure = Figure::named(index, tag).or_else(|| {
         let Some((_, tag)) = markup.split_once("text/plain") else {
             let (before, block) = markup.split_at(markup.find("<pre")?);
             return preformatted(index + before.matches('\n').count(), block, true);
@@ -189,7 +217,8 @@ fn element(index: usize, rest_of_page: &str) -> Option<Figure> {
         let (text, _) = rest.split_once("</script")?;
         let above = markup[..markup.len() - rest.len()].matches('\n').count();
         Some(Figure::written(index + above, &Vec::from_iter(text.lines())))
-    })
+    });
+    Some(Figure { tag: Some(tag.to_string()), ..figure? })
 }
 
 #[cfg(test)]
@@ -212,8 +241,12 @@ mod tests {
             "\n<pre>\n<code class=\"wide language-quorarium\">\ncluster raft 3\n</code></pre>",
             "\n\n\n<pre>ls</pre><pre class=quorarium>cluster&#32;raft 3</pre>",
         ] {
-            let figure = Figure { line: 4, text: "cluster raft 3\n".to_string(), is_name: false };
-            assert_eq!(figures(page), [figure], "{page}");
+            let found = figures(page).into_iter().map(|it| (it.line, it.text, it.is_name));
+            assert_eq!(
+                Vec::from_iter(found),
+                [(4, "cluster raft 3\n".to_string(), false)],
+                "{page}"
+            );
         }
     }
 

@@ -28,6 +28,13 @@ pub fn resting_stop(text: &str) -> Option<(usize, usize)> {
     })
 }
 
+/// The value of an option. As on the page, the last line that sets it counts.
+pub fn value<'t>(text: &'t str, name: &str) -> Option<&'t str> {
+    let mut options =
+        text.lines().filter_map(|line| name_and_value(line.trim().strip_prefix(OPTION)?));
+    options.rfind(|(known, _)| *known == name).map(|(_, value)| value)
+}
+
 fn name_and_value(option: &str) -> Option<(&str, &str)> {
     let (name, value) = option.split_once([':', '='])?;
     Some((name.trim(), value.trim().trim_matches('"')))

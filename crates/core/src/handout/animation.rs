@@ -28,11 +28,16 @@ pub struct Animation<'i> {
     book: FlipBook,
 }
 
+/// The stops whose way is played. An animation opens at its first stop, unless the story has no other and so would never move.
+fn played(images: &Images, stops: &Range<usize>) -> Range<usize> {
+    stops.start + usize::from(images.entries.len() > 1)..stops.end
+}
+
 impl<'i> Animation<'i> {
     /// Prepares the images with these indexes, unless they would play for too long.
     pub fn new(images: &'i mut Images, stops: Range<usize>) -> Result<Animation<'i>, String> {
         let mut moving_ms = 0;
-        for index in stops.clone().skip(1) {
+        for index in played(images, &stops) {
             images.seek(index);
             moving_ms += skipped_in_story(&images.session, images.entries[index].start).1;
         }
@@ -70,7 +75,7 @@ impl<'i> Animation<'i> {
         }
         self.next += 1;
 
-        if index > self.stops.start {
+        if played(self.images, &self.stops).contains(&index) {
             self.play_to(index);
         }
         let hold = reading_ms(&self.images.entries[index].caption).next_multiple_of(FRAME_MS);

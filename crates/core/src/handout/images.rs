@@ -13,7 +13,7 @@ use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg::Canvas;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::message::Flights;
-use crate::render::stills::flow::{HEADLINE, MARGIN, TITLE, TextStyle, paragraph_start};
+use crate::render::stills::flow::{HEADLINE, MARGIN, SMALL, TITLE, TextStyle, paragraph_start};
 use crate::render::stills::still;
 use crate::render::{Form, Frame, Point, Shape, px};
 use crate::scenario::drawing::PictureKind;
@@ -28,6 +28,14 @@ const SLIDE_WIDTH: u32 = 1_280;
 /// The size that the full picture and the space-time diagram need.
 const FULL: Frame = Frame { width: 960, height: 420 };
 
+/// The heights that `reader.css` gives an embed's title, and its title and caption together.
+const EMBED_TITLE: i32 = 32;
+const EMBED_TOP: u32 = 104;
+
+/// The least width at which an embed's caption has large type, and the most lines that it then takes.
+const EMBED_LARGE_FROM: u32 = 560;
+const EMBED_LARGE_LINES: usize = 2;
+
 /// How the images look.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -35,13 +43,21 @@ pub struct Look {
     pub has_caption: bool,
     /// True for the proportions 16:9, which the picture is enlarged to fill.
     pub is_slide: bool,
+    /// True for the layout of an embed, which has the title above the caption.
+    pub is_embedded: bool,
     pub width: Option<u32>,
     pub theme: Theme,
 }
 
 impl Default for Look {
     fn default() -> Look {
-        Look { has_caption: true, is_slide: false, width: None, theme: Theme::Auto }
+        Look {
+            has_caption: true,
+            is_slide: false,
+            is_embedded: false,
+            width: None,
+            theme: Theme::Auto,
+        }
     }
 }
 
@@ -102,7 +118,7 @@ impl Images {
 
         let look = self.look;
         let width = look.width.unwrap_or(if look.is_slide { SLIDE_WIDTH } else { still::COLUMN });
-        let mut below = MARGIN as u32 / 2;
+        let mut below = if look.is_embedded { 0 } else { MARGIN as u32 / 2 };
         for index in 0..self.entries.len() {
             self.seek(index);
             let narrowest = if look.is_slide { still::COLUMN } else { width };
@@ -169,18 +185,32 @@ impl Images {
         }
     }
 
-    fn caption_style(width: u32) -> TextStyle {
-        if width > still::COLUMN { HEADLINE } else { TITLE }
+    fn caption_style(&self, width: u32) -> TextStyle {
+        let is_large = match self.look.is_embedded {
+            true => {
+                width >= EMBED_LARGE_FROM && self.most_lines(HEADLINE, width) <= EMBED_LARGE_LINES
+            }
+            false => width > still::COLUMN,
+        };
+        if is_large { HEADLINE } else { TITLE }
+    }
+
+    fn most_lines(&self, style: TextStyle, width: u32) -> usize {
+        let lines = |entry: &Entry| style.lines(&entry.caption, width as i32 - 2 * MARGIN).len();
+        self.entries.iter().map(lines).max().unwrap_or(0)
     }
 
     fn caption_height(&self, width: u32) -> u32 {
-        let style = Images::caption_style(width);
-        let captions = if self.look.has_caption { &self.entries[..] } else { &[] };
-        let lines = captions
-            .iter()
-            .map(|it| style.lines(&it.caption, width as i32 - 2 * MARGIN).len())
-            .max();
-        MARGIN as u32 + lines.unwrap_or(0) as u32 * (style.2 as u32 + 4)
+        if !self.look.has_caption {
+            return MARGIN as u32;
+        }
+
+        let style = self.caption_style(width);
+        let lines = self.most_lines(style, width) as u32 * (style.2 as u32 + 4);
+        match self.look.is_embedded {
+            true => EMBED_TOP.max(EMBED_TITLE as u32 + lines),
+            false => MARGIN as u32 + lines,
+        }
     }
 
     /// The name of each image, such as `5` or `5-answer`, and its caption.
@@ -254,9 +284,11 @@ impl Images {
         tr!("An animation. {captions}", captions)
     }
 
-    pub(super) fn seek(&mut self, index: usize) {
+    /// Moves the run to an image's step.
+    pub(crate) fn seek(&mut self, index: usize) -> &Session {
         let place = &self.entries[index].place;
         self.session.perform(&place.statement()).expect("a stop is a step of its own run");
+        &self.session
     }
 
     fn go_to(&mut self, index: usize) -> Assembled {
@@ -272,7 +304,7 @@ impl Images {
         let entry = &self.entries[index];
         self.draw(
             &picture,
-            (Images::caption_style(self.stage.width), &entry.caption),
+            (self.caption_style(self.stage.width), &entry.caption),
             entry.kind == Kind::Question,
             &Trip::at_rest(&picture.scene, now),
             now,
@@ -293,17 +325,8 @@ impl Images {
         let paper = Form::rect(width as i32 * 10, height as i32 * 10, 0);
         let mut all = vec![Shape::new("", "paper", Point::default(), paper)];
 
-        let TextStyle(class, _, line) = style;
-        let rows = 1..=(self.top as i32 - MARGIN) / line;
-        let (start, anchor) = paragraph_start(text, width as i32 - 2 * MARGIN);
-        for (row, text) in rows.zip(style.lines(text, width as i32 - 2 * MARGIN)) {
-            all.push(Shape::text(
-                "",
-                class,
-                Point { x: px(MARGIN + start), y: px(MARGIN / 2 + row * line) },
-                anchor,
-                text,
-            ));
+        if self.look.has_caption {
+            all.extend(self.words(style, text));
         }
 
         // Each shape gets a group of its own, so that an animation repeats only the shapes that change.
@@ -336,6 +359,29 @@ impl Images {
                 shapes.into_iter().filter_map(Shape::inert).collect(),
             ));
         }
+        all
+    }
+
+    /// The caption, and in an embed the title above it.
+    fn words(&self, style: TextStyle, text: &str) -> Vec<Shape> {
+        let room = self.canvas.frame.width as i32 - 2 * MARGIN;
+        let line = |TextStyle(class, ..), whole: &str, y: i32, line: String| {
+            let (start, anchor) = paragraph_start(whole, room);
+            Shape::text("", class, Point { x: px(MARGIN + start), y: px(y) }, anchor, line)
+        };
+
+        let mut lines = style.lines(text, room);
+        let (mut all, mut top) = (Vec::new(), MARGIN / 2);
+        lines.truncate(((self.top as i32 - MARGIN) / style.2) as usize);
+        if self.look.is_embedded {
+            let title = still::heading(&self.session);
+            let first = SMALL.lines(title, room).into_iter().next();
+            all.extend(first.map(|first| line(SMALL, title, EMBED_TITLE - MARGIN / 2, first)));
+            top = (EMBED_TITLE + self.top as i32 - style.2 * lines.len() as i32 - MARGIN) / 2;
+        }
+
+        let rows = (1..).zip(lines);
+        all.extend(rows.map(|(row, words)| line(style, text, top + row * style.2, words)));
         all
     }
 

@@ -86,6 +86,11 @@ impl<'s> Place<'s> {
         self.cues.get(self.passed?).filter(|_| self.is_at_cue)
     }
 
+    /// True if the run stands at a cue, or before the first one.
+    pub fn is_at_rest(&self) -> bool {
+        self.is_at_cue || (self.passed.is_none() && !self.is_replaying)
+    }
+
     /// The index of the cue that Next leads to.
     pub fn next(&self) -> Option<usize> {
         Some(self.passed.map_or(0, |it| it + 1)).filter(|it| *it < self.cues.len())

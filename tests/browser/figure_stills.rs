@@ -1,0 +1,118 @@
+//! A site that shows stills, and downloads a figure's program only when its reader asks for that.
+
+use std::fs;
+
+use base64::prelude::*;
+use thirtyfour::prelude::*;
+
+use crate::embed_folder::SITE;
+use crate::harness::Browser;
+use crate::page::Page;
+use crate::site;
+
+const STORY: &str = "#| stop: last\ncluster raft 3\npicture plain\nnote Über 1 &lt; 2.\ntimeout A\nsettle\nnote A has won.";
+
+/// The most that a page with two figures may download from us before a click, even from a host that compresses nothing.
+const BYTES_MAX: u64 = 25_000;
+
+fn inside(index: usize, selector: &str) -> String {
+    format!(
+        "document.querySelectorAll('quorarium-stage')[{index}]?.shadowRoot.querySelector('{selector}')"
+    )
+}
+
+/// Writes the stills of one body, and then opens a page with another.
+fn on_page(
+    name: &str,
+    [drawn, shown]: [&str; 2],
+    test: impl AsyncFnOnce(&Page) -> WebDriverResult<()>,
+) {
+    let Some(browser) = Browser::open() else { return };
+    let (file, stills) = (format!("{name}.html"), format!("stills-{name}"));
+    let head = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><title>Notes</title><link rel=icon href=data:,>\
+        <script src='q/embed.js?stills=./{stills}'></script><body>\n"
+    );
+    fs::write(SITE.join(&file), format!("{head}{drawn}")).unwrap();
+    site::quorarium(&SITE, &["stills", &file, "--out", &stills]);
+    fs::write(SITE.join(&file), format!("{head}{shown}")).unwrap();
+
+    browser.run(async |page| {
+        page.goto(site::served(SITE.clone(), "/docs/") + &file).await?;
+        test(page).await
+    });
+}
+
+#[test]
+fn a_still_is_light_follows_the_theme_and_comes_alive_in_its_place() {
+    let body = format!(
+        "<pre class=quorarium>{STORY}</pre>\n<quorarium-stage scenario=raft/figure-8></quorarium-stage>"
+    );
+    on_page("two", [&body, &body], async |page| {
+        let picture = inside(0, "svg");
+        page.until(
+            "both stills",
+            &format!("{picture}?.ariaLabel === 'A has won.' && {}", inside(1, "svg")),
+        )
+        .await?;
+        let sizes = "performance.getEntriesByType('resource').reduce((sum, it) => sum + it.decodedBodySize, 0)";
+        let bytes: u64 = page.evaluate(&format!("return {sizes}")).await?.convert()?;
+        assert!(bytes <= BYTES_MAX, "{bytes}");
+
+        let paper = format!("getComputedStyle({}).fill", inside(0, ".paper"));
+        assert!(page.is_true(&format!("{paper} === 'rgb(255, 255, 255)'")).await?);
+        page.evaluate("document.body.style.color = 'white'").await?;
+        page.until("the dark theme", &format!("{paper} !== 'rgb(255, 255, 255)'")).await?;
+        page.viewport(390, 844).await?;
+        page.until("the phone's picture", &format!("{picture}.viewBox.baseVal.width === 360"))
+            .await?;
+
+        let height = "return document.body.offsetHeight";
+        let before: u64 = page.evaluate(height).await?.convert()?;
+        page.keys(Key::Tab + Key::Enter).await?;
+        let headline = format!(
+            "{}?.contentDocument.querySelector('.headline')?.textContent",
+            inside(0, ".live iframe")
+        );
+        page.until("the live figure", &format!("{headline} === 'A has won.'")).await?;
+        page.keys(Key::Left + "").await?;
+        page.until("the previous stop", &format!("{headline}.includes('1 < 2')")).await?;
+        assert_eq!(page.evaluate(height).await?.convert::<u64>()?, before);
+
+        assert!(page.is_true(&format!("!{}.src", inside(1, "iframe"))).await?);
+        page.evaluate("document.querySelectorAll('quorarium-stage')[1].state()").await?;
+        page.until("the figure that was asked", &inside(1, ".live")).await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn an_edited_figure_is_live_instead_of_outdated() {
+    let block = |text: &str| format!("<pre class=quorarium>{text}</pre>");
+    on_page("edited", [&block(STORY), &block(&STORY.replace("has won", "leads"))], async |page| {
+        let headline = format!(
+            "{}?.contentDocument.querySelector('.headline')?.textContent",
+            inside(0, ".live iframe")
+        );
+        page.until(
+            "the new figure",
+            &format!("{headline} === 'A leads.' && !{}", inside(0, "svg")),
+        )
+        .await?;
+        assert!(page.console_errors().await?.iter().all(|error| error.contains(".still")));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_still_of_version_1_keeps_opening_and_a_damaged_one_is_ignored() {
+    let frozen = BASE64_URL_SAFE_NO_PAD.encode(include_bytes!("../data/frozen/figure-1.still"));
+    let element = |still: &str| {
+        format!("<quorarium-stage scenario=raft/figure-8 data-still={still}></quorarium-stage>")
+    };
+    on_page("frozen", ["", &(element(&frozen[..40]) + &element(&frozen))], async |page| {
+        let caption = format!("{}?.ariaLabel", inside(1, "svg"));
+        page.until("both figures", &format!("{} && {caption} === 'A has won.'", inside(0, ".live")))
+            .await
+    });
+}
