@@ -12,6 +12,7 @@ mod custom;
 mod descriptions;
 mod dials;
 mod drawing;
+mod figure_form;
 mod find;
 mod history;
 mod holding;

@@ -269,64 +269,71 @@ fn the_fields_of_the_picture_name_and_group_a_node() {
     });
 }
 
+fn field(label: &str) -> By {
+    By::XPath(format!("//label[span='{label}']/input"))
+}
+
+fn in_preview(selector: &str, text: &str) -> String {
+    format!("{FRAME}?.contentDocument.querySelector('{selector}')?.textContent.includes('{text}')")
+}
+
 #[test]
-fn a_crash_in_the_preview_ends_up_in_a_readable_block() {
+fn a_failover_in_the_preview_ends_up_in_a_readable_block() {
     let Some(browser) = Browser::open() else { return };
-    let field = |label: &str| By::XPath(format!("//label[span='{label}']/input"));
-    let shows = |text: &str| {
-        format!(
-            "{FRAME}.contentDocument.querySelector('.plain-stage')?.textContent.includes('{text}')"
+    browser.run(async |page| {
+        page.viewport(1366, 768).await?;
+        page.open("#/studio").await?;
+        page.until("the first example", &in_preview(".story-headline", "has survived")).await?;
+        page.find(By::XPath("//option[.='New cluster']")).await?.click().await?;
+        page.until("a leader", &in_preview(".story-headline", "has elected a leader")).await?;
+
+        for (button, caption) in [("Write", "x←1"), ("Crash", "leader crashes"), ("Write", "x←2")]
+        {
+            page.wait_for_preview().await?;
+            page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
+            page.press_labeled(".acts-now button", button).await?;
+            page.enter_default_frame().await?;
+            page.until(caption, &in_preview(".story-headline", caption)).await?;
+        }
+        page.replace_text("[data-draft='Caption of stop 4']", "Writes go on.\t").await?;
+        page.until("the caption", &in_preview(".story-headline", "Writes go on.")).await?;
+
+        page.press_labeled(".snippets .seg button", "VitePress").await?;
+        page.sees(".lines pre", "```quorarium\n#| stop: last\ncluster raft 3\n").await?;
+        page.sees(".lines pre", "crash leader\nrun until leader != none\n").await?;
+        page.sees(".lines pre", "request x=2\nsettle\nnote Writes go on.\n```").await?;
+
+        page.press_button("Remove stop 2").await?;
+        page.until("three stops", &in_preview(".stop-count", "3 of 3")).await?;
+        page.press_labeled(".choices a", "Open the story editor").await?;
+        page.until(
+            "the stops in the editor",
+            "document.querySelectorAll('.story .stop-note').length === 3",
         )
-    };
+        .await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_rejected_text_stays_at_its_field_and_survives_a_reload() {
+    let Some(browser) = Browser::open() else { return };
+    let is_kept = "(it => it?.value === 'eu-central-1 (Frankfurt)' && it.dataset.draft === 'Group of A'
+        && it.parentElement.nextElementSibling.matches('.problem'))(document.querySelector('[aria-invalid=true]'))";
     browser.run(async |page| {
         page.viewport(1366, 650).await?;
-        page.open("#/studio").await?;
-        page.query(By::Css("option[value=etcd]")).first().await?.click().await?;
-        page.sees(".lines pre", "picture plain").await?;
-        page.find(By::XPath("//label[starts-with(span, 'Nodes')]//option[.='3']"))
+        page.open("#/studio/etcd").await?;
+        page.query(field("Group of A"))
+            .first()
             .await?
-            .click()
+            .send_keys("eu-central-1 (Frankfurt)\tsecond\t")
             .await?;
-        page.sees(".lines pre", "cluster etcd 3").await?;
-        page.find(field("Group of C")).await?.send_keys("Dublin\t").await?;
-        page.until("the group", &shows("Dublin")).await?;
-        page.find(field("Name of c2")).await?.click().await?;
-        let top = format!("{FRAME}.getBoundingClientRect().top");
-        assert!(page.is_true(&format!("scrollY > 0 && {top} > 0 && {top} < 100")).await?);
+        page.until("the error", is_kept).await?;
+        page.sees(".lines pre", "name B=\"second\"").await?;
 
-        page.wait_for_preview().await?;
-        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
-        page.press_labeled(".acts-now button", "Crash").await?;
-        page.enter_default_frame().await?;
-        page.sees(".lines pre", "crash A").await?;
-
-        // A change to the form reloads the preview, which must still have the crash.
-        page.find(field("Caption")).await?.send_keys("A is down.\t").await?;
-        let caption = format!(
-            "{FRAME}.contentDocument.querySelector('.story-headline')?.textContent === 'A is down.'"
-        );
-        page.until("the caption", &format!("{caption} && {}", shows("crashed"))).await?;
-
-        page.press_labeled(".snippets .seg button", "MkDocs").await?;
-        page.sees(".lines pre", "```quorarium\n#| stop: last\ncluster etcd 3\n").await?;
-        page.sees(".lines pre", "crash A\nnote A is down.\n```").await?;
-
-        // With a caption, an action is a what-if, and the way back must not undo it.
-        page.wait_for_preview().await?;
-        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
-        page.show_lab_controls().await?;
-        page.press_labeled(".acts-now button", "Heal").await?;
-        page.enter_default_frame().await?;
-        page.sees(".lines pre", "restart A").await?;
-        page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
-        page.press_button("Back to the story").await?;
-        page.enter_default_frame().await?;
-        page.until("the new end", &format!("{caption} && !{}", shows("crashed"))).await?;
-        page.sees(".lines pre", "restart A").await?;
-
-        page.press_labeled(".choices a", "Open the story editor").await?;
-        let stop = "document.querySelector('.story .stop-note')";
-        page.until("the stop in the editor", &format!("{stop}?.value === 'A is down.'")).await?;
+        page.refresh().await?;
+        page.until("the error after a reload", is_kept).await?;
+        page.until("the other field", &in_preview(".plain-stage", "second")).await?;
         page.assert_no_console_errors().await
     });
 }

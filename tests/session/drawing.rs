@@ -6,9 +6,7 @@ use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
 use quorarium::language::{fill_in, in_english};
 use quorarium::presets;
 use quorarium::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
-use quorarium::scenario::picture_parts::Part;
 use quorarium::session::open::open_scenario;
-use quorarium::session::picture_form::{PictureForm, current_run};
 
 #[test]
 fn each_error_names_its_line_and_an_accepted_form() {
@@ -100,88 +98,5 @@ fn the_statements_change_no_step_of_a_built_in_scenario() {
         let drawn = open(&text);
         assert!(drawn.has_run_of(&session), "{}", preset.name);
         assert_eq!(drawn.fingerprint(), session.fingerprint(), "{}", preset.name);
-    }
-}
-
-#[test]
-fn the_form_rewrites_only_the_lines_of_its_fields() {
-    let story = "note One.\ntimeout A # Go\nnote Two.\npicture full\n";
-    let text = format!("cluster raft 3\ngroup West C\nname c7=Ann\n{story}");
-    let mut form = PictureForm::read(&text, &open(&text)).unwrap();
-    form.choice.parts.set(Part::Clients, false);
-    form.choice.parts.set(Part::Terms, true);
-    form.rows[1].name = "the first".to_string();
-    form.rows[1].group = Some("West".to_string());
-
-    let setup = "picture plain with terms without clients\nname A=\"the first\"\nname c7=\"Ann\"\ngroup \"West\" C A";
-    assert_eq!(form.write(), Ok(format!("cluster raft 3\n{setup}\n{story}")));
-    form.rows[2].name = "the first".to_string();
-    assert!(form.write().unwrap_err().starts_with("A is already called"));
-}
-
-fn form_of(text: &str) -> PictureForm {
-    PictureForm::read(text, &open(text)).unwrap()
-}
-
-#[test]
-fn the_form_has_a_caption_and_a_size_unless_they_would_ruin_the_run() {
-    for (text, caption, size) in [
-        ("cluster raft 3", Some(""), Some(3)),
-        ("cluster raft 3\nstep 2\nnote Done.\n\n", Some("Done."), Some(3)),
-        ("cluster raft 3 # Mine", None, None),
-        ("cluster raft 3\nexpect leader = none", None, None),
-        ("cluster raft 3\nstep 2\nbranch other at 1", None, None),
-        ("cluster raft S1 S2 S3", Some(""), None),
-        ("cluster raft 3\nnote Early.\nstep 2", None, None),
-        ("cluster raft 3\nnote One.\nstep 2\nnote Two.", None, None),
-    ] {
-        let form = form_of(text);
-        assert_eq!((form.caption.as_deref(), form.size()), (caption, size), "{text}");
-    }
-}
-
-#[test]
-fn every_offered_size_starts_a_new_run_that_keeps_the_remaining_names() {
-    let mut form =
-        form_of("cluster raft 5\nset machine etcd\nname A=one E=five\ncrash E\nnote Down.");
-    form.resize(3).unwrap();
-    let expected = "cluster raft 3\npicture plain\nname A=\"one\"\nset machine etcd\nnote Down.\n";
-    assert_eq!(form.write().as_deref(), Ok(expected));
-
-    for entry in quorarium::catalog::entries() {
-        let fresh = form_of(&quorarium::session::reader::fresh_text(entry.name, 7, &[]));
-        assert!(fresh.sizes.contains(&fresh.size().unwrap()), "{}", entry.name);
-        for size in &fresh.sizes {
-            let mut form = fresh.clone();
-            let written = form.resize(*size).and_then(|()| form.write());
-            assert!(written.is_ok(), "{} {size}: {written:?}", entry.name);
-        }
-    }
-}
-
-#[test]
-fn a_run_from_the_preview_gets_the_fields_of_the_form() {
-    let text = "cluster etcd 3\nname A=one\ngroup West A\ntimeout A\nsettle\nnote A zone fails.\n";
-    let mut form = form_of(text);
-    let mut preview = open(&format!("{text}branch other at 3\ncrash A\nrun 1s\n"));
-    let end = preview.fingerprint();
-    preview.seek(1);
-
-    form.replace_run(&current_run(&preview.to_whole_scenario()).unwrap()).unwrap();
-    let written = form.write().unwrap();
-
-    assert_eq!(open(&written).fingerprint(), end);
-    assert!(written.ends_with("note A zone fails.\n") && !written.contains("branch"), "{written}");
-    for once in ["note ", "name ", "group "] {
-        assert_eq!(written.matches(once).count(), 1, "{written}");
-    }
-}
-
-#[test]
-fn a_caption_is_kept_as_it_was_typed() {
-    for caption in ["Zone #1 fails", "\"Quoted\" & <b>", "a; b", "分区"] {
-        let mut form = form_of("cluster raft 3");
-        form.caption = Some(caption.to_string());
-        assert_eq!(form_of(&form.write().unwrap()).caption.as_deref(), Some(caption));
     }
 }

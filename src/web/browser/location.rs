@@ -85,3 +85,11 @@ pub fn set_address(address: &str, is_new: bool) {
         }
     };
 }
+
+/// The first parameter of the studio's preview while that records its author's actions.
+pub(crate) const RECORDED: &str = "?recorded";
+
+/// True in such a preview.
+pub(crate) fn is_recorded() -> bool {
+    window().location().search().is_ok_and(|search| search.starts_with(RECORDED))
+}

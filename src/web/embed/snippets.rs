@@ -2,6 +2,8 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 mod as_text;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod recipes;
 
 use super::spec::{Size, Spec};
 use quorarium_core::find::undecided::Undecided;
@@ -134,9 +136,7 @@ impl Snippet {
             Tool::Hugo => (tr!("Paste this into a Markdown page."), shortcode(spec, &fallback)),
             Tool::Jupyter => (tr!("Paste this into a code cell."), jupyter(spec, page)),
             Tool::Reveal => (
-                tr!(
-                    "Paste this into your deck as a new slide. The deck's own keys go through a story's stops. For any other run, click the embed to give it the keys, and press Escape to return them."
-                ),
+                deck_instruction(),
                 format!(
                     "<section>\n{tag}\n{DECK}\n{}\n</section>",
                     on_slide(spec, &fallback.html())
@@ -184,16 +184,24 @@ fn element(spec: &Spec, inside: &str) -> String {
     format!("<quorarium-stage{}>{inside}</quorarium-stage>", written(spec, escaped))
 }
 
-/// The element for a slide of reveal.js, which is 700 pixels high by default.
-fn on_slide(spec: &Spec, inside: &str) -> String {
+fn deck_instruction() -> &'static str {
+    tr!(
+        "Paste this into your deck as a new slide. The deck's own keys go through a story's stops. For any other run, click the embed to give it the keys, and press Escape to return them."
+    )
+}
+
+/// The choice for a slide of reveal.js, which is 700 pixels high by default.
+fn for_slide(spec: &Spec) -> Spec {
     let mut spec =
         Spec { size: Size { height: spec.size.height.or(Some(660)), ..spec.size }, ..spec.clone() };
     // A deck goes through a story from its first stop.
     spec.set_parameter(RestingStop::PARAMETER, None);
-    format!(
-        "<quorarium-stage{} layout=\"slide\">{inside}</quorarium-stage>",
-        written(&spec, escaped)
-    )
+    spec
+}
+
+fn on_slide(spec: &Spec, inside: &str) -> String {
+    let attributes = written(&for_slide(spec), escaped);
+    format!("<quorarium-stage{attributes} layout=\"slide\">{inside}</quorarium-stage>")
 }
 
 /// The URL of the same content outside an embed.
@@ -207,7 +215,7 @@ fn book_setup(folder: &str) -> (&'static str, String) {
         tr!(
             "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:"
         ),
-        format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
+        format!("[preprocessor.quorarium]\npage = \"{folder}/\"\nstills = true"),
     )
 }
 

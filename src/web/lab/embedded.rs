@@ -8,6 +8,7 @@ use super::view::acts::acts;
 use super::view::toolbar::{back_link, origin};
 use super::view::words;
 use crate::web::action::UiAction;
+use crate::web::browser::location;
 use crate::web::embed::options::{Controls, Panel};
 use crate::web::embed::{mailbox, parent};
 use crate::web::keys::Key;
@@ -17,6 +18,7 @@ use crate::web::widgets::shell::lost;
 use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::View;
 use quorarium_core::render::layout::Beside;
+use serde::Serialize;
 use yew::prelude::*;
 
 /// Draws the embedded lab of a protocol.
@@ -33,6 +35,7 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
             }
             page.lab.appearance.emphasis.is_on_slide =
                 remote.page.embedding().is_some_and(|it| it.is_on_slide());
+            page.lab.state.hands_on.for_studio = location::is_recorded().then(Vec::new);
             Box::new(EmbeddedLab { page, reported: None })
         }
         Err(problem) => {
@@ -40,6 +43,14 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
             bare(lost(&problem))
         }
     })
+}
+
+/// The message that tells the studio what its author has done, and at which cue.
+#[derive(Serialize)]
+struct Action {
+    r#type: &'static str,
+    statement: String,
+    cue: Option<usize>,
 }
 
 struct EmbeddedLab {
@@ -68,6 +79,8 @@ impl Playable for EmbeddedLab {
         let options = &embedding.options;
         let offers_actions =
             embedding.asks_for_faults() || options.has_faults && !state.is_reading();
+        let has_actions = state.hands_on.for_studio.is_some()
+            || (offers_actions && options.controls == Controls::Full);
 
         // The nodes are unknown until the compressed scenario in the URL has been read.
         let unread = state.sharing.is_opening && options.is_packed();
@@ -93,7 +106,7 @@ impl Playable for EmbeddedLab {
                 } else {
                     { parts.view() }
                 }
-                if offers_actions && options.controls == Controls::Full { { acts(state, true) } }
+                if has_actions { { acts(state, true) } }
             </>
         }
     }
@@ -117,6 +130,15 @@ impl Playable for EmbeddedLab {
             && let Some((cue, cues)) = position
         {
             parent::post(&parent::Event::Cue { cue, cues });
+        }
+
+        let actions = self.page.lab.state.hands_on.for_studio.as_mut().map(std::mem::take);
+        for statement in actions.unwrap_or_default() {
+            parent::send(&Action {
+                r#type: "action",
+                statement,
+                cue: position.map(|(cue, _)| cue),
+            });
         }
     }
 

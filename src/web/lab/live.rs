@@ -159,7 +159,8 @@ impl LiveLab {
     }
 
     fn allows_faults(&self) -> bool {
-        self.handle.page.embedding().is_none_or(|embed| embed.options.has_faults)
+        self.state.hands_on.for_studio.is_some()
+            || self.handle.page.embedding().is_none_or(|embed| embed.options.has_faults)
     }
 
     fn zoom(&self) -> f64 {

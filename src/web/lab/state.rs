@@ -461,6 +461,12 @@ impl LabState {
 
     /// Performs a statement. One that changes a script's run is performed on a detour, so that the author's branch stays unchanged.
     pub(super) fn perform(&mut self, statement: &Statement) {
+        if let Some(actions) = self.hands_on.for_studio.as_mut().filter(|_| statement.is_action()) {
+            actions.push(statement.to_string());
+            (self.view_options.selected, self.view_options.sheet) = (None, None);
+            return;
+        }
+
         let scenario = self.run.session().to_scenario();
         crash::note(Notes { scenario, action: statement.to_string() });
         let start = HistoryPoint::of(self.run.session().world());

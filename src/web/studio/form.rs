@@ -323,6 +323,6 @@ pub(super) fn choice<T: Copy + PartialEq>(
     select(label, change, all.iter().map(|(it, name)| option(name, name, *it == current)).collect())
 }
 
-pub(super) fn found<T: Copy + Default>(all: &[(T, &str)], name: &str) -> T {
+fn found<T: Copy + Default>(all: &[(T, &str)], name: &str) -> T {
     all.iter().find(|(_, known)| *known == name).map(|(it, _)| *it).unwrap_or_default()
 }

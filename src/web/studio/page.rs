@@ -1,6 +1,7 @@
 //! The studio page: a form on the left, and next to it a preview at actual size and the code to copy.
 
 mod code;
+mod figure;
 mod reports;
 
 use super::content::section_of;
@@ -13,20 +14,19 @@ use crate::web::embed::host::public_page;
 use crate::web::embed::snippets::Tool;
 use crate::web::embed::spec::{HEIGHTS, Spec, language};
 use crate::web::language::present;
-use crate::web::player::address::packed;
 use crate::web::player::page::Page;
 use crate::web::player::{Handle, Playable, Remote, player};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
-use gloo_timers::callback::Timeout;
 use gloo_utils::window;
+use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::{ENGLISH, lookup, tr};
-use quorarium_core::link::Link;
+use quorarium_core::link::Kind;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::stylesheet::with_fixed_theme;
-use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::picture_form::PictureForm;
+use quorarium_core::session::picture_form::examples::{EXAMPLES, Example};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -43,36 +43,33 @@ pub fn page(page: &Page, name: &str, query: &str) -> Html {
     player(page, "", move |remote, _| Box::new(Studio::open(remote, &name, &query)))
 }
 
-/// Where the author has changed the figure.
-#[derive(Clone, Copy, PartialEq)]
-enum Origin {
-    Form,
-    /// The preview already shows the change, and reloading it would interrupt the author.
-    Preview,
-}
+/// The start of an example's name in the studio's address.
+const EXAMPLE: &str = "example/";
 
 struct Studio {
     handle: Handle<Studio>,
     spec: Spec,
-    /// The part after the `#` of the address that the preview is to show, and the whole address that it was sent to last.
-    framed: String,
+    /// The address that the preview was sent to last.
     loaded: String,
+    /// True while an example is being put into the address.
+    is_waiting: bool,
+    /// True from a change to the run until the preview shows it.
+    is_preview_behind: bool,
     /// The scenario of the lab that was opened last.
     text: Option<String>,
-    runs: Option<reports::Runs>,
-    /// The timer after which the preview is asked for its run again.
-    next_request: Option<Timeout>,
     problems: Vec<String>,
     tool: Tool,
     /// Where the author will publish Quorarium. If this is empty, the code points to the present copy.
     folder: String,
     /// The URL that stills were last requested for, and the stills once they are ready.
     stills: (String, Option<Preview>),
+    /// The URL that was opened last, whether or not that worked.
+    opened: String,
     /// True if the content that was opened last is a story.
     is_story: bool,
-    /// The fields of a lab's picture, and what is wrong with them.
-    picture: Option<(PictureForm, String)>,
-    /// True if the author has just chosen a new cluster, which gets the plain picture once its fields are known.
+    /// The fields of a lab's figure.
+    picture: Option<PictureForm>,
+    /// True if the author has just chosen a new cluster, which becomes a figure once its protocol has been downloaded.
     is_new_figure: bool,
     /// The title that the embed has reported.
     title: String,
@@ -91,18 +88,21 @@ impl Playable for Studio {
     }
 
     fn view(&self) -> Html {
-        let edited = self.handle.callback(|studio, edit| studio.edit_figure(edit, Origin::Form));
-        let picture = (self.picture.as_ref())
-            .map(|(form, problem)| picture::fields(form, problem, self.editor(), &edited));
+        let edited = self.handle.callback(Studio::edit_figure);
+        let picture =
+            self.picture.as_ref().map(|form| picture::fields(form, self.editor(), &edited));
+        let problems =
+            self.rejected_action().map_or_else(|| self.problems.join(" "), str::to_string);
         html! {
             <div class="studio">
-                <h1>{ tr!("Embed a cluster in your page") }</h1>
+                <header>
+                    <h1>{ tr!("Embed a cluster in your page") }</h1>
+                    { examples() }
+                </header>
                 { form(&self.spec, self.seen, self.is_story, picture.unwrap_or_default(), &self.handle.callback(Studio::choose)) }
                 { self.code() }
                 <section class="preview" aria-label={tr!("Preview")}>
-                    if !self.problems.is_empty() {
-                        <p class="problem" role="alert">{ self.problems.join(" ") }</p>
-                    }
+                    if !problems.is_empty() { <p class="problem" role="alert">{ problems }</p> }
                     <div class="scroll" tabindex="0" role="group" aria-label={tr!("The embed at actual size")}>
                         { self.preview() }
                     </div>
@@ -118,6 +118,9 @@ impl Playable for Studio {
     }
 
     fn after_render(&mut self) {
+        if self.is_waiting {
+            return;
+        }
         if self.stills.0 != self.spec.outside() {
             self.stills = (self.spec.outside(), None);
             let spec = self.spec.clone();
@@ -148,46 +151,52 @@ impl Studio {
                 handle.update_if(|studio| studio.follow(report));
             }
         });
-        Studio {
+        let mut studio = Studio {
             handle: remote.handle(),
-            framed: spec.frame(),
             spec: Spec { language: spec.language.or_else(|| language(&present())), ..spec },
             loaded: String::new(),
             text: None,
-            runs: None,
-            next_request: None,
+            is_waiting: false,
+            is_preview_behind: false,
             problems,
             tool: Tool::Html,
             folder: files::stored(FOLDER),
             stills: Default::default(),
+            opened: String::new(),
             is_story: false,
             picture: None,
-            is_new_figure: false,
+            is_new_figure: query.is_empty() && find_protocol(name).is_some(),
             title: String::new(),
             seen: None,
             height: HEIGHTS.0,
             outcome: "",
             frame,
             _listener: listener,
+        };
+
+        // A released address may have options, and no name, for Figure 8.
+        let is_bare = name.is_empty() && query.is_empty();
+        let is_named = |example: &&Example| name.strip_prefix(EXAMPLE) == Some(example.name);
+        if let Some(example) = EXAMPLES.iter().find(|example| is_bare || is_named(example)) {
+            studio.open_example(example);
         }
+        studio
     }
 
     /// Takes what was learned by opening the current choice.
     fn take_opened(&mut self) {
+        self.opened.clone_from(&self.stills.0);
         let opened = self.stills.1.as_ref();
         self.is_story = opened.is_some_and(|preview| preview.is_story);
         self.text = opened.and_then(|preview| preview.text.clone());
         if self.picture.is_none() {
-            let form = opened.and_then(|preview| preview.picture.clone());
-            self.picture = form.map(|form| (form, String::new()));
+            self.picture = opened.and_then(|preview| preview.picture.clone());
         }
-
-        if std::mem::take(&mut self.is_new_figure) {
-            let make_plain = |form: &mut PictureForm| {
-                form.choice.kind = PictureKind::Plain;
-                Ok(())
-            };
-            self.edit_figure(Box::new(make_plain), Origin::Form);
+        if std::mem::take(&mut self.is_new_figure)
+            && self.picture.is_some()
+            && let Ok(form) = PictureForm::new(&self.spec.name)
+        {
+            self.publish(form, None);
         }
 
         // A reader who only skims or prints sees one frame, and a story usually makes its point in the last.
@@ -195,17 +204,13 @@ impl Studio {
             ["k", RestingStop::PARAMETER].iter().any(|key| self.spec.parameter(key).is_some());
         if self.is_story && !has_position {
             self.spec.rest_at("last");
-            self.show(Origin::Form);
+            self.show();
         }
     }
 
-    /// Puts the current choice into the address bar, and into the preview unless it came from there.
-    fn show(&mut self, origin: Origin) {
+    /// Puts the current choice into the address bar.
+    fn show(&self) {
         location::set_address(&self.spec.address(), false);
-        if origin == Origin::Form && self.framed != self.spec.frame() {
-            self.framed = self.spec.frame();
-            (self.runs, self.next_request) = (None, None);
-        }
     }
 
     /// The address of the current run in the story editor.
@@ -224,64 +229,27 @@ impl Studio {
         if spec.name != self.spec.name
             || sources.iter().any(|it| spec.parameter(it) != self.spec.parameter(it))
         {
-            self.picture = None;
+            self.picture.take().iter().for_each(picture::forget_drafts);
             self.is_new_figure = spec.name == section_of(&spec)
                 && sources.iter().all(|it| spec.parameter(it).is_none());
         }
         (self.spec, self.outcome) = (spec, "");
         self.problems.clear();
-        self.show(Origin::Form);
-    }
-
-    /// Takes a change to the figure, after which the embed's address carries the scenario's text.
-    fn edit_figure(&mut self, edit: picture::Edit, origin: Origin) {
-        let Some((mut form, _)) = self.picture.take() else { return };
-        let before = form.clone();
-
-        let written = edit(&mut form).and_then(|()| form.write());
-        self.picture = Some((form.clone(), written.clone().err().unwrap_or_default()));
-        let Ok(text) = written else { return };
-
-        // The chosen step belonged to the earlier run.
-        if !form.has_run_of(&before) {
-            self.spec.moment.retain(|(key, _)| !matches!(key.as_str(), "k" | "f" | "b"));
-        }
-
-        let packing = async move { (packed(&text, Link::default()).await, text, form, origin) };
-        self.handle.spawn(packing, |studio, (link, text, form, origin)| {
-            // The author may have changed another field or the content meanwhile.
-            if studio.picture.as_ref().is_none_or(|(latest, _)| *latest != form) {
-                return;
-            }
-            match link {
-                Ok(link) => studio.choose_text(&link, text, &form, origin),
-                Err(problem) => studio.picture = Some((form, lookup(problem).to_string())),
-            }
-        });
-    }
-
-    fn choose_text(&mut self, link: &Link, text: String, form: &PictureForm, origin: Origin) {
-        self.text = Some(text);
-        let spec = &mut self.spec;
-        spec.name = section_of(spec).to_string();
-        spec.moment.retain(|(key, _)| !matches!(key.as_str(), "file" | "scenario" | "saved"));
-        spec.set_parameter("s", link.query().get("s").map(|packed| packed.raw().to_string()));
-
-        match form.caption.as_deref().map(str::trim) {
-            Some("") => spec.set_parameter(RestingStop::PARAMETER, None),
-            Some(_) if spec.step().is_none() => spec.rest_at("last"),
-            _ => {}
-        }
-        self.outcome = "";
-        self.problems.clear();
-        self.show(origin);
+        self.show();
     }
 
     /// Sends the preview to its address. Setting `src` would add an entry to the history, and Back would then undo only the preview.
     fn load_preview(&mut self) {
+        // A change of the mode loads the whole page again, so the preview waits until that is known.
+        let is_opened = self.picture.is_some() || self.opened == self.spec.outside();
+        if self.spec.kind() == Kind::Lab && (!is_opened || self.is_new_figure) {
+            return;
+        }
+
         // The URL must differ from the studio's, because browsers refuse to load a page inside itself.
+        let mode = if self.is_recording() { location::RECORDED } else { "?studio" };
         let language = self.spec.language.unwrap_or(ENGLISH);
-        let address = format!("{}?studio&lang={language}{}", public_page(), self.framed);
+        let address = format!("{}{mode}&lang={language}{}", public_page(), self.spec.frame());
 
         if let Some(window) = reports::window_of(&self.frame).filter(|_| address != self.loaded) {
             let _ = window.location().replace(&address);
@@ -316,4 +284,12 @@ impl Studio {
     fn stills(&self) -> Option<&Stills> {
         self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside()).map(|it| &it.stills)
     }
+}
+
+/// The links to the examples. Back leads from one to the author's own work.
+fn examples() -> Html {
+    let link = |example: &Example| {
+        html! { <a class="btn" href={format!("#/studio/{EXAMPLE}{}", example.name)}>{ lookup(example.title) }</a> }
+    };
+    html! { <nav class="examples" aria-label={tr!("Examples")}><span class="mid">{ tr!("Examples") }</span>{ for EXAMPLES.iter().map(link) }</nav> }
 }

@@ -23,6 +23,8 @@ pub(crate) struct HandsOn {
     pub writer: Option<String>,
     /// True while an action comes from the page around an embed, which also decides what is played after it.
     pub is_from_host: bool,
+    /// In the studio's preview, the author's actions wait here for the studio, which writes them into the figure.
+    pub for_studio: Option<Vec<String>>,
     pub(super) bubble: Option<Target>,
     /// The words that a what-if may use.
     pub wording: Wording,

@@ -3,6 +3,7 @@
 use super::{FOLDER, Studio};
 use crate::web::browser::files;
 use crate::web::embed::host::{self, public_page};
+use crate::web::embed::snippets::recipes::Recipe;
 use crate::web::embed::snippets::{Content, Snippet, Tool};
 use crate::web::embed::spec::Spec;
 use crate::web::widgets::icon::{self, icon};
@@ -17,9 +18,18 @@ impl Studio {
         let file = self.spec.still();
         let caption = self.stills().map_or(&self.spec.name, |it| &it.caption);
         let content = Content { title: &self.title, caption, is_story: self.is_story };
-        let as_text = |text| Snippet::as_text(self.tool, &self.spec, &page, text);
-        let Snippet { once, place, lines } = (self.text.as_deref().and_then(as_text))
-            .unwrap_or_else(|| Snippet::new(self.tool, &self.spec, &page, content));
+        let readable = Snippet::as_text(self.tool, &self.spec, &page, self.text.as_deref());
+        let recipe = readable.as_ref().and(Recipe::of(self.tool));
+        let Snippet { once, place, lines } =
+            readable.unwrap_or_else(|| Snippet::new(self.tool, &self.spec, &page, content));
+
+        let other_host = host::typed_folder(&self.folder).filter(|folder| folder.contains("://"));
+        let mut setup = Vec::from_iter(once.map(|(says, code)| (says.to_string(), code)));
+        setup.extend(recipe.iter().flat_map(|recipe| recipe.steps(other_host.as_deref())));
+        let setup_step = |(says, code): &(String, String)| {
+            self.paste_step(says, code, tr!("Copy the one-time setup code"))
+        };
+
         let choose_tool = self.handle.callback(|it, tool: Tool| (it.tool, it.outcome) = (tool, ""));
         let tab = |&(tool, name): &(Tool, &'static str)| {
             let (is_on, onclick) = (tool == self.tool, choose_tool.reform(move |_| tool));
@@ -33,7 +43,7 @@ impl Studio {
                 <div class="seg" role="group" aria-label={tr!("Tool")}>{ for Tool::ALL.iter().map(tab) }</div>
                 <ol class="embed-steps">
                     { self.paste_step(place, &lines, tr!("Copy the embed code")) }
-                    if let Some((says, setup)) = &once { { self.paste_step(says, setup, tr!("Copy the one-time setup code")) } }
+                    { for setup.iter().map(setup_step) }
                     if lines.contains(&file) { { self.save_step(file) } }
                 </ol>
                 <div class="below">
@@ -43,28 +53,32 @@ impl Studio {
                     </label>
                     <p class="done" role="status">{ self.outcome }</p>
                 </div>
-                { self.folder_field() }
+                { self.folder_field(recipe.is_some()) }
             </section>
         }
     }
 
-    /// Asks where Quorarium will be published, and says how to get it there.
-    fn folder_field(&self) -> Html {
+    /// Asks where Quorarium will be published, and says how to get it there, unless the tool's recipe does that.
+    fn folder_field(&self, has_recipe: bool) -> Html {
         let oninput = self.handle.callback(|it, event: InputEvent| {
             it.folder = event.target_unchecked_into::<HtmlInputElement>().value();
             files::store(FOLDER, &it.folder);
         });
+        let typed =
+            host::typed_folder(&self.folder).filter(|folder| !has_recipe || folder.contains("://"));
+        let placeholder =
+            if has_recipe { tr!("With your site").to_string() } else { public_page() };
 
         html! {
             <>
                 <label class="host">
                     <span>{ tr!("Where will you publish Quorarium?") }</span>
-                    <input class="field" name="folder" inputmode="url" value={self.folder.clone()} placeholder={public_page()} {oninput} />
+                    <input class="field" name="folder" inputmode="url" value={self.folder.clone()} {placeholder} {oninput} />
                 </label>
-                if let Some(folder) = host::typed_folder(&self.folder) {
+                if let Some(folder) = typed {
                     if let Some(warning) = host::folder_warning(&folder) { <p class="problem">{ warning }</p> }
                     <p>{ tr!("This command writes the folder to publish there:") }{ " " }<code>{ "quorarium embed-folder quorarium" }</code></p>
-                } else if let Some(warning) = host::warning(&public_page()) {
+                } else if let Some(warning) = host::warning(&public_page()).filter(|_| !has_recipe) {
                     <p class="problem">{ warning }</p>
                 }
             </>
@@ -72,7 +86,7 @@ impl Studio {
     }
 
     /// A step with code to copy. `name` is the accessible name of its button.
-    fn paste_step(&self, says: &'static str, code: &str, name: &'static str) -> Html {
+    fn paste_step(&self, says: &str, code: &str, name: &'static str) -> Html {
         let text = code.to_string();
         let onclick = self.handle.callback(Studio::copy).reform(move |_| text.clone());
         html! {

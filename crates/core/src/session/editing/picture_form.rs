@@ -1,28 +1,40 @@
-//! A figure's scenario as the fields of a form: its picture, names and groups, its caption, and the size of its cluster.
+//! A figure's scenario as the fields of a form: its picture, names and groups, its stops, and the size of its cluster.
 
-use crate::scenario::drawing::PictureChoice;
+mod actions;
+pub mod examples;
+mod stops;
+
+use crate::language::tr;
+use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{ClusterSpec, Members, NODES_MAX};
 use crate::scenario::picture_parts::{Part, Parts};
-use crate::scenario::statement::{AnnotationKind, Line, Place, Scenario, Statement};
+use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::token::in_quotes;
 use crate::session::Session;
+use crate::session::editing::reader::{SEED, fresh_text};
 use crate::session::opening::open::open_scenario;
+use stops::{Stop, line};
+
+/// A lab that has five nodes shows two faults. A figure usually shows one, for which three are enough.
+const LAB_SIZE: u8 = 5;
+const FIGURE_SIZE: u8 = 3;
 
 #[derive(Clone, PartialEq, Eq)]
 pub struct PictureForm {
-    /// The scenario without the lines that the fields stand for.
+    /// The scenario without its stops, and without the lines that the fields stand for.
     rest: Scenario,
     /// The picture of the first stop. Later `picture` lines stay as they are.
     pub choice: PictureChoice,
     pub rows: Vec<Row>,
-    /// The `note` at the end of the run, which may be empty. It is `None` if the form must leave the run alone, because the
-    /// scenario has other stops, or anything else that [`PictureForm::replace_run`] would lose.
-    pub caption: Option<String>,
+    /// There are none if the form must leave the run alone. The whole run is then in `rest`.
+    stops: Vec<Stop>,
     /// The sizes that the protocol allows.
     pub sizes: Vec<u8>,
     /// The ones of [`Part::SUBJECTS`] that the cluster can have.
     subjects: Vec<Part>,
+    /// The entries that the figure does not have, because they are wrong.
+    pub rejected: Vec<Rejected>,
 }
 
 /// The fields of a node or a client, which are empty if the scenario does not set them.
@@ -35,7 +47,50 @@ pub struct Row {
     pub group: Option<String>,
 }
 
+/// A place in the form. Nodes have their own names here, and stops are counted from 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Field {
+    Kind,
+    Size,
+    /// It takes `on` or `off`.
+    Part(Part),
+    Name(String),
+    Group(String),
+    Caption(usize),
+    /// It takes an action, which becomes a stop after the one with this cue, or else after the last.
+    Action(Option<usize>),
+    Removal(usize),
+}
+
+impl Field {
+    /// True if the author types its value, which must then not be lost.
+    pub fn is_typed(&self) -> bool {
+        matches!(self, Field::Name(_) | Field::Group(_) | Field::Caption(_))
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Rejected {
+    pub field: Field,
+    pub text: String,
+    pub reason: String,
+}
+
 impl PictureForm {
+    /// A plain figure whose one stop has a cluster that is ready for its first request.
+    pub fn new(protocol: &str) -> Result<PictureForm, String> {
+        let text = fresh_text(protocol, SEED, &[]);
+        let mut form = PictureForm::read(&text, &played(&text)?).ok_or(text)?;
+        form.choice.kind = PictureKind::Plain;
+        if form.size() == Some(LAB_SIZE) {
+            form.resize(FIGURE_SIZE)?;
+        }
+        form.start_run()?;
+        Ok(form)
+    }
+
     /// Reads a text, given the session that it has opened.
     pub fn read(text: &str, session: &Session) -> Option<PictureForm> {
         let mut rest = parse(text).ok()?;
@@ -53,18 +108,9 @@ impl PictureForm {
             _ => true,
         });
 
-        let last = rest.lines.iter().rposition(|line| line.statement.is_some())?;
-        let caption = match rest.lines[last].statement.clone() {
-            _ if !is_bare_run(&rest) => None,
-            _ if captions == 0 => Some(String::new()),
-            Some(Statement::Annotation(AnnotationKind::Note, text)) if captions == 1 => {
-                rest.lines.remove(last);
-                Some(text)
-            }
-            _ => None,
-        };
+        let stops = stops::take_from(&mut rest);
         let (rows, sizes, subjects) = (rows(session), sizes(session), session.subject_parts());
-        Some(PictureForm { rest, choice, rows, caption, sizes, subjects })
+        Some(PictureForm { rest, choice, rows, stops, sizes, subjects, rejected: Vec::new() })
     }
 
     /// False for a part that this cluster cannot have.
@@ -72,70 +118,169 @@ impl PictureForm {
         part.check_available(&self.subjects).is_ok()
     }
 
-    /// Adds or removes a part. A subject takes the place of the previous one.
-    pub fn set_part(&mut self, part: Part, is_drawn: bool) {
-        if is_drawn {
-            self.choice.parts.make_room_for(Parts::of(&[part]));
-        }
-        self.choice.parts.set(part, is_drawn);
+    /// The caption of each stop. An empty one makes no stop for the reader.
+    pub fn captions(&self) -> Vec<&str> {
+        self.stops.iter().map(|stop| stop.caption.as_str()).collect()
     }
 
-    /// The size of the cluster, if the form can change it. That would ruin a story, or a cluster whose nodes are listed.
+    /// The number of those that are not empty.
+    pub fn cues(&self) -> usize {
+        self.stops.iter().filter(|stop| !stop.caption.is_empty()).count()
+    }
+
+    /// The size of the cluster, if the form can change it. That would ruin a run with checks, or a cluster whose nodes are listed.
     pub fn size(&self) -> Option<u8> {
         let size = self.rest.statements().find_map(|(_, statement)| match statement {
             Statement::Cluster(ClusterSpec { members: Members::Size(size), .. }) => Some(*size),
             _ => None,
         });
-        size.filter(|_| self.caption.is_some())
+        size.filter(|_| !self.stops.is_empty())
     }
 
-    /// Starts a new run with the same setup and a cluster of this size. The nodes that remain keep their names and groups.
-    pub fn resize(&mut self, size: u8) -> Result<(), String> {
-        let mut rest = self.rest.clone();
-        let is_move = |line: &Line| {
-            line.statement.as_ref().is_some_and(|statement| statement.place() == Place::Move)
-        };
-        rest.lines.truncate(rest.lines.iter().position(is_move).unwrap_or(usize::MAX));
-        for line in &mut rest.lines {
+    /// True if the run counts its steps, so that it would mean something else in a cluster of another size.
+    pub fn counts_steps(&self) -> bool {
+        let mut lines = self.stops.iter().flat_map(|stop| &stop.run);
+        lines.any(|line| matches!(line.statement, Some(Statement::Step(_))))
+    }
+
+    /// True if the two forms differ only in how they draw and describe the run.
+    pub fn has_run_of(&self, other: &PictureForm) -> bool {
+        let runs =
+            [self, other].map(|form| Vec::from_iter(form.stops.iter().map(|stop| &stop.run)));
+        self.rest == other.rest && runs[0] == runs[1]
+    }
+
+    /// Takes the value of a field. A wrong one changes nothing but [`PictureForm::rejected`], and a typed one is tried again after
+    /// each later entry, which may have removed the conflict.
+    pub fn enter(&mut self, field: Field, text: &str) {
+        let waiting = std::mem::take(&mut self.rejected);
+        let waiting = waiting.into_iter().filter(|it| it.field.is_typed() && it.field != field);
+        let waiting = Vec::from_iter(waiting);
+
+        let stops = self.stops.len();
+        self.try_entry(field, text);
+        for Rejected { field, text, .. } in waiting {
+            if !matches!(field, Field::Caption(_)) || self.stops.len() == stops {
+                self.try_entry(field, &text);
+            }
+        }
+    }
+
+    fn try_entry(&mut self, field: Field, text: &str) {
+        let mut changed = self.clone();
+        match changed.set(&field, text).and_then(|()| changed.check(self)) {
+            Ok(()) => *self = changed,
+            Err(reason) => self.reject(field, text, &reason),
+        }
+    }
+
+    /// Records that an entry is wrong.
+    pub fn reject(&mut self, field: Field, text: &str, reason: &str) {
+        self.rejected.retain(|known| known.field != field);
+        self.rejected.push(Rejected { field, text: text.to_string(), reason: reason.to_string() });
+    }
+
+    fn set(&mut self, field: &Field, text: &str) -> Result<(), String> {
+        let text = text.trim();
+        match field {
+            Field::Kind => {
+                let kind = PictureKind::ALL.iter().find(|(_, word)| *word == text);
+                self.choice.kind = kind.map_or(self.choice.kind, |(kind, _)| *kind);
+            }
+            Field::Size => self.resize(text.parse().unwrap_or(FIGURE_SIZE))?,
+            Field::Part(part) => {
+                // A subject takes the place of the previous one.
+                if text == "on" {
+                    self.choice.parts.make_room_for(Parts::of(&[*part]));
+                }
+                self.choice.parts.set(*part, text == "on");
+            }
+            Field::Name(own) => self.row(own).for_each(|row| row.name = text.to_string()),
+            Field::Group(own) => self.row(own).for_each(|row| row.group = Some(text.to_string())),
+            Field::Caption(index) => {
+                let written = parse(&format!("note {text}")).ok();
+                if written.is_some_and(|it| it.lines.iter().any(|line| line.comment.is_some())) {
+                    return Err(
+                        tr!("A # would start a comment here, unless a digit follows it.").into()
+                    );
+                }
+                self.stops
+                    .get_mut(*index)
+                    .into_iter()
+                    .for_each(|stop| stop.caption = text.to_string());
+            }
+            Field::Action(cue) => self.record(text, *cue)?,
+            Field::Removal(index) if (1..self.stops.len()).contains(index) => {
+                self.stops.remove(*index);
+            }
+            Field::Removal(_) => {}
+        }
+        Ok(())
+    }
+
+    fn row(&mut self, own: &str) -> impl Iterator<Item = &mut Row> {
+        self.rows.iter_mut().filter(move |row| row.own == own)
+    }
+
+    /// Checks that the figure opens, and that a changed run still plays to its end.
+    fn check(&self, before: &PictureForm) -> Result<(), String> {
+        let text = self.write();
+        if !self.has_run_of(before) {
+            return played(&text).map(drop);
+        }
+        let scenario = parse(&text).map_err(|mut errors| errors.remove(0).message)?;
+        Session::open(&scenario).map(drop).map_err(|error| error.message)
+    }
+
+    /// Changes the size of the cluster. The nodes that remain keep their names and groups.
+    fn resize(&mut self, size: u8) -> Result<(), String> {
+        for line in &mut self.rest.lines {
             if let Some(Statement::Cluster(cluster)) = &mut line.statement {
                 cluster.members = Members::Size(size);
             }
         }
-        let session = Session::open(&rest).map_err(|error| error.message)?;
 
+        let session = Session::open(&self.rest).map_err(|error| error.message)?;
         let known =
             |new: Row| self.rows.iter().find(|row| row.own == new.own).cloned().unwrap_or(new);
         self.rows = rows(&session).into_iter().map(known).collect();
-        self.rest = rest;
+
+        if self.counts_steps() {
+            let caption = self.stops.pop().map(|stop| stop.caption).unwrap_or_default();
+            self.start_run()?;
+            self.stops[0].caption = caption;
+        }
         Ok(())
     }
 
-    /// Replaces the run with the one in a text from [`current_run`]. The caption stays at the end.
-    pub fn replace_run(&mut self, text: &str) -> Result<(), String> {
-        use AnnotationKind::{Group, Name, Note, Picture};
-
-        let mut rest = parse(text).map_err(|mut errors| errors.remove(0).message)?;
-        rest.lines.retain(|line| {
-            !matches!(line.statement, Some(Statement::Annotation(Picture | Name | Group | Note, _)))
-        });
-        self.rest = rest;
+    fn start_run(&mut self) -> Result<(), String> {
+        self.stops = vec![actions::first_stop(&self.rest.to_string())?];
         Ok(())
     }
 
-    /// True if the two forms differ only in their fields.
-    pub fn has_run_of(&self, other: &PictureForm) -> bool {
-        self.rest == other.rest
+    /// Adds a stop for an action that the author has tried at a cue.
+    fn record(&mut self, action: &str, cue: Option<usize>) -> Result<(), String> {
+        let mut shown = (1..).zip(&self.stops).filter(|(_, stop)| !stop.caption.is_empty());
+        let after = cue.and_then(|cue| shown.nth(cue)).map_or(self.stops.len(), |(count, _)| count);
+        if after == 0 {
+            return Ok(());
+        }
+
+        let so_far = PictureForm { stops: self.stops[..after].to_vec(), ..self.clone() };
+        let mut session = played(&so_far.write())?;
+        self.stops.insert(after, actions::stop_for(action, &mut session)?);
+        Ok(())
     }
 
-    /// The scenario with these fields, or the reason why one is wrong.
-    pub fn write(&self) -> Result<String, String> {
+    /// The scenario with these fields.
+    pub fn write(&self) -> String {
         let mut lines = vec![(AnnotationKind::Picture, self.choice.to_string())];
         let mut groups: Vec<(&str, String)> = Vec::new();
         for Row { own, name, group } in &self.rows {
-            if !name.trim().is_empty() {
-                lines.push((AnnotationKind::Name, format!("{own}={}", in_quotes(name.trim()))));
+            if !name.is_empty() {
+                lines.push((AnnotationKind::Name, format!("{own}={}", in_quotes(name))));
             }
-            let label = group.as_deref().unwrap_or_default().trim();
+            let label = group.as_deref().unwrap_or_default();
             match groups.iter_mut().find(|(known, _)| *known == label) {
                 Some((_, line)) => line.extend([" ", own]),
                 None if label.is_empty() => {}
@@ -150,37 +295,24 @@ impl PictureForm {
             .iter()
             .position(|it| matches!(it.statement, Some(Statement::Cluster(_))));
         let at = cluster.map_or(0, |it| it + 1);
-        let line = |(kind, text)| Line {
-            number: 0,
-            statement: Some(Statement::Annotation(kind, text)),
-            comment: None,
-        };
-        scenario.lines.splice(at..at, lines.into_iter().map(line));
-        let caption = self.caption.as_deref().map(str::trim).filter(|text| !text.is_empty());
-        scenario.lines.extend(caption.map(|text| line((AnnotationKind::Note, text.to_string()))));
-
-        let text = scenario.to_string();
-        let scenario = parse(&text).map_err(|mut errors| errors.remove(0).message)?;
-        Session::open(&scenario).map_err(|error| error.message)?;
-        Ok(text)
+        let annotation = |(kind, text)| line(Statement::Annotation(kind, text));
+        scenario.lines.splice(at..at, lines.into_iter().map(annotation));
+        scenario.lines.extend(self.stops.iter().flat_map(Stop::lines));
+        scenario.to_string()
     }
 }
 
-/// The text of a scenario's current branch up to its end, without the other branches.
-pub fn current_run(text: &str) -> Option<String> {
-    let mut session = open_scenario(text).ok()?.session;
-    session.seek(session.last_step());
-    Some(session.to_scenario())
-}
+/// The session at the end of a text, or the error of its first line that fails.
+fn played(text: &str) -> Result<Session, String> {
+    let opened = open_scenario(text).map_err(|error| error.message)?;
+    let Some(problem) = opened.problems.first() else { return Ok(opened.session) };
 
-/// False if the scenario has comments, checks, branches or code, none of which an exported run keeps.
-fn is_bare_run(scenario: &Scenario) -> bool {
-    let is_bare = |line: &Line| {
-        let is_extra =
-            matches!(line.statement, Some(Statement::Check(..) | Statement::Branch { .. }));
-        !is_extra && line.comment.is_none()
-    };
-    scenario.section.is_none() && scenario.lines.iter().all(is_bare)
+    let line = text.lines().nth((problem.line as usize).saturating_sub(1)).unwrap_or_default();
+    Err(tr!(
+        "After this change, the line \"{line}\" would fail: {reason}",
+        line,
+        reason = &problem.message
+    ))
 }
 
 fn sizes(session: &Session) -> Vec<u8> {

@@ -247,7 +247,7 @@ impl Move {
     }
 
     /// Its name on a button.
-    fn label(&self, world: &World) -> String {
+    pub(in crate::session) fn label(&self, world: &World) -> String {
         let name = |node: &NodeId| world.cluster().name(*node);
         match self {
             Move::Crash(node) => tr!("Crash {name}", name = name(node)),

@@ -68,7 +68,7 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
 /// True if the reader's actions are played to their outcome. An embed that plays freely just goes on.
 fn plays_what_ifs(state: &LabState) -> bool {
     let is_free_play = state.playback.is_playing && !state.playback.is_touring();
-    has_bubbles(state) && !is_free_play
+    has_bubbles(state) && !is_free_play && state.hands_on.for_studio.is_none()
 }
 
 /// An embed has no lab to go to, and an author needs the inspector.
@@ -104,7 +104,7 @@ pub fn run(state: &mut LabState, command: Command) {
             return play_to(state, Some(0));
         }
         Command::Replay => return run(state, Command::Stop(1)),
-        Command::Cue(index) if place.is_at_cue && place.next() == Some(index) => {
+        Command::Cue(index) if place.is_at_rest() && place.next() == Some(index) => {
             return play_to(state, Some(index));
         }
         Command::Cue(index) => Some(index).filter(|it| *it < place.cues.len()),

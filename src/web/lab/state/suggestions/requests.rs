@@ -24,6 +24,7 @@ pub(super) fn button(state: &LabState, has_locks: bool) -> Suggestion {
     }
     if scene.service.is_some()
         && state.sharing.is_embedded
+        && state.hands_on.for_studio.is_none()
         && let Some(request) = request_of_figure(state)
     {
         return request;

@@ -109,6 +109,14 @@ impl Session {
         finding::tell(findings(&Change::new(self, span, wording), settles))
     }
 
+    /// The time until the last change that a reader would care about, and whether there is an election on the way.
+    pub(in crate::session) fn time_to_settle(&self) -> (Micros, bool) {
+        let ahead = settling::look_ahead(self.world());
+        let mut world = self.world().unwatched();
+        while world.steps() < ahead.last_change && world.advance(false).is_some() {}
+        (world.now().saturating_sub(self.now()), ahead.elections > 0)
+    }
+
     /// A script may have held a timer back for longer than its length. If it fired at once, the reader would blame their own
     /// action for the timeout.
     fn deliver_before_overdue_timers(&mut self) {

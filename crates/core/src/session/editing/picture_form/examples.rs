@@ -1,0 +1,33 @@
+//! The figures from which an author can start in the studio.
+
+use crate::language::msg;
+
+/// A plain figure that makes one point at its last stop.
+#[non_exhaustive]
+pub struct Example {
+    /// Its name in the studio's address.
+    pub name: &'static str,
+    pub title: &'static str,
+    pub protocol: &'static str,
+    pub text: &'static str,
+}
+
+macro_rules! example {
+    ($name:literal, $protocol:literal, $title:expr) => {
+        Example {
+            name: $name,
+            title: $title,
+            protocol: $protocol,
+            text: include_str!(concat!("../../../../content/figures/", $name, ".scenario")),
+        }
+    };
+}
+
+/// The studio opens with the first one.
+pub static EXAMPLES: [Example; 5] = [
+    example!("failover", "raft", msg!("Failover")),
+    example!("partition", "raft", msg!("Network partition")),
+    example!("lock", "zookeeper", msg!("Lock with fencing")),
+    example!("membership", "raft", msg!("Membership change")),
+    example!("kubernetes", "etcd", msg!("Kubernetes")),
+];
