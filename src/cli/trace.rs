@@ -1,10 +1,10 @@
 //! `quorarium trace`: checks traces, or records them from a student's own tests first.
 
+mod go_reports;
 mod overlay;
 mod recording;
 mod summary;
 
-use self::recording::Outcome;
 use self::summary::Summary;
 use super::input::{Input, Limits, is_stdin};
 use super::output::{say, write};
@@ -57,22 +57,17 @@ impl Fields {
 
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let names = arguments.fields.names()?;
-    let (files, outcome) = match arguments.command.split_first() {
+    let (files, has_succeeded) = match arguments.command.split_first() {
         Some((program, rest)) => {
             recording::record(program, rest, arguments.out.as_deref(), arguments.json)?
         }
-        None => (arguments.files.clone(), Outcome::Passed),
+        None => (arguments.files.clone(), true),
     };
 
     let mut summary = Summary::default();
-    let mut check = |path: &PathBuf| {
-        let mut trace = read(path, &names, limits)?;
-        if outcome == Outcome::Failed {
-            trace.assume_failure();
-        }
-        print(arguments, path, &trace, &mut summary)
-    };
-    let mut codes = vec![u8::from(outcome != Outcome::Passed)];
+    let mut check =
+        |path: &PathBuf| print(arguments, path, &read(path, &names, limits)?, &mut summary);
+    let mut codes = vec![u8::from(!has_succeeded)];
     for path in &files {
         match traces_at(path) {
             Ok(traces) => codes.extend(traces.iter().map(|trace| exit_code(check(trace)))),

@@ -7,6 +7,14 @@ use std::path::{Path, PathBuf};
 const NETWORK: &str = "labrpc/labrpc.go";
 const DAEMON_CLIENT: &str = "tester1/daemonclnt.go";
 
+/// The files of the recorder, with their names in the network's package.
+const RECORDER: [(&str, &str); 2] = [
+    ("labrpc/quorarium_trace.go", include_str!("recorder/events.go")),
+    ("labrpc/quorarium_crashes.go", include_str!("recorder/crashes.go")),
+];
+const RECORDER_OF_DAEMONS: (&str, &str) =
+    ("labrpc/quorarium_processes.go", include_str!("recorder/processes.go"));
+
 const BY_HAND: &str = "For another harness, write the trace yourself, with one line of JSON for each event:
   {\"trace\":1,\"servers\":3}
   {\"event\":\"send\",\"us\":980,\"id\":1,\"from\":1,\"to\":0,\"method\":\"RequestVote\",\"args\":{\"Term\":1}}
@@ -130,15 +138,16 @@ impl Overlay {
         };
 
         let has_daemons = layout.len() > 1 && root.join(DAEMON_CLIENT).is_file();
-        let mut files =
-            vec![(root.join("labrpc/quorarium_trace.go"), include_str!("recorder.go").to_string())];
+        let recorder = RECORDER.into_iter().chain(has_daemons.then_some(RECORDER_OF_DAEMONS));
+        let mut files = Vec::from_iter(recorder.map(|(name, text)| (root.join(name), text.into())));
         let daemons = if has_daemons { &[(DAEMON_CLIENT, OF_DAEMONS)][..] } else { &[] };
         for (name, hooks) in [(NETWORK, OF_NETWORK)].iter().chain(layout).chain(daemons) {
             let path = root.join(name);
             let text = hooked(&path, hooks).map_err(|why| format!("{}: {why}", path.display()))?;
             files.push((path, text));
         }
-        let has_relative_imports = files.iter().any(|it| it.1.contains("\"../labrpc\""));
+        let has_relative_imports =
+            files.iter().any(|(_, text): &(_, String)| text.contains("\"../labrpc\""));
         Ok(Overlay { root, files, has_daemons, has_relative_imports })
     }
 }

@@ -1,8 +1,9 @@
 //! Runs a student's tests with the recorder compiled in.
 
+use super::go_reports;
 use super::overlay::Overlay;
 use crate::cli::Failure;
-use crate::cli::output::warn;
+use crate::cli::output::{warn, write};
 use serde_json::{Map, json};
 use signal_hook::consts::SIGINT;
 use std::collections::BTreeSet;
@@ -11,7 +12,8 @@ use std::path::{self, Path, PathBuf};
 use std::process::{self, Command};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::{env, fs, io};
+use std::time::Duration;
+use std::{env, fs, io, thread};
 
 /// The program that runs a server in the lab of 2026.
 const DAEMON: &str = "main/raft1d";
@@ -21,15 +23,11 @@ const NOTHING_RECORDED: &str = "nothing was recorded: check that the command bui
 
 const COVERAGE: &str = "with -cover, Go leaves the recorder out of the packages that it measures: run the tests without it";
 
-type Variables = Vec<(&'static str, OsString)>;
+/// The servers count as ended once the traces have not grown for this long. The wait is repeated at most `WAITS_MAX` times.
+const QUIET: Duration = Duration::from_millis(100);
+const WAITS_MAX: usize = 20;
 
-/// How the student's command has ended.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Outcome {
-    Passed,
-    Failed,
-    Interrupted,
-}
+type Variables = Vec<(&'static str, OsString)>;
 
 /// A folder that is deleted when it is dropped.
 struct Scratch(PathBuf);
@@ -40,13 +38,13 @@ impl Drop for Scratch {
     }
 }
 
-/// Runs the command, and returns the traces in the order of their tests.
+/// Runs the command. Returns the traces in the order of their tests, and true if it has succeeded without a data race.
 pub fn record(
     program: &OsStr,
     arguments: &[OsString],
     out: Option<&Path>,
     keeps_stdout: bool,
-) -> Result<(Vec<PathBuf>, Outcome), Failure> {
+) -> Result<(Vec<PathBuf>, bool), Failure> {
     let here = env::current_dir().map_err(|error| Failure::of_path(Path::new("."), error))?;
     let overlay = Overlay::of(&here).map_err(Failure::invalid)?;
     let scratch = Scratch(temporary_folder("overlay")?);
@@ -63,7 +61,7 @@ pub fn record(
         build.arg("build").args(detects_races(&overlay, arguments).then_some("-race"));
         build.arg("-o").arg(&daemon).arg(format!("{DAEMON}.go"));
         if !succeeds(&mut build, &overlay.root, &variables)? {
-            return Ok((Vec::new(), Outcome::Failed));
+            return Ok((Vec::new(), false));
         }
         variables.push(("QUORARIUM_TRACE_DAEMON", daemon.into()));
     }
@@ -75,28 +73,53 @@ pub fn record(
         None => temporary_folder("traces")?,
     };
     variables.push(("QUORARIUM_TRACE_FOLDER", folder.clone().into()));
+    variables.extend(go_reports::variables(&scratch.0));
     let earlier = traces_in(&folder);
     let mut tests = Command::new(program);
     if keeps_stdout {
         tests.stdout(io::stderr());
     }
-    let outcome = match succeeds(tests.args(arguments), &here, &variables)? {
-        true => Outcome::Passed,
-        false if is_interrupted.load(Ordering::SeqCst) => Outcome::Interrupted,
-        false => Outcome::Failed,
-    };
+    let has_succeeded = succeeds(tests.args(arguments), &here, &variables)?;
 
     let mut traces = Vec::from_iter(traces_in(&folder).difference(&earlier).cloned());
     traces.sort_by_cached_key(|it| it.metadata().and_then(|it| it.modified()).ok());
+    if overlay.has_daemons {
+        await_servers(&traces);
+    }
+
+    let races = go_reports::withheld_races(&scratch.0);
+    if !keeps_stdout {
+        write(&races);
+    } else if !races.is_empty() {
+        warn(races.trim_end());
+    }
+    if let Err(error) =
+        go_reports::complete_traces(&scratch.0, is_interrupted.load(Ordering::SeqCst))
+    {
+        warn(format!("a trace in {} may lack its result: {error}", folder.display()));
+    }
+
     let has_coverage = has_flag(arguments, "cover");
     let message = if has_coverage { COVERAGE } else { NOTHING_RECORDED };
-    if traces.is_empty() && outcome == Outcome::Passed {
+    if traces.is_empty() && has_succeeded && races.is_empty() {
         return Err(Failure { code: 3, message: message.to_string() });
     }
     if traces.is_empty() || has_coverage {
         warn(message);
     }
-    Ok((traces, outcome))
+    Ok((traces, has_succeeded && races.is_empty()))
+}
+
+/// A server ends itself as soon as its test has, but may still write a line or two.
+fn await_servers(traces: &[PathBuf]) {
+    let size = || traces.iter().flat_map(fs::metadata).map(|file| file.len()).sum::<u64>();
+    for _ in 0..WAITS_MAX {
+        let before = size();
+        thread::sleep(QUIET);
+        if size() == before {
+            return;
+        }
+    }
 }
 
 /// True if a flag begins with this name, also inside an argument such as the script of `sh -c`.

@@ -93,9 +93,14 @@ fn the_servers_keep_the_race_detector() {
     let lab = lab_of(2026);
     let package = lab.join("raft1");
     let finds_race = |place: &Path, command: &str| {
-        let (_, reports, output) = record(place, "race", command);
-        assert_clean(reports.first().expect(&output));
-        output.contains("DATA RACE")
+        let (code, reports, output) = record(place, "race", command);
+        let is_found = reports.first().expect(&output)["finding"]["rule"] == "data-race";
+        assert_eq!(
+            (code == Some(1), output.contains("DATA RACE")),
+            (is_found, is_found),
+            "{output}"
+        );
+        is_found
     };
     assert!(!finds_race(&package, "go test -v"));
     assert!(finds_race(&package, "go test -v -race"));
@@ -103,6 +108,67 @@ fn the_servers_keep_the_race_detector() {
 
     // Without the recorder, this command would run the servers that make has built.
     assert!(finds_race(&package, "go test -v"));
+}
+
+/// The place of a statement in our Raft, as Go's stack traces name it.
+fn place_of(statement: &str) -> String {
+    let source = fs::read_to_string(format!("{OF_2020}/raft.go")).unwrap();
+    format!("raft.go:{}", source.lines().position(|line| line.contains(statement)).unwrap() + 1)
+}
+
+/// Reading the output to its end would hang if a server outlived the command, as it would in a pipeline.
+#[cfg(unix)]
+#[test]
+#[ignore = "needs Go: cargo xtask test --only slow"]
+fn a_death_or_a_race_is_named_and_the_saved_trace_says_the_same() {
+    let version =
+        ended(Command::new("go").args(["list", "-f", "{{context.ReleaseTags}}", "unsafe"])).1;
+    let has_crash_output = version.contains("go1.23");
+
+    for (year, process) in [(2025, "The test's process"), (2026, "S1")] {
+        let package = lab_of(year).join("raft1");
+        let ended_silently =
+            if year == 2026 { "S1's process ended" } else { "The test's process ended" };
+        let crashed = |how: &str, statement: &str| match has_crash_output {
+            true => format!("{process} {how} at {}", place_of(statement)),
+            false => ended_silently.to_string(),
+        };
+        for (bug, flag, words) in [
+            ("index", "-timeout=10s", crashed("panicked", "[]int{}")),
+            ("unlock", "-timeout=10s", crashed("ended with a fatal error", "new(sync.Mutex)")),
+            ("exit", "-timeout=10s", ended_silently.to_string()),
+            ("race", "-race", place_of("unguarded++")),
+        ] {
+            let traces = folder("traces");
+            let mut program = Command::new(PROGRAM);
+            program.args(["trace", "--out"]).arg(&traces).args(["--", "go", "test", flag]);
+            let (code, printed, _) = ended(program.current_dir(&package).env("BUG", bug));
+
+            let saved = traces.join("TestRestart3C.jsonl");
+            let (_, again, _) = ended(Command::new(PROGRAM).arg("trace").arg(saved));
+            assert!(code == Some(1) && printed.ends_with(&again), "{printed}\n{again}");
+            assert!(again.lines().nth(1).unwrap().contains(&words), "{year}, {words}: {again}");
+            assert!(bug == "race" || again.starts_with("TestRestart3C failed"), "{again}");
+            assert!(year == 2025 || !again.contains("Also observed"), "{again}");
+        }
+    }
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "needs Go: cargo xtask test --only slow"]
+fn a_students_own_settings_for_the_race_detector_apply() {
+    let (package, logs) = (lab_of(2026).join("raft1"), folder("logs"));
+    let mut program = Command::new(PROGRAM);
+    program.args(["trace", "--out"]).arg(folder("traces")).args(["--", "go", "test", "-race"]);
+    program.current_dir(&package).env("BUG", "race");
+    let settings = format!("log_path={}/own strip_path_prefix=/raft/", logs.display());
+    let (code, printed, _) = ended(program.env("GORACE", settings));
+
+    assert!(code == Some(1) && printed.contains("Go found a data race"), "{printed}");
+    assert!(!printed.contains("DATA RACE"), "{printed}");
+    let own = fs::read_dir(&logs).unwrap().map(|file| fs::read_to_string(file.unwrap().path()));
+    assert!(String::from_iter(own.flatten()).contains("  raft.go:"));
 }
 
 #[test]
@@ -173,7 +239,9 @@ fn the_go_code_passes_gofmt_and_vet() {
         read(&format!("{LAB}/labrpc/labrpc.go")).replace(") Call(", ") untracedCall("),
     );
     written(&package, "sockets.go", read(&format!("{LAB}/labrpc/sockets.go")));
-    written(&package, "recorder.go", read("src/cli/trace/recorder.go"));
+    for name in ["events.go", "crashes.go", "processes.go"] {
+        written(&package, name, read(&format!("src/cli/trace/recorder/{name}")));
+    }
     for module in [package, LAB.into()] {
         let (code, _, errors) =
             ended(Command::new("go").args(["vet", "./..."]).current_dir(module));

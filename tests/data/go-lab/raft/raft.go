@@ -109,8 +109,23 @@ func (rf *Raft) run(applyCh chan ApplyMsg) {
 			committed = rf.log[:rf.commit+1]
 		})
 		for ; next < len(committed); next++ {
+			if rf.me == 1 && next == 3 {
+				die()
+			}
 			applyCh <- ApplyMsg{true, committed[next].Command, next}
 		}
+	}
+}
+
+// die ends the process in the way that BUG names, if it names one.
+func die() {
+	switch bug {
+	case "index":
+		_ = []int{}[unguarded]
+	case "unlock":
+		new(sync.Mutex).Unlock()
+	case "exit":
+		os.Exit(3)
 	}
 }
 

@@ -21,8 +21,14 @@ import (
 	"time"
 )
 
-// A server in another process finds its life, the start time and the file in this variable.
-const traceInherited = "QUORARIUM_TRACE_SERVER"
+// Go writes the stack of a panic to this file, if crashes.go is compiled in. The name also identifies this process.
+var traceCrashFile = filepath.Join(os.Getenv("QUORARIUM_TRACE_NOTES"), fmt.Sprintf("crash-%d-%d", os.Getpid(), time.Now().UnixNano()))
+
+// If the servers are processes, processes.go replaces these functions.
+var (
+	traceWatch    = func(*TraceInstance) {}
+	traceOfParent = func(server int) *TraceInstance { return nil }
+)
 
 type traceFields map[string]interface{}
 
@@ -31,6 +37,7 @@ type traceFile struct {
 	lastID int64
 	began  time.Time
 	path   string
+	ended  chan struct{}
 
 	mu      sync.Mutex
 	file    *os.File // nil once the test has ended
@@ -79,11 +86,27 @@ func TraceBegin(t traceTest, servers int, network *Network) *Network {
 	_, err = fmt.Fprintf(file, "{\"trace\":1,\"servers\":%d,\"test\":%s}\n", servers, name)
 	traceCheck(err)
 
-	trace := &traceFile{began: time.Now(), path: file.Name(), file: file, lives: map[int]int{}, running: map[int]bool{}}
+	trace := &traceFile{began: time.Now(), path: file.Name(), ended: make(chan struct{}), file: file, lives: map[int]int{}, running: map[int]bool{}}
 	traceFiles.Store(network.endCh, trace)
+	trace.enroll(traceFields{})
 	t.Cleanup(func() { trace.end(t.Failed() || traceIsPanicking()) })
 	go trace.keepTime()
 	return network
+}
+
+// enroll tells go_reports.rs where Go puts this process's crash and races, and which of those races are older than the trace.
+func (trace *traceFile) enroll(fields traceFields) {
+	races, err := filepath.Abs(fmt.Sprintf("%s.%d", os.Getenv("QUORARIUM_TRACE_RACES"), os.Getpid()))
+	traceCheck(err)
+	if earlier, err := os.Stat(races); err == nil {
+		fields["offset"] = earlier.Size()
+	}
+	fields["trace"], fields["crash"], fields["races"] = trace.path, traceCrashFile, races
+
+	list, err := os.OpenFile(filepath.Join(filepath.Dir(traceCrashFile), "processes"), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0644)
+	traceCheck(err)
+	traceCheck(json.NewEncoder(list).Encode(fields))
+	traceCheck(list.Close())
 }
 
 // keepTime shows how long a deadlock has lasted, because a test that times out never reaches its cleanup.
@@ -117,6 +140,7 @@ func (trace *traceFile) end(failed bool) {
 	defer trace.mu.Unlock()
 	traceCheck(trace.file.Close())
 	trace.file = nil
+	close(trace.ended)
 }
 
 // write returns false once the test has ended.
@@ -183,41 +207,9 @@ func TraceCrash(network *Network, server int) {
 // TraceRestart is called before the harness replaces a server, which it may not have stopped.
 func TraceRestart(network *Network, server int) {
 	TraceCrash(network, server)
-	if found, ok := traceFiles.Load(network.endCh); ok {
-		trace := found.(*traceFile)
-		life := trace.setRunning(server, true).life
-		traceCheck(os.Setenv(traceInherited, fmt.Sprintf("%d %d %q", life, trace.began.UnixNano(), trace.path)))
+	if trace, ok := traceFiles.Load(network.endCh); ok {
+		traceWatch(trace.(*traceFile).setRunning(server, true))
 	}
-}
-
-// TraceProgram is the program that runs a server as a process. If the student's command has built the usual one
-// after ours, as make does, that one has the recorder too, and keeps the student's flags, such as -race.
-func TraceProgram(name, usual string) string {
-	own := os.Getenv("QUORARIUM_TRACE_DAEMON")
-	ours, err := os.Stat(own)
-	if err != nil || ours.Name() != name {
-		return usual
-	}
-	if theirs, err := os.Stat(usual); err == nil && theirs.ModTime().After(ours.ModTime()) {
-		return usual
-	}
-	return own
-}
-
-// traceOfParent joins the trace of the process that has started this server.
-func traceOfParent(server int) *TraceInstance {
-	var life int
-	var began int64
-	var path string
-	if _, err := fmt.Sscanf(os.Getenv(traceInherited), "%d %d %q", &life, &began, &path); err != nil {
-		return nil
-	}
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
-	traceCheck(err)
-
-	// Each process numbers its calls in a range of its own.
-	trace := &traceFile{lastID: int64(life*100+server) * 1e9, began: time.Unix(0, began), file: file}
-	return &TraceInstance{trace, server, life}
 }
 
 // TraceStart is called before a Raft is made, because it may send at once.
