@@ -52,6 +52,8 @@ fn each_kind_of_input_gets_its_exit_code_and_its_message() {
     const FINDING: &str = "S1 committed entry 1 in term 1, but only S0 had acknowledged it in that term. A leader needs 3 of 5";
     let edited = |old: &str, new: &str| FROZEN.replace(old, new).into_bytes();
     let packed = gzipped(FROZEN);
+    let raced = by_hand::elected().text().replace("fail", "pass")
+        + r#"{"event":"race","places":["raft.go:5","raft.go:9"]}"#;
     for (bytes, options, code, words) in [
         (packed.clone(), "", 1, FINDING),
         (packed.clone(), "--json", 1, FINDING),
@@ -61,6 +63,8 @@ fn each_kind_of_input_gets_its_exit_code_and_its_message() {
         (format!("\u{feff}{}", FROZEN.replace('\n', "\r\n\r\n")).into_bytes(), "", 1, FINDING),
         (FROZEN.as_bytes()[..FROZEN.len() - 9].to_vec(), "", 1, "was cut off"),
         (format!("{FROZEN}{{\"event\":\"log\",\"id\":\"x\"}}\n").into_bytes(), "", 1, FINDING),
+        (raced.clone().into_bytes(), "", 1, "a data race between raft.go:5 and raft.go:9"),
+        (raced.clone().into_bytes(), "--json", 1, "\"rule\":\"data-race\""),
         (edited("\"ok\":true}", "\"ok\":tr"), "", 2, "line 6: this is not an event"),
         (edited("\"to\":2", "\"to\":5"), "", 2, "line 7: there is no server 5"),
         (edited("\"trace\":1", "\"trace\":2"), "", 2, "update Quorarium"),

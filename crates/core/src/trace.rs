@@ -6,12 +6,14 @@
 mod applies;
 mod causes;
 mod commits;
+mod deaths;
 mod elections;
 mod fields;
 mod gaps;
 mod logs;
 mod numbering;
 mod observations;
+mod races;
 mod reading;
 mod report;
 mod retention;
@@ -39,6 +41,8 @@ pub struct Trace {
     end_us: u64,
     events: Vec<Event>,
     calls: Vec<Call>,
+    deaths: Vec<deaths::Death>,
+    races: Vec<races::Race>,
     dialect: fields::Dialect,
     notes: Vec<String>,
 }
@@ -161,22 +165,23 @@ struct Claim {
     evidence: Vec<At>,
     /// The index of the log entry that it is about.
     index: Option<i64>,
-    /// The cause in code that the evidence points to.
-    cause: Option<&'static str>,
+    /// The causes in code that fit the evidence, the likeliest first.
+    causes: Vec<&'static str>,
 }
 
 impl Claim {
     fn new(says: String, evidence: impl IntoIterator<Item = At>) -> Claim {
-        Claim { says, evidence: Vec::from_iter(evidence), index: None, cause: None }
+        Claim { says, evidence: Vec::from_iter(evidence), index: None, causes: Vec::new() }
     }
 
     fn about(self, index: i64) -> Claim {
         Claim { index: Some(index), ..self }
     }
 
-    /// Names the cause if the evidence supports it, unless a more telling one has been named already.
-    fn suggests(self, is_supported: bool, cause: &'static str) -> Claim {
-        Claim { cause: self.cause.or(is_supported.then_some(cause)), ..self }
+    /// Adds a cause if the evidence supports it.
+    fn suggests(mut self, is_supported: bool, cause: &'static str) -> Claim {
+        self.causes.extend(is_supported.then_some(cause));
+        self
     }
 
     fn at(&self) -> At {
@@ -188,6 +193,9 @@ type Findings = Vec<(Rule, Claim)>;
 
 impl Trace {
     /// Records that the test has failed, unless the trace has its result.
+    #[deprecated(
+        note = "write an `end` event into the trace, so that every reader gets the same result"
+    )]
     pub fn assume_failure(&mut self) {
         self.passed.get_or_insert(false);
     }

@@ -1,6 +1,7 @@
 //! Each rule with a short trace that breaks it, next to the legal traces that look most like it.
 
 use super::{read, report};
+use quorarium::session::open::open_scenario;
 use serde_json::{Value, json};
 
 /// A trace of three servers, with 40 ms between its events, and 1.2 s before its end.
@@ -8,7 +9,7 @@ use serde_json::{Value, json};
 pub struct Run(Vec<Value>);
 
 impl Run {
-    fn event(mut self, event: &str, mut fields: Value) -> Run {
+    pub fn event(mut self, event: &str, mut fields: Value) -> Run {
         fields["event"] = event.into();
         fields["us"] = (self.0.len() * 40_000).into();
         self.0.push(fields);
@@ -25,7 +26,7 @@ impl Run {
         .event("arrive", json!({ "id": id }))
     }
 
-    fn finish(self, id: usize, reply: Value) -> Run {
+    pub fn finish(self, id: usize, reply: Value) -> Run {
         self.event("reply", json!({ "id": id, "reply": reply }))
             .event("return", json!({ "id": id, "ok": true }))
     }
@@ -255,6 +256,56 @@ fn the_cause_that_the_messages_support_comes_first_and_the_story_has_all() {
             !["one-vote", "leader-majority"].iter().any(|rule| finding["rule"] == *rule);
         assert_eq!(story.contains("without logs"), !is_about_logs, "{story}");
     }
+}
+
+#[test]
+fn the_messages_point_to_a_cause_only_if_no_other_fits() {
+    let replacing = |commit| {
+        elected().apply(0, 1, 7).begin([0, 1], "AppendEntries", append([1, 0, commit], &[[1, 7]]))
+    };
+    for (first, is_pointed_to, run) in [
+        ("keeps a conflicting", true, replacing(0).finish(5, yes()).apply(1, 1, 8)),
+        ("commits before the consistency", false, replacing(0).apply(1, 1, 8).finish(5, yes())),
+        (
+            "votedFor is not persisted",
+            true,
+            elected().at(1, "crash").at(1, "start").vote([2, 1], 1),
+        ),
+        // The second double vote needs no restart.
+        (
+            "votedFor is not persisted",
+            false,
+            elected().at(1, "start").vote([2, 1], 1).vote([0, 1], 2).vote([2, 1], 2),
+        ),
+    ] {
+        let trace = read(&run.text());
+        assert!(
+            trace.check().json()["finding"]["causes"][0].to_string().contains(first),
+            "{first}"
+        );
+        for text in [trace.check().text(), trace.check().story().unwrap()] {
+            assert_eq!(text.contains("messages point to"), is_pointed_to, "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_story_of_a_vote_shows_the_candidates_last_entry() {
+    let longer_log = json!({ "Term": 2, "LastLogTerm": 0, "LastLogIndex": 40 });
+    let run = replicated().call([2, 1], "RequestVote", longer_log, yes());
+    let session = open_scenario(&read(&run.text()).check().story().unwrap()).unwrap().session;
+    assert_eq!(session.scene().nodes[2].view.as_ref().unwrap().log.last().unwrap().index, 40);
+}
+
+#[test]
+fn a_field_may_say_whose_log_it_describes_and_a_command_may_be_called_data() {
+    let text = replicated().append([0, 2], [1, 0, 0], &[[1, 8]]).text();
+    let text = text.replace("PrevLog", "LeaderPrevLog").replace("\"Entries", "\"LeaderLogEntries");
+    let report = report(&text.replace("Command", "Data"));
+    assert_eq!(
+        [&report["finding"]["rule"], &report["unknown"]],
+        [&json!("log-matching"), &json!([])]
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Each way in which a test can make no progress, with the explanation that it gets.
 
 use super::by_hand::{Run, append, elected, replicated};
-use super::report;
+use super::{read, report};
 use serde_json::{Value, json};
 
 fn no() -> Value {
@@ -46,6 +46,14 @@ fn no_leader_or_none_that_lasts() {
     let depose_late =
         |run, term: i32| depose(run, term).append([term as u8 % 2, 2], [term, 0, 0], &[]);
 
+    let together = |run: Run, term: i32| {
+        let request = json!({ "Term": term, "LastLogTerm": 1, "LastLogIndex": 1 });
+        let run =
+            run.begin([0, 1], "RequestVote", request.clone()).begin([1, 0], "RequestVote", request);
+        let first = 8 * (term as usize - 2);
+        run.finish(first, no()).finish(first + 2, no())
+    };
+
     let passive = always(&|run, term| deny(run, [0, 1], term, 3));
     assert_explained([
         ("suggests a deadlock", elected().begin([0, 1], "AppendEntries", append([1, 0, 0], &[]))),
@@ -61,9 +69,10 @@ fn no_leader_or_none_that_lasts() {
         ("never acted as its leader", always(&|run, term| run.vote([0, 1], term))),
         ("how the voter compares the logs", always(&|run, round| in_turn(run, round, 2))),
         ("clears votedFor", always(&|run, round| in_turn(run, round, 1))),
+        ("In 20 of 20 terms", always(&together)),
         (
-            "In 20 of 20 terms",
-            always(&|run, term| deny(deny(run, [0, 1], term, 1), [1, 0], term, 1)),
+            "S1 did not adopt term 21",
+            always(&|run, term| deny(deny(run, [0, 1], term, 1).at(2, "tick"), [1, 0], term, 1)),
         ),
         ("resets the election timer", always(&depose)),
         ("heartbeats came too late", always(&depose_late)),
@@ -90,6 +99,14 @@ fn no_progress_with_a_follower() {
             repeat(elected(), |run, _| reject(install(run), 9)),
         ),
         ("only from index 27 to 9", repeat(elected(), |run, round| reject(run, 30 - round))),
+        (
+            "only from index 27 to 9",
+            repeat(elected(), |run, round| reject(reject(run, 40), 30 - round)),
+        ),
+        (
+            "as far as index 18",
+            repeat(elected(), |run, round| reject(reject(run, 70), 60 - 2 * round)),
+        ),
         ("Its prevLogTerm is not", repeat(replicated(), |run, _| misstate(run))),
         ("sends everything from nextIndex", beat(0)),
         ("consistency check on heartbeats", beat(1)),
@@ -207,4 +224,78 @@ fn a_sudden_failure_is_explained_by_its_last_event() {
         assert!(failed["observations"][0]["says"].to_string().contains(words), "{words}: {failed}");
         assert_eq!(report(events)["observations"], json!([]));
     }
+}
+
+#[test]
+fn a_follower_must_not_apply_what_no_leader_has_announced() {
+    let is_observed =
+        |run: Run| report(&run.text())["observations"].to_string().contains("not-announced");
+    assert!(is_observed(replicated().apply(1, 1, 7)));
+    assert!(!is_observed(replicated().apply(0, 1, 7)));
+    assert!(!is_observed(replicated().append([0, 1], [1, 1, 1], &[]).apply(1, 1, 7)));
+
+    let from_zero = elected().append([0, 1], [1, -1, -1], &[[1, 7]]);
+    assert!(is_observed(from_zero.clone().apply(1, 1, 7)));
+    assert!(!is_observed(from_zero.append([0, 1], [1, 0, 0], &[]).apply(1, 1, 7)));
+}
+
+#[test]
+fn a_death_is_the_only_explanation_of_the_stall_that_follows() {
+    let stalled = |run| repeat(run, |run, _| reject(run, 2));
+    let died = || stalled(elected().event("exit", json!({ "server": 1 })));
+    let cause = json!({ "server": 1, "cause": "panic", "message": "boom", "place": "raft.go:7" });
+    assert_explained_first([
+        ("S1's process ended after 0.2 s", died().text()),
+        ("S1 panicked at raft.go:7: boom.", died().event("exit", cause).text()),
+        ("S1's process ended", died().text().replace("fail", "pass")),
+    ]);
+    assert!(read(&died().text()).check().story().unwrap().contains("crash S1"));
+
+    // Ctrl+C ends the servers just before their test.
+    let text = elected().event("exit", json!({ "server": 1 })).text();
+    assert_eq!(report(text.trim_end().rsplit_once('\n').unwrap().0)["observations"], json!([]));
+
+    // The test's own process may have been ended because of the stall.
+    let observations = &report(&stalled(elected()).event("exit", json!({})).text())["observations"];
+    assert_eq!([&observations[0]["kind"], &observations[1]["kind"]], ["died", "no-progress"]);
+}
+
+#[test]
+fn a_server_that_fails_every_call_at_once_seems_to_have_ended() {
+    let unreachable = |delay_ms: usize| {
+        let mut text = elected().text().trim_end().rsplit_once('\n').unwrap().0.to_string();
+        for id in 10..30 {
+            let us = id * 100_000;
+            let args = append([1, 0, 0], &[]);
+            let send = json!({ "event": "send", "us": us, "id": id, "from": 0, "to": 1, "method": "AppendEntries", "args": args });
+            let lost =
+                json!({ "event": "return", "us": us + delay_ms * 1_000, "id": id, "ok": false });
+            text += &format!("\n{send}\n{lost}");
+        }
+        text
+    };
+    assert_explained_first([("S1's process seems to have ended", unreachable(1))]);
+    let shutdown = json!({ "event": "crash", "us": 3_000_000, "server": 1 });
+    assert_explained_first([("S1's process seems", format!("{}\n{shutdown}", unreachable(1)))]);
+    assert_eq!(report(&unreachable(50))["observations"], json!([]));
+}
+
+/// Checks that each trace has one observation, with which both its report and its story begin.
+fn assert_explained_first<const N: usize>(cases: [(&str, String); N]) {
+    for (words, text) in cases {
+        assert_eq!(report(&text)["observations"].as_array().unwrap().len(), 1, "{words}");
+        let trace = read(&text);
+        let (printed, story) = (trace.check().text(), trace.check().story().unwrap());
+        assert!(printed.lines().nth(1).unwrap().starts_with(words), "{printed}");
+        assert!(story.split_once("\nnote ").unwrap().1.starts_with(words), "{story}");
+    }
+}
+
+#[test]
+fn the_answers_come_first_and_the_skipped_rules_last_with_each_reason_once() {
+    let run = repeat(elected().vote([2, 1], 1), |run, _| reject(run, 2));
+    let text = read(&run.text().replace("LeaderCommit", "Done")).check().text();
+    let places = ["S1 voted for", "made no progress", "Broken rule", "Skipped:"];
+    assert!(places.map(|words| text.find(words).expect(&text)).is_sorted(), "{text}");
+    assert_eq!(text.matches("leaderCommit was not found").count(), 1, "{text}");
 }

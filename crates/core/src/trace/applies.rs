@@ -1,6 +1,6 @@
 //! The rules about the commands that servers apply.
 
-use super::causes::{COMMITS_UNCHECKED, KEEPS_CONFLICT, NO_CONSISTENCY_CHECK};
+use super::causes::{COMMITS_EARLY, COMMITS_UNCHECKED, KEEPS_CONFLICT, NO_CONSISTENCY_CHECK};
 use super::rules::Rule;
 use super::telling::command;
 use super::{At, Claim, Findings, Kind, Trace, What};
@@ -53,8 +53,16 @@ pub(super) fn check(trace: &Trace, findings: &mut Findings) {
                     // The search is long, and only the first finding is explained.
                     let is_first = findings.len() == earlier_findings;
                     let ignored = is_first.then(|| replacement(trace, at, own, other)).flatten();
+                    let ignored_call =
+                        ignored.and_then(|arrival| trace.call_of(&trace.events[arrival]));
+                    let is_unstored = ignored_call
+                        .is_some_and(|call| call.replied.is_none_or(|reply| reply > at));
+                    // The service may record an apply only after the handler that sent it has returned.
+                    let commits_it = ignored_call.is_some_and(|call| call.commit >= Some(index));
                     let claim = Claim::new(says, ignored.or(cause).into_iter().chain([shown, at]))
+                        .suggests(is_unstored, COMMITS_EARLY)
                         .suggests(ignored.is_some(), KEEPS_CONFLICT)
+                        .suggests(commits_it && !is_unstored, COMMITS_EARLY)
                         .suggests(
                             request.is_some_and(|call| call.last_index() < Some(index)),
                             COMMITS_UNCHECKED,

@@ -30,5 +30,8 @@ pub(super) const COMMITS_UNCHECKED: &str = "A follower raises commitIndex beyond
 pub(super) const NO_CONSISTENCY_CHECK: &str =
     "A heartbeat skips the consistency check, or that check ignores prevLogTerm.";
 
+pub(super) const COMMITS_EARLY: &str =
+    "A follower commits before the consistency check and the append. Raise commitIndex last.";
+
 pub(super) const KEEPS_CONFLICT: &str =
     "A follower keeps a conflicting entry, or stores new entries at a wrong index.";

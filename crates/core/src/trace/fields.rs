@@ -37,8 +37,8 @@ const FIELDS: [(Field, &str, &str); 16] = [
         "term",
         "terms currentterm curterm currterm leaderterm candidateterm followerterm replyterm entryterm logterm termid termnumber termreceived receivedterm commandterm",
     ),
-    (Field::LastLogIndex, "lastLogIndex", "lastindex lastlogind candidatelastlogindex"),
-    (Field::LastLogTerm, "lastLogTerm", "lastterm lastentryterm candidatelastlogterm"),
+    (Field::LastLogIndex, "lastLogIndex", "lastindex lastlogind"),
+    (Field::LastLogTerm, "lastLogTerm", "lastterm lastentryterm"),
     (
         Field::PrevLogIndex,
         "prevLogIndex",
@@ -59,7 +59,7 @@ const FIELDS: [(Field, &str, &str); 16] = [
     (Field::VoteGranted, "voteGranted", "granted vote votegrant isvotegranted grantvote"),
     (Field::Success, "success", "succ succeed succeeded issuccess successful ok accept accepted"),
     (Field::MatchIndex, "matchIndex", "match matchedindex"),
-    (Field::NextIndex, "nextIndex", "conflictindex conflictlen xindex xlen"),
+    (Field::NextIndex, "nextIndex", "conflictindex conflictlen xindex xlen xlength"),
     (Field::PreVote, "preVote", "isprevote"),
     (Field::Command, "command", "commands cmd"),
     (Field::Index, "index", "logindex"),
@@ -69,6 +69,14 @@ const FIELDS: [(Field, &str, &str); 16] = [
         "candidateid candidate candidateindex leaderid leader leaderindex id me from to peer server serverid voter \
         lastincludedterm lastincludeterm data snapshot offset done conflict conflictterm xterm",
     ),
+];
+
+const OF_LOGS: [Field; 5] = [
+    Field::LastLogIndex,
+    Field::LastLogTerm,
+    Field::PrevLogIndex,
+    Field::PrevLogTerm,
+    Field::Entries,
 ];
 
 const METHODS: [(Kind, &str); 5] = [
@@ -199,6 +207,14 @@ impl Dialect {
         let named = FIELDS.iter().find(|it| self.names.0.get(&own) == Some(&it.1));
         let exact = FIELDS.iter().find(|it| key(it.1) == own);
         let similar = FIELDS.iter().find(|it| it.2.split(' ').any(|it| it == own));
+        let similar = similar.or_else(|| {
+            // A field of a log may also say whose log it is, as LeaderPrevLogIndex does.
+            let rest = own.strip_prefix("leader").or(own.strip_prefix("candidate"))?;
+            let mut of_logs = FIELDS.iter().filter(|(field, ..)| OF_LOGS.contains(field));
+            of_logs.find(|(_, name, others)| {
+                key(name) == rest || others.split(' ').any(|other| other == rest)
+            })
+        });
         let meaning =
             (0..).zip([named, exact, similar]).find_map(|(rank, row)| Some((row?.0, rank)));
 
@@ -356,14 +372,20 @@ impl Dialect {
         };
         let mut entries = Vec::with_capacity(objects.len());
         for (index, object) in (prev_index.unwrap_or(0) + 1..).zip(&objects) {
-            // If an entry names another index than its position, it is not certain which one the follower uses.
             let known = self.known(object);
+            // Elsewhere, this name stands for the bytes of a snapshot.
+            let is_data = |name: &str| {
+                name.eq_ignore_ascii_case("data") && !self.names.0.contains_key("data")
+            };
+            let data = object.0.iter().find(|(name, _)| is_data(name)).map(|(_, value)| *value);
+
+            // If an entry names another index than its position, it is not certain which one the follower uses.
             entries.push(if known.number(Field::Index).is_some_and(|own| own != index) {
                 Entry::default()
             } else {
                 Entry {
                     term: known.number(Field::Term),
-                    command: known.get(Field::Command).map(|it| self.command(it)),
+                    command: known.get(Field::Command).or(data).map(|it| self.command(it)),
                 }
             });
         }

@@ -10,6 +10,7 @@ mod replication;
 
 use self::commitment::Entries;
 use super::commits::Leaderships;
+use super::deaths::Death;
 use super::telling::seconds;
 use super::{At, Call, Claim, Event, Trace, What};
 use std::collections::BTreeMap;
@@ -23,24 +24,54 @@ pub(super) const OVERDUE_US: u64 = 1_000_000;
 /// The kind of an observation, as the JSON output names it, and what was observed.
 pub(super) type Observation = (&'static str, Claim);
 
-pub(super) fn all(trace: &Trace, leaderships: &Leaderships) -> Vec<Observation> {
+/// The kind of the observation that a process has ended.
+pub(super) const DIED: &str = "died";
+
+/// A server that has stopped without a word fails this many calls within this time. A test's network fails them after a random delay.
+const REFUSALS: usize = 10;
+const REFUSAL_US: u64 = 10_000;
+
+/// If a broken rule explains the test's end, or the test has passed, only what is a fault in any case is observed.
+pub(super) fn all(
+    trace: &Trace,
+    leaderships: &Leaderships,
+    is_unexplained: bool,
+) -> Vec<Observation> {
     let end = Ending::of(trace);
-    let stall = stuck_handler(&end)
-        .or_else(|| leadership::no_leader(&end))
-        .or_else(|| replication::repeated_requests(&end))
-        .or_else(|| replication::slow_backup(&end))
-        .or_else(|| replication::slow_catch_up(&end))
-        .or_else(|| replication::withheld_entries(&end))
-        .or_else(|| commitment::not_committed(&end, leaderships, Entries::OfOwnTerm))
-        .or_else(|| commitment::not_applied(&end))
-        .or_else(|| leadership::deposed_leaders(&end))
-        .or_else(|| commitment::not_committed(&end, leaderships, Entries::OfAnyTerm))
-        .or_else(|| replication::no_new_entry(&end));
-    let no_op = commitment::no_op(&end);
-    if stall.is_none() && no_op.is_none() {
-        return Vec::from_iter(last_moment::sudden_failure(&end));
+    let death = trace
+        .first_death()
+        .filter(|death| death.is_fault() || is_unexplained || trace.calls.is_empty());
+    let died = death.map(Death::claim).or_else(|| silent_server(&end).filter(|_| is_unexplained));
+    let has_server_died = died.is_some() && death.is_none_or(|death| death.server.is_some());
+    let mut all = Vec::from_iter(died.map(|claim| (DIED, claim)));
+
+    // A death holds up a test in many ways, and none of them is its cause.
+    if is_unexplained && !has_server_died {
+        let mut stalls = Vec::new();
+        if !death.is_some_and(Death::is_fault) {
+            stalls.extend(stall(&end, leaderships).into_iter().chain(commitment::no_op(&end)));
+        }
+        if stalls.is_empty() {
+            stalls.extend(last_moment::sudden_failure(&end));
+        }
+        all.append(&mut stalls);
     }
-    stall.into_iter().chain(no_op).collect()
+    all.extend(commitment::unannounced(&end));
+    all
+}
+
+fn stall(end: &Ending, leaderships: &Leaderships) -> Option<Observation> {
+    stuck_handler(end)
+        .or_else(|| leadership::no_leader(end))
+        .or_else(|| replication::slow_backup(end))
+        .or_else(|| replication::repeated_requests(end))
+        .or_else(|| replication::slow_catch_up(end))
+        .or_else(|| replication::withheld_entries(end))
+        .or_else(|| commitment::not_committed(end, leaderships, Entries::OfOwnTerm))
+        .or_else(|| commitment::not_applied(end))
+        .or_else(|| leadership::deposed_leaders(end))
+        .or_else(|| commitment::not_committed(end, leaderships, Entries::OfAnyTerm))
+        .or_else(|| replication::no_new_entry(end))
 }
 
 /// A trace, seen from its end.
@@ -144,4 +175,31 @@ fn has_died(end: &Ending, call: &Call, arrival: At) -> bool {
 
     later.clone().any(|(is_soon, event)| is_soon && is_its_loss(event))
         && later.clone().all(|(is_soon, event)| is_soon || event.server != call.to)
+}
+
+/// A server whose process seems to have ended, in a trace that has no `exit` event for it.
+fn silent_server(end: &Ending) -> Option<Claim> {
+    let trace = end.trace;
+    (0..trace.servers).find_map(|server| {
+        // The harness may still stop the server at the end of the test.
+        let is_crash = |at: &At| matches!(trace.events[*at].what, What::Crash);
+        let mut own = (0..trace.events.len()).filter(|at| trace.events[*at].server == server);
+        let last = own.clone().rfind(|at| !is_crash(at) && trace.events[*at].is_live)?;
+        let until = own.find(|at| *at > last && is_crash(at)).unwrap_or(trace.events.len() - 1);
+        let silence = end.between(last, until);
+
+        let delay = |at: At| match trace.events[at].what {
+            What::Lose(call) if trace.calls[call].to == server => Some(end.between(trace.calls[call].sent, at)),
+            _ => None,
+        };
+        let delays = Vec::from_iter((last..=until).filter_map(delay));
+        let prompt = delays.iter().filter(|delay| **delay < REFUSAL_US).count();
+        let is_gone = silence >= OVERDUE_US && prompt >= REFUSALS && 4 * prompt >= 3 * delays.len();
+
+        let says = format!(
+            "S{server}'s process seems to have ended, because it did nothing for {}, in which {prompt} calls to it failed at once. If Go has printed a stack trace, read that first.",
+            seconds(silence)
+        );
+        is_gone.then(|| Claim::new(says, [last]))
+    })
 }

@@ -1,6 +1,8 @@
 //! Reads the lines of a trace, and joins the events of each call.
 
+use super::deaths::Death;
 use super::fields::{Dialect, Names};
+use super::races::Race;
 use super::telling::plain;
 use super::{At, Call, Event, Trace, What};
 use flate2::bufread::MultiGzDecoder;
@@ -192,6 +194,21 @@ impl Reader {
             }
             "tick" => {
                 self.trace.end_us = number("us", line.us).unwrap_or(self.trace.end_us);
+                return Ok(());
+            }
+            // Other harnesses may use these two names for events of their own, which are ignored like any unknown one.
+            "exit" => {
+                let death = serde_json::from_slice::<Death>(text).ok();
+                if let Some(death) = death.filter(|death| death.server < Some(self.trace.servers)) {
+                    self.trace.add_death(death, number("us", line.us).ok());
+                }
+                return Ok(());
+            }
+            "race" => {
+                if let Ok(mut race) = serde_json::from_slice::<Race>(text) {
+                    race.line = line_number;
+                    self.trace.races.push(race);
+                }
                 return Ok(());
             }
             _ => return Ok(()),

@@ -1,5 +1,6 @@
 //! The result of checking a trace, as text and as JSON.
 
+use super::deaths::Death;
 use super::observations::{OVERDUE_US, Observation};
 use super::rules::Rule;
 use super::telling::{plain, seconds, unquoted};
@@ -50,8 +51,7 @@ impl Trace {
         let is_unexplained = findings.first().is_none_or(|(_, claim)| is_early(claim))
             && self.passed != Some(true)
             && self.calls.iter().any(|call| call.term.is_some());
-        let observations =
-            if is_unexplained { observations::all(self, &leaderships) } else { Vec::new() };
+        let observations = observations::all(self, &leaderships, is_unexplained);
         Report { trace: self, findings, observations, skipped }
     }
 
@@ -91,8 +91,9 @@ impl Trace {
 }
 
 impl Report<'_> {
+    /// True if a rule is broken, or if Go has found a data race.
     pub fn has_finding(&self) -> bool {
-        !self.findings.is_empty()
+        !self.findings.is_empty() || !self.trace.races.is_empty()
     }
 
     /// True if there is a finding or an observation.
@@ -130,24 +131,41 @@ impl Report<'_> {
         format!("{}, line {}", seconds(event.us), event.line)
     }
 
-    /// The result in one sentence.
+    /// The cause that the messages point to. It must be the only one that fits, and fit every finding of its rule.
+    pub(super) fn pointer(&self) -> Option<&'static str> {
+        let (rule, claim) = self.findings.first()?;
+        let [cause] = claim.causes[..] else { return None };
+        let mut alike = self.findings.iter().filter(|(other, _)| other == rule);
+        alike.all(|(_, claim)| claim.causes.contains(&cause)).then_some(cause)
+    }
+
+    /// What was found and observed, the most certain first.
+    pub(super) fn answers(&self) -> Vec<String> {
+        let finding = self.findings.first().map(|(_, claim)| claim.says.clone());
+        let observations = self.observations.iter().map(|(_, claim)| claim.says.clone());
+        finding.into_iter().chain(self.trace.race_sentence()).chain(observations).collect()
+    }
+
+    /// What the rules say about a trace that breaks none of them.
     pub(super) fn verdict(&self) -> &str {
-        match self.findings.first() {
-            Some((_, claim)) => &claim.says,
-            None if self.trace.calls.is_empty() && self.trace.passed == Some(true) => {
-                "No message was recorded."
-            }
-            None if self.trace.calls.is_empty() && self.trace.end_us >= MUCH_LATER_US => {
-                "No server sent a message before the test ended, so check that the election timer runs, and that no method returns without unlocking."
-            }
-            None if self.trace.calls.is_empty() => {
-                "No server sent a message before the test ended."
-            }
-            None if !self.is_checked() => {
-                "The trace could not be checked, because too few of its messages were understood."
-            }
-            None if self.skipped.is_empty() => "No rule is broken.",
-            None => "No rule is broken, but some could not be checked.",
+        let trace = self.trace;
+        if !trace.calls.is_empty() {
+            return match (self.is_checked(), self.skipped.is_empty()) {
+                (false, _) => {
+                    "The trace could not be checked, because too few of its messages were understood."
+                }
+                (true, true) => "No rule is broken.",
+                (true, false) => "No rule is broken, but some could not be checked.",
+            };
+        }
+
+        if trace.passed == Some(true) {
+            "No message was recorded."
+        } else if trace.end_us >= MUCH_LATER_US && !trace.first_death().is_some_and(Death::is_fault)
+        {
+            "No server sent a message before the test ended, so check that the election timer runs, and that no method returns without unlocking."
+        } else {
+            "No server sent a message before the test ended."
         }
     }
 
@@ -160,15 +178,17 @@ impl Report<'_> {
             None => "has no recorded result",
         };
         let mut text = format!(
-            "{test} {result} ({}, {}, {}).\n{}\n",
+            "{test} {result} ({}, {}, {}).\n",
             plural(trace.servers, "server"),
             plural(trace.calls.len(), "call"),
             seconds(trace.end_us),
-            self.verdict()
         );
-
-        if trace.calls.is_empty() {
-            return text;
+        for (number, answer) in self.answers().iter().enumerate() {
+            text += &match number {
+                0 if !self.findings.is_empty() => format!("{answer}\n"),
+                0 => format!("{}\n", answer.replace(". ", ".\n")),
+                _ => format!("\nAlso observed:\n  {}\n", answer.replace(". ", ".\n  ")),
+            };
         }
 
         if let Some((rule, claim)) = self.findings.first() {
@@ -180,7 +200,11 @@ impl Report<'_> {
                 about.section
             );
             text += &trace.listing(trace.shown_events(claim));
-            text += &section(causes_title(claim), rule.causes(claim).into_iter().map(String::from));
+            let title = match self.pointer() {
+                Some(_) => "Usual causes, of which the messages point to the first",
+                None => "Usual causes",
+            };
+            text += &section(title, rule.causes(claim).into_iter().map(String::from));
             let site = PUBLIC_URL.unwrap_or("run `quorarium serve`, and open ");
             text += &format!("\nLesson: {site}#/learn/{}\n", about.lesson);
         }
@@ -192,15 +216,18 @@ impl Report<'_> {
             "Later findings, which may follow from the first",
             self.later().into_iter().map(later),
         );
-        text += &self.gaps();
-        text.extend(trace.notes.iter().map(|note| format!("{note}\n")));
 
-        for (_, claim) in &self.observations {
-            text += &format!(
-                "\nWhat may have held up the test:\n  {}\n",
-                claim.says.replace(". ", ".\n  ")
-            );
+        for (_, claim) in self.observations.iter().filter(|(_, claim)| !claim.evidence.is_empty()) {
+            text += &format!("\nObserved at {}:\n", self.place(claim));
             text += &trace.listing(trace.shown_events(claim));
+        }
+
+        if self.findings.is_empty() {
+            text += &format!("{}{}\n", if self.has_news() { "\n" } else { "" }, self.verdict());
+        }
+        text.extend(trace.notes.iter().map(|note| format!("{note}\n")));
+        if !trace.calls.is_empty() {
+            text += &self.gaps();
         }
         text
     }
@@ -208,10 +235,13 @@ impl Report<'_> {
     /// The rules that were skipped, and how to supply what they lack.
     pub fn gaps(&self) -> String {
         let trace = self.trace;
-        let mut text = section(
-            "Skipped",
-            self.skipped.iter().map(|(rule, why)| format!("{}, because {why}", rule.about().title)),
-        );
+        let mut titles = BTreeMap::<&str, Vec<&str>>::new();
+        for (rule, why) in &self.skipped {
+            titles.entry(why).or_default().push(rule.about().title);
+        }
+        let reason =
+            |(why, titles): (&str, Vec<&str>)| format!("Because {why}: {}", titles.join("; "));
+        let mut text = section("Skipped", titles.into_iter().map(reason));
 
         if !trace.dialect.unknown.is_empty() && !self.skipped.is_empty() {
             let names =
@@ -257,20 +287,14 @@ impl Report<'_> {
             "servers": trace.servers,
             "calls": trace.calls.len(),
             "checked": self.is_checked(),
-            "finding": finding,
+            "finding": finding.or_else(|| trace.race_finding()),
             "later": Value::from_iter(later),
             "observations": Value::from_iter(observations),
+            "races": trace.races,
             "skipped": Value::from_iter(skipped),
             "unknown": trace.dialect.unknown,
             "notes": trace.notes,
         })
-    }
-}
-
-fn causes_title(claim: &Claim) -> &'static str {
-    match claim.cause {
-        Some(_) => "Usual causes, of which the messages point to the first",
-        None => "Usual causes",
     }
 }
 

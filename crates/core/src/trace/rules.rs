@@ -36,11 +36,10 @@ impl Rule {
         &ABOUT[self as usize]
     }
 
-    /// The usual causes of a finding, beginning with the one that its evidence points to.
+    /// The usual causes of a finding, beginning with those that fit its evidence.
     pub fn causes(self, claim: &Claim) -> Vec<&'static str> {
-        let others =
-            self.about().causes.iter().copied().filter(|cause| Some(*cause) != claim.cause);
-        claim.cause.into_iter().chain(others).collect()
+        let others = self.about().causes.iter().filter(|cause| !claim.causes.contains(cause));
+        claim.causes.iter().chain(others).copied().collect()
     }
 }
 
@@ -169,6 +168,7 @@ static ABOUT: [About; 13] = [
         causes: &[
             COMMITS_UNCHECKED,
             NO_CONSISTENCY_CHECK,
+            COMMITS_EARLY,
             KEEPS_CONFLICT,
             TRUNCATED,
             "A server with an outdated log has won an election.",

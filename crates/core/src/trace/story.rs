@@ -2,6 +2,7 @@
 //!
 //! No protocol runs. Each step repeats one event of the trace, and gives its server the state that the event implies.
 
+use super::observations::DIED;
 use super::rules::About;
 use super::telling::{plain, seconds, unquoted};
 use super::{At, Call, Claim, Entry, Kind, Report, Trace, What};
@@ -9,8 +10,7 @@ use crate::custom::UNKNOWN_ROLE;
 use crate::protocol::code::{Code, Fault};
 use crate::session::recording::record;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::ops::Range;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 const SERVERS_MAX: usize = 9;
@@ -30,7 +30,7 @@ impl Report<'_> {
     /// The story of the first finding, or else of the first observation, or else of the last calls.
     pub fn story(&self) -> Result<String, String> {
         let trace = self.trace;
-        if !self.is_checked() {
+        if !self.is_checked() && !self.has_news() {
             return Err(
                 "its messages were not understood: `quorarium trace` lists them".to_string()
             );
@@ -50,46 +50,68 @@ impl Report<'_> {
             .or(self.observations.first().map(|it| &it.1))
             .unwrap_or(&ending);
 
-        let mut script = Script::new(trace, claim.index);
+        let answers = self.answers();
+        let opening =
+            answers.first().map_or(self.verdict().to_string(), |answer| stops(answer).remove(0));
+
+        let mut script = Script::new(trace, claim);
         let title = if trace.test.trim().is_empty() { "Your trace" } else { &trace.test };
         let names = String::from_iter((0..trace.servers).map(|it| format!(" S{it}")));
         let parts = if claim.index.is_some() { "indexes" } else { "without logs" };
         let mut text = format!(
-            "title {title}\ncluster custom{names}\npicture plain with terms heartbeats {parts}\ntimers manual\nnetwork manual\nnote {}\n",
-            self.verdict()
+            "title {title}\ncluster custom{names}\npicture plain with terms heartbeats {parts}\ntimers manual\nnetwork manual\nnote {opening}\n"
         );
         text += "explain The picture has only what a few messages reveal. Click a message for its fields, or a server for the messages around it.\n";
         for at in trace.shown_events(claim) {
             text += &script.add(at);
         }
 
-        text += &self.conclusion(claim);
+        // The trace says that this server has stopped, so the picture does too.
+        if self.findings.is_empty()
+            && let [(DIED, _), ..] = self.observations[..]
+            && let Some(server) = trace.first_death().and_then(|death| death.server)
+        {
+            text += &format!("crash S{server}\n");
+        }
+        text += &self.conclusion(claim, &answers);
         record(&text, Rc::new(script.answers)).map_err(|error| error.message)
     }
 
     /// The last stops. A stop has room for about two sentences, so each cause gets its own.
-    fn conclusion(&self, claim: &Claim) -> String {
+    fn conclusion(&self, claim: &Claim, answers: &[String]) -> String {
+        let notes = |says: &String| {
+            String::from_iter(stops(says).iter().map(|stop| format!("note {stop}\n")))
+        };
         let Some((rule, _)) = self.findings.first() else {
-            let sentences = Vec::from_iter(claim.says.split_inclusive(". "));
-            return sentences
-                .chunks(2)
-                .map(|pair| format!("note {}\n", pair.concat().trim_end()))
-                .collect();
+            return if answers.is_empty() {
+                notes(&claim.says)
+            } else {
+                answers.iter().map(notes).collect()
+            };
         };
 
         let About { title, section, .. } = rule.about();
         let mut text = format!("note {}\nexplain Broken rule: {title} ({section}).\n", claim.says);
         let causes = rule.causes(claim);
         for (number, cause) in (1..).zip(&causes) {
-            let support =
-                if Some(*cause) == claim.cause { " The messages point to this one." } else { "" };
+            let support = if Some(*cause) == self.pointer() {
+                " The messages point to this one."
+            } else {
+                ""
+            };
             text += &format!(
                 "note {cause}\nexplain Usual cause {number} of {}.{support}\n",
                 causes.len()
             );
         }
-        text
+        text + &String::from_iter(answers[1..].iter().map(notes))
     }
+}
+
+/// A text in pieces of two sentences.
+fn stops(text: &str) -> Vec<String> {
+    let sentences = Vec::from_iter(text.split_inclusive(". "));
+    sentences.chunks(2).map(|pair| pair.concat().trim_end().to_string()).collect()
 }
 
 /// What the shown events have revealed about a server.
@@ -103,7 +125,7 @@ struct Known {
 struct Script<'t> {
     trace: &'t Trace,
     /// The indexes that the logs show.
-    window: Range<i64>,
+    window: BTreeSet<i64>,
     known: Vec<Known>,
     /// The event that has sent each message.
     sent: Vec<At>,
@@ -111,8 +133,15 @@ struct Script<'t> {
 }
 
 impl<'t> Script<'t> {
-    fn new(trace: &'t Trace, index: Option<i64>) -> Script<'t> {
-        let window = index.map_or(0..0, |it| it.saturating_sub(1).max(1)..it.saturating_add(2));
+    fn new(trace: &'t Trace, claim: &Claim) -> Script<'t> {
+        let around = |index: i64| index.saturating_sub(1).max(1)..index.saturating_add(2);
+        let mut window = BTreeSet::from_iter(claim.index.into_iter().flat_map(around));
+
+        // A vote is decided by the candidate's last entry, however far that is from the voter's.
+        let calls = claim.evidence.iter().filter_map(|at| trace.call_of(&trace.events[*at]));
+        let ends = calls.filter_map(|call| call.last_log_index);
+        window.extend(ends.filter(|index| *index > 0 && claim.index.is_some()));
+
         let mut script = Script {
             trace,
             window,
@@ -235,7 +264,7 @@ impl<'t> Script<'t> {
             json!({ "index": index, "term": term, "command": plain(command.as_deref().unwrap_or("?"), 6) })
         };
         if !self.window.is_empty() {
-            state["log"] = self.window.clone().map(entry).collect();
+            state["log"] = self.window.iter().copied().map(entry).collect();
         }
         state
     }

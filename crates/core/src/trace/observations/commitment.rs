@@ -3,7 +3,7 @@
 use super::{Ending, OVERDUE_US, Observation};
 use crate::trace::commits::Leaderships;
 use crate::trace::telling::{names, seconds};
-use crate::trace::{At, Call, Claim, Trace, What};
+use crate::trace::{At, Call, Claim, Kind, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The highest index that each server has applied.
@@ -171,4 +171,40 @@ pub(super) fn no_op(end: &Ending) -> Option<Observation> {
     };
     let says = "The leader began its log with an entry that looks like a no-op, so the test's first command does not get index 1. Several of MIT's tests expect that index, so leave the no-op out of this lab.";
     is_shifting.then(|| ("no-op", Claim::new(says.to_string(), [first.sent, shown]).about(index)))
+}
+
+/// A follower applies an entry before any leader has announced its commit. This needs only `leaderCommit`, and not the entries.
+pub(super) fn unannounced(end: &Ending) -> Option<Observation> {
+    let trace = end.trace;
+    // A commitIndex that starts at -1 counts the entries from 0, but the applies still count from 1.
+    let start = trace.calls_of(Kind::Append).map(|call| call.commit).min()??.min(0);
+    if !end.has_failed() || trace.calls_of(Kind::Unknown).next().is_some() {
+        return None;
+    }
+
+    let mut announced = 0;
+    let mut has_led = vec![false; trace.servers];
+    let mut received = vec![None; trace.servers];
+    for (at, event) in trace.events.iter().enumerate() {
+        match (&event.what, trace.call_of(event).filter(|call| call.is_from_leader())) {
+            (What::Send(_), Some(call)) => {
+                let in_snapshot = call.prev_index.unwrap_or(i64::MAX);
+                announced = announced.max(call.commit.unwrap_or(in_snapshot).saturating_sub(start));
+                has_led[event.server] = true;
+            }
+            (What::Arrive(_), Some(_)) => received[event.server] = Some(at),
+            (&What::Apply(index, _), _)
+                if index > announced && event.is_live && !has_led[event.server] =>
+            {
+                let says = format!(
+                    "S{} applied entry {index}, which no leader had announced as committed. Check that a follower applies only up to commitIndex, and raises that only as far as leaderCommit.",
+                    event.server
+                );
+                let evidence = [received[event.server]?, at];
+                return Some(("not-announced", Claim::new(says, evidence).about(index)));
+            }
+            _ => {}
+        }
+    }
+    None
 }

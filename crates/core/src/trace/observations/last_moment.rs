@@ -129,7 +129,7 @@ fn last_request(end: &Ending, servers: &[Server]) -> Option<Claim> {
         )
     } else if is_first_commit && call.is_accepted == Some(true) && end.trace.has_snapshots() {
         format!(
-            "S{to} learned of a commit for the first time since its restart. If it panicked, check that lastApplied and commitIndex start at the last index of its snapshot."
+            "S{to} learned of a commit, and before it had applied anything since its restart. If it panicked, check that lastApplied and commitIndex start at the last index of its snapshot."
         )
     } else {
         return None;

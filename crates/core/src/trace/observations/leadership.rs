@@ -2,7 +2,7 @@
 
 use super::{Ending, OVERDUE_US, Observation, WINDOW_US};
 use crate::trace::telling::{names, seconds};
-use crate::trace::{At, Call, Claim, Kind};
+use crate::trace::{At, Call, Claim, Event, Kind, What};
 use crate::wording::plural;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,6 +11,9 @@ const LEADERLESS_US: u64 = 3 * OVERDUE_US;
 
 /// The shortest election timeout that the paper suggests.
 const SILENCE_US: u64 = 150_000;
+
+/// Within this time, two servers may act without knowing of each other.
+const OVERLAP_US: u64 = 100_000;
 
 /// How often something must happen before it is a pattern, and how many elections are many.
 const OFTEN: usize = 3;
@@ -125,18 +128,20 @@ impl<'t> Elections<'t> {
         let passive = self.rejections().rfind(|call| !candidates.contains_key(&call.to))?.to;
         let rejections = Vec::from_iter(self.rejections().filter(|call| call.to == passive));
         let says = format!(
-            "S{passive} rejected {}, and never started an election itself. If its log is the most up to date, only S{passive} can win. Check that its election timer runs, and that a RequestVote resets it only if the vote is granted.",
+            "S{passive} rejected {}, and started no election itself in that time. If its log is the most up to date, only S{passive} can win. Check that its election timer runs, and that a RequestVote resets it only if the vote is granted.",
             plural(rejections.len(), "request")
         );
         (rejections.len() >= OFTEN).then(|| Claim::new(says, replies(&rejections)))
     }
 
-    fn split_votes(&self) -> Option<Claim> {
-        let campaigns = Vec::from_iter(self.campaigns.keys());
-        let terms = Vec::from_iter(campaigns.chunk_by(|(term, _), (next, _)| term == next));
-        let split = terms.iter().filter(|candidates| candidates.len() > 1).count();
+    fn split_votes(&self, end: &Ending) -> Option<Claim> {
+        let starts = self.campaigns.iter().map(|((term, _), calls)| (*term, calls[0].sent));
+        let starts = Vec::from_iter(BTreeSet::from_iter(starts));
+        let terms = Vec::from_iter(starts.chunk_by(|(term, _), (next, _)| term == next));
+        let overlap = |pair: &[(i64, At)]| end.between(pair[0].1, pair[1].1) < OVERLAP_US;
+        let split = terms.iter().filter(|starts| starts.windows(2).any(overlap)).count();
         let says = format!(
-            "In {split} of {} terms, several candidates split the vote. Check that each timeout is drawn at random, again for every election.",
+            "In {split} of {} terms, several candidates started at almost the same time, which splits the vote. Check that each timeout is drawn at random, again for every election.",
             terms.len()
         );
         (split >= OFTEN && 2 * split > terms.len())
@@ -145,15 +150,20 @@ impl<'t> Elections<'t> {
 
     /// A candidate that waits for one reply before it sends its next request is held up by a server that is cut off.
     fn serial_requests(&self, end: &Ending) -> Option<Claim> {
-        let mut waiting = BTreeMap::<_, Vec<&Call>>::new();
-        self.requests
-            .iter()
-            .for_each(|call| waiting.entry((call.term, call.from)).or_default().push(call));
-        waiting.values().rev().find_map(|calls| {
-            let prompt = calls.iter().filter(|call| end.between(calls[0].sent, call.sent) < SILENCE_US);
-            let (count, last) = (prompt.clone().count(), prompt.into_iter().next_back()?);
+        let mut campaigns = BTreeMap::<_, Vec<&Call>>::new();
+        for call in end.trace.calls_of(Kind::Vote).filter(|call| call.from != call.to) {
+            campaigns.entry((call.term, call.from)).or_default().push(call);
+        }
+        self.requests.iter().rev().find_map(|request| {
+            let calls = &campaigns[&(request.term, request.from)];
+            let count = calls.partition_point(|call| end.between(calls[0].sent, call.sent) < SILENCE_US);
+            let last = calls[count.checked_sub(1)?];
+            let has_failed_by = |next: &&Call| {
+                let is_its_loss = |event: &Event| matches!(event.what, What::Lose(lost) if end.trace.calls[lost].sent == last.sent);
+                end.trace.events[last.sent..next.sent].iter().any(is_its_loss)
+            };
             let is_held_up = last.returned.is_none() && end.age(last.sent) >= OVERDUE_US;
-            (is_held_up && count + 1 < end.trace.servers).then(|| {
+            (is_held_up && count + 1 < end.trace.servers && calls.get(count).is_none_or(has_failed_by)).then(|| {
                 let says = format!(
                     "S{} asked no further server while it waited for S{}'s reply. Send each request from a goroutine of its own.",
                     last.from, last.to
@@ -169,6 +179,44 @@ impl<'t> Elections<'t> {
         let is_over = last.is_none_or(|at| end.age(at) >= LEADERLESS_US);
         is_over.then(|| Claim::new(says.to_string(), last))
     }
+}
+
+/// A server campaigns for a term that it has been told about, so it has not adopted that term. This is not a rule, because §6 lets
+/// a server ignore a RequestVote. Its own reply is no evidence either, because working programs fill that in before they update.
+fn missed_term(end: &Ending, start: At) -> Option<Claim> {
+    let mut told: Vec<Option<(i64, At)>> = vec![None; end.trace.servers];
+    let mut campaigns = BTreeSet::new();
+    let mut cases = Vec::new();
+    for (at, event, call, term) in end.trace.exchanges().filter(|(at, ..)| end.is_lasting(*at)) {
+        let known = &mut told[event.server];
+        let shown = match event.what {
+            What::Reply(_) => Some(term),
+            What::Return(_) => call.reply_term.filter(|reply_term| *reply_term > term),
+            _ => None,
+        };
+        if shown > known.map(|(highest, _)| highest) {
+            *known = shown.map(|shown| (shown, at));
+        }
+
+        let is_new =
+            call.kind == Kind::Vote && call.sent == at && campaigns.insert((term, call.from));
+        if let Some((highest, since)) = known.filter(|_| is_new && at >= start)
+            && term <= highest
+            && end.between(since, at) >= OVERLAP_US
+        {
+            cases.push((call, highest, since));
+        }
+    }
+
+    let &[.., _, (call, highest, since)] = &cases[..] else { return None };
+    let says = format!(
+        "S{} did not adopt term {highest} (§5.1): {} ms after a message with that term, it campaigned for term {}. Servers did so {} times. Check that every request and every reply with a higher term updates currentTerm, even if the vote is not granted.",
+        call.from,
+        end.between(since, call.sent) / 1_000,
+        call.term?,
+        cases.len()
+    );
+    Some(Claim::new(says, [since, call.sent]))
 }
 
 /// The last two replies to some calls.
@@ -209,7 +257,8 @@ pub(super) fn no_leader(end: &Ending) -> Option<Observation> {
     let reason = (elections.unused_majority(end).filter(|_| is_certain))
         .or_else(|| elections.groundless_rejections().filter(|_| is_certain))
         .or_else(|| elections.passive_voter())
-        .or_else(|| elections.split_votes())
+        .or_else(|| missed_term(end, start).filter(|_| is_certain))
+        .or_else(|| elections.split_votes(end))
         .or_else(|| elections.serial_requests(end))
         .or_else(|| {
             elections.given_up(end).filter(|_| end.has_failed() && !end.calls().any(is_heard))
@@ -219,12 +268,8 @@ pub(super) fn no_leader(end: &Ending) -> Option<Observation> {
     let mut claim = reason.or_else(unexplained)?;
 
     let duration = seconds(end.age(start).min(WINDOW_US));
-    let says = format!(
-        "No leader reached a majority in the last {duration}.{} {}",
-        elections.summary(),
-        claim.says
-    );
-    claim.says = says.trim_end().to_string();
+    let says = format!("No leader reached a majority in the last {duration}. {}", claim.says);
+    claim.says = says.trim_end().to_string() + &elections.summary();
     claim.evidence.extend(claim.evidence.is_empty().then_some(start));
     let is_many = elections.campaigns.len() >= MANY_ELECTIONS;
     Some((if is_many { "many-elections" } else { "no-leader" }, claim))

@@ -121,16 +121,16 @@ fn repetition(end: &Ending, example: &Call) -> String {
 }
 
 /// What the repeating requests suggest. A leader that only resends accepted entries is wasteful, but does make progress.
-fn advice(end: &Ending, turns: &[Vec<&Call>], rounds: &[&Call]) -> Option<&'static str> {
+fn advice(end: &Ending, turns: &[Vec<&Call>], rounds: &[&Call]) -> Option<String> {
     let has_snapshot = turns.iter().any(|calls| calls[0].kind == Kind::Snapshot);
     let Some(rejections) = turns.iter().find(|calls| is_rejected(calls[0])) else {
-        return has_snapshot.then_some("Check that the leader advances nextIndex and matchIndex when an InstallSnapshot returns.");
+        return has_snapshot.then(|| "Check that the leader advances nextIndex and matchIndex when an InstallSnapshot returns.".to_string());
     };
 
     let meanwhile = rounds.iter().filter(|call| call.sent > rejections[0].sent);
     let repairs = meanwhile.filter(|call| call.has_entries() && call.is_accepted == Some(true));
     let Call { to, term, .. } = *rejections[0];
-    Some(if rejections.iter().all(|call| call.reply_term > call.term) {
+    let advice = if rejections.iter().all(|call| call.reply_term > call.term) {
         "The replies have a higher term. Check that a leader steps down when it sees one."
     } else if end.calls().any(|own| own.is_from_leader() && (own.from, own.term) == (to, term)) {
         "Both act as the leader of that term."
@@ -143,7 +143,26 @@ fn advice(end: &Ending, turns: &[Vec<&Call>], rounds: &[&Call]) -> Option<&'stat
     } else if rejections[0].prev_index <= Some(0) {
         "Every log matches at its start. Check the consistency check and prevLogTerm for the case without a previous entry."
     } else {
-        "The leader never gets further back. Check that a rejection lowers nextIndex to prevLogIndex or less, how the reply's hints are filled in and used, and that a snapshot is sent once the entries are gone."
+        return how_far_back(end, turns, rejections[0]);
+    };
+    Some(advice.to_string())
+}
+
+/// Says whether a leader gets past the lowest request that keeps being rejected.
+fn how_far_back(end: &Ending, turns: &[Vec<&Call>], first: &Call) -> Option<String> {
+    let rejected = turns.iter().map(|calls| calls[0]).filter(|call| is_rejected(call));
+    let stuck = rejected.filter_map(|call| call.prev_index).min()?;
+    let since = end.calls().filter(|call| call.to == first.to && call.sent >= first.sent);
+    let lowest =
+        since.filter(|call| call.kind == Kind::Append).filter_map(|call| call.prev_index).min()?;
+
+    Some(match lowest < stuck {
+        true => format!(
+            "Other requests went back as far as index {lowest}. Check that every request, including a heartbeat, starts at nextIndex, and that a late reply does not raise nextIndex again."
+        ),
+        false => format!(
+            "The leader never gets further back than index {stuck}. Check that a rejection lowers nextIndex to prevLogIndex or less, how the reply's hints are filled in and used, and that a snapshot is sent once the entries are gone."
+        ),
     })
 }
 
@@ -163,13 +182,16 @@ fn misstates_previous_term(end: &Ending, request: &Call) -> bool {
 
 pub(super) fn slow_backup(end: &Ending) -> Option<Observation> {
     let steps_with = |follower: usize| {
+        // Heartbeats from the end of the log may take turns with the steps, so a step is measured from the lowest index so far.
+        let mut lowest = BTreeMap::new();
         let mut rejections = rounds(end, follower);
-        rejections.retain(|call| is_rejected(call));
-        let steps = rejections.windows(2).filter(|pair| {
-            pair[0].term == pair[1].term
-                && pair[0].prev_index == pair[1].prev_index.map(|index| index + 1)
+        rejections.retain(|call| {
+            let Some(index) = call.prev_index.filter(|_| is_rejected(call)) else { return false };
+            let before = *lowest.entry(call.term).or_insert(index);
+            lowest.insert(call.term, before.min(index));
+            index + 1 == before
         });
-        Vec::from_iter(steps.map(|pair| pair[1]))
+        rejections
     };
     let all = (0..end.trace.servers).map(steps_with);
     let steps = all.filter(|steps| go_on(end, steps)).max_by_key(Vec::len)?;
