@@ -275,7 +275,8 @@
       const folder = stillsSetting();
       const text = this.#text ?? this.scenario;
       if (folder === null || !text) return;
-      const address = `${folder.includes('/') ? folder.replace(/\/$/, '') : new URL('stills', this.#home)}/${stillName(this, text)}`;
+      const name = stillName(this, text);
+      const address = folder.includes('/') ? `${folder.replace(/\/$/, '')}/${name}` : new URL(`stills/${name}`, this.#home);
       return fetch(address, { cache: 'no-cache' });
     }
 

@@ -38,7 +38,7 @@ fn on_page(
     fs::write(SITE.join(&file), format!("{head}{shown}")).unwrap();
 
     browser.run(async |page| {
-        page.goto(site::served(SITE.clone(), "/docs/") + &file).await?;
+        page.goto(format!("{}{file}", site::served(SITE.clone(), "/docs/"))).await?;
         test(page).await
     });
 }
@@ -110,7 +110,7 @@ fn a_still_of_version_1_keeps_opening_and_a_damaged_one_is_ignored() {
     let element = |still: &str| {
         format!("<quorarium-stage scenario=raft/figure-8 data-still={still}></quorarium-stage>")
     };
-    on_page("frozen", ["", &(element(&frozen[..40]) + &element(&frozen))], async |page| {
+    on_page("frozen", ["", &[element(&frozen[..40]), element(&frozen)].concat()], async |page| {
         let caption = format!("{}?.ariaLabel", inside(1, "svg"));
         page.until("both figures", &format!("{} && {caption} === 'A has won.'", inside(0, ".live")))
             .await

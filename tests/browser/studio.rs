@@ -160,7 +160,7 @@ fn each_kind_lists_its_own_content_and_options() {
         (
             it.name,
             Some(2 + presets::of(it.name).chain(lectures).count()),
-            vec![step, view, logs, timeline],
+            vec![view, logs, timeline],
         )
     });
     let pages = [
@@ -180,14 +180,20 @@ fn each_kind_lists_its_own_content_and_options() {
         let select =
             |index: usize| format!("document.querySelectorAll('.choices select')[{index}]");
         page.until("the kinds", &format!("{}.length === {}", select(0), kinds.len())).await?;
+        let address = format!("({FRAME}).contentWindow.location.href");
         for (kind, count, expected) in &kinds {
             page.set("Kind", kind).await?;
             // A lab starts as a figure of the author's own, with the plain picture.
-let is_shown = match entries().any(|it| it.name == *kind) {
-true => format!("({FRAME}).contentWindow.location.href.includes('#/embed/{kind}?') && ({FRAME}).contentDocument.querySelector('.plain-stage')"),
-false => format!("{0}.value.startsWith('{kind}') && ({FRAME}).contentWindow.location.href.includes('#/embed/' + {0}.value)", select(1)),
-};
-page.until(kind, &is_shown).await?;
+            let is_shown = if entries().any(|lab| lab.name == *kind) {
+                let is_plain = format!("({FRAME}).contentDocument.querySelector('.plain-stage')");
+                format!("{address}.includes('#/embed/{kind}?') && {is_plain}")
+            } else {
+                let chosen = format!("{}.value", select(1));
+                format!(
+                    "{chosen}.startsWith('{kind}') && {address}.includes('#/embed/' + {chosen})"
+                )
+            };
+            page.until(kind, &is_shown).await?;
             if let Some(count) = count {
                 page.until("its content", &format!("{}.length === {count}", select(1))).await?;
             }

@@ -17,7 +17,7 @@ const PLACES: [&str; 11] = [
     "#/learn/paxos-two-phases/2",
     "#/compare",
     "#/compare/one-command",
-    "#/studio",
+    "#/studio/raft/figure-8",
     "#/teach",
     "#/notes",
     "#/nowhere",
