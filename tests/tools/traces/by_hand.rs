@@ -290,11 +290,18 @@ fn the_messages_point_to_a_cause_only_if_no_other_fits() {
 }
 
 #[test]
-fn the_story_of_a_vote_shows_the_candidates_last_entry() {
-    let longer_log = json!({ "Term": 2, "LastLogTerm": 0, "LastLogIndex": 40 });
-    let run = replicated().call([2, 1], "RequestVote", longer_log, yes());
-    let session = open_scenario(&read(&run.text()).check().story().unwrap()).unwrap().session;
-    assert_eq!(session.scene().nodes[2].view.as_ref().unwrap().log.last().unwrap().index, 40);
+fn the_story_of_a_vote_shows_the_candidates_last_entry_or_no_logs() {
+    let story = |length: u64| {
+        let longer_log = json!({ "Term": 2, "LastLogTerm": 0, "LastLogIndex": length });
+        read(&replicated().call([2, 1], "RequestVote", longer_log, yes()).text())
+            .check()
+            .story()
+            .unwrap()
+    };
+    let scene = open_scenario(&story(5)).unwrap().session.scene();
+    let log = &scene.nodes[2].view.as_ref().unwrap().log;
+    assert_eq!(Vec::from_iter(log.iter().map(|entry| entry.index)), [1, 2, 3, 4, 5]);
+    assert!(story(40).contains("without logs") && story(40).contains("ends at index 40"));
 }
 
 #[test]

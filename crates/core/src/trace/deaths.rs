@@ -1,7 +1,7 @@
 //! The processes that ended although the test had not stopped them.
 
 use super::telling::{plain, seconds};
-use super::{At, Claim, Trace};
+use super::{At, Claim, Event, Trace, What};
 use serde::Deserialize;
 
 /// Ctrl+C ends the servers a moment before it ends their test. A trace that goes on for this long was not interrupted.
@@ -64,8 +64,13 @@ impl Trace {
             return;
         }
 
-        let is_own = |server| death.server.is_none_or(|own| own == server);
-        let after = self.events.iter().rposition(|event| is_own(event.server));
+        // The harness may have gone on to shut the dead server down.
+        let is_own =
+            |event: &Event| event.is_live && death.server.is_none_or(|own| own == event.server);
+        let after = self
+            .events
+            .iter()
+            .rposition(|event| is_own(event) && !matches!(event.what, What::Crash));
         self.deaths.push(Death { us: us.unwrap_or(self.end_us), after, ..death });
     }
 

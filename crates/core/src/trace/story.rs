@@ -10,13 +10,17 @@ use crate::custom::UNKNOWN_ROLE;
 use crate::protocol::code::{Code, Fault};
 use crate::session::recording::record;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 const SERVERS_MAX: usize = 9;
 
 /// How many of a server's events its panel lists on each side of the present one.
 const NEARBY: usize = 3;
+
+/// The most entries of a log that a picture has room for.
+const WINDOW_MAX: i64 = 10;
 
 /// The most fields that a message keeps, so that it fits into a recording.
 const FIELDS_MAX: usize = 30;
@@ -54,10 +58,10 @@ impl Report<'_> {
         let opening =
             answers.first().map_or(self.verdict().to_string(), |answer| stops(answer).remove(0));
 
-        let mut script = Script::new(trace, claim);
+        let mut script = Script::new(trace, window(trace, claim));
         let title = if trace.test.trim().is_empty() { "Your trace" } else { &trace.test };
         let names = String::from_iter((0..trace.servers).map(|it| format!(" S{it}")));
-        let parts = if claim.index.is_some() { "indexes" } else { "without logs" };
+        let parts = if script.window.is_empty() { "without logs" } else { "indexes" };
         let mut text = format!(
             "title {title}\ncluster custom{names}\npicture plain with terms heartbeats {parts}\ntimers manual\nnetwork manual\nnote {opening}\n"
         );
@@ -108,6 +112,19 @@ impl Report<'_> {
     }
 }
 
+/// The indexes that the logs show. A vote is decided by the candidate's last entry, so a picture that has no room for that entry
+/// draws no logs, and leaves them to its captions.
+fn window(trace: &Trace, claim: &Claim) -> Range<i64> {
+    let Some(index) = claim.index else { return 0..0 };
+    let mut window = index.saturating_sub(1).max(1)..index.saturating_add(2);
+
+    let calls = claim.evidence.iter().filter_map(|at| trace.call_of(&trace.events[*at]));
+    for last in calls.filter_map(|call| call.last_log_index).filter(|last| *last > 0) {
+        window = window.start.min(last)..window.end.max(last + 1);
+    }
+    if window.end.saturating_sub(window.start) <= WINDOW_MAX { window } else { 0..0 }
+}
+
 /// A text in pieces of two sentences.
 fn stops(text: &str) -> Vec<String> {
     let sentences = Vec::from_iter(text.split_inclusive(". "));
@@ -125,7 +142,7 @@ struct Known {
 struct Script<'t> {
     trace: &'t Trace,
     /// The indexes that the logs show.
-    window: BTreeSet<i64>,
+    window: Range<i64>,
     known: Vec<Known>,
     /// The event that has sent each message.
     sent: Vec<At>,
@@ -133,15 +150,7 @@ struct Script<'t> {
 }
 
 impl<'t> Script<'t> {
-    fn new(trace: &'t Trace, claim: &Claim) -> Script<'t> {
-        let around = |index: i64| index.saturating_sub(1).max(1)..index.saturating_add(2);
-        let mut window = BTreeSet::from_iter(claim.index.into_iter().flat_map(around));
-
-        // A vote is decided by the candidate's last entry, however far that is from the voter's.
-        let calls = claim.evidence.iter().filter_map(|at| trace.call_of(&trace.events[*at]));
-        let ends = calls.filter_map(|call| call.last_log_index);
-        window.extend(ends.filter(|index| *index > 0 && claim.index.is_some()));
-
+    fn new(trace: &'t Trace, window: Range<i64>) -> Script<'t> {
         let mut script = Script {
             trace,
             window,
@@ -264,7 +273,7 @@ impl<'t> Script<'t> {
             json!({ "index": index, "term": term, "command": plain(command.as_deref().unwrap_or("?"), 6) })
         };
         if !self.window.is_empty() {
-            state["log"] = self.window.iter().copied().map(entry).collect();
+            state["log"] = self.window.clone().map(entry).collect();
         }
         state
     }
