@@ -1,4 +1,4 @@
-//! Records the README's animation: a real mouse crashes the leader in the Raft lab, and then cuts the network.
+//! Records the README's animation: in the plain picture, a real mouse sends a write and crashes the leader, and the write survives.
 
 use std::fs;
 use std::path::Path;
@@ -24,11 +24,9 @@ const FRAME: Duration = Duration::from_millis(90);
 /// How long the recording waits for the cluster to reach a state.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// The button that crashes the leader.
+/// The buttons that send a write and crash the leader.
+const WRITE: &str = ".acts-now [data-do^='do request']";
 const CRASH: &str = ".acts-now [data-do^='do crash']";
-
-/// The ends of a stroke between the upper three nodes and the lower two.
-const STROKE: [Point; 2] = [(50, 312), (440, 312)];
 
 /// A screenshot has no mouse pointer, so this draws one that follows the real events.
 const POINTER: &str = "
@@ -132,7 +130,7 @@ fn animation(shots: &[Shot]) -> Vec<u8> {
 
 #[test]
 #[ignore = "it rewrites docs/app.gif: cargo xtask test --only readme"]
-fn a_pointer_crashes_the_leader_and_cuts_the_network() {
+fn a_write_survives_the_crash_of_the_leader() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(WIDTH.into(), HEIGHT.into()).await?;
@@ -141,29 +139,21 @@ fn a_pointer_crashes_the_leader_and_cuts_the_network() {
             ("prefers-reduced-motion", "no-preference"),
         ])
         .await?;
-        page.open_as_reader("#/lab/raft").await?;
-        page.sees(".stage", "Drag to cut").await?;
+        page.open_as_reader("#/lab/raft?picture=plain").await?;
+        page.query(By::Css(WRITE)).first().await?;
+        page.sees(".plain-stage", "leader").await?;
         page.evaluate(POINTER).await?;
         let mut camera = Camera { page, mouse: (520, 330), buttons: 0, shots: Vec::new() };
         camera.send("mouseMoved").await?;
 
-        camera.watch(1_200).await?;
-        camera.click(CRASH).await?;
-        camera
-            .watch_until("document.querySelector('.headline').textContent.includes('wins term 2')")
-            .await?;
-        camera.watch(5_000).await?;
-
-        let [from, to] = STROKE;
-        camera.glide(from, 7).await?;
-        camera.hold_button(true).await?;
-        camera.glide(to, 10).await?;
-        camera.watch(600).await?;
-        camera.hold_button(false).await?;
-        camera
-            .watch_until("document.querySelector('.stage').textContent.includes('No quorum')")
-            .await?;
-        camera.watch(5_000).await?;
+        for (button, outcome) in [(WRITE, "committed"), (CRASH, "wins term 2")] {
+            camera.watch(1_200).await?;
+            camera.click(button).await?;
+            let headline = "document.querySelector('.headline').textContent";
+            camera.watch_until(&format!("{headline}.includes('{outcome}')")).await?;
+            camera.watch(2_500).await?;
+        }
+        camera.watch(3_000).await?;
 
         let gif = animation(&camera.shots);
         assert!(gif.len() <= BYTES_MAX, "the recording has {} bytes", gif.len());
