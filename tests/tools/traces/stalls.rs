@@ -299,3 +299,11 @@ fn the_answers_come_first_and_the_skipped_rules_last_with_each_reason_once() {
     assert!(places.map(|words| text.find(words).expect(&text)).is_sorted(), "{text}");
     assert_eq!(text.matches("leaderCommit was not found").count(), 1, "{text}");
 }
+
+#[test]
+fn a_test_that_a_race_has_failed_gets_no_guess_about_a_stall() {
+    let quiet = elected().append([0, 1], [1, 0, 0], &[]);
+    let raced = quiet.clone().event("race", json!({ "places": ["raft.go:5"] }));
+    assert_ne!(report(&quiet.text())["observations"], json!([]));
+    assert_eq!(report(&raced.text())["observations"], json!([]));
+}

@@ -127,9 +127,11 @@ impl<'t> Ending<'t> {
         event.is_live && (self.interruptions[event.server]..self.over).contains(&at)
     }
 
-    /// What a correct Raft does too is worth a mention only if the test is known to have failed.
+    /// What a correct Raft does too is worth a mention only if the test is known to have failed. A data race in the test's own
+    /// process fails it even if everything else went well.
     fn has_failed(&self) -> bool {
         self.trace.passed == Some(false)
+            && self.trace.races.iter().all(|race| race.server.is_some())
     }
 
     /// The calls between two servers that running instances have sent in the last seconds.

@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 pub(super) struct Race {
     /// The lines of code of the two accesses.
     places: Vec<String>,
-    server: Option<usize>,
+    /// `None` for the process of the test.
+    pub server: Option<usize>,
     #[serde(skip_deserializing)]
     pub line: u64,
 }
