@@ -2,6 +2,7 @@
 //!
 //! Go writes both to files, one for each process. A pipe on the tests' output would not say which server a line comes from.
 
+use super::overlay::is_students_package;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -145,7 +146,9 @@ fn race(report: &str) -> Value {
 
 /// The innermost frame in the student's package, such as `raft.go:12`. `GORACE` can strip the folder off.
 fn own_place(stack: &str) -> Option<&str> {
-    frames(stack).find(|(folder, _)| ["raft", "raft1", ""].contains(folder)).map(|(_, place)| place)
+    frames(stack)
+        .find(|(folder, _)| folder.is_empty() || is_students_package(folder))
+        .map(|(_, place)| place)
 }
 
 /// The name of each frame's folder, and its file with its line.

@@ -64,6 +64,11 @@ const LAYOUTS: [Layout; 2] = [
     ],
 ];
 
+/// True if a folder with this name holds the student's code in some layout.
+pub fn is_students_package(folder: &str) -> bool {
+    LAYOUTS.iter().any(|layout| Path::new(layout[0].0).parent() == Some(Path::new(folder)))
+}
+
 /// From 2026 on, each server is a process of its own, which must run a build of its program that has the recorder.
 const OF_DAEMONS: &[Hook] =
     &[Hook::Replace("path(prog, cwd)", "labrpc.TraceProgram(prog, path(prog, cwd))")];
