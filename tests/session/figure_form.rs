@@ -200,7 +200,7 @@ fn every_example_is_plain_and_editable_and_makes_its_point_at_its_last_stop() {
         "running[web] = 3",
     ];
     for (example, point) in EXAMPLES.iter().zip(points) {
-        let (session, form) = (open(example.text), form_of(example.text));
+        let (session, form) = (open(example.text()), form_of(example.text()));
         assert_eq!((session.protocol(), form.choice.kind), (example.protocol, PictureKind::Plain));
         assert_eq!(session.stops().last().unwrap().step, session.last_step());
         assert!(form.cues() >= 3 && holds(&form.write(), point), "{}", example.name);

@@ -28,7 +28,7 @@ const PROGRAM_FOLDER: &str = "program";
 const PROGRAM: Program = Program { js: "program/page.js", wasm: "program/page_bg.wasm" };
 
 /// The folders whose style sheets and scenarios the program reads at run time. See `crates/core/src/live.rs`.
-const LIVE_FOLDERS: [&str; 3] = ["static", "content/scenarios", "content/find"];
+const LIVE_FOLDERS: [&str; 4] = ["static", "content/scenarios", "content/find", "content/figures"];
 
 pub struct DevPage<'a> {
     project: &'a Project,

@@ -55,6 +55,7 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
         &[],
     ),
     ("content/find/", &[Job::Data(Data::Scenarios), Job::Shell], &[]),
+    ("content/figures/", &[Job::Shell], &[]),
     ("content/experiments/", &[Job::Data(Data::Experiments)], &[]),
     ("content/questions/", &[Job::Data(Data::Manual)], &[]),
     ("content/errors.toml", &[], &[Rust::Generator]),

@@ -74,7 +74,7 @@ impl Studio {
     /// Opens a copy of an example, which the author can change like a figure of their own.
     pub(super) fn open_example(&mut self, example: &'static Example) {
         (self.spec.name, self.is_waiting) = (example.protocol.to_string(), true);
-        self.handle.spawn(packed(example.text, Link::default()), |studio, link| {
+        self.handle.spawn(packed(example.text(), Link::default()), |studio, link| {
             match link {
                 Ok(link) => studio.carry(&link),
                 Err(problem) => studio.problems.push(lookup(problem).to_string()),

@@ -1,6 +1,7 @@
 //! The figures from which an author can start in the studio.
 
 use crate::language::msg;
+use crate::live::current_text;
 
 /// A plain figure that makes one point at its last stop.
 #[non_exhaustive]
@@ -9,7 +10,14 @@ pub struct Example {
     pub name: &'static str,
     pub title: &'static str,
     pub protocol: &'static str,
-    pub text: &'static str,
+    text: &'static str,
+}
+
+impl Example {
+    /// Its scenario.
+    pub fn text(&self) -> &'static str {
+        current_text(self.text, || format!("content/figures/{}.scenario", self.name))
+    }
 }
 
 macro_rules! example {
@@ -18,7 +26,12 @@ macro_rules! example {
             name: $name,
             title: $title,
             protocol: $protocol,
-            text: include_str!(concat!("../../../../content/figures/", $name, ".scenario")),
+            text: include_str!(concat!(
+                env!("QUORARIUM_FILES"),
+                "/content/figures/",
+                $name,
+                ".scenario"
+            )),
         }
     };
 }
