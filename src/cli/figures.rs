@@ -49,8 +49,9 @@ fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>
     }
 
     files.retain(|file| {
-        file.extension()
-            .is_some_and(|it| EXTENSIONS.iter().any(|known| it.eq_ignore_ascii_case(known)))
+        file.extension().is_some_and(|extension| {
+            EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known))
+        })
     });
     Ok(files.iter().map(|file| Input::read(file, limits.file_size())).collect())
 }
@@ -99,7 +100,9 @@ fn check_figure(
 
     // With these blank lines, an error has the number of its line in the page.
     let input = Input { name: page.name.clone(), text: "\n".repeat(line - 1) + text };
-    if parse(text).is_ok_and(|it| figure::page_of(&it).is_none() && it.protocols().is_empty()) {
+    if parse(text).is_ok_and(|scenario| {
+        figure::page_of(&scenario).is_none() && scenario.protocols().is_empty()
+    }) {
         return Err(wrong(
             "this figure has no cluster: start it with a line such as `cluster raft 3`",
         ));

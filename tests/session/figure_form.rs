@@ -30,7 +30,8 @@ fn failover() -> PictureForm {
 }
 
 fn holds(text: &str, condition: &str) -> bool {
-    open_scenario(&format!("{text}expect {condition}\n")).is_ok_and(|it| it.problems.is_empty())
+    open_scenario(&format!("{text}expect {condition}\n"))
+        .is_ok_and(|opened| opened.problems.is_empty())
 }
 
 fn name(node: &str) -> Field {

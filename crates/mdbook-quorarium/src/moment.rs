@@ -121,7 +121,8 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
         _ => None,
     };
     let title = still::heading(&session).to_string();
-    let has_caption = block.settings.attribute("panels").is_none_or(|it| it.contains("caption"));
+    let has_caption =
+        block.settings.attribute("panels").is_none_or(|panels| panels.contains("caption"));
     let view = link.view.unwrap_or(View::Stage);
     let stand_in = match block.settings.waits_for_click {
         true => figure_stills::Still::of_lab(session, None, view, has_caption),

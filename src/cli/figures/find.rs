@@ -33,7 +33,7 @@ impl Figure {
 
     /// The figure that a `scenario=` or `lesson=` in a tag or a fence names. A template's placeholder is not a name.
     fn named(index: usize, attributes: &str) -> Option<Figure> {
-        let lesson = || attribute(attributes, "lesson").map(|it| format!("learn/{it}"));
+        let lesson = || attribute(attributes, "lesson").map(|id| format!("learn/{id}"));
         let text = attribute(attributes, "scenario").or_else(lesson)?;
         (!text.contains('{')).then_some(Figure { line: index + 1, text, is_name: true, tag: None })
     }
@@ -241,7 +241,8 @@ mod tests {
             "\n<pre>\n<code class=\"wide language-quorarium\">\ncluster raft 3\n</code></pre>",
             "\n\n\n<pre>ls</pre><pre class=quorarium>cluster&#32;raft 3</pre>",
         ] {
-            let found = figures(page).into_iter().map(|it| (it.line, it.text, it.is_name));
+            let found =
+                figures(page).into_iter().map(|figure| (figure.line, figure.text, figure.is_name));
             assert_eq!(
                 Vec::from_iter(found),
                 [(4, "cluster raft 3\n".to_string(), false)],

@@ -78,7 +78,9 @@ pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
 /// Deletes the stills in a folder but these, and returns how many they were.
 pub fn remove_except(stills: &Path, kept: &[PathBuf]) -> Result<usize, Failure> {
     let mut files = folder::entries(stills).unwrap_or_default();
-    files.retain(|file| file.extension().is_some_and(|it| it == EXTENSION) && !kept.contains(file));
+    files.retain(|file| {
+        file.extension().is_some_and(|ending| ending == EXTENSION) && !kept.contains(file)
+    });
     for file in &files {
         fs::remove_file(file).map_err(|error| Failure::of_path(file, error))?;
     }
@@ -111,8 +113,8 @@ pub fn note_missing<'p>(paths: &[PathBuf], pages: impl Iterator<Item = &'p Input
 fn figures_of<'p>(
     pages: impl Iterator<Item = &'p Input>,
 ) -> impl Iterator<Item = (&'p Input, Figure)> {
-    let all =
-        pages.flat_map(|page| find::figures(&page.text).into_iter().map(move |it| (page, it)));
+    let all = pages
+        .flat_map(|page| find::figures(&page.text).into_iter().map(move |figure| (page, figure)));
     all.filter(|(_, figure)| {
         let has = |name, value| figure.option(name).as_deref() == Some(value);
         !has("loading", "eager") && !has("layout", "slide")
@@ -166,8 +168,9 @@ impl Content {
         };
 
         let (path, query) = Query::split(name);
-        let has_only =
-            |names: &[&str]| query.parameters().iter().all(|it| names.contains(&it.name()));
+        let has_only = |names: &[&str]| {
+            query.parameters().iter().all(|parameter| names.contains(&parameter.name()))
+        };
         match Kind::of(path) {
             _ if query.get("s").is_some() && has_only(&["s", "f"]) => {
                 Content::written(encoded_text(&query)?)

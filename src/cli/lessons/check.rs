@@ -156,7 +156,8 @@ fn check_lessons(
     if failed {
         return Ok(1);
     }
-    let exercises = match assembled.originals().map(|(_, it)| exercises(it)).sum::<usize>() {
+    let exercises = match assembled.originals().map(|(_, source)| exercises(source)).sum::<usize>()
+    {
         0 => String::new(),
         count => format!(", {}", plural(count, "exercise")),
     };

@@ -90,7 +90,7 @@ pub fn go_to_outcome(session: &mut Session) -> bool {
         }
         if session
             .record(session.position())
-            .is_some_and(|it| it.elected || it.committed || it.broke)
+            .is_some_and(|record| record.elected || record.committed || record.broke)
         {
             return true;
         }

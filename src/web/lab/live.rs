@@ -200,7 +200,8 @@ impl LiveLab {
     /// Follows the thumb of a dial. A thumb that is back where it started is let go at once, because no `change` event follows.
     fn hold_dial(&mut self, (dial, position): Grip) -> bool {
         let reading = dial.read(self.state.run.session().world().settings());
-        self.grip = reading.filter(|it| it.position != position).map(|_| (dial, position));
+        self.grip =
+            reading.filter(|reading| reading.position != position).map(|_| (dial, position));
         true
     }
 

@@ -76,7 +76,8 @@ impl Reported {
 }
 
 fn allows_faults(player: &Player) -> bool {
-    location::is_recorded() || player.remote.page.embedding().is_none_or(|it| it.options.has_faults)
+    location::is_recorded()
+        || player.remote.page.embedding().is_none_or(|embed| embed.options.has_faults)
 }
 
 /// Carries out the embed's own commands, and rejects what could inject a fault if the embed does not allow that.

@@ -43,7 +43,7 @@ fn goal_of(challenge: &Challenge) -> Do {
 /// For a challenge that turns a rule on again, its lesson as it would be if that rule were still off.
 fn without_rule(challenge: &Challenge) -> Option<Lesson> {
     let is_previous =
-        |it: &&Challenge| it.lesson == challenge.lesson && it.part + 1 == challenge.part;
+        |other: &&Challenge| other.lesson == challenge.lesson && other.part + 1 == challenge.part;
     let rule = CHALLENGES.iter().find(is_previous)?.rule_off?;
 
     let mut lesson = lesson_of(challenge);
@@ -97,8 +97,9 @@ impl Attempt {
         };
         let (scene, request) = (self.run.scene(), self.player.next_request(&self.run));
 
-        let mut moves =
-            Vec::from_iter(scene.messages.iter().map(|it| format!("deliver #{}", it.number)));
+        let mut moves = Vec::from_iter(
+            scene.messages.iter().map(|message| format!("deliver #{}", message.number)),
+        );
         for (id, node) in self.run.world().cluster().nodes().zip(&scene.nodes) {
             let name = &node.name;
             let timeout = (!node.leads()).then(|| format!("timeout {name}"));
@@ -114,7 +115,7 @@ impl Attempt {
             } else if has(Control::Request) && node.leads() {
                 let writer = Writer { to: Some(id), ..Writer::default() };
                 moves.extend(
-                    self.run.next_write(writer, request.as_deref()).map(|it| it.to_string()),
+                    self.run.next_write(writer, request.as_deref()).map(|write| write.to_string()),
                 );
             }
         }
@@ -177,7 +178,8 @@ fn a_course_neither_counts_nor_lists_an_unnumbered_lesson() {
 fn the_model_checker_finds_each_attack_only_while_its_rule_is_off() {
     for (protocol, invariant, moves, bounds) in ATTACKS {
         let mut own = CHALLENGES.iter().filter(|challenge| challenge.protocol == protocol);
-        let (challenge, rule_off) = own.find_map(|it| Some((it, without_rule(it)?))).unwrap();
+        let (challenge, rule_off) =
+            own.find_map(|challenge| Some((challenge, without_rule(challenge)?))).unwrap();
 
         let explore = |lesson: Lesson| {
             let Block::Scenario(setup) = &lesson.parts[challenge.part - 1].blocks[0] else {
@@ -213,7 +215,8 @@ fn every_ending_is_true_after_any_win_near_the_solution() {
                 let first = start.after(&win.moves[0]);
                 let same = win.moves[1..].iter().fold(first, |attempt, line| attempt?.after(line));
                 let harm = claim(challenge, " without the rule");
-                verdict = verdict.and(same.map_or(Ok(()), |mut it| perform(&mut it.run, &harm)));
+                verdict = verdict
+                    .and(same.map_or(Ok(()), |mut attempt| perform(&mut attempt.run, &harm)));
             }
             verdict.err().map(|error| format!("{name}, {:?}: {}", win.moves, error.message))
         };

@@ -9,7 +9,8 @@ use std::fs;
 fn check_counts_what_holds() {
     let (code, printed, complaints) = quorarium(&["check", "lessons"]);
     assert_eq!((code, complaints.as_str()), (Some(0), ""));
-    let parts: usize = COURSE.originals().chain(&COURSE.recall).map(|(_, it)| it.lines.len()).sum();
+    let parts: usize =
+        COURSE.originals().chain(&COURSE.recall).map(|(_, source)| source.lines.len()).sum();
     let begins = format!("{} lessons, {parts} parts, ", COURSE.originals().count());
     let lines: Vec<&str> = printed.lines().collect();
     assert!(

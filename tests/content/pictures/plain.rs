@@ -264,7 +264,8 @@ fn random_figures_are_legible_at_every_stop() {
                 let texts = fonts.texts(&shapes, "stage");
                 let mut wrong = illegible(&texts, (width, frame.height));
                 wrong.extend(misleading(&session.scene(), &shapes));
-                let is_small = |it: &&Text| it.size < 14.0 && (it.size - SHRUNKEN).abs() > 0.05;
+                let is_small =
+                    |text: &&Text| text.size < 14.0 && (text.size - SHRUNKEN).abs() > 0.05;
                 wrong.extend(
                     texts.iter().filter(is_small).map(|it| format!("{} is small", it.text)),
                 );

@@ -55,11 +55,17 @@ pub fn named(path: &str, query: &mut Query, wanted: &Wanted) -> Result<Drawn, St
     let text = match kind {
         Kind::MultiRaft => {
             let name = if name.is_empty() { PRESETS[0].name } else { name };
-            text_of("Multi-Raft scenario", name, PRESETS.iter().map(|it| (it.name, it.text)))
+            text_of(
+                "Multi-Raft scenario",
+                name,
+                PRESETS.iter().map(|preset| (preset.name, preset.text)),
+            )
         }
-        Kind::Comparison => {
-            text_of("comparison", name, COMPARISONS.iter().map(|it| (it.name, it.text)))
-        }
+        Kind::Comparison => text_of(
+            "comparison",
+            name,
+            COMPARISONS.iter().map(|comparison| (comparison.name, comparison.text)),
+        ),
         Kind::Experiment => text_of("experiment", name, EXPERIMENTS.iter().copied()),
         Kind::Adversary => return adversary(query, wanted),
         Kind::Practice => return problem(name, query, wanted),
@@ -100,7 +106,7 @@ fn instant(wanted: &Wanted, end: Micros) -> Result<Micros, String> {
 
 fn multi_raft(text: &str, query: &Query, wanted: &Wanted) -> Result<Drawn, String> {
     let session = FleetSession::run(text, None).map_err(complaint)?;
-    if let Some(name) = query.get("range").map(|it| it.raw()) {
+    if let Some(name) = query.get("range").map(|range| range.raw()) {
         let range = crate::fleet::descriptor::RangeId::parse(name);
         let range = range.ok_or_else(|| {
             format!("\"{name}\" is not a range: ranges are named r1, r2 and so on")
@@ -156,12 +162,12 @@ fn plot(text: &str, wanted: &Wanted) -> Result<Drawn, String> {
 
 /// A practice problem. Adds the seed 1 if the query has none, so that the page shows the same problem as the still.
 fn problem(id: &str, query: &mut Query, wanted: &Wanted) -> Result<Drawn, String> {
-    let ids: Vec<&str> = families().map(|it| it.id).collect();
+    let ids: Vec<&str> = families().map(|family| family.id).collect();
     let family = find_family(id).ok_or_else(|| unknown("practice topic", id, &ids))?;
     if query.get("seed").is_none() {
         query.push("seed", "1");
     }
-    let seed = query.get("seed").map_or("", |it| it.raw());
+    let seed = query.get("seed").map_or("", |seed| seed.raw());
     let invalid = |_| format!("seed must be a number from 0 to {}, not \"{seed}\"", u32::MAX);
     let problem = family.problem(seed.parse().map_err(invalid)?)?;
     Ok(Drawn {
@@ -175,18 +181,18 @@ fn problem(id: &str, query: &mut Query, wanted: &Wanted) -> Result<Drawn, String
 
 /// The rule that a query names. Adds the right guess if the query has none, so that the page shows the result.
 fn case(protocol: &str, query: &mut Query) -> Result<Case, String> {
-    let names: Vec<&str> = entries().map(|it| it.name).chain([find::ADVERSARY]).collect();
-    let found = find_protocol(protocol).and_then(|it| it.protocol());
+    let names: Vec<&str> = entries().map(|entry| entry.name).chain([find::ADVERSARY]).collect();
+    let found = find_protocol(protocol).and_then(|entry| entry.protocol());
     let found = found.ok_or_else(|| unknown("protocol", protocol, &names))?;
-    let rules: Vec<&str> = Case::all(found).iter().map(|it| it.rule.id).collect();
-    let rule = query.get("rule").map(|it| it.raw()).ok_or_else(|| {
+    let rules: Vec<&str> = Case::all(found).iter().map(|case| case.rule.id).collect();
+    let rule = query.get("rule").map(|rule| rule.raw()).ok_or_else(|| {
         let example = rules.first().unwrap_or(&"");
         format!("a counterexample needs a rule to turn off, such as scenario=find/{protocol}?rule={example}")
     })?;
     let case = Case::named(found, rule).ok_or_else(|| unknown("safety rule", rule, &rules))?;
     let guesses = case.guesses();
-    match query.get("guess").map(|it| it.raw()) {
-        Some(guess) if guess.parse().is_ok_and(|it: usize| it < guesses.len()) => {}
+    match query.get("guess").map(|guess| guess.raw()) {
+        Some(guess) if guess.parse().is_ok_and(|number: usize| number < guesses.len()) => {}
         Some(guess) => {
             return Err(format!(
                 "guess must be a number from 0 to {}, not \"{guess}\"",
@@ -194,7 +200,7 @@ fn case(protocol: &str, query: &mut Query) -> Result<Case, String> {
             ));
         }
         None => {
-            let right = guesses.iter().position(|it| *it == case.description());
+            let right = guesses.iter().position(|guess| *guess == case.description());
             query.push("guess", &right.unwrap_or_default().to_string());
         }
     }
@@ -216,7 +222,7 @@ fn counterexample(protocol: &str, query: &mut Query, wanted: &Wanted) -> Result<
     let side_by_side = wanted.view.is_some();
     let caption = find::still::caption(&case, &found);
     let steps =
-        found.off.iter().map(|it| format!("{}. {}\n", it.line.event.step, it.line.brief().0));
+        found.off.iter().map(|step| format!("{}. {}\n", step.line.event.step, step.line.brief().0));
     Ok(Drawn {
         title: case.description().to_string(),
         position: Some(step),
@@ -229,7 +235,7 @@ fn counterexample(protocol: &str, query: &mut Query, wanted: &Wanted) -> Result<
 }
 
 fn adversary(query: &Query, wanted: &Wanted) -> Result<Drawn, String> {
-    let moves = query.get("moves").map_or("", |it| it.raw());
+    let moves = query.get("moves").map_or("", |moves| moves.raw());
     let mut run = Undecided::with_moves(moves).ok_or_else(|| {
         format!("\"{moves}\" is not a list of moves that can be replayed: copy it from a link to the adversary's page")
     })?;

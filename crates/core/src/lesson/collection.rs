@@ -351,7 +351,8 @@ impl Collection {
             .map_err(|error| self.complain(&file.path, error.line, error.message))
             .ok()?;
 
-        let is_unnumbered = |path: &str| course.unnumbered.iter().any(|it| it == folder_of(path));
+        let is_unnumbered =
+            |path: &str| course.unnumbered.iter().any(|folder| folder == folder_of(path));
         self.unnumbered = self.lessons.extract_if(.., |(path, _)| is_unnumbered(path)).collect();
         Some(course)
     }
@@ -411,7 +412,8 @@ impl Collection {
             let mut complain =
                 |line, message| self.wrong.push((path.clone(), Diagnostic::of_line(line, message)));
             let mut originals = self.lessons.iter_mut().chain(&mut self.unnumbered);
-            let Some((_, original)) = originals.find(|(_, it)| it.lesson.id == lesson.id) else {
+            let Some((_, original)) = originals.find(|(_, source)| source.lesson.id == lesson.id)
+            else {
                 complain(
                     *id_line,
                     format!(

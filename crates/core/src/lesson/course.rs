@@ -108,8 +108,11 @@ pub fn challenged_in(id: &str) -> Option<&str> {
 /// The number of parts of a built-in lesson, which may be one of challenges.
 #[doc(hidden)]
 pub fn parts_of(id: &str) -> Option<usize> {
-    let last_challenge = || Some(CHALLENGES.iter().rfind(|it| it.lesson == id)?.part);
-    lessons().find(|it| it.id == id).map(|it| it.parts.into()).or_else(last_challenge)
+    let last_challenge = || Some(CHALLENGES.iter().rfind(|challenge| challenge.lesson == id)?.part);
+    lessons()
+        .find(|lesson| lesson.id == id)
+        .map(|lesson| lesson.parts.into())
+        .or_else(last_challenge)
 }
 
 /// All lessons without their descriptions, in the form that the lessons of every course have.
@@ -145,7 +148,7 @@ impl Overview {
     /// The overview for a protocol's lab. Multi-Paxos shares that of Paxos.
     pub fn of_protocol(name: &str) -> Option<Overview> {
         let family = name.trim_start_matches("multi-");
-        Overview::ALL.into_iter().find(|it| it.protocol.eq_ignore_ascii_case(family))
+        Overview::ALL.into_iter().find(|overview| overview.protocol.eq_ignore_ascii_case(family))
     }
 
     /// The title of the lesson.

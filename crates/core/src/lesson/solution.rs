@@ -84,8 +84,8 @@ impl Solution {
             goals.iter().any(|goal| allows(goal, statement))
                 || turn.iter().any(|(_, own)| own == statement)
         };
-        if let Some((line, it)) = self.moves.iter().find(|(_, it)| !is_allowed(it)) {
-            return Err(Diagnostic::of_line(*line, format!("this part does not allow `{it}`")));
+        if let Some((line, made)) = self.moves.iter().find(|(_, made)| !is_allowed(made)) {
+            return Err(Diagnostic::of_line(*line, format!("this part does not allow `{made}`")));
         }
 
         match session.as_session_mut() {

@@ -385,7 +385,7 @@ impl Dialect {
             } else {
                 Entry {
                     term: known.number(Field::Term),
-                    command: known.get(Field::Command).or(data).map(|it| self.command(it)),
+                    command: known.get(Field::Command).or(data).map(|value| self.command(value)),
                 }
             });
         }

@@ -14,7 +14,9 @@ pub fn brief(state: &LabState) -> Html {
     if let Some(stall) = state.run.stall_line.shown() {
         return stall_line(state, stall);
     }
-    if let Some(cause) = state.run.stall_line.failures().and_then(|it| it.cause.as_ref()) {
+    if let Some(cause) =
+        state.run.stall_line.failures().and_then(|failures| failures.cause.as_ref())
+    {
         return html! { <p class="brief"><b>{ cause }</b>{ " " }{ why_button() }{ off(state.run.rules_off()) }</p> };
     }
     if let Some(caption) = state.playback.caption() {

@@ -68,12 +68,16 @@ impl Pictures {
     }
 
     pub fn errors(&self, part: usize) -> impl Iterator<Item = PlayError> {
-        self.applied.iter().filter_map(move |it| Some(it.report(part, it.no_subject.as_ref()?)))
+        self.applied
+            .iter()
+            .filter_map(move |applied| Some(applied.report(part, applied.no_subject.as_ref()?)))
     }
 
     /// Earlier releases accept a count or an index that is not in the picture, so it is no error.
     pub fn warnings(&self, part: usize) -> impl Iterator<Item = PlayError> {
-        self.applied.iter().filter_map(move |it| Some(it.report(part, it.no_count.as_ref()?)))
+        self.applied
+            .iter()
+            .filter_map(move |applied| Some(applied.report(part, applied.no_count.as_ref()?)))
     }
 }
 

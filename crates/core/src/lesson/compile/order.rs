@@ -23,7 +23,7 @@ pub(super) fn misplaced(block: &Block, above: &[Block]) -> Option<&'static str> 
         Block::Controls(_) if follows(|it| matches!(it, Block::Controls(_))) => {
             "a part can have only one controls block"
         }
-        Block::Turn(_) if follows(|it| matches!(it, Block::Turn(_) | Block::Do(_))) => {
+        Block::Turn(_) if follows(|block| matches!(block, Block::Turn(_) | Block::Do(_))) => {
             "a part can have only one turn, above its goals: move this block up, or start a new part"
         }
         Block::Diagram(_) if follows(is_diagram) => {

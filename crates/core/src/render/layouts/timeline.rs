@@ -163,7 +163,7 @@ pub fn of_bar(
     width: u32,
 ) -> Timeline {
     let notable = Notable::of(session);
-    with_leaders(session, scene, branches, &|it| it.single_lane(scene.words, &notable, width))
+    with_leaders(session, scene, branches, &|data| data.single_lane(scene.words, &notable, width))
 }
 
 /// Calls `draw` with the data that the lane of the leaders needs.

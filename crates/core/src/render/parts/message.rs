@@ -222,7 +222,8 @@ pub(in crate::render) fn draw(
         tokens = token::shapes(scene, layout, placed);
     }
 
-    let tinting =
-        messages.iter().filter(|it| !it.is_dot && !it.is_docked() && !crowd::is_faded(scene, it));
+    let tinting = messages.iter().filter(|message| {
+        !message.is_dot && !message.is_docked() && !crowd::is_faded(scene, message)
+    });
     Layers { trails: lane::trails(scene, layout, tinting), cards, tokens }
 }

@@ -44,13 +44,13 @@ pub(crate) fn spell(operation: &Operation) -> Option<String> {
 
 /// The request in a client's command, unless the command is for a recipe.
 pub(crate) fn request_in(operation: &Operation) -> Option<Payload> {
-    from_operation(operation).filter(|it| it.open::<Request>().is_some())
+    from_operation(operation).filter(|command| command.open::<Request>().is_some())
 }
 
 /// Writes a command with its keys and its flags.
 pub(crate) fn with_keys(command: &str, keys: &Keys, flags: &str) -> String {
     let first = quoted(keys.prefix().unwrap_or(&keys.0));
-    let end = keys.end().map_or_else(String::new, |it| format!(" {}", quoted(it)));
+    let end = keys.end().map_or_else(String::new, |key| format!(" {}", quoted(key)));
     let prefix = if keys.prefix().is_some() { " --prefix" } else { "" };
     match has_dash(keys) {
         true => format!("{command}{prefix}{flags} -- {first}{end}"),
@@ -59,7 +59,7 @@ pub(crate) fn with_keys(command: &str, keys: &Keys, flags: &str) -> String {
 }
 
 fn has_dash(keys: &Keys) -> bool {
-    keys.0.starts_with('-') || keys.end().is_some_and(|it| it.starts_with('-'))
+    keys.0.starts_with('-') || keys.end().is_some_and(|end| end.starts_with('-'))
 }
 
 /// etcdctl has only whole seconds, so any other TTL keeps its unit.

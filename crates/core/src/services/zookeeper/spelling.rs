@@ -11,7 +11,9 @@ pub(crate) fn spell(operation: &Operation) -> Option<String> {
         return None;
     };
     let flag = |is_set: bool, flag: &'static str| if is_set { flag } else { "" };
-    let version = |it: &Option<u64>| it.map_or_else(String::new, |it| format!(" -v {it}"));
+    let version = |version: &Option<u64>| {
+        version.map_or_else(String::new, |version| format!(" -v {version}"))
+    };
     Some(match &request {
         Request::Write(Op::Create { path, data, is_ephemeral, is_sequential }) => {
             let command = ["create", flag(*is_sequential, " -s"), flag(*is_ephemeral, " -e")];
@@ -48,7 +50,7 @@ pub(crate) fn deleted_subtree(ops: &[Op]) -> Option<&str> {
 
 /// Writes a command for zkCli's prompt or, if an argument cannot be quoted there, for a shell.
 fn line(mut command: String, arguments: &[&str]) -> String {
-    if arguments.iter().any(|it| it.starts_with('-')) {
+    if arguments.iter().any(|argument| argument.starts_with('-')) {
         command += " --";
     }
     match arguments.iter().copied().map(quoted_for_zkcli).collect::<Option<Vec<_>>>() {

@@ -154,7 +154,8 @@ impl PictureForm {
     /// each later entry, which may have removed the conflict.
     pub fn enter(&mut self, field: Field, text: &str) {
         let waiting = std::mem::take(&mut self.rejected);
-        let waiting = waiting.into_iter().filter(|it| it.field.is_typed() && it.field != field);
+        let waiting =
+            waiting.into_iter().filter(|entry| entry.field.is_typed() && entry.field != field);
         let waiting = Vec::from_iter(waiting);
 
         let stops = self.stops.len();
@@ -199,7 +200,9 @@ impl PictureForm {
             Field::Group(own) => self.row(own).for_each(|row| row.group = Some(text.to_string())),
             Field::Caption(index) => {
                 let written = parse(&format!("note {text}")).ok();
-                if written.is_some_and(|it| it.lines.iter().any(|line| line.comment.is_some())) {
+                if written.is_some_and(|scenario| {
+                    scenario.lines.iter().any(|line| line.comment.is_some())
+                }) {
                     return Err(
                         tr!("A # would start a comment here, unless a digit follows it.").into()
                     );

@@ -314,7 +314,7 @@ impl FleetSession {
         // An option that was set at time 0 would be read as part of the setup, so a check ends the setup first.
         let is_ambiguous = moves
             .first()
-            .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
+            .is_some_and(|(at, first)| at.time == Micros::ZERO && first.place() == Place::Anywhere);
         let start = self.set_up.clone() + if is_ambiguous { "expect safe\n" } else { "" };
         start + &self.lines_from(Point::default(), moves, instant, end)
     }

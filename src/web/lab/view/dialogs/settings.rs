@@ -120,7 +120,7 @@ fn rules(state: &LabState) -> Html {
         let row = |(it, name): &(&'static Rule, &'static str)| {
             let dormant = DormantRule::of(it, state.run.session().world()).filter(|_| !is_on(it));
             let onward = (!is_on(it) && state.has_lab_bar).then(|| onward(state, it)).flatten();
-            html! { <>{ rule(it, name, is_on(it)) }{ dormant.map(|it| needs(state, &it)) }{ onward }</> }
+            html! { <>{ rule(it, name, is_on(it)) }{ dormant.map(|dormant| needs(state, &dormant)) }{ onward }</> }
         };
         let body = rules.iter().map(row).collect();
         let size = if rules.len() == 1 {

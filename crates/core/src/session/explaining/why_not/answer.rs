@@ -74,7 +74,7 @@ pub(super) fn trouble(world: &World, client: Option<ClientId>) -> Option<WhyNot>
 /// A holder that is down or paused cannot release its lock, which is then the reason for the wait.
 fn of_task(world: &World, task: &Task) -> String {
     let holder = task.holder.and_then(|(client, _)| world.cluster().client(client));
-    let Some(holder) = holder.filter(|it| !world.host(*it).is_awake()) else {
+    let Some(holder) = holder.filter(|node| !world.host(*node).is_awake()) else {
         // A wait for a long timer looks like a stall, unless the service says what it is waiting for.
         let outcome = world.outcomes().into_iter().next().filter(|_| world.patience() > PATIENCE);
         let reason = outcome.map(|outcome| outcome.reason).unwrap_or_default();

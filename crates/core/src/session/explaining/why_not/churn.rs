@@ -120,7 +120,7 @@ pub(super) fn cause(world: &World, retries: &Retries, remedy: &[Action]) -> Vec<
     let is_half_cut =
         |node: NodeId| is_heard(node) && world.links().cuts().any(|(_, to)| to == node);
     if !remedy.is_empty()
-        && remedy.iter().all(|it| matches!(it, Action::Heal(_)))
+        && remedy.iter().all(|action| matches!(action, Action::Heal(_)))
         && source.is_none()
         && retries.restless.iter().any(is_half_cut)
     {

@@ -56,6 +56,7 @@ fn last_choice(world: &World) -> Option<String> {
 
 fn election(world: &World, leader: NodeId) -> String {
     let cluster = world.cluster();
-    let names = Vec::from_iter(world.reachable_voters(leader).iter().map(|it| cluster.name(it)));
+    let names =
+        Vec::from_iter(world.reachable_voters(leader).iter().map(|voter| cluster.name(voter)));
     format!("elect {} with {}", cluster.name(leader), names.join(" "))
 }
