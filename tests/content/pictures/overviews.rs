@@ -136,6 +136,24 @@ fn the_clients_have_their_display_names() {
 }
 
 #[test]
+fn an_idle_client_stays_in_view_from_its_invitation_until_its_request_sets_out() {
+    let fonts = Fonts::new();
+    let mut drawn = Vec::new();
+    visit("why-agree", |name, _, player, session, from| {
+        if !["why-agree/1, stop 1", "why-agree/1, stop 2"].contains(&name) {
+            return;
+        }
+
+        // A stop's movement begins in the state of the stop before it.
+        let mut session = session.copy();
+        session.seek(from);
+        let texts = fonts.texts(&draw(player, &session, FRAMES[0]), "stage");
+        drawn.push(["Ann", "Ben"].map(|client| texts.iter().any(|text| text.text == client)));
+    });
+    assert_eq!(drawn, [[true, false]; 2]);
+}
+
+#[test]
 fn the_write_is_committed_while_one_log_is_still_empty() {
     let fonts = Fonts::new();
     let mut checked = 0;
