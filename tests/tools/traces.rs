@@ -86,6 +86,35 @@ fn each_kind_of_input_gets_its_exit_code_and_its_message() {
 }
 
 #[test]
+fn a_test_may_end_in_any_way_after_any_event_or_before_the_first() {
+    let endings = [
+        ("", "has no recorded result"),
+        (r#"{"event":"tick","us":9000000}"#, "has no recorded result"),
+        (r#"{"event":"end","us":3000000,"result":"pass"}"#, "passed"),
+        (r#"{"event":"end","us":3000000,"result":"fail"}"#, "failed"),
+        (r#"{"event":"exit"}"#, "has no recorded result"),
+        (r#"{"event":"exit","server":1,"cause":"panic"}"#, "has no recorded result"),
+        (r#"{"event":"race","places":["raft.go:5"]}"#, "a data race at raft.go:5"),
+    ];
+    let lines = Vec::from_iter(FROZEN.lines().filter(|line| !line.contains("\"end\"")));
+
+    for length in 1..=lines.len() {
+        for (ending, words) in endings {
+            let text = format!("{}\n{ending}\n", lines[..length].join("\n"));
+            let trace = read(&text);
+            let report = trace.check();
+            assert!(report.text().contains(words), "{text}{}", report.text());
+            assert_eq!(report.json()["finding"].is_object(), report.has_finding());
+
+            if report.has_news() {
+                let story = report.story().unwrap();
+                assert!(open_scenario(&story).unwrap().problems.is_empty(), "{story}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_folder_stands_for_its_traces() {
     let out = folder("traces");
     let check = || quorarium(&["trace", out.to_str().unwrap()]);

@@ -98,7 +98,8 @@ impl<'t> Ending<'t> {
 
         // From 2026 on, the harness stops every server before it reports the result. Those crashes are not part of the test.
         let last = interruptions_before(trace.events.len());
-        let is_crash = |at: &At| matches!(trace.events[*at].what, What::Crash);
+        let is_crash =
+            |at: &At| trace.events.get(*at).is_some_and(|event| matches!(event.what, What::Crash));
         let is_late = |at: &At| trace.end_us.saturating_sub(trace.events[*at].us) < OVERDUE_US;
         let mut crashes = last.iter().copied().filter(|at| is_crash(at) && is_late(at));
         let shutdown = match last.iter().all(is_crash) {
