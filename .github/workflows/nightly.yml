@@ -16,7 +16,7 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Debian has Chromium, etcd and ZooKeeper as packages, which the tests install.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     # This is at least 1.5 times what docs/performance.md gives for a slow machine with two cores.
     timeout-minutes: 150
     steps:

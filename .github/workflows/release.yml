@@ -8,7 +8,7 @@ permissions:
   contents: read
 concurrency: release-${{ github.ref }}
 env:
-  RUSTUP_TOOLCHAIN: '1.95'
+  RUSTUP_TOOLCHAIN: '1.100'
 defaults:
   run:
     shell: bash
@@ -42,7 +42,7 @@ jobs:
         include:
           # The container's glibc is older than the runner's, so the programs run on more distributions.
           # This job also builds the files that are the same on every system.
-          - { os: ubuntu-latest, container: 'rust:1.95-bookworm', flags: '' }
+          - { os: ubuntu-latest, container: 'rust:1.100-bookworm', flags: '' }
           # This runner has an Arm processor, so there is no program for Intel Macs.
           - { os: macos-latest, container: '', flags: --programs }
           - { os: windows-latest, container: '', flags: --programs }
@@ -55,11 +55,11 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - run: rustup toolchain install 1.95 --profile minimal
+      - run: rustup toolchain install 1.100 --profile minimal
       # The page is bundled with esbuild, and the container has no Node.js.
       - uses: actions/setup-node@v7
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - run: cargo xtask release ${{ matrix.flags }}
         env:
@@ -114,10 +114,10 @@ jobs:
     permissions:
       id-token: write
     steps:
-      # Trusted publishing needs npm 11.5.1 or later, which comes with Node 24.
+      # Trusted publishing needs npm 11.5.1 or later, which comes with Node.js 26.
       - uses: actions/setup-node@v7
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - uses: actions/download-artifact@v8
         with:
@@ -145,10 +145,10 @@ jobs:
       id-token: write
     steps:
       - uses: actions/checkout@v7
-      - run: rustup toolchain install 1.95 --profile minimal
+      - run: rustup toolchain install 1.100 --profile minimal
       - uses: actions/setup-node@v7
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - run: cargo xtask link-crates && cargo xtask pack-page
         env:

@@ -26,7 +26,7 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Debian has Chromium, etcd and ZooKeeper as packages, which the tests install.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: ${{ matrix.minutes }}
     steps:
       - uses: actions/checkout@v7
@@ -52,14 +52,14 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     env:
-      RUSTUP_TOOLCHAIN: '1.95'
+      RUSTUP_TOOLCHAIN: '1.100'
     steps:
       - uses: actions/checkout@v7
-      - run: rustup toolchain install 1.95 --profile minimal
+      - run: rustup toolchain install 1.100 --profile minimal
       - uses: Swatinem/rust-cache@v2
       - uses: actions/setup-node@v7
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - id: pages
         uses: actions/configure-pages@v6

@@ -57,7 +57,7 @@ mod tests {
         let is_there =
             ["lessons/raft-roles.lesson", "sources/raft.json"].map(|it| out.join(it).is_file());
         let _ = std::fs::remove_dir_all(&out);
-        outcome.unwrap();
+        assert_eq!(outcome.unwrap(), ExitCode::SUCCESS);
         assert_eq!(is_there, [true; 2]);
     }
 }

@@ -129,7 +129,7 @@ impl Package {
             Err(error) => {
                 eprintln!(
                     "warning: {without}, because {FOLDER}/ could not be bundled: {error:#}.\n\
-                     To fix this, install Node.js 18 or later with npm (https://nodejs.org), \
+                     To fix this, install Node.js 26 or later with npm (https://nodejs.org), \
                      check that `npm ci` works in {FOLDER}/, and run this command again."
                 );
                 return Ok(None);

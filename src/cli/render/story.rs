@@ -106,7 +106,7 @@ pub fn render(arguments: &Arguments, input: &Input, limits: Limits) -> Result<()
     let stops = images.select(wanted).map_err(|why| invalid(&why))?;
     if is_animated(arguments) {
         if let Some(folder) = arguments.out.as_ref().and_then(|it| it.parent())
-            && folder != ""
+            && !folder.is_empty()
             && !folder.is_dir()
         {
             return Err(Failure::of_path(folder, "there is no such folder: create it first"));

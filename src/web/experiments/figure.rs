@@ -546,7 +546,7 @@ fn run_under(event: &MouseEvent, plot: &Plot, place: &NodeRef) -> Option<usize> 
 /// Simulates a run again to make its address in the lab, at the step where measuring began.
 async fn lab_address(experiment: &Experiment, number: usize) -> Result<String, String> {
     let run = experiment.run(number).map_err(|error| error.sentence())?;
-    let from = Some(location::fragment()).filter(|_| !location::is_embed());
+    let from = (!location::is_embed()).then(location::fragment);
     let too_long = tr!(
         "This run is too long to fit in a link. To print the run as a scenario, use `quorarium measure FILE --run {number}`.",
         number = number + 1

@@ -148,7 +148,7 @@ impl Desk {
 
     pub fn command(&mut self, state: &mut LabState, lab: &Remote, command: Command) {
         let menu = self.screen.menu.take();
-        let toggled = |wanted| Some(wanted).filter(|_| menu != Some(wanted));
+        let toggled = |wanted| (menu != Some(wanted)).then_some(wanted);
         if menu == Some(Menu::Files) {
             self.screen.focus = Some(".file-menu>.btn");
         }

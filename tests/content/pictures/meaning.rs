@@ -33,7 +33,7 @@ fn pairs(data: &str) -> Vec<[f32; 2]> {
     let spaced = data.replace('-', " -");
     let numbers = spaced.split(|letter: char| letter.is_alphabetic() || ", ".contains(letter));
     let numbers = Vec::from_iter(numbers.filter_map(|number| number.parse::<f32>().ok()));
-    numbers.chunks_exact(2).map(|pair| [10.0 * pair[0], 10.0 * pair[1]]).collect()
+    numbers.as_chunks().0.iter().map(|[x, y]| [10.0 * x, 10.0 * y]).collect()
 }
 
 /// Points along a link, a straight line or a Bézier curve.

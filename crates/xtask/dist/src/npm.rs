@@ -148,7 +148,7 @@ fn manifest(known: &Value, urls: &ProjectUrls, has_element: bool) -> Value {
         "exports": exports,
         "files": files,
         "sideEffects": ["./node.js", "./embed.js"],
-        "engines": { "node": ">=20" },
+        "engines": { "node": ">=26" },
     });
     if let Some(homepage) = &urls.homepage {
         manifest["homepage"] = json!(homepage);

@@ -201,7 +201,7 @@ fn a_caption_ends_when_the_reader_leaves_the_scenario() {
         lab.apply(UiAction::Seek(step));
         act(&mut lab, "crash D");
         assert_eq!((lab.run.caption(), lab.run.heading()), (None, None));
-        assert_eq!(lab.link().0.left, Some(step).filter(|_| back == 0));
+        assert_eq!(lab.link().0.left, (back == 0).then_some(step));
         let left = lab.run.departure.clone().expect("the reader has left");
         lab.apply(UiAction::go_to(&left));
         assert_eq!((lab.run.step(), lab.run.shown.branch()), (step, "main"));

@@ -13,7 +13,7 @@ use web_sys::Response;
 const BUNDLE: &str = "quickjs";
 
 const NOT_IN_PACKAGE: &str = "The npm package cannot run a node's code, because it does not include the JavaScript interpreter. Use the quorarium program or the web page instead.";
-const NOT_BUILT: &str = "This copy of Quorarium cannot run your code, because it was built without Node.js and so lacks the JavaScript interpreter. Install Node.js 18 or later with npm, and build the page again.";
+const NOT_BUILT: &str = "This copy of Quorarium cannot run your code, because it was built without Node.js and so lacks the JavaScript interpreter. Install Node.js 26 or later with npm, and build the page again.";
 const NOT_DOWNLOADED: &str =
     "Couldn't load the JavaScript interpreter that runs your code. Try again, or reload the page.";
 const NOT_LOADED: &str = "The JavaScript interpreter that runs your code has not been loaded yet.";

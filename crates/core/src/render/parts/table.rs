@@ -237,7 +237,7 @@ fn columns(
     Rows {
         first,
         pitch,
-        role: Some(role).filter(|_| table.roles > 0),
+        role: (table.roles > 0).then_some(role),
         log: (role + table.roles, right),
         mark,
         bracket,

@@ -23,8 +23,10 @@ pub(crate) struct Speed {
 impl Speed {
     /// Returns `None` before the first reply, and while a load gets no replies, because the meter then describes the past.
     pub fn of(world: &World) -> Option<Speed> {
-        let is_stalled = world.load().is_on() && world.speed_headline().is_none();
-        let meter = Some(world.meter()).filter(|_| !is_stalled)?;
+        if world.load().is_on() && world.speed_headline().is_none() {
+            return None;
+        }
+        let meter = world.meter();
         Some(Speed { throughput: meter.throughput()?, latency: meter.latency()? })
     }
 }

@@ -62,7 +62,7 @@ impl Raft {
             // The candidate's term would not be a new one, or its log fails the election
             // restriction (§5.4.1). It could not count on this server's real vote.
             let current = Some(current).filter(|current| term <= *current);
-            let own = Some(own).filter(|_| current.is_none());
+            let own = current.is_none().then_some(own);
             out.cite(&WOULD_NOT_VOTE, facts![candidate, term, last, current, own]);
             false
         } else {

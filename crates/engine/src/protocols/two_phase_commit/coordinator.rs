@@ -287,8 +287,8 @@ impl Coordinator {
         let is_durable = is_recovered || out.enforces(P::DURABLE_DECISION);
         let point =
             Some(decision).filter(|it| is_durable && !is_recovered && *it == Decision::Commit);
-        let durable = Some(decision).filter(|_| is_durable && point.is_none());
-        let volatile = Some(decision).filter(|_| !is_durable);
+        let durable = (is_durable && point.is_none()).then_some(decision);
+        let volatile = (!is_durable).then_some(decision);
 
         let message = decision.message();
         let participants = self.missing(participants(out.cluster()));

@@ -122,7 +122,10 @@ impl Reads {
                     Some(None) => return None,
                     Some(Some(writes)) => {
                         self.learn(key, read.as_ref()?, writes.first_asked);
-                        Some(writes.last_answered).filter(|_| writes.unanswered == 0)?
+                        if writes.unanswered > 0 {
+                            return None;
+                        }
+                        writes.last_answered
                     }
                 };
                 // The node had applied everything that was committed when the read began, so the value is current, even if it

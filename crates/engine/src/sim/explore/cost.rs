@@ -57,7 +57,7 @@ impl Counts {
     /// Adds 1 to a node's count, unless it is full. A count that is too low is still a lower bound.
     fn raise(self, word: u64, node: NodeId) -> u64 {
         let free = self.bits(node.index(), 1) & !word;
-        word | free & free.wrapping_neg()
+        word | free.isolate_lowest_one()
     }
 }
 

@@ -198,8 +198,8 @@ impl Generator {
     ) {
         queued.clear();
         queued.resize(self.size * self.size, 0);
-        for at in self.size..row.parts.len() {
-            let letter = tables.letter(row.parts[at]);
+        for (at, part) in (self.size..).zip(&row.parts[self.size..]) {
+            let letter = tables.letter(*part);
             let ahead = &mut queued[letter.from.index() * self.size + letter.to.index()];
             visit(at, *ahead);
             *ahead += 1;

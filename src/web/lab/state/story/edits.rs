@@ -252,7 +252,7 @@ impl LabState {
         if let Some(stop) =
             added.get().and_then(|index| Some(self.listed_numbers().get(index)? - 1))
         {
-            self.story.edits.focus.set(Some(stop).filter(|_| tab == StoryTab::Stops));
+            self.story.edits.focus.set((tab == StoryTab::Stops).then_some(stop));
             self.playback.narration = tr!("Added stop {number}.", number = stop + 1);
         }
     }
@@ -318,7 +318,7 @@ impl LabState {
         let is_same = is_same_run(&mut session, self.run.session_mut());
         let wanted = match self.story.edits.cut_short.take() {
             Some((shown, wanted)) if shown == here => Some(wanted),
-            _ => Some(here.clone()).filter(|_| is_same || here.step < self.run.shown.last_step),
+            _ => (is_same || here.step < self.run.shown.last_step).then(|| here.clone()),
         };
         if let Some(wanted) = wanted {
             go_near(&mut session, &wanted);

@@ -125,7 +125,7 @@ impl Ruler<'_> {
             if gap > *longest {
                 let middle = i32::midpoint(ends[0], ends[1]);
                 let has_room = middle - last >= NUMBERS;
-                self.silence(middle, Some(gap).filter(|_| has_room), all);
+                self.silence(middle, has_room.then_some(gap), all);
                 if has_room {
                     last = middle;
                 }
