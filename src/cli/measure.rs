@@ -116,6 +116,6 @@ pub fn list(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure> {
             all.push(Listed { name, text: open(&file, limits)?.1.text, is_in_front });
         }
     }
-    let bytes = postcard::to_allocvec(&all).map_err(|error| Failure::of_path(out, error))?;
+    let bytes = postcard::to_vec(&all).map_err(|error| Failure::of_path(out, error))?;
     save(out, bytes)
 }

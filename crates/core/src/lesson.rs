@@ -427,7 +427,7 @@ impl Lesson {
         let mut packed = self.clone();
         packing::pack(&mut packed);
         // Serialization fails only for types that a lesson does not contain.
-        bytes.extend(postcard::to_allocvec(&packed).unwrap_or_default());
+        bytes.extend(postcard::to_vec(&packed).unwrap_or_default());
         bytes
     }
 

@@ -212,7 +212,7 @@ pub fn work<J: Job>() {
 }
 
 fn encoded(value: &impl Serialize) -> JsValue {
-    Uint8Array::from(&*postcard::to_allocvec(value).unwrap_or_default()).into()
+    Uint8Array::from(&*postcard::to_vec(value).unwrap_or_default()).into()
 }
 
 fn decoded<T: DeserializeOwned>(data: &JsValue) -> Option<T> {

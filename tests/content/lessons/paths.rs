@@ -182,7 +182,7 @@ fn a_page_that_knows_only_format_1_still_reads_the_paths_of_format_2() {
     let format_1 = (outline, 1u8, paths);
     assert_eq!(postcard::from_bytes(&bytes).as_ref(), Ok(&format_1));
     // This page does the same with a later format.
-    let later = postcard::to_allocvec(&(&format_1, 3u8, "unknown")).unwrap();
+    let later = postcard::to_vec(&(&format_1, 3u8, "unknown")).unwrap();
     assert_eq!(Outline::from_bytes(&later), Some((format_1.0, format_1.2)));
 }
 
@@ -196,7 +196,7 @@ fn a_compiled_course_opens_with_or_without_paths() {
     assert_eq!(Outline::from_bytes(&bytes[..bytes.len() - 1]), None);
     // Earlier releases write and read only the outline.
     assert_eq!(postcard::from_bytes::<Outline>(&bytes).unwrap(), outline);
-    let earlier = postcard::to_allocvec(&outline).unwrap();
+    let earlier = postcard::to_vec(&outline).unwrap();
     assert_eq!(Outline::from_bytes(&earlier), Some((outline, Vec::new())));
 }
 

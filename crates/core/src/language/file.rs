@@ -134,7 +134,7 @@ impl File {
             coverage::covered(&progress(own), self.is_earlier_format, &self.released).join(" ");
         rows.extend(own.clone());
         rows.insert(COVERED.to_string(), covered);
-        postcard::to_allocvec(&rows.into_iter().collect::<Vec<_>>()).unwrap_or_default()
+        postcard::to_vec(&rows.into_iter().collect::<Vec<_>>()).unwrap_or_default()
     }
 
     /// The translation of each template. It is computed once, because a file in the earlier format needs pattern matching.

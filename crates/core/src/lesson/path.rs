@@ -64,8 +64,8 @@ impl Outline {
     pub fn to_bytes(&self, paths: &[LearningPath]) -> Vec<u8> {
         let guides = Vec::from_iter(paths.iter().map(|path| &path.guide));
         let bytes = match paths {
-            [] => postcard::to_allocvec(self),
-            _ => postcard::to_allocvec(&(self, COMPILED, paths, WITH_GUIDES, guides)),
+            [] => postcard::to_vec(self),
+            _ => postcard::to_vec(&(self, COMPILED, paths, WITH_GUIDES, guides)),
         };
         // Serialization fails only for types that an outline does not contain.
         bytes.unwrap_or_default()

@@ -6,7 +6,6 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
-use sha2::{Digest, Sha256};
 use size::OFFLINE;
 use xtask::compile;
 use xtask::output;
@@ -15,7 +14,7 @@ use xtask::project::{Project, printed, public_url};
 use crate::archive::{self, Entry};
 use crate::build;
 use crate::pack_page::pack_page;
-use crate::{licenses, npm, package};
+use crate::{digest, licenses, npm, package};
 
 /// The binaries, each named after its package.
 const PROGRAMS: [&str; 2] = ["quorarium", "mdbook-quorarium"];
@@ -46,7 +45,7 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
         files.push(Entry::new(format!("quorarium-{version}.tgz"), tarball));
         files.push(Entry::new("RELEASE-NOTES.md", notes(project, &version, url)));
     }
-    let sum = |file: &Entry| format!("{:x}  {}\n", Sha256::digest(&file.bytes), file.name);
+    let sum = |file: &Entry| format!("{}  {}\n", digest::sha256_in_hex(&file.bytes), file.name);
     files.push(Entry::new(SUMS, files.iter().map(sum).collect::<String>()));
     for file in files {
         let path = output::write_into(out, &file.name, &file.bytes)?;

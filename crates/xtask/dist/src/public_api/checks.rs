@@ -389,7 +389,7 @@ fn implementation(printer: Printer, name: &str, it: &Trait) -> Option<String> {
             ItemEnum::AssocType { type_: None, .. } => {
                 format!("type {name} = Implementor::{name}; ")
             }
-            ItemEnum::AssocConst { type_, value: None } => {
+            ItemEnum::AssocConst { type_, value: None, .. } => {
                 format!("const {name}: {} = panic!(); ", printer.ty(type_)?)
             }
             ItemEnum::Function(it) if !it.has_body => {
