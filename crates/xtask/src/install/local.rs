@@ -14,7 +14,7 @@ use super::{Tool, tools};
 use crate::project::{Project, Variable, on_path, printed, run};
 
 /// The npm package that downloads drivers from Google's Chrome for Testing.
-const DRIVER_DOWNLOADER: &str = "@puppeteer/browsers@2.10.6";
+const DRIVER_DOWNLOADER: &str = "@puppeteer/browsers@3.3.3";
 
 fn folder(project: &Project) -> PathBuf {
     project.root.join("target/tools")
