@@ -24,6 +24,12 @@ const BUSY_AFTER_PRESS: &str =
     "const work = () => { for (const end = Date.now() + 300; Date.now() < end;); };
     addEventListener('pointerdown', () => setTimeout(work), { once: true })";
 
+/// Yew continues in a timer once an update has taken 16 ms. This makes every update seem that slow, and that timer late.
+const LATE_UPDATES: &str = "const [now, startTimer] = [Date.now, setTimeout];
+    let skew = 0;
+    Date.now = () => now() + (skew += 20);
+    window.setTimeout = (callback, delay, ...rest) => startTimer(callback, delay || 1000, ...rest)";
+
 /// A story of five nodes that invites `cut B->A` at its first stop.
 const STORY: &str = "cluster raft 5\npicture plain\ntimeout A\nsettle\nnote A leads.\ninvite\ncut B->A\nnote B cannot reply.\n";
 
@@ -220,6 +226,11 @@ fn a_ring_isolates_its_node_from_any_angle() {
             // On a slow phone, the browser merges the moves that arrive while the page is busy.
             if eighth % 2 == 1 {
                 page.evaluate(BUSY_AFTER_PRESS).await?;
+            }
+            // These two rings start vertically, as a scroll does.
+            if eighth % 4 == 0 {
+                page.evaluate(LATE_UPDATES).await?;
+                page.settle().await?;
             }
             page.trace(&Vec::from_iter((0..=16).map(point))).await?;
             page.assert_cut_off(&leader, &format!("ring {eighth}")).await?;

@@ -84,12 +84,17 @@ impl LiveLab {
     pub fn new(remote: &Remote, mut state: LabState) -> LiveLab {
         let (handle, embedding) = (remote.handle::<LiveLab>(), remote.page.embedding());
         state.view_options.can_present &= embedding.is_none();
+        let is_embedded = embedding.is_some();
         let listen = |kind, take: fn(&mut LiveLab, &Event) -> bool| {
             let handle = handle.clone();
             browser::on(&gloo_utils::window(), kind, move |event| {
                 let event = event.clone();
                 if !crash::has_panicked() {
-                    handle.update_if(move |lab| take(lab, &event));
+                    let hold = touch::keep_until_handled(&event, is_embedded);
+                    handle.update_if(move |lab| {
+                        drop(hold);
+                        take(lab, &event)
+                    });
                 }
             })
         };

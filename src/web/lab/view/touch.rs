@@ -4,6 +4,7 @@
 //! `touch-action` inside an SVG, and because it does not know whether the page has anywhere to scroll. So a gesture keeps its
 //! finger by preventing `touchmove`.
 
+use crate::web::dom_events;
 use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::{Element, Event};
 
@@ -21,6 +22,19 @@ pub fn watch(stage: &Element) -> EventListener {
 /// events no longer reach the stage once playback has removed it.
 pub fn keep(touched: &Element) -> EventListener {
     on_move(touched, Event::prevent_default)
+}
+
+/// Keeps a finger from the moment that it lands. After a slow frame, Yew delays the lab's next update, so the finger's first move
+/// can come before the lab has seen the press. A finger that may be meant to scroll is left alone.
+pub fn keep_until_handled(event: &Event, is_embedded: bool) -> Option<EventListener> {
+    if event.type_() != "pointerdown" {
+        return None;
+    }
+    let touched = dom_events::element(event.target())?;
+    let stage = touched.closest(".stage").ok()??;
+
+    let is_invited = touched.closest(".move-tag").is_ok_and(|found| found.is_some());
+    (is_invited || !(is_embedded || can_scroll(&stage))).then(|| keep(&touched))
 }
 
 /// True if a vertical swipe on an element would scroll the page, or a box around the element.
