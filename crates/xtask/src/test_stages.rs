@@ -165,10 +165,7 @@ fn run_stages(project: &Project, level: Level, seed: u32, stages: &[Stage]) -> R
     }
 
     for (name, work) in stages {
-        println!(
-            "
-==== {name} ===="
-        );
+        println!("\n==== {name} ====");
         let start = Instant::now();
         let mut run = Run { project, stage: name, level, seed, remarks: Vec::new() };
         let result = work(&mut run);
@@ -182,11 +179,7 @@ fn run_stages(project: &Project, level: Level, seed: u32, stages: &[Stage]) -> R
         }
     }
 
-    print!(
-        "
-{}",
-        table(&rows)
-    );
+    print!("\n{}", table(&rows));
     if errors.is_empty() {
         return Ok(());
     }
@@ -195,10 +188,7 @@ fn run_stages(project: &Project, level: Level, seed: u32, stages: &[Stage]) -> R
             "to repeat a stage, run `cargo xtask test --full --seed {seed} --only STAGE`"
         ));
     }
-    bail!(errors.join(
-        "
-"
-    ))
+    bail!(errors.join("\n"))
 }
 
 /// The result of a stage.
@@ -240,14 +230,7 @@ fn sweep_stage(run: &mut Run) -> Result<()> {
     let results = [Work::IN_CI, Work { seed: run.seed, budget: FULL_BUDGET }].map(sweep);
     let errors =
         Vec::from_iter(results.into_iter().filter_map(|it| Some(format!("{:#}", it.err()?))));
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        bail!(errors.join(
-            "
-"
-        ))
-    }
+    if errors.is_empty() { Ok(()) } else { bail!(errors.join("\n")) }
 }
 
 /// Only the check before a release optimizes the npm package, which takes minutes.

@@ -240,17 +240,7 @@ fn check_run(protocol: &'static dyn AnyProtocol, seed: u32) -> Vec<(Outlook, Opt
         waits.push((why.outlook, (!has_reason(&why)).then_some(place)));
     });
 
-    assert!(
-        faults.is_empty(),
-        "{} faults:
-{}",
-        faults.len(),
-        faults.join(
-            "
-
-"
-        )
-    );
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n\n"));
     waits
 }
 
@@ -267,15 +257,7 @@ fn check_protocol(name: &str) {
         unexplained.len()
     );
     assert!(stalls > 0, "no run has a stall");
-    assert!(
-        unexplained.len() <= (waits.len() / 50).max(1),
-        "{}",
-        unexplained.join(
-            "
-
-"
-        )
-    );
+    assert!(unexplained.len() <= (waits.len() / 50).max(1), "{}", unexplained.join("\n\n"));
 }
 
 #[test]
