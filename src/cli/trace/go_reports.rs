@@ -19,6 +19,9 @@ const RACES: &str = "races";
 const RACE_TITLE: &str = "WARNING: DATA RACE";
 const TIMEOUT: &str = "panic: test timed out";
 
+/// The frame through which `labrpc` calls every handler.
+const DISPATCH: &str = "reflect.Value.Call(";
+
 /// A process that took part in a test, as the recorder has listed it.
 #[derive(Deserialize)]
 struct Process {
@@ -125,16 +128,17 @@ fn crash(output: &str) -> Option<Value> {
         return None;
     }
     let (_, stacks) = output.split_once("\ngoroutine ")?;
-    let place = own_place(stacks.split("\n\n").next()?);
+    let stack = stacks.split("\n\n").next()?;
+    let mut event = json!({
+        "event": "exit", "cause": "fatal", "place": own_place(stack), "in_handler": stack.contains(DISPATCH),
+    });
 
     // The file lacks the first line of a fatal error, such as that of an unlocked mutex.
-    Some(match output.lines().next()?.strip_prefix("panic: ") {
-        Some(message) => {
-            let message = message.split(" [recovered").next();
-            json!({ "event": "exit", "cause": "panic", "message": message, "place": place })
-        }
-        None => json!({ "event": "exit", "cause": "fatal", "place": place }),
-    })
+    if let Some(message) = output.lines().next()?.strip_prefix("panic: ") {
+        event["cause"] = json!("panic");
+        event["message"] = json!(message.split(" [recovered").next());
+    }
+    Some(event)
 }
 
 /// The event for one report of the race detector, which begins with the stacks of the two accesses.
@@ -188,4 +192,26 @@ fn append(trace: &Path, events: &[Value]) -> io::Result<()> {
 /// A file that Go had no reason to write is empty.
 fn text_of(path: &Path) -> String {
     String::from_utf8_lossy(&fs::read(path).unwrap_or_default()).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_stack_that_crashed_says_whether_a_handler_did() {
+        let applier =
+            "goroutine 7 [running]:\nlab/raft.(*Raft).run(0x1)\n\t/lab/raft/raft.go:112 +0x1d\n";
+        let handler = "goroutine 9 [running]:\nlab/raft.(*Raft).AppendEntries(0x1)\n\t/lab/raft/raft.go:224 +0x2b\n\
+            reflect.Value.Call({0x1?, 0x2?}, {0x3?, 0x4?})\n\t/go/src/reflect/value.go:369 +0xb9\n";
+
+        assert_eq!(
+            crash(&format!("panic: boom\n\n{handler}")).unwrap(),
+            json!({ "event": "exit", "cause": "panic", "message": "boom", "place": "raft.go:224", "in_handler": true })
+        );
+        assert_eq!(
+            crash(&format!("\n{applier}\n{handler}")).unwrap(),
+            json!({ "event": "exit", "cause": "fatal", "place": "raft.go:112", "in_handler": false })
+        );
+    }
 }

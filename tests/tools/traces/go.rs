@@ -150,6 +150,7 @@ fn a_death_or_a_race_is_named_and_the_saved_trace_says_the_same() {
             assert!(again.lines().nth(1).unwrap().contains(&words), "{year}, {words}: {again}");
             assert!(bug == "race" || again.starts_with("TestRestart3C failed"), "{again}");
             assert!(year == 2025 || !again.contains("Also observed"), "{again}");
+            assert!(!again.contains("handler returned"), "{again}");
         }
     }
 }

@@ -261,6 +261,27 @@ fn a_death_is_the_only_explanation_of_the_stall_that_follows() {
 }
 
 #[test]
+fn a_death_is_never_blamed_on_a_deadlock_and_on_a_handler_only_if_one_crashed() {
+    let printed = |exit: Value| {
+        let open = replicated().begin([0, 1], "AppendEntries", append([1, 5, 0], &[])).text();
+        let (events, _) = open.trim_end().rsplit_once('\n').unwrap();
+        let end = json!({ "event": "end", "result": "fail" });
+        read(&format!("{events}\n{exit}\n{end}\n")).check().text()
+    };
+
+    for (exit, names_handler) in [
+        (json!({ "event": "exit" }), false),
+        (json!({ "event": "exit", "cause": "panic", "in_handler": true }), true),
+        (json!({ "event": "exit", "cause": "panic", "in_handler": false }), false),
+        (json!({ "event": "exit", "cause": "fatal", "in_handler": false }), false),
+    ] {
+        let text = printed(exit);
+        assert_eq!(text.contains("handler returned"), names_handler, "{text}");
+        assert!(text.contains("The test's process") && !text.contains("deadlock"), "{text}");
+    }
+}
+
+#[test]
 fn a_server_that_fails_every_call_at_once_seems_to_have_ended() {
     let unreachable = |delay_ms: usize| {
         let mut text = elected().text().trim_end().rsplit_once('\n').unwrap().0.to_string();

@@ -17,6 +17,9 @@ pub(super) struct Death {
     cause: Option<String>,
     message: Option<String>,
     place: Option<String>,
+    /// True if Go's stack shows that the goroutine that crashed was handling an RPC.
+    #[serde(default)]
+    pub in_handler: bool,
     #[serde(skip)]
     us: u64,
     /// The last event before it.

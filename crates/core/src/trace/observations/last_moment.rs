@@ -124,9 +124,19 @@ fn last_request(end: &Ending, servers: &[Server]) -> Option<Claim> {
     let is_first_commit =
         servers[*to].earlier > 0 && servers[*to].applied.is_none() && call.commit > Some(0);
     let says = if call.replied.is_none() {
-        format!(
-            "S{to} received {method}, before its handler returned. If that handler panicked, compare the request's indexes with the ends of the log. If the test timed out instead, look for a deadlock."
-        )
+        // In a busy cluster, some handler is often running when another goroutine ends the process.
+        let death = end.trace.first_death();
+        if death.is_some_and(|death| !death.in_handler) {
+            return None;
+        }
+
+        let mut says = format!(
+            "S{to} received {method}, before its handler returned. If that handler panicked, compare the request's indexes with the ends of the log."
+        );
+        if death.is_none() {
+            says += " If the test timed out instead, look for a deadlock.";
+        }
+        says
     } else if is_first_commit && call.is_accepted == Some(true) && end.trace.has_snapshots() {
         format!(
             "S{to} learned of a commit, and before it had applied anything since its restart. If it panicked, check that lastApplied and commitIndex start at the last index of its snapshot."
