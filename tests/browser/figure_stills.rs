@@ -107,12 +107,18 @@ fn an_edited_figure_is_live_instead_of_outdated() {
 #[test]
 fn a_still_of_version_1_keeps_opening_and_a_damaged_one_is_ignored() {
     let frozen = BASE64_URL_SAFE_NO_PAD.encode(include_bytes!("../data/frozen/figure-1.still"));
-    let element = |still: &str| {
+    let released = include_bytes!("../data/frozen/figure-90e6035b.still");
+    let released = BASE64_URL_SAFE_NO_PAD.encode(released);
+    let elements = [&frozen[..40], &frozen, &released].map(|still| {
         format!("<quorarium-stage scenario=raft/figure-8 data-still={still}></quorarium-stage>")
-    };
-    on_page("frozen", ["", &[element(&frozen[..40]), element(&frozen)].concat()], async |page| {
-        let caption = format!("{}?.ariaLabel", inside(1, "svg"));
-        page.until("both figures", &format!("{} && {caption} === 'A has won.'", inside(0, ".live")))
-            .await
+    });
+
+    on_page("frozen", ["", &elements.concat()], async |page| {
+        page.until("the figure without a still", &inside(0, ".live")).await?;
+        for (figure, caption) in [(1, "A has won."), (2, "The first client holds the lock.")] {
+            let is_shown = format!("{}?.ariaLabel === '{caption}'", inside(figure, "svg"));
+            page.until(caption, &is_shown).await?;
+        }
+        Ok(())
     });
 }

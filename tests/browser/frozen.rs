@@ -283,6 +283,11 @@ fn links_of_e58df450_open_at_their_moment() {
 }
 
 #[test]
+fn links_of_90e6035b_open_at_their_moment() {
+    assert_links_open("links-90e6035b.json", 25);
+}
+
+#[test]
 fn the_saved_work_of_e84b297b_opens() {
     assert_saved_work_opens("storage-e84b297b.json");
 }
@@ -302,11 +307,17 @@ fn the_saved_work_of_e58df450_opens() {
     assert_saved_work_opens("storage-e58df450.json");
 }
 
+#[test]
+fn the_saved_work_of_90e6035b_opens() {
+    assert_saved_work_opens("storage-90e6035b.json");
+}
+
 fn assert_saved_work_opens(file: &str) {
     let Some(browser) = Browser::open() else { return };
     let sample = sample(file);
 
-    for saved in sample["opens"].as_array().expect("a list of addresses") {
+    let opens = sample["opens"].as_array().expect("a list of addresses");
+    for saved in opens.iter().chain(sample["visits"].as_array().into_iter().flatten()) {
         browser.run(async |page| {
             page.viewport(1400, 900).await?;
             page.open("#/learn").await?;
@@ -316,12 +327,19 @@ fn assert_saved_work_opens(file: &str) {
             page.execute(store, items.to_vec()).await?;
 
             let fragment = saved["fragment"].as_str().expect("a fragment");
-            page.open(fragment).await?;
+            if let Some(visit) = saved.get("historyState") {
+                // This work belongs to an entry of the browser's history, so only a reload brings it back.
+                let enter = "history.replaceState(arguments[0], '', arguments[1])";
+                page.execute(enter, vec![visit.clone(), json!(fragment)]).await?;
+                page.refresh().await?;
+            } else {
+                page.open(fragment).await?;
+            }
             if let Some(label) = saved["click"].as_str() {
                 page.press_button(label).await?;
             }
 
-            let texts = "[document.body.textContent, ...[...document.querySelectorAll('#text, #code, input, textarea')].map(it => it.value)]";
+            let texts = "[document.body.textContent, document.body.innerText, ...[...document.querySelectorAll('#text, #code, input, textarea')].map(it => it.value)]";
             let is_shown = format!("{texts}.join().includes({})", saved["text"]);
             page.until(fragment, &is_shown).await?;
             if let Some(choice) = saved.get("chosen") {

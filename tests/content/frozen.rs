@@ -134,6 +134,13 @@ fn the_stored_progress_of_each_release_opens_whole() {
             assert_eq!(*done, progress.count(lesson), "{lesson}");
         }
     }
+
+    // This sample has the number of its solved challenge, instead of a count.
+    let text = fs::read_to_string("tests/data/frozen/storage-90e6035b.json").unwrap();
+    let sample: serde_json::Value = serde_json::from_str(&text).unwrap();
+    let code = sample["localStorage"]["quorarium-progress"].as_str().unwrap();
+    let progress: Progress = code.parse().unwrap();
+    assert_eq!((progress.count("raft-challenges"), &*progress.to_string()), (1, code));
 }
 
 #[test]

@@ -76,6 +76,7 @@ fn released_files(release: &str, name: &str) -> Vec<File> {
 
     let mut files = Vec::new();
     gather(&root, &mut files);
+    files.sort_by(|one, other| one.path.cmp(&other.path));
     files
 }
 

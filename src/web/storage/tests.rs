@@ -78,6 +78,11 @@ fn open_every_text(storage: &Memory) -> usize {
 }
 
 #[test]
+fn the_visits_of_90e6035b_open_whole() {
+    assert_eq!(open_every_text(&Memory::of_release("90e6035b")), 9);
+}
+
+#[test]
 fn the_texts_and_visits_of_e58df450_open_whole() {
     assert_eq!(open_every_text(&Memory::of_release("e58df450")), 7);
 }

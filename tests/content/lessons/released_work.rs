@@ -211,12 +211,29 @@ fn assert_is_complete(work: &Work, lessons: &Lessons) {
 
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
-fn the_work_and_the_solutions_of_e58df450_open() {
-    let released = by_id(&assemble(&released_files("e58df450", "lessons")));
-    let work = unpack(File::open("tests/data/frozen/work-e58df450.tar.gz").unwrap());
+fn the_work_and_the_solutions_of_each_release_open() {
+    for release in ["e58df450", "90e6035b"] {
+        let released = by_id(&assemble(&released_files(release, "lessons")));
+        let work = unpack(File::open(format!("tests/data/frozen/work-{release}.tar.gz")).unwrap());
 
-    assert_is_complete(&work, &released);
-    assert_opens_today(&work, &released);
+        assert_is_complete(&work, &released);
+        assert_opens_today(&work, &released);
+    }
+}
+
+#[test]
+fn every_compiled_lesson_of_90e6035b_equals_its_source() {
+    let (compiled, files) = (folder("compiled"), released_files("90e6035b", "lessons"));
+    let archive = File::open("tests/data/frozen/compiled-90e6035b.tar.gz").unwrap();
+    tar::Archive::new(GzDecoder::new(archive)).unpack(&compiled).unwrap();
+
+    let course = assemble(&files);
+    assert_eq!(course.originals().count(), 63);
+    for (path, source) in course.originals() {
+        let bytes = std::fs::read(compiled.join(format!("{}.lesson", source.lesson.id))).unwrap();
+        let today = Lesson::from_bytes(&source.lesson.to_bytes()).unwrap();
+        assert!(Lesson::from_bytes(&bytes) == Ok(today), "{path}");
+    }
 }
 
 /// A lesson of e58df450, and the work that this release saved at its questions.

@@ -97,3 +97,8 @@ fn every_lab_link_of_3de75edd_opens_at_its_state() {
 fn every_lab_link_of_e58df450_opens_at_its_state() {
     assert_eq!(open_lab_links("e58df450"), 8);
 }
+
+#[test]
+fn every_lab_link_of_90e6035b_opens_at_its_state() {
+    assert_eq!(open_lab_links("90e6035b"), 9);
+}
