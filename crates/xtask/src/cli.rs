@@ -108,8 +108,6 @@ pub enum Task {
     Test(TestOptions),
     /// Run the random and exhaustive checks with optimization.
     Sweep(SweepOptions),
-    /// Record the public Rust API that later releases must keep.
-    FreezeApi,
     /// Benchmark the simulator and the web app.
     Bench(bench::Options),
     /// Run tests that were compiled to wasm. Cargo calls this command: see .cargo/config.toml.
@@ -218,7 +216,7 @@ mod tests {
             Task::Test(options) => options.stages(),
             other => panic!("{other:?}"),
         };
-        assert_eq!(stages("test --only wasm,docs --only api"), ["wasm", "docs", "api"]);
+        assert_eq!(stages("test --only wasm,docs --only page"), ["wasm", "docs", "page"]);
         assert_eq!(stages("test --browser firefox"), ["page", "firefox"]);
         assert!(stages("test").is_empty());
     }

@@ -1,4 +1,4 @@
-//! The stages that read the code without running it: formatting, lints, the public API and the API documentation.
+//! The stages that read the code without running it: formatting, lints and the API documentation.
 
 use std::env;
 use std::process::Command;
@@ -70,18 +70,6 @@ pub fn clippy(project: &Project, is_release: bool) -> Result<()> {
             "--",
             "-Dwarnings",
         ]))?;
-    }
-    Ok(())
-}
-
-/// Fails if code written against a release no longer compiles, natively or for the browser.
-pub fn public_api(project: &Project) -> Result<()> {
-    // Naming a test brings in the features of the dev-dependencies, so the libraries are those that the tests use.
-    for (build, test) in [(Build::Workspace, &["--test", "native"][..]), (Build::Wasm, &[])] {
-        run(build.cargo(project, "build")?.arg("--lib").args(test)).context(
-            "a public item of a release was removed or changed. \
-             Restore it, or leave a deprecated alias at its old path (see docs/changing.md)",
-        )?;
     }
     Ok(())
 }

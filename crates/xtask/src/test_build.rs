@@ -51,7 +51,7 @@ impl Build {
             Build::Wasm => {
                 install::wasm_target()?;
                 // These tests are too short to gain from the optimizations in the profile `test`.
-                cargo.args(["--profile", "dev", "-p=quorarium", "-p=npm-package", "-p=public-api"]);
+                cargo.args(["--profile", "dev", "-p=quorarium", "-p=npm-package"]);
                 cargo.args(["--target", WASM, "--features", "quorarium/live", "--test", "wasm"])
             }
         };

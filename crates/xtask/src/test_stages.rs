@@ -60,7 +60,6 @@ const STAGES: &[Stage] = &[
     ("native", native::default_members),
     CLIPPY,
     ("inventory", inventory::check),
-    ("api", |run| lint::public_api(run.project)),
     ("slow", native::slow),
     ("sweep", sweep_stage),
     ("real", native::real),

@@ -1,4 +1,4 @@
-//! The commands of `cargo xtask` that need large libraries: release builds, packaging, the API freeze and the wasm test runner.
+//! The commands of `cargo xtask` that need large libraries: release builds, packaging and the wasm test runner.
 
 // The simulator must not read clocks or iterate hash maps (clippy.toml); a build tool may.
 #![allow(clippy::disallowed_types)]
@@ -19,7 +19,6 @@ mod pack_page;
 mod package;
 mod program;
 mod project_urls;
-mod public_api;
 mod public_links;
 mod release;
 mod scorm;
@@ -69,7 +68,6 @@ fn run(task: Task) -> Result<()> {
         Task::CheckCrate => pack_page::check_crate(project),
         Task::LinkCrates => link_crates::link_crates(project),
         Task::Scorm { lesson, out } => scorm::scorm(project, &lesson, out),
-        Task::FreezeApi => public_api::freeze(project),
         Task::TestRunner { arguments } => {
             // The runner expects its own name first, like any program.
             let name = iter::once("test-runner".to_owned());
