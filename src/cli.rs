@@ -1,7 +1,6 @@
 //! The native command line.
 
 mod compare;
-mod corrections;
 #[cfg(feature = "early-pictures")]
 mod early_pictures;
 mod embed_folder;

@@ -5,7 +5,7 @@ mod ask;
 use super::input::{self, Input};
 use super::output::{is_closed, progress, save, say};
 use super::strict::Strict;
-use super::{Failure, corrections, run};
+use super::{Failure, run};
 use quorarium_core::find::reach::left_out::LeftOut;
 use quorarium_core::find::reach::search_lines;
 use quorarium_core::protocol::profile::Workload;
@@ -325,10 +325,7 @@ impl Explorer {
             ))
         })?;
         let watch = if arguments.ask.is_empty() { session.search_watch() } else { Ok(None) };
-        let watch = watch.map_err(|why| {
-            let note = corrections::about_input("`explore`");
-            invalid(format!("{why}\n{note}"))
-        })?;
+        let watch = watch.map_err(invalid)?;
         Ok(Explorer { watch, session, theory, threads: arguments.threads() })
     }
 

@@ -1,7 +1,7 @@
 //! The files that a command is given: from the disk, from standard input or built in. Also their limits, and errors that
 //! quote them.
 
-use super::{Failure, corrections};
+use super::Failure;
 use quorarium_core::catalog::words;
 use quorarium_core::compare::COMPARISONS;
 use quorarium_core::experiment::EXPERIMENTS;
@@ -137,21 +137,15 @@ impl Input {
     }
 }
 
-/// An error as `file:line:column: message`, followed by the line with a marker under the word that is wrong, and by a
-/// note if a correction can explain it.
-pub fn quote(name: &str, text: &str, error: &Diagnostic) -> String {
-    quote_with_reason(name, text, error, "")
-}
-
-/// Like [`quote`], with the lines of a reason above the note.
+/// Like [`quote`], with the lines of a reason below.
 pub fn quote_with_reason(name: &str, text: &str, error: &Diagnostic, reason: &str) -> String {
-    let mut lines = vec![marked(name, text, error)];
+    let mut lines = vec![quote(name, text, error)];
     lines.extend(reason.lines().map(|line| format!("  {}", line.replace(char::is_control, " "))));
-    lines.extend(corrections::note(text, error));
     lines.join("\n")
 }
 
-fn marked(name: &str, text: &str, error: &Diagnostic) -> String {
+/// An error as `file:line:column: message`, followed by the line with a marker under the word that is wrong.
+pub fn quote(name: &str, text: &str, error: &Diagnostic) -> String {
     /// How many characters of a long line are shown on each side of the marker.
     const AROUND: usize = 80;
     let head = error.in_file(name).replace(char::is_control, " ");

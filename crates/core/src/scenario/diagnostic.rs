@@ -22,12 +22,8 @@ pub struct Diagnostic {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
-    /// A condition compares a variable with a word that it can never hold.
-    ImpossibleWord,
     /// No run can lead to the state that the `given` lines describe.
     ImpossibleState,
-    /// A request was rejected earlier in the run.
-    RejectedRequest,
     /// The condition of an `expect` is false, or that of a `run until` is still false at its end.
     FalseCondition,
 }

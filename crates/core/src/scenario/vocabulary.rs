@@ -2,7 +2,7 @@
 //! the same result, so a misspelled `never` would pass without checking anything.
 
 use super::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
-use super::diagnostic::{Cause, Diagnostic};
+use super::diagnostic::Diagnostic;
 use super::evaluate::{Facts, Quantifier};
 use super::parse::{first_word, parse_line};
 use super::section;
@@ -320,7 +320,6 @@ impl<'a> Vocabulary<'a> {
 
 fn impossible_word(variable: &Path, word: &str, advice: &str) -> Diagnostic {
     Diagnostic::invalid(format!("{variable} can never hold \"{word}\"{advice}"))
-        .caused_by(Cause::ImpossibleWord)
 }
 
 fn is_client(word: &str) -> bool {

@@ -3,7 +3,7 @@
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Reply};
 use crate::protocol::value::Value;
-use crate::scenario::diagnostic::{Cause, Diagnostic};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::services::recipe::{self, rules::REFUSE};
 use crate::services::{etcd, zookeeper};
@@ -64,7 +64,6 @@ impl Requests {
             };
             let stop = if error.message.ends_with(['.', '?']) { "" } else { "." };
             error.message += &format!("{stop} Earlier, {request} was rejected: {reason}");
-            error.cause.get_or_insert(Cause::RejectedRequest);
         }
         error
     }
