@@ -3,13 +3,12 @@
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 use size::OFFLINE;
 use xtask::compile;
 use xtask::output;
-use xtask::project::{Project, printed, public_url};
+use xtask::project::{Project, public_url};
 
 use crate::archive::{self, Entry};
 use crate::build;
@@ -43,7 +42,7 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
         npm::build(project, &folder, None)?;
         let tarball = archive::tar_gz(&archive::entries(&folder, "package/")?)?;
         files.push(Entry::new(format!("quorarium-{version}.tgz"), tarball));
-        files.push(Entry::new("RELEASE-NOTES.md", notes(project, &version, url)));
+        files.push(Entry::new("RELEASE-NOTES.md", notes(&version, url)));
     }
     let sum = |file: &Entry| format!("{}  {}\n", digest::sha256_in_hex(&file.bytes), file.name);
     files.push(Entry::new(SUMS, files.iter().map(sum).collect::<String>()));
@@ -86,22 +85,23 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
     packed.context("could not archive the binaries")
 }
 
-/// What each file is for, and the subjects of the commits since the last tag.
-fn notes(project: &Project, version: &str, url: Option<String>) -> String {
-    let git = |words: &[&str]| {
-        printed(Command::new("git").args(words).current_dir(&project.root)).unwrap_or_default()
-    };
-    let tags =
-        git(&["tag", "--merged", "HEAD", "--no-contains", "HEAD", "--sort=-version:refname", "v*"]);
-    let changes = match tags.lines().next() {
-        Some(tag) => format!(
-            "Since {tag}:\n\n{}",
-            git(&["log", "--no-merges", "--format=- %s", &format!("{tag}..HEAD")])
-        ),
-        None => "This is the first release.\n".to_string(),
-    };
+/// What each file is for, and this version's section of the changelog.
+fn notes(version: &str, url: Option<String>) -> String {
+    let changelog = include_str!("../../../../CHANGELOG.md");
+    let section = changelog.split("\n## ").find_map(|it| it.strip_prefix(&format!("{version}\n")));
+    let changes = section.map_or("Nothing breaks a documented use.\n", str::trim_start);
+
     include_str!("release-notes.md")
         .replace("{{version}}", version)
         .replace("{{online}}", &url.map(|url| format!(" It runs at <{url}>.")).unwrap_or_default())
-        .replace("{{changes}}", &changes)
+        .replace("{{changes}}", changes)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_notes_have_the_changes_of_their_own_version() {
+        assert!(super::notes("0.3.0", None).contains("## Changes\n\n| Change | What to do |"));
+        assert!(super::notes("0.3", None).ends_with("Nothing breaks a documented use.\n"));
+    }
 }

@@ -235,7 +235,7 @@ pub const ROWS: &[&[Row]] = &[
             "Raft, Basic Paxos and PBFT: makes A Byzantine, so that `change` can alter its messages. The invariants judge only the other nodes.",
             "timeout A\nsettle\nbyzantine A"),
         form("change A->B KIND all FIELD=VALUE or change #41 FIELD=VALUE", change,
-            "Sets a field in a message from a Byzantine node. Messages are selected in the same way as for `deliver`. Each protocol below lists the fields that can be changed. A value is written as in `given` and in conditions. If a message has several entries or requests, the last one changes. In a reply to a client, `reply` is the value that was read, `none` or `done`.",
+            "Sets a field in a message from a Byzantine node. Messages are selected in the same way as for `deliver`. Each protocol below lists the fields that can be changed. A value is written as in `given` and in conditions, so `accepted=0` means none, and `accepted=1:0` is the value 0. If a message has several entries or requests, the last one changes. In a reply to a client, `reply` is the value that was read, `none` or `done`.",
             "timeout A\nsettle\nbyzantine A\nrequest x=1\nchange A->B AppendEntries command=x=9\nsettle\nexpect violated = \"Log Matching\""),
         form("cut A-B, cut A->B or cut A-B C->D", |words| Ok(Statement::Cut(links(words)?)),
             "Cuts these links. All messages on them are lost, including those already in flight.",
