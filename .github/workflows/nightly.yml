@@ -24,4 +24,13 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.name }}
+      # Debian's Node.js is too old for the linters, and its Go does not report the line of a panic.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '26'
+          package-manager-cache: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: stable
+          cache: false
       - run: .ci/run ${{ matrix.options }}

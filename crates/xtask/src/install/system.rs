@@ -46,6 +46,8 @@ impl Manager {
             (Tool::Chromedriver, Apt) => "chromium-driver",
             (Tool::Chromedriver, Dnf) => "chromedriver",
             (Tool::Node | Tool::Npm, Brew) => "node",
+            // Debian and Ubuntu package a version that is several years too old.
+            (Tool::Node, Apt) => return None,
             (Tool::Node, _) => "nodejs",
             (Tool::Npm, Dnf) => "nodejs-npm",
             (Tool::Npm, _) => "npm",
@@ -87,9 +89,14 @@ impl Manager {
     }
 }
 
-/// Installs those of these tools that are missing. Unless `CI=true`, it asks first. Without a
-/// terminal or a yes, the error has the command to run.
+/// Makes sure that these tools are there, and recent enough.
 pub fn tools(tools: &[Tool]) -> Result<()> {
+    install_missing(tools)?;
+    tools.iter().try_for_each(|tool| tool.check_version())
+}
+
+/// Unless `CI=true`, this asks first. Without a terminal or a yes, the error has the command to run.
+fn install_missing(tools: &[Tool]) -> Result<()> {
     let wanted = missing(tools);
     if wanted.is_empty() {
         return Ok(());
@@ -145,7 +152,7 @@ fn missing(tools: &[Tool]) -> Vec<Tool> {
 }
 
 fn names(tools: &[Tool]) -> String {
-    tools.iter().map(|tool| tool.name()).collect::<Vec<_>>().join(", ")
+    tools.iter().map(|tool| tool.wanted()).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]
@@ -166,20 +173,24 @@ mod tests {
     #[test]
     fn sudo_is_used_only_where_it_is_needed() {
         let lines = |manager: Manager, is_root| -> Vec<String> {
-            let commands = manager.commands(&[Tool::Node, Tool::Npm], is_root).unwrap();
+            let commands = manager.commands(&[Tool::Python, Tool::PythonVenv], is_root).unwrap();
             commands.iter().map(describe).collect()
         };
         assert_eq!(
             lines(Manager::Apt, false),
-            ["sudo apt-get update", "sudo apt-get install -y --no-install-recommends nodejs npm"]
+            [
+                "sudo apt-get update",
+                "sudo apt-get install -y --no-install-recommends python3 python3-venv"
+            ]
         );
-        assert_eq!(lines(Manager::Pacman, true), ["pacman -S --noconfirm --needed nodejs npm"]);
-        assert_eq!(lines(Manager::Brew, false), ["brew install node"]);
+        assert_eq!(lines(Manager::Pacman, true), ["pacman -S --noconfirm --needed python"]);
+        assert_eq!(lines(Manager::Brew, false), ["brew install python"]);
     }
 
     #[test]
-    fn debians_etcd_service_and_homebrews_driver_are_never_installed() {
-        assert!(Manager::Apt.commands(&[Tool::Node, Tool::Etcd], true).is_none());
+    fn debians_etcd_and_node_and_homebrews_driver_are_never_installed() {
+        assert!(Manager::Apt.commands(&[Tool::Go, Tool::Etcd], true).is_none());
+        assert!(Manager::Apt.commands(&[Tool::Node], true).is_none());
         assert!(Manager::Brew.commands(&[Tool::Chromedriver], false).is_none());
     }
 }
