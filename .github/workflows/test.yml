@@ -82,7 +82,7 @@ jobs:
           FOLDER: ${{ steps.pages.outputs.base_path }}
           QUORARIUM_URL: ${{ steps.pages.outputs.base_url }}/
       # A deployment replaces the whole site, but open tabs still fetch the files of the version that they loaded.
-      - run: cargo xtask keep-deployed --strict
+      - run: cargo xtask keep-deployed
         env:
           QUORARIUM_URL: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v5

@@ -53,9 +53,6 @@ pub enum Task {
         /// The folder that `dist` wrote.
         #[arg(long, value_name = "FOLDER", default_value = "site")]
         out: PathBuf,
-        /// Fail if an outage of the live site could lose a version of embed.js.
-        #[arg(long)]
-        strict: bool,
     },
     /// Build the web app as a single file that works offline.
     SingleFile {

@@ -29,18 +29,12 @@ const KEEP_FOR: u64 = 24 * 60 * 60;
 type List = BTreeMap<String, Option<u64>>;
 
 /// Adds the files from the site at `QUORARIUM_URL` to a folder that `cargo xtask dist` has just created.
-pub fn keep_deployed(site: &Path, is_strict: bool) -> Result<()> {
+pub fn keep_deployed(site: &Path) -> Result<()> {
     let url =
         public_url()?.context("the live site is unknown: set QUORARIUM_URL to its address")?;
     let now = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
 
-    let kept = keep(site, now, |name| match download(&format!("{url}{name}")) {
-        Err(error) if !is_strict => {
-            eprintln!("warning: {error:#}. With --strict, an outage stops the deployment");
-            Ok(None)
-        }
-        result => result,
-    })?;
+    let kept = keep(site, now, |name| download(&format!("{url}{name}")))?;
     println!("{}: kept {kept} files from {url}", site.display());
     Ok(())
 }

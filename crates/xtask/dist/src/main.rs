@@ -58,7 +58,7 @@ fn run(task: Task) -> Result<()> {
         Task::Dist { base, out } => {
             package::package(project, base.as_ref(), project::public_url()?.as_deref(), &out)
         }
-        Task::KeepDeployed { out, strict } => keep_deployed::keep_deployed(&out, strict),
+        Task::KeepDeployed { out } => keep_deployed::keep_deployed(&out),
         Task::SingleFile { out } => single::single_file(project, &out),
         Task::Npm { out, program } => {
             npm::build(project, &project.root.join(out), program.as_deref())
