@@ -175,13 +175,11 @@ struct Explorer {
 pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> {
     let input = Input::scenario(&arguments.file, limits)?;
     let explorer = Explorer::open(&input, limits, arguments)?;
+    arguments.strict.report(&input, &explorer.session.search_warnings(&input.text))?;
     if !arguments.ask.is_empty() {
-        let warning = explorer.session.impossible_start().cloned();
-        arguments.strict.report(&input, warning.as_slice())?;
         return ask::run(&explorer.session, arguments);
     }
-    let warnings = explorer.session.search_warnings(&input.text);
-    arguments.strict.report(&input, &warnings)?;
+
     let world = explorer.session.world();
     let question = arguments.question(world).map_err(Failure::invalid)?;
     let limits = arguments.limits();

@@ -138,7 +138,8 @@ fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(), F
     match parse(&input.text) {
         Ok(it) if it.is_comparison() => compare::open(input, strict).map(drop),
         Ok(it) if it.is_experiment() => {
-            Experiment::open(&input.text).map(drop).map_err(|it| input.failure(1, &[it]))
+            let experiment = Experiment::open(&input.text).map_err(|it| input.failure(1, &[it]))?;
+            strict.report(input, &experiment.warnings(&input.text))
         }
         Ok(it) if !it.is_fleet() && it.section.is_none() => {
             run::check_story(input, limits, strict)?;

@@ -1,4 +1,4 @@
-//! Prints warnings, and turns them into errors if the user asks for that.
+//! Reports what a review has found: a misleading line is an error, and so is a warning if the user asks for that.
 
 use super::Failure;
 use super::input::{Input, quote};
@@ -9,15 +9,21 @@ use quorarium_core::wording::plural;
 /// The flag of every command that reads scenarios.
 #[derive(clap::Args, Clone, Copy, Default)]
 pub struct Strict {
-    /// Treat warnings as errors, such as a warning about a check that can never fail.
+    /// Treat warnings as errors, such as one about a rule that is off but unused.
     #[arg(long)]
     strict: bool,
 }
 
 impl Strict {
-    /// Prints the warnings about a text. With `--strict`, any warning makes the text invalid.
-    pub fn report(self, input: &Input, warnings: &[Diagnostic]) -> Result<(), Failure> {
+    /// Prints the warnings about a text. A misleading line makes the text invalid, and with `--strict` so does any warning.
+    pub fn report(self, input: &Input, found: &[Diagnostic]) -> Result<(), Failure> {
+        let (misleading, warnings): (Vec<_>, Vec<_>) =
+            found.iter().cloned().partition(Diagnostic::is_misleading);
         warnings.iter().for_each(|it| warn(quote(&input.name, &input.text, &labeled(it))));
+        if !misleading.is_empty() {
+            return Err(input.failure(2, &misleading));
+        }
+
         self.verdict(warnings.len())
             .map_err(|why| Failure::invalid(format!("{}: {why}", input.name)))
     }
@@ -34,7 +40,7 @@ impl Strict {
         }
     }
 
-    /// Prints the warnings about a run, and returns its outcome. With `--strict`, a warning fails it with exit code 2.
+    /// Prints the warnings about a run, and returns its outcome, unless they make the text invalid.
     pub fn conclude<T>(
         self,
         input: &Input,
@@ -45,7 +51,7 @@ impl Strict {
             (Ok(()), outcome) => outcome,
             (Err(strict), Ok(_)) => Err(strict),
             (Err(strict), Err(failure)) => {
-                Err(Failure::invalid(failure.message + "\n" + &strict.message))
+                Err(Failure::invalid(strict.message + "\n" + &failure.message))
             }
         }
     }

@@ -83,7 +83,7 @@ fn a_whole_lesson_is_played_by_keyboard() {
             .evaluate("return document.querySelector('.coderow input').value")
             .await?
             .convert()?;
-        assert_eq!(code, format!("1~{}.1.2.3.4.5", lesson.id));
+        assert_eq!(code, format!("2~{}.1.2.3.4.5", lesson.id));
         // In another browser the code restores the progress.
         page.evaluate("localStorage.clear()").await?;
         page.open("#/learn").await?;

@@ -159,7 +159,9 @@ equal(verdict.complaint, "scenario:2: expected A.counter = 1; A.counter is 0", "
 const ambiguous: Warning[] = Session.open("cluster raft 3\nrequest x+=1 to A").warnings;
 equal(ambiguous.map(warning => warning.line), [2], "the ambiguous command");
 const doubtful: Verdict = run("cluster raft 3\nnever A.log[0] = 1");
-equal([doubtful.code, doubtful.warnings.map(warning => warning.line)], [0, [2]], "the check that cannot fail");
+equal([doubtful.code, doubtful.complaint.includes("indexes start at 1")], [2, true], "the check that cannot fail");
+const advised: Verdict = run("cluster raft 3\nrule off raft.sync-before-reply\nrun 1s");
+equal([advised.code, advised.warnings.map(warning => warning.line)], [0, [2]], "the rule that is never used");
 equal(run("crsh").end, null, "a text that is none");
 // A number that JavaScript cannot hold is rounded, as in JSON.
 const large = Session.open("cluster register 1\nrequest x=9007199254740993 to A\nsettle\n");

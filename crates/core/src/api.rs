@@ -13,6 +13,8 @@ use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::stills::still;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::phrase::CheckVerb;
+use crate::scenario::statement::Statement;
 use crate::scenario::vocabulary::Vocabulary;
 use crate::scenario::word::did_you_mean;
 use crate::session::Session;
@@ -90,15 +92,15 @@ fn check_step(session: &Session, step: u64) -> ApiResult<u64> {
 /// Performs one statement.
 pub fn perform(session: &mut Session, statement: &str) -> ApiResult<()> {
     let statements = session.read_line(measured(statement)?)?;
+    if let Some(ambiguous) = session.command_warnings(statement).pop() {
+        return Err(ambiguous.on_line(0));
+    }
+    session.check_meaning(&statements)?;
+
     session.limit(Some(STEPS_MAX));
     let outcome = statements.iter().try_for_each(|statement| session.perform(statement));
     session.limit(None);
     outcome
-}
-
-/// The warnings about the ambiguous commands in a scenario or a statement that a session has accepted.
-pub fn warnings(session: &Session, text: &str) -> Vec<Warning> {
-    session.command_warnings(text).iter().map(Warning::from).collect()
 }
 
 /// The result of a condition, with the actual values that it read.
@@ -115,6 +117,8 @@ pub fn check(session: &Session, condition: &str) -> ApiResult<Check> {
     let condition: Condition = measured(condition)?.parse()?;
     let checked = Vocabulary::new(session.facts(), None).check(&condition);
     checked.map_err(|error| Diagnostic { column: 0, ..error })?;
+    session.check_meaning(&[Statement::Check(CheckVerb::Expect, condition.clone())])?;
+
     let holds = condition.holds(session.facts()).map_err(|message| Diagnostic::at(0, message))?;
     Ok(Check { holds, because: condition.explain(session.facts()) })
 }
@@ -197,7 +201,7 @@ pub struct Verdict {
     pub steps: Vec<Step>,
     /// The final state, or `None` if the text is invalid from the start.
     pub end: Option<State>,
-    /// The warnings about lines that probably do not mean what their author meant.
+    /// Advice about the text.
     pub warnings: Vec<Warning>,
 }
 

@@ -121,7 +121,7 @@ pub struct Session {
     pub(super) section: Option<Section>,
     /// Set if that section is a recording.
     replay: Option<Replay>,
-    /// The reason why no run can lead to the given state. It is an error if only a link opens it.
+    /// The reason why no run can lead to the given state.
     impossible_start: Option<Diagnostic>,
     /// The author's display names and groups.
     naming: Naming,

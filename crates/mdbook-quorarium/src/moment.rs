@@ -83,8 +83,10 @@ pub fn open(block: &Block) -> Result<Moment, String> {
 
 fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<Moment, String> {
     block.check_time(Kind::Lab)?;
-    let opened = runner::end_of_scenario(text, "scenario");
-    let mut session = opened.map_err(|outcome| outcome.complaint)?;
+    let played = runner::play(text, None, None);
+    let outcome = played.outcome("scenario");
+    let mut session = played.session.filter(|_| outcome.code == 0).ok_or(outcome.complaint)?;
+
     let last = session.last_step();
     let step = block.step.unwrap_or(last);
     if step > last {

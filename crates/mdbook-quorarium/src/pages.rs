@@ -4,12 +4,15 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin, check_length};
 use crate::settings::Still;
+use quorarium_core::compare::Comparison;
 use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
+use quorarium_core::experiment::Experiment;
 use quorarium_core::figure_stills::pages::{self, Drawn, Wanted};
 use quorarium_core::figure_stills::{self, WIDTHS};
 use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::unknown;
+use quorarium_core::session::warnings::run_fleet;
 
 /// Opens content by its address, such as `compare/lost-leader` or `find/raft?rule=raft.majority`.
 pub fn named(address: &str, block: &Block) -> Result<Moment, String> {
@@ -36,8 +39,19 @@ pub fn inline(text: &str, block: &Block) -> Option<Result<Moment, String>> {
     let path = figure::page_of(&parse(text).ok()?)?;
     let (kind, query) = (Kind::of(path), Query::parse(&Link::packed(text).print()));
     let drawn = check_options(kind, &Query::default(), block)
+        .and_then(|()| check_meaning(kind, text))
         .and_then(|()| pages::written(kind, text, &query, &wanted(kind, block)?));
     Some(drawn.and_then(|drawn| moment(query.address(path), (path, query), drawn, block)))
+}
+
+/// Rejects a line whose result would mislead. Drawing the text reports its other errors.
+fn check_meaning(kind: Kind, text: &str) -> Result<(), String> {
+    let found = match kind {
+        Kind::MultiRaft => run_fleet(text, None, None).1,
+        Kind::Comparison => Comparison::open(text).map(|it| it.warnings(text)).unwrap_or_default(),
+        _ => Experiment::open(text).map(|it| it.warnings(text)).unwrap_or_default(),
+    };
+    found.iter().find(|it| it.is_misleading()).map_or(Ok(()), |it| Err(it.in_file("scenario")))
 }
 
 fn wanted(kind: Kind, block: &Block) -> Result<Wanted<'_>, String> {

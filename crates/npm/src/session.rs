@@ -60,8 +60,8 @@ impl Session {
         to_js(&self.problems)
     }
 
-    /// The warnings about an impossible starting state, and about ambiguous commands such as `request x+=1`. It lists those of
-    /// the scenario, and then those of each call of `perform`, with line 1.
+    /// The warnings about an impossible starting state, and about ambiguous commands such as `request x+=1`. The session
+    /// plays such a scenario as it is written, whereas `run` rejects it.
     #[wasm_bindgen(getter, unchecked_return_type = "Warning[]")]
     pub fn warnings(&self) -> JsResult<JsValue> {
         to_js(&self.warnings)
@@ -145,8 +145,8 @@ impl Session {
     /// Runs one statement of the scenario language, such as `crash A`, `cut A-B`, `request x=1`, `run 2s`,
     /// `expect leader = A` or `switch main`. Acting at an earlier step creates a new branch and keeps the old one.
     ///
-    /// @throws {QuorariumError} `text`, with `column`, if the statement cannot be parsed or names something that does
-    /// not exist; `move` if the action is impossible in the current state, if `run until` times out, or if the
+    /// @throws {QuorariumError} `text`, with `column`, if the statement cannot be parsed, names something that does not
+    /// exist, is an ambiguous command or can never fail; `move` if the action is impossible in the current state, if `run until` times out, or if the
     /// statement takes more than 200,000 steps; `expectation` if an `expect`, `always` or `never` fails. After an error
     /// the session is unchanged, except that `run`, `step`, `settle` and `… all` keep the events that happened before
     /// the error.
@@ -155,9 +155,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "string")] statement: &JsValue,
     ) -> JsResult<()> {
         let statement = text(statement, "a statement")?;
-        api::perform(&mut self.session, &statement).map_err(to_js_error)?;
-        self.warnings.extend(api::warnings(&self.session, &statement));
-        Ok(())
+        api::perform(&mut self.session, &statement).map_err(to_js_error)
     }
 
     /// Returns the state at the current step: nodes, messages in flight, cut links and clients. `quorarium run --json`

@@ -28,7 +28,7 @@ pub type JsResult<T> = Result<T, JsValue>;
 /// The error that a refused call throws.
 pub fn to_js_error(error: Diagnostic) -> JsValue {
     let kind = match error.kind {
-        ErrorKind::Invalid | ErrorKind::Warning => "text",
+        ErrorKind::Invalid | ErrorKind::Misleading | ErrorKind::Warning => "text",
         ErrorKind::Impossible => "move",
         ErrorKind::Unmet => "expectation",
     };

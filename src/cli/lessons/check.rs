@@ -123,6 +123,10 @@ fn check_lessons(
         let checked = check(path, source, tested);
         let mut warnings = warnings(source);
         warnings.extend(checked.iter().flat_map(|proof| proof.warnings.clone()));
+        for misleading in warnings.extract_if(.., |it| it.is_misleading()) {
+            failed = true;
+            warn(lessons.quote(path, &misleading));
+        }
         warnings.iter().for_each(|it| warn(lessons.quote(path, &labeled(it))));
         if let Err(why) = arguments.strict.verdict(warnings.len()) {
             failed = true;

@@ -16,7 +16,7 @@ use crate::web::widgets::map_links::to_lesson;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
-use quorarium_core::assist::check::{Check, all_errors, with_warnings};
+use quorarium_core::assist::check::{Check, all_errors, notice, with_warnings};
 use quorarium_core::compare::report::milliseconds;
 use quorarium_core::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
 use quorarium_core::language::{lookup, tr};
@@ -117,6 +117,7 @@ impl ComparePage {
             Ok(comparison) => comparison,
             Err(errors) => return self.rejected = Some(self.handle.reject(text, &errors)),
         };
+        self.handle.notify(notice(&comparison.warnings(&text)));
         let (asked, end) = (self.link.step.take().map(Micros), comparison.end);
         if asked.is_some_and(|asked| asked > end) {
             self.handle.notify(tr!("This comparison ends at {end}.", end));

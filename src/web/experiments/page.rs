@@ -94,9 +94,11 @@ impl Experiments {
                     Ok(text) => text,
                     Err(problem) => return page.fail(problem),
                 };
-                page.rejected = Experiment::open(&text)
-                    .err()
-                    .map(|error| Rejected::new(text.clone(), &[error]));
+                let opened = Experiment::open(&text);
+                if let Ok(experiment) = &opened {
+                    page.handle.notify(check::notice(&experiment.warnings(&text)));
+                }
+                page.rejected = opened.err().map(|error| Rejected::new(text.clone(), &[error]));
                 match &page.rejected {
                     Some(rejected) if page.handle.page.mode != Mode::Alone => {
                         page.fail(rejected.summary())

@@ -8,7 +8,7 @@ use crate::web::browser::location;
 use crate::web::lab::state::LabState;
 use crate::web::player::address::in_lab;
 use crate::web::player::page::{Destination, Mode};
-use quorarium_core::assist::check::is_error;
+use quorarium_core::assist::check::{is_error, notice};
 use quorarium_core::fleet::descriptor::RangeId;
 use quorarium_core::fleet::record::Unrecorded;
 use quorarium_core::language::tr;
@@ -167,6 +167,7 @@ impl FleetPage {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
                     self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
                 }
+                self.handle.notify(notice(&session.warnings(&wanted.text)));
                 self.departure = None;
                 let main = Branch { name: "main".to_string(), saved: Wanted::default() };
                 let left = LEFT.take().filter(|it| it.fingerprint == session.fingerprint());
@@ -237,8 +238,8 @@ impl FleetPage {
         let Some(session) = &mut self.session else { return Ok(()) };
         let statements = lines.lines().map(parse_line).collect::<Result<Vec<_>, _>>();
         let statements = statements.map_err(|error| refusal(&error.message))?.concat();
-        if let Some(warning) = unquoted::warnings(lines, false).pop() {
-            self.handle.notify(warning.on_line(0).sentence());
+        if let Some(ambiguous) = unquoted::warnings(lines, false).pop() {
+            return Err(refusal(&ambiguous.message));
         }
         if let Some(at) = self.clock.past {
             let text = session.to_scenario(at);

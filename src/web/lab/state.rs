@@ -428,7 +428,7 @@ impl LabState {
 
     /// Performs the statements of a typed line, up to the first that is rejected.
     fn perform_line(&mut self, line: &str) {
-        // Only the request form rejects a misleading sign, because there its author can correct it.
+        // Only the request form rejects an ambiguous command, because there its author can correct it.
         let is_strict = self.view_options.sheet == Some(Sheet::Request);
         let statements = match (first_clicks::statement(self, line), READER.get()) {
             (Some(statement), _) => vec![statement],
@@ -449,13 +449,6 @@ impl LabState {
             && let [Statement::Set { option, .. }] = &statements[..]
         {
             self.respond_to_dial(&option.text);
-        }
-
-        if is_strict
-            && self.refusal.is_empty()
-            && let Some(warning) = READER.get().and_then(|reader| (reader.ambiguity)(line))
-        {
-            self.sharing.notice = warning.sentence();
         }
     }
 

@@ -23,9 +23,9 @@ const STEPS_MAX: u64 = 30_000;
 const ESSENTIAL: [&str; 4] = ["cluster", "compare", "vary", "measure"];
 
 /// True if the problem keeps a text from running. An expectation that does not hold is only a warning, because breaking one is
-/// often the point of an edit.
+/// often the point of an edit. A misleading line runs too, because a saved draft has to play.
 pub fn is_error(problem: &Diagnostic) -> bool {
-    !matches!(problem.kind, ErrorKind::Unmet | ErrorKind::Warning)
+    !matches!(problem.kind, ErrorKind::Unmet | ErrorKind::Misleading | ErrorKind::Warning)
 }
 
 /// The [`Check`] for a scenario of the lab. It runs the scenario, so it also finds unknown nodes and impossible actions.
@@ -53,6 +53,11 @@ pub fn scenario(text: &str) -> Vec<Diagnostic> {
         opened.problems
     });
     with_warnings(problems, || warnings.take())
+}
+
+/// The notice about the first misleading line among these problems. It is empty if there is none.
+pub fn notice(problems: &[Diagnostic]) -> String {
+    problems.iter().find(|it| it.is_misleading()).map(Diagnostic::sentence).unwrap_or_default()
 }
 
 /// Adds the warnings to the problems of a text, unless it has errors. A line with an error is left out of the run, which

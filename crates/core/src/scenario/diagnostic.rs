@@ -37,7 +37,10 @@ pub enum ErrorKind {
     Impossible,
     /// An `expect`, `always` or `never` did not hold: exit code 1.
     Unmet,
-    /// The line is valid, but probably does not mean what its author meant. It changes the exit code only with `--strict`.
+    /// The line can run, but the result would mislead, as that of a check that can never fail does. Wherever we give a result,
+    /// this is an error with exit code 2. What is stored or published still plays, with the message as a notice.
+    Misleading,
+    /// The result is right, but perhaps not what the author wanted. It changes the exit code only with `--strict`.
     Warning,
 }
 
@@ -76,6 +79,16 @@ impl Diagnostic {
     /// The same as a warning.
     pub(crate) fn into_warning(self) -> Diagnostic {
         Diagnostic { kind: ErrorKind::Warning, ..self }
+    }
+
+    /// The same about a line that can run, but whose result would mislead.
+    pub(crate) fn into_misleading(self) -> Diagnostic {
+        Diagnostic { kind: ErrorKind::Misleading, ..self }
+    }
+
+    /// True for [`ErrorKind::Misleading`].
+    pub fn is_misleading(&self) -> bool {
+        self.kind == ErrorKind::Misleading
     }
 
     /// The same with a cause.

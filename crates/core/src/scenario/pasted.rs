@@ -121,11 +121,11 @@ fn heading(text: &str, line: u32) -> Option<Skipped> {
 }
 
 impl Skipped {
-    /// The warning about a row of indexes that does not start at 1.
-    pub fn warning(&self) -> Option<String> {
+    /// What is wrong with a row of indexes that does not start at 1.
+    pub fn misreading(&self) -> Option<String> {
         let first = self.first_index.filter(|it| *it != 1)?;
         Some(format!(
-            "this row of indexes is skipped, and every log starts at index 1, so its index {first} is index 1 here"
+            "every log starts at index 1, so this row's index {first} would be index 1: add the earlier entries to the logs, or remove this row"
         ))
     }
 }

@@ -1,11 +1,11 @@
 //! Commands of the key-value store that a line has without quotes, such as `x+=1`.
 //!
-//! Any single word is a valid command, and old links have such words without quotes. So a scenario sends an ambiguous
-//! command as it is and gets a warning. Only the lab's request form rejects a misleading sign.
+//! Any single word is a valid command, and old links have such words without quotes. So an ambiguous command is no syntax
+//! error, but a misleading line: a link sends it as it is.
 
 use super::diagnostic::Diagnostic;
 use super::section;
-use super::spelling::command::{ambiguity, ambiguous, is_respelled, misleading_sign};
+use super::spelling::command::{ambiguity, ambiguous, is_respelled};
 use super::spelling::lowercase;
 use super::token::{has_no_boundary, in_quotes, opens_quote, split};
 use super::word::Word;
@@ -56,42 +56,21 @@ impl<'l> Unquoted<'l> {
 
     /// The error for a command that has more than one possible meaning.
     pub fn ambiguity(&self) -> Option<Diagnostic> {
-        self.doubt(ambiguity)
-    }
-
-    /// The error for a command with a sign that does not do what it seems to.
-    pub(crate) fn misleading_sign(&self) -> Option<Diagnostic> {
-        self.doubt(misleading_sign)
-    }
-
-    fn doubt(&self, reason: fn(&str) -> Option<String>) -> Option<Diagnostic> {
         let why = match split(self.command) {
             Err(_) => "its quotation mark is never closed".to_string(),
             Ok(_) if self.command.starts_with(opens_quote) => return None,
-            Ok(_) => reason(self.command)?,
+            Ok(_) => ambiguity(self.command)?,
         };
-        Some(ambiguous(&self.word(), &why))
-    }
-
-    /// The warning about a command that is ambiguous, or whose meaning has changed.
-    pub fn warning(&self) -> Option<Diagnostic> {
-        let changed = || {
-            let (key, value) = self.command.split_once("<-")?;
-            let is_write = !self.command.contains(['=', '←', ' ']);
-            is_write.then(|| ambiguous(&self.word(), &format!(
-                "it writes the key {key}, but older releases sent it as a plain word: write {key}={value}"
-            )))
-        };
-        self.ambiguity().or_else(changed).map(Diagnostic::into_warning)
+        Some(ambiguous(&self.word(), &why).into_misleading())
     }
 }
 
-/// The warnings about the commands of a scenario, with their lines. A service reads the key of a `get` itself.
+/// The ambiguous commands of a scenario, with their lines. A service reads the key of a `get` itself.
 pub fn warnings(text: &str, has_service: bool) -> Vec<Diagnostic> {
     let text = normalize(text);
     let warning = |(number, line)| {
         let found = Unquoted::of(line).filter(|it| !has_service || !it.command.contains(' '))?;
-        Some(found.warning()?.on_line(number))
+        Some(found.ambiguity()?.on_line(number))
     };
     (1..).zip(section::split(&text).0.lines()).filter_map(warning).collect()
 }

@@ -1,8 +1,8 @@
-//! Warnings about lines that are valid, but probably do not mean what their author meant. Most are about a check that has
-//! the same result in every state, such as `never A.log[0] = 1`.
+//! Finds the lines that are valid, but do not mean what their author meant. Most are checks that have the same result in
+//! every state, such as `never A.log[0] = 1`. Such a line is [misleading](ErrorKind::Misleading), and the rest is advice.
 //!
 //! `shape` says what each variable can hold, `inputs` collects what a scenario sends, and `conditions` and `values`
-//! hold each comparison against both. When in doubt, there is no warning.
+//! hold each comparison against both. When in doubt, nothing is reported, because a misleading line fails the run.
 //!
 //! A lab must not call this module directly, so that its first download does not include it.
 
@@ -115,7 +115,7 @@ impl<'a> Linter<'a> {
         in_order(
             unquoted::warnings(text, self.has_service())
                 .into_iter()
-                .chain(shifted.filter_map(|it| Some(warning(it.warning()?).on_line(it.line))))
+                .chain(shifted.filter_map(|it| Some(misleading(it.misreading()?).on_line(it.line))))
                 .chain(found.take(WARNINGS_MAX)),
         )
     }
@@ -137,13 +137,20 @@ fn warning(message: String) -> Diagnostic {
     Diagnostic::at(0, message).into_warning()
 }
 
-/// The first warning about each line, in the order of the lines.
+fn misleading(message: String) -> Diagnostic {
+    Diagnostic::at(0, message).into_misleading()
+}
+
+/// One finding about each line, in the order of the lines. Advice never takes the place of a misleading line.
 pub(crate) fn in_order(warnings: impl Iterator<Item = Diagnostic>) -> Vec<Diagnostic> {
+    let (misleading, advice): (Vec<_>, Vec<_>) = warnings.partition(Diagnostic::is_misleading);
+
     let mut all: Vec<Diagnostic> = Vec::new();
-    for warning in warnings {
-        if let Err(at) = all.binary_search_by_key(&warning.line, |it| it.line) {
-            all.insert(at, warning);
-            all.truncate(WARNINGS_MAX);
+    for found in misleading.into_iter().chain(advice) {
+        if all.len() < WARNINGS_MAX
+            && let Err(at) = all.binary_search_by_key(&found.line, |it| it.line)
+        {
+            all.insert(at, found);
         }
     }
     all
@@ -203,7 +210,7 @@ impl Review {
     /// The warnings about checks that have passed only because no node was up.
     pub fn vacuous(&self) -> impl Iterator<Item = Diagnostic> {
         let message = "`all` checks nothing here, because it covers only the nodes that are up, and none is. Restart a node first, or name the nodes to read their disks";
-        self.vacuous.iter().map(move |(line, _)| warning(message.to_string()).on_line(*line))
+        self.vacuous.iter().map(move |(line, _)| misleading(message.to_string()).on_line(*line))
     }
 
     /// Returns the warnings about a text that has run, and names the rejected requests in its errors.
@@ -315,6 +322,13 @@ impl Session {
             warnings.insert(warnings.partition_point(|it| it.line <= warning.line), warning);
         }
         warnings
+    }
+
+    /// The first of these statements that would mislead, whatever else the session's user goes on to do.
+    pub(crate) fn check_meaning(&self, statements: &[Statement]) -> Result<(), Diagnostic> {
+        let inputs = Inputs::unknown();
+        let linter = Linter::new(self.facts(), self.protocol(), &inputs);
+        statements.iter().find_map(|it| linter.statement(it)).map_or(Ok(()), Err)
     }
 
     /// The reason why a search from the present step would be pointless, because a part of its condition is constant.

@@ -12,12 +12,14 @@ use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
+use quorarium_core::assist::check;
 use quorarium_core::catalog::is_custom;
 use quorarium_core::language::tr;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureChoice;
+use quorarium_core::scenario::section;
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
@@ -31,6 +33,8 @@ pub struct Code {
 }
 
 lazy!(CODE: Code, links in scenarios, reader::STYLE, Code { open, snapshot, addressed, script: LabState::file_text, reader: reader::CODE });
+
+lazy!(REVIEW: fn(&str) -> String, review in story_after_scenarios, "", |text| check::notice(&check::scenario(text)));
 
 /// Something to open.
 pub enum Wanted {
@@ -63,9 +67,29 @@ fn open(lab: &mut LiveLab, wanted: Wanted) {
         }
         Wanted::Text(text) => Some(Box::pin(ready(None, Vec::new(), text)) as Loading<_>),
     };
-    loading
-        .into_iter()
-        .for_each(|it| lab.handle.spawn(it, |lab, ready| ready.open(&mut lab.state)));
+    loading.into_iter().for_each(|it| lab.handle.spawn(it, open_and_review));
+}
+
+/// Opens a text at once, and names its first misleading line once the editor's checks have arrived.
+fn open_and_review(lab: &mut LiveLab, ready: Ready) {
+    let text = ready.text.as_ref().ok().filter(|it| !matches!(it, ScenarioText::Preset(..)));
+    let text = text.map(|it| it.words().to_string());
+    ready.open(&mut lab.state);
+
+    // The reader of an embed cannot correct its text, and would only wait for the download.
+    if lab.state.sharing.is_embedded {
+        return;
+    }
+
+    let Some(text) = text.filter(|it| section::kind(it).is_none()) else { return };
+    let opened = lab.state.run.shown.fingerprint;
+    let notice = async move { (opened, (REVIEW.load)().await.map(|review| (review.code)(&text))) };
+    lab.handle.spawn(notice, |lab, (opened, notice)| {
+        let LabState { run, sharing, .. } = &mut lab.state;
+        if run.shown.fingerprint == opened && sharing.notice.is_empty() {
+            sharing.notice = notice.unwrap_or_default();
+        }
+    });
 }
 
 /// Follows a link. `set_up` is the text of a new lab. If the link names a text, this returns its download.

@@ -244,13 +244,13 @@ fn only_the_request_form_rejects_an_ambiguous_command() {
 }
 
 #[test]
-fn the_request_form_sends_a_textbook_read_with_a_warning() {
+fn the_request_form_rejects_a_textbook_read() {
     let mut lab = done(&[]);
     lab.apply(UiAction::Sheet(Sheet::Request));
     lab.apply(UiAction::Statement("request Rx1 to A as c1".to_string()));
 
-    assert_eq!((&*lab.refusal, lab.run.step()), ("", 1));
-    assert!(lab.sharing.notice.contains("write get x"), "{}", lab.sharing.notice);
+    assert_eq!(lab.run.step(), 0);
+    assert!(lab.refusal.contains("write get x"), "{}", lab.refusal);
 }
 
 #[test]

@@ -93,5 +93,5 @@ pub(super) fn problem(diagnostic: &Diagnostic) -> Problem {
     // The message is shown below its line, so it needs no position.
     let message = capitalised(&diagnostic.clone().on_line(0).sentence());
     let Diagnostic { line, column, .. } = *diagnostic;
-    Problem { line, column, message, is_error: is_error(diagnostic) }
+    Problem { line, column, message, is_error: is_error(diagnostic) || diagnostic.is_misleading() }
 }

@@ -134,8 +134,10 @@ impl Grid {
     fn try_open(&self) -> Result<Session, Problem> {
         let (text, rows) = self.scenario();
         let error = match open_scenario(&text) {
-            Ok(opened) if opened.problems.is_empty() => return Ok(opened.session),
-            Ok(mut opened) => opened.problems.remove(0),
+            Ok(opened) => match opened.problems.into_iter().chain(opened.warnings).next() {
+                Some(problem) => problem,
+                None => return Ok(opened.session),
+            },
             Err(error) => error,
         };
         let at = (error.line as usize).saturating_sub(1);

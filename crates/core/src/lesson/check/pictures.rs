@@ -73,7 +73,7 @@ impl Pictures {
             .filter_map(move |applied| Some(applied.report(part, applied.no_subject.as_ref()?)))
     }
 
-    /// Earlier releases accept a count or an index that is not in the picture, so it is no error.
+    /// A count or an index that is not in the picture leaves the picture right, so it is only advice.
     pub fn warnings(&self, part: usize) -> impl Iterator<Item = PlayError> {
         self.applied
             .iter()

@@ -53,7 +53,7 @@ pub(crate) fn ambiguity(command: &str) -> Option<String> {
 }
 
 /// Why a sign in a command does not do what it seems to.
-pub(in crate::scenario) fn misleading_sign(command: &str) -> Option<String> {
+fn misleading_sign(command: &str) -> Option<String> {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let is_name = |text: &str| !text.is_empty() && text.chars().all(char::is_alphanumeric);
     let (key, value) = command.split_once('=').unwrap_or((command, ""));
@@ -95,7 +95,7 @@ pub(in crate::scenario) fn misleading_sign(command: &str) -> Option<String> {
     })
 }
 
-/// What is said about an ambiguous command, as a warning or as an error.
+/// What is said about an ambiguous command.
 pub(in crate::scenario) fn ambiguous(command: &Word, why: &str) -> Diagnostic {
     command.error(format!(
         "\"{command}\" is ambiguous, because {why}. If you mean it literally, put it in quotes"
@@ -124,7 +124,7 @@ pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Token>, Diagnosti
     let Some(mut command) = of_key_value_store(words[..end].to_vec()) else { return Ok(words) };
     match &command[..] {
         [_] if is_literal && end == 1 => command = words[..end].to_vec(),
-        // An ambiguous command of one word is sent as it is, and gets a warning.
+        // An ambiguous command of one word has to parse, because old links have such commands.
         [only]
             if !is_literal
                 && end > 1

@@ -27,10 +27,8 @@ fn size(protocol: &str) -> u8 {
 #[derive(Clone, Copy)]
 pub struct Reader {
     pub(in crate::session) facts: fn(&Context) -> &dyn Facts,
-    /// Reads the statements of a line. If the flag is set, a misleading sign in a command is an error.
+    /// Reads the statements of a line. If the flag is set, an ambiguous command is an error.
     pub read_line: fn(&Session, &str, bool) -> Result<Vec<Statement>, Diagnostic>,
-    /// The warning about a line whose command has more than one possible meaning.
-    pub ambiguity: fn(&str) -> Option<Diagnostic>,
     /// Opens a session from the setup lines of a scenario.
     pub open: fn(&str) -> Result<Session, String>,
     /// Opens a session whose setup differs in one line. A `cluster` line leaves out the protocol.
@@ -40,7 +38,7 @@ pub struct Reader {
 }
 
 const FUNCTIONS: Reader =
-    Reader { facts: |context| context, read_line, ambiguity, open, with_setup_line, renamed };
+    Reader { facts: |context| context, read_line, open, with_setup_line, renamed };
 
 pub static READER: Deferred<Reader> = Deferred::new(FUNCTIONS);
 
@@ -70,12 +68,8 @@ fn read_line(session: &Session, line: &str, is_strict: bool) -> Result<Vec<State
     let statements = session.read_line(line)?;
     Unquoted::of(line)
         .filter(|_| is_strict)
-        .and_then(|it| it.misleading_sign())
+        .and_then(|it| it.ambiguity())
         .map_or(Ok(statements), Err)
-}
-
-fn ambiguity(line: &str) -> Option<Diagnostic> {
-    Unquoted::of(line)?.ambiguity()
 }
 
 fn open(set_up: &str) -> Result<Session, String> {

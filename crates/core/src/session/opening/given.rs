@@ -89,7 +89,7 @@ fn complete(
     Ok((GivenState { stated, disks }, reason))
 }
 
-/// The warning about a state that was accepted, although no run can lead to it.
+/// The error about a state that can be played, although no run can lead to it.
 pub(in crate::session) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<Diagnostic> {
     let state = setup.given.as_ref().filter(|it| !it.stated.allows_any_state)?;
     let reason = setup.protocol.why_unreachable(&state.disks, &state.stated, &setup.nodes())?;
@@ -97,7 +97,7 @@ pub(in crate::session) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<
     let message = format!(
         "this starting state is impossible: {reason} Correct the given values, or a run may violate an invariant"
     );
-    Some(Diagnostic::of_line(lines.first()?.0, message).into_warning())
+    Some(Diagnostic::of_line(lines.first()?.0, message).into_misleading())
 }
 
 /// The variables with a node's term and its vote, if the protocol's nodes cast one vote in each term.

@@ -1,7 +1,7 @@
 //! What a session says if no run can lead to the state that it started from.
 
 use crate::language::tr;
-use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use crate::sim::event::EventKind;
 
@@ -14,7 +14,7 @@ impl Session {
 
     /// The same, unless it has already been reported as an error.
     pub(crate) fn start_warning(&self) -> Option<Diagnostic> {
-        self.impossible_start.clone().filter(|it| it.kind == ErrorKind::Warning)
+        self.impossible_start.clone().filter(Diagnostic::is_misleading)
     }
 
     /// The sentence that blames a violation on the starting state. There is none if a learner's

@@ -16,7 +16,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The exit code. 0: every expectation held. 1: one did not, or a move was impossible, or an invariant broke while
-    /// every rule was on and no disk was wiped. 2: the text is wrong.
+    /// every rule was on and no disk was wiped. 2: the text is wrong, or its result would mislead.
     pub code: u8,
     /// The errors that the command line prints, one a line; empty if the code is 0.
     pub complaint: String,
@@ -24,7 +24,7 @@ pub struct Outcome {
     pub steps: Vec<Step>,
     /// The state there, likewise; none if the text is wrong from the start.
     pub end: Option<Box<State>>,
-    /// The warnings about lines that probably do not mean what their author meant. They do not change the code.
+    /// Advice about the text. It does not change the code.
     pub warnings: Vec<Diagnostic>,
 }
 
@@ -45,7 +45,7 @@ pub fn final_json(state: &State) -> String {
 
 /// The last line of `--json`.
 pub fn final_json_with(state: &State, warnings: &[Diagnostic]) -> String {
-    let warnings = warnings.iter().map(Warning::from).collect();
+    let warnings = warnings.iter().filter(|it| !it.is_misleading()).map(Warning::from).collect();
     // Printing fails only for a table with a key that is no text, and there is none.
     serde_json::to_string(&Final { r#final: true, state, warnings }).unwrap_or_default()
 }
@@ -66,12 +66,12 @@ pub struct Played {
     pub errors: Vec<Diagnostic>,
     /// The session at its end; none if the text is wrong, so that nothing ran.
     pub session: Option<Session>,
-    /// Its warnings, in the order of the lines.
+    /// Its misleading lines and its warnings, in the order of the lines.
     pub warnings: Vec<Diagnostic>,
 }
 
 impl Played {
-    /// The exit code, as in [`Outcome::code`].
+    /// The exit code for the errors alone.
     pub fn code(&self) -> u8 {
         match self.errors.first() {
             None => 0,
@@ -80,10 +80,15 @@ impl Played {
         }
     }
 
-    fn outcome(&self, file: &str) -> Outcome {
-        let lines: Vec<String> = self.errors.iter().map(|error| error.in_file(file)).collect();
-        let (complaint, warnings) = (lines.join("\n"), self.warnings.clone());
-        Outcome { code: self.code(), complaint, steps: Vec::new(), end: None, warnings }
+    /// The result of the run, in which a misleading line is an error. `file` is its name in errors.
+    pub fn outcome(&self, file: &str) -> Outcome {
+        let (misleading, warnings): (Vec<_>, Vec<_>) =
+            self.warnings.iter().cloned().partition(Diagnostic::is_misleading);
+        let code = if misleading.is_empty() { self.code() } else { 2 };
+
+        let lines =
+            Vec::from_iter(misleading.iter().chain(&self.errors).map(|it| it.in_file(file)));
+        Outcome { code, complaint: lines.join("\n"), steps: Vec::new(), end: None, warnings }
     }
 }
 
@@ -105,7 +110,7 @@ pub fn run_within(text: &str, file: &str, steps: u64) -> Outcome {
     })
 }
 
-/// The session at the end of a scenario that runs without an error.
+/// The session at the end of one of our own scenarios, which is not reviewed.
 pub fn end_of_scenario(text: &str, file: &str) -> Result<Session, Outcome> {
     match play_limited(text, |session| session.limit_scenario(None), None, &mut |_, _, _| {}) {
         Played { errors, session: Some(session), .. } if errors.is_empty() => Ok(session),

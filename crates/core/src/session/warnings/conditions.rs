@@ -1,7 +1,7 @@
 //! Finds a part of a condition that has the same result in every state.
 
 use super::shape::{Owner, Reading, Shape};
-use super::{Linter, warning};
+use super::{Linter, misleading};
 use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Literal, Operator};
 use crate::scenario::diagnostic::Diagnostic;
@@ -38,11 +38,11 @@ enum Side<'c> {
 type Constant<'c> = (&'c Condition, String);
 
 impl Linter<'_> {
-    /// The warning about the first part of a condition that has the same result in every state.
+    /// The error about the first part of a condition that has the same result in every state.
     pub fn condition(&self, condition: &Condition) -> Option<Diagnostic> {
         let condition = condition.as_meant(self.facts);
         let (part, why) = self.part(&condition, false).err()?;
-        Some(warning(format!("`{part}` has the same result in every state, because {why}")))
+        Some(misleading(format!("`{part}` has the same result in every state, because {why}")))
     }
 
     fn part<'c>(&self, condition: &'c Condition, in_count: bool) -> Result<(), Constant<'c>> {

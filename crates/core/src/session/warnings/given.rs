@@ -1,6 +1,6 @@
 //! Given states that are valid, but were probably meant as other states.
 
-use super::{Linter, warning};
+use super::{Linter, misleading, warning};
 use crate::protocol::domain::{Domain, Numbering};
 use crate::scenario::command::texts;
 use crate::scenario::diagnostic::Diagnostic;
@@ -39,7 +39,7 @@ pub(super) fn lagging_followers(text: &str, session: &Session) -> Option<Diagnos
 }
 
 impl Linter<'_> {
-    /// The warning about the values of a `given` line.
+    /// The error about the values of a `given` line.
     pub(super) fn given(&self, values: &[(Word, GivenValue)]) -> Option<Diagnostic> {
         values.iter().find_map(|(name, value)| {
             let GivenValue::List(entries) = value else { return None };
@@ -47,7 +47,7 @@ impl Linter<'_> {
             let entries = texts(entries);
             let of_terms = || self.joined_terms(&entries).or_else(|| indexed_terms(&entries));
             let of_terms = (numbering == Numbering::Term).then(of_terms).flatten();
-            of_terms.or_else(|| joined_commands(&entries)).map(warning)
+            of_terms.or_else(|| joined_commands(&entries)).map(misleading)
         })
     }
 

@@ -29,6 +29,8 @@ pub(crate) struct Inputs {
     pub(super) section: Option<Section>,
     /// True if a load or a reader sends commands that the text does not show.
     pub(super) has_other_commands: bool,
+    /// True if any client may send a request.
+    pub(super) has_other_clients: bool,
     /// True if a recipe, Kubernetes or a sequential znode makes up keys and values.
     pub(super) makes_up_keys: bool,
     /// True if Multi-Raft may create further ranges.
@@ -60,6 +62,11 @@ impl Inputs {
     /// The same with whatever a reader of a lesson or the runs of an experiment may do.
     pub fn with_anything(self) -> Inputs {
         Inputs { splits: true, may_grow: true, ..self.with_random_runs() }
+    }
+
+    /// The inputs of a session that a program drives, which can still send anything from any client.
+    pub fn unknown() -> Inputs {
+        Inputs { has_other_clients: true, ..Inputs::default().with_anything() }
     }
 
     pub fn add(&mut self, statement: &Statement) {

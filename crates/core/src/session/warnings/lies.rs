@@ -1,6 +1,6 @@
 //! Values in a `change` that are valid, but are written in the notation of another field.
 
-use super::{Linter, warning};
+use super::{Linter, misleading};
 use crate::catalog::find_protocol;
 use crate::protocol::cluster::numbered_name;
 use crate::protocol::lies::Form;
@@ -14,7 +14,7 @@ use crate::session::resolving::lie;
 use crate::sim::action::Lie;
 
 impl Linter<'_> {
-    /// The warning about the value of a `change`, unless the scenario uses that value elsewhere.
+    /// The error about the value of a `change`, unless the scenario uses that value elsewhere.
     pub(super) fn lie(&self, name: &Word, value: &GivenValue) -> Option<Diagnostic> {
         let protocol = find_protocol(self.system)?.protocol()?;
         let form = lie::field(protocol, name)?.form;
@@ -22,7 +22,9 @@ impl Linter<'_> {
 
         let known = if form == Form::Reply { &self.inputs.values } else { &self.inputs.commands };
         let why = self.doubt(form, &value).filter(|_| !known.contains(&value))?;
-        Some(warning(format!("{field} is set to the literal text \"{value}\", because {why}")))
+        Some(misleading(format!(
+            "{field} would be set to the literal text \"{value}\", because {why}"
+        )))
     }
 
     fn doubt(&self, form: Form, text: &str) -> Option<String> {

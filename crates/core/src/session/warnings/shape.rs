@@ -252,6 +252,7 @@ impl Linter<'_> {
         let clients = &self.inputs.clients;
         // The load of Multi-Raft has clients of its own.
         if clients.contains(&client.to_ascii_lowercase())
+            || self.inputs.has_other_clients
             || (self.is_fleet() && self.inputs.has_other_commands)
         {
             return Ok(());
