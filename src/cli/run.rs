@@ -7,7 +7,9 @@ use super::output::{is_closed, say, warn, write};
 use super::strict::Strict;
 use super::{Failure, exit_code, fleet, history, waiting};
 use quorarium_core::ask::start::Start;
+use quorarium_core::protocol::value::Value;
 use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::evaluate::Facts;
 use quorarium_core::scenario::parse::{first_word, is_history, parse, skipped_lines};
 use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
@@ -55,6 +57,8 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
         let (session, warnings) = fleet::end_of(&input, None, limits, strict)?;
         if wants_json {
             write(fleet::json(&session, &warnings));
+        } else {
+            say(passed(&input, session.fleet()));
         }
     } else if wants_json {
         stream(&input, limits, arguments)?;
@@ -63,12 +67,20 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
         if let Some(start) = start(&input, &played, arguments) {
             write(start.to_string());
         }
-        concluded(&input, played, strict)?;
-    }
-    if !wants_json {
-        say(format!("{}: ok", input.name));
+        say(passed(&input, concluded(&input, played, strict)?.facts()));
     }
     Ok(0)
+}
+
+/// The result line. A violation does not fail a run that has left the protocol's assumptions, but it must not go unsaid.
+fn passed(input: &Input, facts: &dyn Facts) -> String {
+    match facts.global("violated") {
+        Some(Value::Word(name)) => format!(
+            "{}: ok, but {name} is violated, because the run has left the protocol's assumptions",
+            input.name
+        ),
+        _ => format!("{}: ok", input.name),
+    }
 }
 
 /// What is assumed about the given state, if the user asks for that, or has typed nothing but that state.
