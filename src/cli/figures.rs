@@ -53,7 +53,7 @@ fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>
             EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known))
         })
     });
-    Ok(files.iter().map(|file| Input::read(file, limits.file_size())).collect())
+    Ok(files.iter().map(|file| Input::read(file, limits)).collect())
 }
 
 /// A page for Hugo or Zola may have the same kind of front matter, but not with a lesson's keys.

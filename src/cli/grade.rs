@@ -3,12 +3,11 @@
 pub mod code;
 mod submissions;
 
+use super::Failure;
 use super::input::Limits;
 use super::lessons::files::Lessons;
 use super::output::write;
-use super::{Failure, encoding};
 use code::Job;
-use encoding_rs::Encoding;
 use quorarium_core::exercise::catalog;
 use quorarium_core::lesson::collection::{File, assemble};
 use quorarium_core::lesson::course::FILES;
@@ -36,9 +35,6 @@ pub struct Arguments {
     /// The most time for testing one student's code. Code that takes longer does not pass.
     #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..))]
     time_limit: u64,
-    /// The encoding of the file names in a zip archive that are not UTF-8, such as ibm866 or gbk [default: code page 437].
-    #[arg(long, value_parser = encoding::named)]
-    encoding: Option<&'static Encoding>,
 }
 
 const HEAD: [&str; 6] = ["file", "lesson", "part", "reached", "goals", "remark"];
@@ -78,10 +74,7 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         }
         rows.push(row);
     };
-    arguments
-        .files
-        .iter()
-        .for_each(|path| submissions::visit(path, arguments.encoding, limits, &mut add_row));
+    arguments.files.iter().for_each(|path| submissions::visit(path, limits, &mut add_row));
     if rows.len() == 1 {
         return Err(Failure::invalid("no solutions found: the folder has no files"));
     }

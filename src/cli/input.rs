@@ -1,23 +1,24 @@
 //! The files that a command is given: from the disk, from standard input or built in. Also their limits, and errors that
 //! quote them.
 
-use super::Failure;
+use super::{Failure, encoding};
+use encoding_rs::Encoding;
 use quorarium_core::catalog::words;
 use quorarium_core::compare::COMPARISONS;
 use quorarium_core::experiment::EXPERIMENTS;
 use quorarium_core::lesson::collection::File;
+use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::word::did_you_mean;
 use quorarium_core::session::fleet;
-use quorarium_core::{presets, text};
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 use unicode_width::UnicodeWidthChar;
 
-/// The limits that keep a mistake from using up the machine's memory.
+/// How every command reads its input. The limits keep a mistake from using up the machine's memory.
 #[derive(clap::Args, Clone, Copy)]
-#[command(next_help_heading = "Limits")]
+#[command(next_help_heading = "Input")]
 pub struct Limits {
     /// The most events in a whole scenario, for run, render, handout, range and explore [default: 10000000, or 100000000 for Multi-Raft].
     #[arg(long, global = true, value_name = "EVENTS")]
@@ -25,6 +26,9 @@ pub struct Limits {
     /// The largest input file, in bytes [default: 1000000 for a lesson, 2000000000 for a trace, otherwise 64000000].
     #[arg(long, global = true, value_name = "BYTES")]
     max_file_size: Option<u64>,
+    /// The encoding of the files that are not UTF-8, and of such file names in a zip archive, such as windows-1252 or gbk.
+    #[arg(long, global = true, value_parser = encoding::named)]
+    pub encoding: Option<&'static Encoding>,
 }
 
 impl Limits {
@@ -41,6 +45,12 @@ impl Limits {
     /// The largest file of any other kind.
     pub fn file_size(self) -> u64 {
         self.max_file_size.unwrap_or(64_000_000)
+    }
+
+    /// The text of a file or of standard input, which has at most `most` bytes.
+    pub fn text_of(self, path: &Path, most: u64) -> Result<String, String> {
+        encoding::decode(&read_bytes(path, most)?, self.encoding)
+            .map_err(|why| encoding::explain(why, self.encoding))
     }
 }
 
@@ -88,13 +98,16 @@ pub fn built_in() -> impl Iterator<Item = (String, &'static str)> {
 }
 
 impl Input {
-    /// Reads at most `most` bytes from a file or from standard input.
-    pub fn read(path: &Path, most: u64) -> Result<Input, Failure> {
+    /// Reads a file or standard input.
+    pub fn read(path: &Path, limits: Limits) -> Result<Input, Failure> {
+        Input::read_within(path, limits.file_size(), limits)
+    }
+
+    /// The same for a kind of file that has a limit of its own.
+    pub fn read_within(path: &Path, most: u64, limits: Limits) -> Result<Input, Failure> {
         let name =
             if is_stdin(path) { File::STDIN.to_string() } else { path.display().to_string() };
-        let text = read_bytes(path, most)
-            .and_then(|bytes| text::decode(&bytes).map_err(|why| why.to_string()));
-        match text {
+        match limits.text_of(path, most) {
             Ok(text) => Ok(Input { name, text }),
             Err(why) => Err(Failure::invalid(format!("{name}: {why}"))),
         }
@@ -103,7 +116,7 @@ impl Input {
     /// Reads a scenario. If there is no such file, the path may name a built-in scenario.
     pub fn scenario(path: &Path, limits: Limits) -> Result<Input, Failure> {
         if is_stdin(path) || path.exists() {
-            return Input::read(path, limits.file_size());
+            return Input::read(path, limits);
         }
         let typed = path.display().to_string();
         let standard = match typed.split_once('/') {

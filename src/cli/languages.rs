@@ -27,7 +27,7 @@ fn is_language(tag: &str) -> bool {
 
 /// Reads a language file, which must be named after its language.
 pub fn read(path: &Path, limits: Limits) -> Result<File, Failure> {
-    let input = Input::read(path, limits.file_size())?;
+    let input = Input::read(path, limits)?;
     let file = File::read(&input.text).map_err(|errors| input.failure(1, &errors))?;
     if !toml_stem(path).is_some_and(|stem| is_language(&stem)) {
         let advice =

@@ -43,8 +43,9 @@ pub struct Arguments {
     /// Print a different sheet for each name in this file, which has one name per line or is a CSV export with a header.
     #[arg(long, group = "class", value_name = "FILE")]
     names: Option<PathBuf>,
-    #[command(flatten)]
-    reading: students::Reading,
+    /// The column of that file that holds the names, by its heading or number. Repeat it to join several columns.
+    #[arg(long, requires = "names", value_name = "COLUMN")]
+    name_column: Vec<String>,
     /// The output format.
     #[arg(long, value_enum, ignore_case = true, default_value = "markdown")]
     format: Format,
@@ -99,7 +100,7 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     }
     let names = match (arguments.students, &arguments.names) {
         (Some(count), _) => (1..=count.into()).map(worksheet::numbered_student).collect(),
-        (_, Some(file)) => students::from_file(file, &arguments.reading, limits)?,
+        (_, Some(file)) => students::from_file(file, &arguments.name_column, limits)?,
         _ => students::from_arguments(&arguments.name)?,
     };
     // Only the teacher can tell a stray line from a student. JSON has each name in a field of its own.

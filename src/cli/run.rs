@@ -102,7 +102,7 @@ pub fn check(
     limits: Limits,
     strict: Strict,
 ) -> Result<u8, Failure> {
-    let input = Input::read(file, limits.file_size())?;
+    let input = Input::read(file, limits)?;
     if !is_required && !input.text.lines().any(is_subject) {
         return Ok(0);
     }

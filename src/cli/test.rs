@@ -87,7 +87,7 @@ fn test_file(
     file: &Path,
     limits: Limits,
 ) -> Result<u8, Failure> {
-    let input = Input::read(file, limits.file_size())?;
+    let input = Input::read(file, limits)?;
     let in_file = |fault: Fault| {
         let line = fault.line.map(|line| format!(":{line}")).unwrap_or_default();
         Failure::invalid(format!("{}{line}: {}", input.name, printable(&fault.message)))
@@ -150,7 +150,7 @@ impl Arguments {
     fn plan(&self, limits: Limits) -> Result<Plan, Failure> {
         let suites = match &self.tests {
             Some(folder) => Suites::read(&|path| {
-                let input = Input::read(&folder.join(path), limits.file_size());
+                let input = Input::read(&folder.join(path), limits);
                 input.map(|it| it.text).map_err(|it| it.message)
             }),
             None => Suites::built_in(),

@@ -6,9 +6,11 @@ mod recording;
 mod summary;
 
 use self::summary::Summary;
-use super::input::{Input, Limits, is_stdin};
+use super::encoding;
+use super::input::{Input, Limits, is_stdin, read_at_most};
 use super::output::{say, write};
 use super::{Failure, exit_code, folder};
+use encoding_rs::Encoding;
 use quorarium_core::console::quoted;
 use quorarium_core::trace::{self, Names, Report, Trace};
 use std::ffi::OsString;
@@ -120,6 +122,16 @@ fn read(path: &Path, names: &Names, limits: Limits) -> Result<Trace, Failure> {
     } else {
         Box::new(BufReader::new(File::open(path).map_err(|error| Failure::of_path(path, error))?))
     };
+
+    // A trace can take gigabytes, so only one in another encoding is held in memory.
+    let has_mark = source.fill_buf().is_ok_and(|start| Encoding::for_bom(start).is_some());
+    if has_mark || limits.encoding.is_some() {
+        let invalid = |why: String| Failure::of_path(path, why);
+        let bytes = read_at_most(source, most).map_err(invalid)?;
+        let text = encoding::decode(&bytes, limits.encoding)
+            .map_err(|why| invalid(encoding::explain(why, limits.encoding)))?;
+        source = Box::new(io::Cursor::new(text));
+    }
     trace::read(&mut source, names, (most, &too_large)).map_err(|why| Failure::of_path(path, why))
 }
 

@@ -1,6 +1,6 @@
 //! Text as people save it: encodings, line endings, and the characters that word processors put in.
 //!
-//! Every file that a user gives us goes through [`decode`]. Text that arrives as a string, such as the contents of a field,
+//! A front end decodes a user's file with its platform's decoder, and passes the result to [`accept`]. Text that arrives as a string, such as the contents of a field,
 //! gets the same line endings from the reader that takes it.
 
 #[doc(hidden)]
@@ -22,59 +22,51 @@ pub enum NotText {
     Zip,
     /// It is a PDF or RTF document.
     Document,
-    /// It is some other binary file.
-    Binary,
+    /// This line has a zero byte, as a picture does, or UTF-16 without a byte order mark.
+    Binary { line: usize },
+    /// This line is not valid in the encoding that was used.
+    Malformed { line: usize },
 }
 
 impl fmt::Display for NotText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            NotText::Zip => {
-                "this is a zip archive or an office document: unpack it, or save it as plain text"
+        const SAVE: &str = "save the file as UTF-8, which Excel calls \"CSV UTF-8\"";
+        match self {
+            NotText::Zip => f.write_str(
+                "this is a zip archive or an office document: unpack it, or save it as plain text",
+            ),
+            NotText::Document => {
+                f.write_str("this is a PDF or RTF document: save it as plain text")
             }
-            NotText::Document => "this is a PDF or RTF document: save it as plain text",
-            NotText::Binary => "this is not a text file",
-        })
+            NotText::Binary { line } => {
+                write!(f, "this is not a text file, or line {line} is not UTF-8: {SAVE}")
+            }
+            NotText::Malformed { line } => write!(f, "line {line} is not UTF-8: {SAVE}"),
+        }
     }
 }
 
 impl std::error::Error for NotText {}
 
-/// Decodes UTF-8, UTF-16 or Windows-1252. The result has no byte order mark, and its lines end in `\n`.
-pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    let text = match bytes {
-        [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => return Err(NotText::Zip),
-        _ if bytes.starts_with(b"%PDF-") || bytes.starts_with(b"{\\rtf") => {
-            return Err(NotText::Document);
-        }
-        // Without a byte order mark, UTF-16 shows in the zero byte of the first character, which is ASCII in all our formats.
-        [0xFF, 0xFE, ..] | [1..=127, 0, ..] => utf16(bytes, u16::from_le_bytes)?,
-        [0xFE, 0xFF, ..] | [0, 1..=127, ..] => utf16(bytes, u16::from_be_bytes)?,
-        _ => {
-            let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-            match str::from_utf8(bytes) {
-                Ok(text) => text.to_string(),
-                Err(_) => bytes.iter().map(|byte| windows_1252(*byte)).collect(),
-            }
-        }
-    };
-    if text.contains('\0') {
-        return Err(NotText::Binary);
+/// The text of a file, with lines that end in `\n`. `decoded` is what a decoder has made of the bytes, and `is_malformed` says
+/// that it had to replace some of them.
+pub fn accept(bytes: &[u8], decoded: &str, is_malformed: bool) -> Result<String, NotText> {
+    if let [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] = bytes {
+        return Err(NotText::Zip);
     }
-    Ok(normalize(&text).into_owned())
-}
+    if bytes.starts_with(b"%PDF-") || bytes.starts_with(b"{\\rtf") {
+        return Err(NotText::Document);
+    }
 
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NotText> {
-    let (pairs, []) = bytes.as_chunks() else { return Err(NotText::Binary) };
-    let letters = char::decode_utf16(pairs.iter().copied().map(unit));
-    letters.collect::<Result<_, _>>().map_err(|_| NotText::Binary)
-}
-
-/// Windows-1252 is Latin-1 except in these 32 positions. A decoding library would be a large part of the page's download.
-fn windows_1252(byte: u8) -> char {
-    const FROM_0X80: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
-    let special = byte.checked_sub(0x80).and_then(|at| FROM_0X80.chars().nth(at.into()));
-    special.unwrap_or(char::from(byte))
+    let text = normalize(decoded);
+    let line_with = |sign: char| Some(text.split('\n').position(|it| it.contains(sign))? + 1);
+    if let Some(line) = line_with('\0') {
+        return Err(NotText::Binary { line });
+    }
+    if is_malformed && let Some(line) = line_with(char::REPLACEMENT_CHARACTER) {
+        return Err(NotText::Malformed { line });
+    }
+    Ok(text.into_owned())
 }
 
 /// Removes a byte order mark, and ends every line in `\n`.
@@ -189,36 +181,6 @@ pub fn escaped(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn every_encoding_gives_the_same_text() {
-        let text = "title “Größe” – 5 €\nrun 1s\n";
-        let utf16 = |text: &str, bytes: fn(u16) -> [u8; 2]| -> Vec<u8> {
-            text.encode_utf16().flat_map(bytes).collect()
-        };
-        let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
-        for bytes in [
-            marked.clone().into_bytes(),
-            text.replace('\n', "\r").into_bytes(),
-            text.replace('\n', "\u{2028}").into_bytes(),
-            utf16(&marked, u16::to_le_bytes),
-            utf16(&marked, u16::to_be_bytes),
-            utf16(text, u16::to_le_bytes),
-            utf16(text, u16::to_be_bytes),
-            b"title \x93Gr\xf6\xdfe\x94 \x96 5 \x80\r\nrun 1s\r\n".to_vec(),
-        ] {
-            assert_eq!(decode(&bytes).as_deref(), Ok(text), "{bytes:?}");
-        }
-        assert_eq!([0x9f, 0xa0].map(windows_1252), ['Ÿ', '\u{a0}']);
-    }
-
-    #[test]
-    fn files_that_are_not_text_are_named() {
-        assert_eq!(decode(b"PK\x03\x04rest"), Err(NotText::Zip));
-        assert_eq!(decode(b"%PDF-1.7"), Err(NotText::Document));
-        assert_eq!(decode(b"\x89PNG\r\n\x1a\n\0\0"), Err(NotText::Binary));
-        assert_eq!(decode(b"\xff\xfea"), Err(NotText::Binary));
-    }
 
     #[test]
     fn numbers_in_names_sort_by_value() {

@@ -1,12 +1,10 @@
 //! The files that students handed in: every file in a folder or a zip archive, as a course system delivers them.
 
-use crate::cli::encoding::guess;
+use crate::cli::encoding::{decode, explain};
 use crate::cli::folder::{self, is_litter};
 use crate::cli::input::{Limits, is_stdin, read_at_most, read_bytes};
-use crate::cli::output::warn;
-use encoding_rs::Encoding;
 use quorarium_core::lesson::collection::File;
-use quorarium_core::text::{NotText, decode, natural_order};
+use quorarium_core::text::{NotText, natural_order};
 use std::fs;
 use std::io::{Cursor, Read, Seek};
 use std::path::Path;
@@ -29,9 +27,9 @@ pub enum Unreadable {
 /// Receives each file's name and its text.
 pub type OnFile<'a> = &'a mut dyn FnMut(String, Result<String, Unreadable>);
 
-/// Passes on every file at or below a path, one at a time. `encoding` is for the names in archives that are not UTF-8.
-pub fn visit(path: &Path, encoding: Option<&'static Encoding>, limits: Limits, on_file: OnFile) {
-    let mut unpacker = Unpacker { encoding, limits, files_left: FILES_MAX, on_file };
+/// Passes on every file at or below a path, one at a time.
+pub fn visit(path: &Path, limits: Limits, on_file: OnFile) {
+    let mut unpacker = Unpacker { limits, files_left: FILES_MAX, on_file };
     let name = path.display().to_string();
     if is_stdin(path) {
         return unpacker.file(File::STDIN.to_string(), read_bytes(path, limits.file_size()), 0);
@@ -52,7 +50,7 @@ pub fn visit(path: &Path, encoding: Option<&'static Encoding>, limits: Limits, o
                     let why = "this is a link to a folder or to nothing".to_string();
                     on_file(entry.display().to_string(), Err(Unreadable::Unusable(why)));
                 } else {
-                    visit(&entry, encoding, limits, on_file);
+                    visit(&entry, limits, on_file);
                 }
             }
         }
@@ -65,7 +63,6 @@ fn has_zip_name(name: &str) -> bool {
 }
 
 struct Unpacker<'a> {
-    encoding: Option<&'static Encoding>,
     limits: Limits,
     files_left: usize,
     on_file: OnFile<'a>,
@@ -81,7 +78,7 @@ impl Unpacker<'_> {
             Ok(bytes) => bytes,
             Err(why) => return self.reject(name, why),
         };
-        match decode(&bytes) {
+        match decode(&bytes, self.limits.encoding) {
             Ok(text) => (self.on_file)(name, Ok(text)),
             Err(NotText::Zip) if depth < NESTING_MAX => {
                 self.archive(name, Cursor::new(bytes), depth + 1)
@@ -89,38 +86,19 @@ impl Unpacker<'_> {
             Err(NotText::Zip) => {
                 self.reject(name, format!("zip archives can be nested at most {NESTING_MAX} deep"))
             }
-            Err(why) => self.reject(name, why),
+            Err(why) => self.reject(name, explain(why, self.limits.encoding)),
         }
     }
 
-    /// The name and the index of each entry. The names identify the students, so a name that may be garbled gets a warning.
-    fn entries(
-        &self,
-        name: &str,
-        archive: &mut ZipArchive<impl Read + Seek>,
-    ) -> Vec<(String, usize)> {
-        let (count, mut unknown) = (archive.len(), Vec::new());
-        let entry = |at| {
-            let file = archive.by_index_raw(at).ok()?;
-            let entry = match (str::from_utf8(file.name_raw()), self.encoding) {
-                (Ok(entry), _) => entry.into(),
-                (Err(_), Some(encoding)) => encoding.decode_without_bom_handling(file.name_raw()).0,
-                (Err(_), None) => {
-                    unknown.extend([file.name_raw(), b"\n"].concat());
-                    file.name().ok()?
-                }
-            };
-            Some((entry.replace('\\', "/"), at))
-        };
-        let entries = (0..count).filter_map(entry).collect();
-        if !unknown.is_empty() {
-            warn(format!(
-                "{}: warning: some file names in this archive are not UTF-8. If they look garbled, state their encoding, perhaps as --encoding {}",
-                name.replace(char::is_control, " "),
-                guess(&unknown).name()
-            ));
+    /// The name and the index of each entry. The names identify the students, so it is `None` if one cannot be decoded.
+    fn entries(&self, archive: &mut ZipArchive<impl Read + Seek>) -> Option<Vec<(String, usize)>> {
+        let mut entries = Vec::new();
+        for at in 0..archive.len() {
+            let Ok(file) = archive.by_index_raw(at) else { continue };
+            let name = decode(file.name_raw(), self.limits.encoding).ok()?;
+            entries.push((name.replace('\\', "/"), at));
         }
-        entries
+        Some(entries)
     }
 
     fn archive(&mut self, name: String, source: impl Read + Seek, depth: usize) {
@@ -131,7 +109,10 @@ impl Unpacker<'_> {
                     .reject(name, format!("this zip archive is damaged or incomplete ({error})"));
             }
         };
-        let mut entries = self.entries(&name, &mut archive);
+        let Some(mut entries) = self.entries(&mut archive) else {
+            let why = "some file names in this archive are not UTF-8: unpack it and pass the folder, or state their encoding, as in --encoding ibm866";
+            return (self.on_file)(name, Err(Unreadable::Missing(why.to_string())));
+        };
         if entries.iter().any(|(entry, _)| entry == "[Content_Types].xml" || entry == "mimetype") {
             return self.reject(name, "this is an office document: save it as plain text");
         }

@@ -1,6 +1,6 @@
 //! Finds and reads the lessons that a command is given. A file that might be a lesson is never skipped silently.
 
-use crate::cli::input::{Input, Limits, is_stdin, quote, read_bytes};
+use crate::cli::input::{Input, Limits, is_stdin, quote};
 use crate::cli::watch::Watcher;
 use crate::cli::{Failure, folder};
 use quorarium_core::lesson::collection::{
@@ -8,7 +8,6 @@ use quorarium_core::lesson::collection::{
 };
 use quorarium_core::lesson::compile::has_front_matter;
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::text::decode;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 
@@ -117,7 +116,8 @@ enum Found {
 }
 
 fn read_file(path: &Path, limits: Limits) -> Result<Found, Failure> {
-    let (name, read) = (folder::file_name(path), || Input::read(path, limits.lesson_size()));
+    let (name, read) =
+        (folder::file_name(path), || Input::read_within(path, limits.lesson_size(), limits));
     let stem = lesson_stem(&name);
     if stem.is_none() && !is_course_file(&name) && !is_stdin(path) {
         let is_plain = path.extension().is_none_or(|ending| ending.eq_ignore_ascii_case("txt"));
@@ -142,7 +142,7 @@ fn read_script(folder: &Path, path: &str, limits: Limits) -> Result<String, Stri
     if !file.starts_with(real(folder)?) {
         return Err("it is a link to a file outside the lesson's folder".to_string());
     }
-    decode(&read_bytes(&file, limits.lesson_size())?).map_err(|why| why.to_string())
+    limits.text_of(&file, limits.lesson_size())
 }
 
 fn below(path: &Path) -> Result<Vec<PathBuf>, Failure> {

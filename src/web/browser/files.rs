@@ -2,6 +2,7 @@
 
 use super::location;
 use crate::web::browser;
+use gloo_file::futures::read_as_text;
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
@@ -9,7 +10,7 @@ use js_sys::futures::JsFuture;
 use js_sys::{JSON, Promise, Uint8Array};
 use quorarium_core::language::tr;
 use quorarium_core::link::quotable;
-use quorarium_core::text::decode;
+use quorarium_core::text::{self, NotText};
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{File, HtmlElement, HtmlInputElement, Response, Storage, Url};
@@ -70,7 +71,24 @@ pub async fn fetch_text(address: &str) -> Result<String, String> {
     let failed = |why| tr!("Couldn't load {address}: {why}.", address = quotable(address), why);
     own_url(address).map_err(failed)?;
     let bytes = fetch(address).await.map_err(failed).map_err(note_failure)?;
-    decode(&bytes).map_err(|_| failed(tr!("it is not a text file").to_string()))
+    decode(&bytes).await.map_err(|why| failed(explain(why)))
+}
+
+/// Decodes a file with the browser's decoder, which reads UTF-8, and UTF-16 with a byte order mark.
+async fn decode(bytes: &[u8]) -> Result<String, NotText> {
+    let decoded = read_as_text(&Blob::new(bytes)).await.map_err(|_| NotText::Binary { line: 1 })?;
+    // The browser does not say whether it has replaced anything, and a valid file can have that character too.
+    text::accept(bytes, &decoded, str::from_utf8(bytes).is_err())
+}
+
+/// Says why a file is not text, and what to do about it.
+pub fn explain(why: NotText) -> String {
+    match why {
+        NotText::Malformed { line } | NotText::Binary { line } => {
+            tr!("line {line} is not UTF-8 text. In your editor, save the file as UTF-8", line)
+        }
+        NotText::Zip | NotText::Document => tr!("it is not a text file").to_string(),
+    }
 }
 
 /// The message of an exception.
@@ -97,7 +115,7 @@ pub async fn text(file: &File, most: usize) -> Result<String, Unreadable> {
     if file.size() > most as f64 {
         return Err(Unreadable::TooLong);
     }
-    decode(&bytes(file).await.ok_or(Unreadable::Damaged)?).map_err(|_| Unreadable::Damaged)
+    decode(&bytes(file).await.ok_or(Unreadable::Damaged)?).await.map_err(Unreadable::NotText)
 }
 
 /// Reading fails if the reader dropped a folder, or if the file no longer exists.
@@ -107,8 +125,9 @@ pub async fn bytes(blob: &web_sys::Blob) -> Option<Vec<u8>> {
 
 /// The reason why a file or compressed data could not be read as text.
 pub enum Unreadable {
-    /// The data is unreadable or is not valid text.
+    /// The data cannot be read or decompressed.
     Damaged,
+    NotText(NotText),
     /// The text exceeds the size limit.
     TooLong,
 }

@@ -157,8 +157,8 @@ pub async fn in_lab(protocol: &str, text: &str, step: u64, from: Option<String>)
 /// The text in a link's `s` parameter.
 pub async fn unpack(bytes: &[u8]) -> Result<String, String> {
     files::unpack(bytes, TEXT_MAX).await.map_err(|error| match error {
-        Unreadable::Damaged => tr!("This link is damaged or incomplete.").to_string(),
         Unreadable::TooLong => tr!("The scenario in this link is too large to open.").to_string(),
+        _ => tr!("This link is damaged or incomplete.").to_string(),
     })
 }
 
@@ -186,6 +186,9 @@ pub async fn read_file(file: &File) -> Result<String, String> {
     let name = file.name();
     files::text(file, TEXT_MAX).await.map_err(|error| match error {
         Unreadable::Damaged => tr!("Couldn't read \"{name}\" as a text file.", name),
+        Unreadable::NotText(why) => {
+            tr!("Couldn't read \"{name}\": {why}.", name, why = files::explain(why))
+        }
         Unreadable::TooLong => {
             tr!("\"{name}\" is too large to open. The limit is {TEXT_MAX} bytes.", name, TEXT_MAX)
         }
