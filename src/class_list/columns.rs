@@ -4,7 +4,7 @@
 use super::heading::{Heading, is_preview, is_total, key};
 use super::name::{Listed, is_data, normalized};
 use super::table::{DELIMITERS, Row, lines, rows, without_borders};
-use super::{CHOOSE, Warn, plain};
+use super::{CHOOSE, SKIP, Warn, plain, strays};
 use quorarium_core::scenario::word::unknown;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,25 +56,23 @@ fn read(file: &str, text: &str, chosen: &[String], warn: Warn) -> Result<Vec<Lis
     // The heading "Last, First" looks like two columns, but it is above a plain list.
     let found =
         found.filter(|(sample, header)| !has_one_column || header.line > sample.rows[0].line);
-    let role = found.and_then(|(sample, row)| sample.role_column(row));
+    let found = found.filter(|(sample, row)| !sample.has_role(row));
 
-    let layout = match (found, role) {
-        _ if !chosen.is_empty() => as_chosen(&samples, found.filter(|_| role.is_none()), chosen)
-            .map_err(|why| format!("{file}: {why}"))?,
-        (Some((sample, _)), Some(role)) => sample.beside_roles(file, role, warn)?,
-        (Some((sample, header)), None) => Layout {
-            sample,
-            header: Some(header),
-            columns: sample.name_columns(file, header, warn),
-        },
-        (None, _) => {
-            let all = lines(file, text).skip(usize::from(has_one_column));
-            let listed = plain::students(all.collect(), warn);
-            warn_if_not_a_list(file, &listed, warn);
-            return Ok(listed);
-        }
+    if !chosen.is_empty() {
+        let layout = as_chosen(&samples, found, chosen).map_err(|why| format!("{file}: {why}"))?;
+        return layout.names(file, text, warn);
+    }
+    let Some((sample, header)) = found else {
+        return plain::students(
+            lines(file, text).skip(usize::from(has_one_column)).collect(),
+            warn,
+        );
     };
-    layout.names(file, text, warn)
+
+    let columns = sample.name_columns(header);
+    let columns = columns.map_err(|doubt| format!("{file}:{}: {doubt}: {CHOOSE}", header.line))?;
+    let listed = Layout { sample, header: Some(header), columns }.names(file, text, warn)?;
+    strays::check(&listed).map(|()| listed)
 }
 
 impl Sample {
@@ -93,7 +91,7 @@ impl Sample {
 
     /// True if most of the rows below a line meet a condition.
     fn mostly(&self, line: usize, condition: impl Fn(&Row) -> bool) -> bool {
-        let below = || self.rows.iter().filter(|row| row.line > line);
+        let below = || self.rows.iter().filter(|row| row.line > line && !row.has_open_quote());
         2 * below().filter(|row| condition(row)).count() > below().count()
     }
 
@@ -115,9 +113,9 @@ impl Sample {
         self.rows.iter().filter(|row| row.width() > 1).find(is_header)
     }
 
-    /// The column in which a supposed header has a role such as "Student", which makes it a student's row. A heading is not
+    /// True if a supposed header has a role such as "Student", which makes it a student's row. A heading is not
     /// repeated by the other rows, and does not stand beside an email address.
-    fn role_column(&self, row: &Row) -> Option<usize> {
+    fn has_role(&self, row: &Row) -> bool {
         let is_address =
             |cell: &str| cell.contains('@') && cell.contains('.') && !cell.trim().contains(' ');
         let others = || self.rows.iter().filter(|other| other.cells != row.cells);
@@ -127,69 +125,36 @@ impl Sample {
             repeats > 0 && 3 * repeats >= others().count()
         };
 
-        (0..row.width()).find(|&column| {
+        (0..row.width()).any(|column| {
             Heading::of(row.cell(column)) == Some(Heading::Full)
                 && (row.cells.iter().any(is_address) || is_repeated(column))
         })
     }
 
-    /// The layout of a table that has a column of roles but no header. Its names are in the first columns that hold words.
-    fn beside_roles(&self, file: &str, role: usize, warn: Warn) -> Result<Layout<'_>, String> {
-        let has_words = |column: &usize| {
-            let is_word = |cell: &str| cell.contains(char::is_alphabetic) && !is_data(cell);
-            *column != role && self.mostly(0, |row| is_word(row.cell(*column)))
-        };
-        let width = self.rows.iter().map(Row::width).max().unwrap_or(0);
-        let first = (0..width).find(has_words);
-        let first =
-            first.ok_or_else(|| format!("{file}: no column seems to hold names: {CHOOSE}"))?;
-
-        // A first and a last name may have a column each.
-        let is_whole = self.mostly(0, |row| row.cell(first).contains(' '));
-        let columns = (first..width).take_while(has_words).take(if is_whole { 1 } else { 2 });
-        warn(format!(
-            "{file}: warning: this table has no header, so the names are taken to begin in column {}: if that is wrong, {CHOOSE}",
-            first + 1
-        ));
-        Ok(Layout { sample: self, header: None, columns: columns.collect() })
-    }
-
-    /// The column of the whole name, or those of the first and the last name.
-    fn name_columns(&self, file: &str, header: &Row, warn: Warn) -> Vec<usize> {
+    /// The column of the whole name, or those of the first and the last name. The error is the doubt about them.
+    fn name_columns(&self, header: &Row) -> Result<Vec<usize>, &'static str> {
         let headed = |kinds: &[Heading]| {
             let is_headed =
                 |at: &usize| Heading::of(header.cell(*at)).is_some_and(|it| kinds.contains(&it));
-            let mut all: Vec<usize> = (0..header.width()).filter(is_headed).collect();
             // A column headed "Student" may hold IDs.
             let has_data = |at: &usize| self.mostly(header.line, |row| is_data(row.cell(*at)));
-            if !all.iter().all(has_data) {
-                all.retain(|at| !has_data(at));
-            }
-            all
+            Vec::from_iter((0..header.width()).filter(|at| is_headed(at) && !has_data(at)))
         };
         let first_of = |kind| headed(&[kind]).first().copied();
         let lacks = |name: usize, part: usize| {
             !self.mostly(header.line, |row| row.cell(name).contains(row.cell(part)))
         };
-        let whole =
-            match (first_of(Heading::First), first_of(Heading::Name), first_of(Heading::Last)) {
-                (Some(first), _, Some(last)) => return vec![first, last],
-                (Some(first), Some(name), _) if lacks(name, first) => return vec![first, name],
-                (_, Some(name), Some(last)) if lacks(name, last) => return vec![name, last],
-                _ => headed(&[Heading::Full, Heading::Name]),
-            };
-        let column =
-            whole.first().copied().or(first_of(Heading::First)).or(first_of(Heading::Last));
-        let doubt = match whole[..] {
-            [only] if !self.mostly(header.line, |row| is_data(row.cell(only))) => None,
-            [] | [_] => Some("no column seems to hold whole names"),
-            _ => Some("several columns may hold the names"),
-        };
-        if let Some((doubt, column)) = doubt.zip(column) {
-            let (line, heading) = (header.line, normalized(header.cell(column)));
-            warn(format!("{file}:{line}: warning: {doubt}, so \"{heading}\" is used: {CHOOSE}"));
+
+        match (first_of(Heading::First), first_of(Heading::Name), first_of(Heading::Last)) {
+            (Some(first), _, Some(last)) => Ok(vec![first, last]),
+            (Some(first), Some(name), _) if lacks(name, first) => Ok(vec![first, name]),
+            (_, Some(name), Some(last)) if lacks(name, last) => Ok(vec![name, last]),
+            _ => match headed(&[Heading::Full, Heading::Name])[..] {
+                [only] => Ok(vec![only]),
+                [] => Err("no column seems to hold whole names"),
+                _ => Err("several columns may hold the names"),
+            },
         }
-        column.into_iter().collect()
     }
 }
 
@@ -230,21 +195,6 @@ fn as_chosen<'s>(
     Ok(Layout { sample, header, columns: chosen.iter().map(resolve).collect::<Result<_, _>>()? })
 }
 
-/// Warns if a file that is read as a plain list seems to have columns or a header.
-fn warn_if_not_a_list(file: &str, listed: &[Listed], warn: Warn) {
-    let has_cells =
-        |row: &Row| row.width() > 2 || row.width() == 2 && row.cells.iter().any(is_data);
-    let text = Vec::from_iter(listed.iter().map(|line| line.written.trim_start())).join("\n");
-
-    if Sample::all(&text).iter().any(|sample| sample.mostly(0, has_cells)) {
-        warn(format!(
-            "{file}: warning: this looks like a table, but no column has a heading such as \"Name\", so each whole line is taken as a name: {CHOOSE}"
-        ));
-    } else {
-        plain::warn_about_header(listed, warn);
-    }
-}
-
 impl Layout<'_> {
     /// The name in a row. It is `None` for a row that is not a student, such as a repeated header, a total or a name that is commented out.
     fn name(&self, row: &Row) -> Option<String> {
@@ -264,7 +214,7 @@ impl Layout<'_> {
         let (mut listed, mut namesakes) = (Vec::new(), BTreeMap::<String, BTreeSet<String>>::new());
         for row in rows(text, self.sample.delimiter) {
             let at = format!("{file}:{}", row.line);
-            let doubt = |what: &str| warn(format!("{at}: warning: {what}"));
+            let advise = |what: &str| warn(format!("{at}: warning: {what}"));
             if row.has_open_quote() {
                 return Err(format!(
                     "{at}: a quote is never closed, so the rows below it cannot be read: add the closing quote"
@@ -273,36 +223,40 @@ impl Layout<'_> {
             if let Some(header) = self.header.filter(|header| row.line <= header.line) {
                 // Excel reads the delimiter from a first line such as `sep=;`.
                 if row.line < header.line && !row.text.starts_with("sep=") {
-                    doubt("this line is skipped, because it is above the header");
+                    advise("this line is skipped, because it is above the header");
                 }
                 continue;
             }
             let Some(mut written) = self.name(&row) else { continue };
             let (name, cells) = (normalized(&written), row.cells.len());
-            if !name.contains(char::is_alphanumeric) {
-                if row.text.contains(char::is_alphanumeric) {
-                    doubt("this row is skipped, because it has no name");
-                }
-                continue;
-            }
+            let unclear = |what: &str| Err(format!("{at}: {what}, or {SKIP}"));
             if is_total(row.cell(0)) {
                 // A student's user name could be such a word too.
                 if name.contains(char::is_alphabetic) {
-                    doubt("this row is skipped, because it begins like a total");
+                    return unclear(&format!(
+                        "this row begins like a total, but has the name \"{name}\": change its first cell"
+                    ));
+                }
+                continue;
+            }
+            if !name.contains(char::is_alphanumeric) {
+                if row.text.contains(char::is_alphanumeric) {
+                    return unclear("this row has no name, so it would get no sheet: add the name");
                 }
                 continue;
             }
             let expected = self.header.map_or(cells, |header| header.cells.len());
             if row.width() > expected || cells == 1 && expected > 1 {
-                doubt(&format!(
-                    "this row does not have the columns of the header, so check that \"{name}\" is a student's whole name"
+                return unclear(&format!(
+                    "this row does not have the columns of the header, so \"{name}\" may not be a student's whole name: put a name that has a comma in quotes"
                 ));
             }
+
             // A row that is repeated exactly keeps its name, and is reported like a repeated line of a plain list.
             let earlier = namesakes.entry(name.to_lowercase()).or_default();
             if !earlier.is_empty() && !earlier.contains(&row.text) {
                 written = format!("{name} ({})", earlier.len() + 1);
-                doubt(&format!(
+                advise(&format!(
                     "another student has the same name, so this sheet is for \"{written}\": to tell them apart by ID instead, {ADD_ID}"
                 ));
             }

@@ -35,11 +35,6 @@ const HEADINGS: [(Heading, &str); 4] = [
     ),
 ];
 
-/// True for a word such as "Name".
-pub fn is_heading(word: &str) -> bool {
-    Heading::of(word).is_some()
-}
-
 /// Rows of a gradebook that are not students, in the same form and without their numbers.
 const TOTALS: &str = "pointspossible total totals totalstudents average overallaverage";
 

@@ -4,7 +4,6 @@ use quorarium_core::text::is_invisible;
 
 /// A name as it was given, with its location for messages.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Listed {
     pub written: String,
     pub at: String,
@@ -22,7 +21,7 @@ pub(super) fn is_data(cell: &str) -> bool {
 }
 
 /// The name as a keyboard types it: in Unicode's composed form (NFC), with ASCII apostrophes, quotes and hyphens.
-pub fn normalized(written: &str) -> String {
+pub(super) fn normalized(written: &str) -> String {
     let mut plain = String::new();
     for letter in cleaned(written).chars() {
         match letter {

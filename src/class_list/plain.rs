@@ -1,16 +1,15 @@
 //! Reads a list that has one name on each line.
 
 use super::heading::{Heading, is_preview, is_total, key};
-use super::name::{Listed, cleaned, is_data, normalized};
-use super::{CHOOSE, Warn};
-use std::collections::BTreeSet;
+use super::name::{Listed, cleaned, normalized};
+use super::{CHOOSE, SKIP, Warn, strays};
 
 /// The words of a title or of another column's heading, in the form that [`key`] returns.
-const TITLE_WORDS: [&str; 9] =
-    ["email", "id", "username", "class", "list", "roster", "course", "section", "students"];
+const TITLE_WORDS: [&str; 10] =
+    ["email", "id", "username", "class", "list", "roster", "course", "section", "students", "name"];
 
 /// The lines without their list markers, and without those that sum up the class.
-pub(super) fn students(mut listed: Vec<Listed>, warn: Warn) -> Vec<Listed> {
+pub(super) fn students(mut listed: Vec<Listed>, warn: Warn) -> Result<Vec<Listed>, String> {
     let is_canvas = listed.iter().any(|line| key(&line.written) == "pointspossible");
     listed.retain(|Listed { written, at }| {
         let is_skipped = is_total(written) || is_canvas && is_preview(written);
@@ -21,16 +20,15 @@ pub(super) fn students(mut listed: Vec<Listed>, warn: Warn) -> Vec<Listed> {
         !is_skipped
     });
 
-    // A marker stays if it is all that tells two students apart.
-    let spelling = |written: &str| cleaned(written).to_lowercase();
-    let mut taken = BTreeSet::from_iter(listed.iter().map(|line| spelling(&line.written)));
     for line in &mut listed {
-        if let Some(name) = after_marker(&line.written).filter(|name| taken.insert(spelling(name)))
-        {
+        if let Some(name) = after_marker(&line.written) {
             line.written = name.to_string();
         }
     }
-    listed
+
+    check_columns(&listed)?;
+    check_headings(&listed)?;
+    strays::check(&listed).map(|()| listed)
 }
 
 /// The text after a number such as `12.` or a bullet. A letter is no marker, because `A.` is an initial.
@@ -42,23 +40,32 @@ fn after_marker(line: &str) -> Option<&str> {
     (is_marker && rest.contains(char::is_alphabetic)).then_some(rest)
 }
 
-/// Warns about a line that is taken as a name, but looks like a header or a title.
-pub(super) fn warn_about_header(listed: &[Listed], warn: Warn) {
+/// Rejects a table without a known heading, because its other cells may hold grades.
+fn check_columns(listed: &[Listed]) -> Result<(), String> {
+    // "King, Martin Luther, Jr." has two commas, so a third cell counts only if most lines have one.
+    let commas = |line: &&Listed| cleaned(&line.written).matches(',').count() > 1;
+    let has_cells = 2 * listed.iter().filter(commas).count() > listed.len();
+    let is_row = |line: &&Listed| line.written.trim().contains('\t') || has_cells && commas(line);
+
+    match listed.iter().find(is_row) {
+        Some(Listed { at, .. }) => Err(format!(
+            "{at}: this looks like a table, but no column has a heading such as \"Name\": {CHOOSE}"
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Rejects a line that looks like a header or a title.
+fn check_headings(listed: &[Listed]) -> Result<(), String> {
     let is_heading = |text: &str| Heading::of(text).is_some();
-    let with_data = listed.iter().filter(|line| is_data(&line.written)).count();
-    let is_title = |text: &str| {
-        text.split(',').any(is_heading)
-            || text.split(' ').any(|word| TITLE_WORDS.contains(&&*key(word)))
-            || text.trim_end().ends_with(':')
-            || is_data(text) && with_data == 1 && listed.len() > 1
-    };
+    let is_title = |text: &str| text.split(' ').any(|word| TITLE_WORDS.contains(&&*key(word)));
 
     let first = listed.first().filter(|line| is_title(&line.written));
-    let header = first.or_else(|| listed.iter().find(|line| is_heading(&line.written)));
-    if let Some(Listed { written, at }) = header {
-        warn(format!(
-            "{at}: warning: \"{}\" may be a header, but it is taken as a name: start a line with # to skip it, or {CHOOSE}",
+    match first.or_else(|| listed.iter().find(|line| is_heading(&line.written))) {
+        Some(Listed { written, at }) => Err(format!(
+            "{at}: \"{}\" looks like a heading, and would get a sheet: {SKIP}, or {CHOOSE}",
             normalized(written)
-        ));
+        )),
+        None => Ok(()),
     }
 }

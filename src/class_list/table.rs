@@ -36,7 +36,7 @@ impl Row {
 }
 
 /// Every line as one name, except for empty lines and for comments, which start with `#`.
-pub fn lines(file: &str, text: &str) -> impl Iterator<Item = Listed> {
+pub(super) fn lines(file: &str, text: &str) -> impl Iterator<Item = Listed> {
     let is_name = |name: &str| !name.is_empty() && !name.starts_with('#');
     let lines = text.lines().zip(1..).filter(move |(line, _)| is_name(&cleaned(line)));
     lines.map(move |(line, number)| Listed { written: line.into(), at: format!("{file}:{number}") })
