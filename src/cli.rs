@@ -109,7 +109,7 @@ enum Command {
     Test(test::Arguments),
     /// Check the recorded RPCs of your own Raft, or record them from MIT's Go lab with `trace -- go test`. Exit code 0: no rule is broken; 1: a rule is broken, or the tests failed; 2: invalid input; 3: too little was understood.
     Trace(trace::Arguments),
-    /// Print a worksheet of practice problems with an answer key, optionally a different one for each student.
+    /// Print a worksheet of practice problems or its answer key, optionally a different one for each student.
     Practice(practice::Arguments),
     /// Print the scenario language reference, with an example of every statement and condition.
     Reference {

@@ -1,21 +1,24 @@
 //! `quorarium practice`: prints worksheets and their answer keys.
 
+mod folder;
 mod students;
 
 use super::Failure;
 use super::input::Limits;
-use super::output::{self, progress, say, warn, warn_about_leftovers, write};
+use super::output::{progress, say, warn, write};
 use clap::{ValueEnum, value_parser};
 use quorarium_core::practice::worksheet::{
     self, Document, LONG_SEEDS, Sheet, to_html, to_markdown,
 };
 use quorarium_core::practice::{Family, families};
 use quorarium_core::wording::plural;
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// All sheets are kept in memory, at a few kilobytes for each problem.
 const PROBLEMS_MAX: usize = 20_000;
+
+const NO_SEED: &str =
+    "--only keys needs the seed of the sheets, which was printed with them: add --seed NUMBER";
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -28,9 +31,9 @@ pub struct Arguments {
     /// The number of problems on each sheet [default: one for each topic, and at least 5].
     #[arg(long, value_parser = value_parser!(u16).range(1..=200))]
     count: Option<u16>,
-    /// The seed. Anyone who knows it can print the answer keys. A seed above 4294967295 implies --each-group.
-    #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(0..=*LONG_SEEDS.end()))]
-    seed: u64,
+    /// The seed of an earlier quiz, to print it again or to print its keys. A seed above 4294967295 implies --each-group [default: a new, random seed].
+    #[arg(long, value_parser = value_parser!(u64).range(0..=*LONG_SEEDS.end()))]
+    seed: Option<u64>,
     /// Give each group of topics a problem before any group gets a second. This changes the sheets of a seed.
     #[arg(long)]
     each_group: bool,
@@ -52,7 +55,7 @@ pub struct Arguments {
     /// Print one JSON object for each sheet, with its answers.
     #[arg(long, conflicts_with_all = ["format", "only", "out"])]
     json: bool,
-    /// Print only the sheets, or only the answer keys [default: all sheets, and then all keys].
+    /// Print only the sheets, or only the answer keys, which need --seed [default: sheets, or both with --out].
     #[arg(long, value_enum, ignore_case = true)]
     only: Option<Only>,
     /// Write one file for each student into FOLDER/sheets and FOLDER/keys instead of printing.
@@ -98,6 +101,17 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         list(&listed, arguments.json);
         return Ok(0);
     }
+    let kinds: &[Document] = match arguments.only {
+        Some(Only::Keys) => &[Document::Key],
+        None if arguments.out.is_some() => &[Document::Questions, Document::Key],
+        Some(Only::Sheets) | None => &[Document::Questions],
+    };
+    let seed = match (arguments.seed, arguments.only) {
+        (Some(seed), _) => seed,
+        (None, Some(Only::Keys)) => return Err(Failure::invalid(NO_SEED)),
+        (None, _) => new_seed()?,
+    };
+
     let names = match (arguments.students, &arguments.names) {
         (Some(count), _) => (1..=count.into()).map(worksheet::numbered_student).collect(),
         (_, Some(file)) => students::from_file(file, &arguments.name_column, limits)?,
@@ -109,31 +123,41 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     }
 
     let count = arguments.count.map_or(worksheet::usual_count(&topics), usize::from);
-    let chosen = worksheet::choose(&topics, count, arguments.seed, arguments.each_group);
+    let chosen = worksheet::choose(&topics, count, seed, arguments.each_group);
     if let Some(missing) = worksheet::missing_groups(&topics, &chosen) {
-        let advice = if arguments.each_group || LONG_SEEDS.contains(&arguments.seed) {
+        let advice = if arguments.each_group || LONG_SEEDS.contains(&seed) {
             "raise --count"
         } else {
             "add --each-group, or raise --count"
         };
         warn(format!("warning: the sheets have no problem on {missing}: {advice}"));
     }
-    let mut sheets = sheets(&chosen, arguments.seed, &names)?;
+    let mut sheets = sheets(&chosen, seed, &names)?;
     sheets.iter_mut().for_each(|it| it.each_group = arguments.each_group);
-    let kinds: &[Document] = match arguments.only {
-        None => &[Document::Questions, Document::Key],
-        Some(Only::Sheets) => &[Document::Questions],
-        Some(Only::Keys) => &[Document::Key],
-    };
+
     if arguments.json {
         sheets.iter().flat_map(serde_json::to_string).for_each(say);
-    } else if let Some(folder) = &arguments.out {
-        kinds.iter().try_for_each(|kind| save(&sheets, *kind, arguments.format, folder))?;
+    } else if let Some(out) = &arguments.out {
+        folder::save(&sheets, kinds, arguments.format, out)?;
     } else {
         let documents = kinds.iter().flat_map(|kind| sheets.iter().map(|sheet| (sheet, *kind)));
         write(arguments.format.text(&documents.collect::<Vec<_>>()));
     }
+
+    // Standard output goes to the students.
+    if arguments.seed.is_none() {
+        warn(format!(
+            "the seed is {seed}: note it, and keep it secret. To print the answer keys, repeat this command with --seed {seed} --only keys"
+        ));
+    }
     Ok(0)
+}
+
+/// A seed that no student can know. It is a long one, so it gives each group a problem.
+fn new_seed() -> Result<u64, Failure> {
+    let random = getrandom::u32()
+        .map_err(|error| Failure::invalid(format!("cannot draw a seed ({error}): give --seed")))?;
+    Ok(LONG_SEEDS.start() + u64::from(random))
 }
 
 fn list(topics: &[&Family], as_json: bool) {
@@ -162,23 +186,4 @@ fn sheets(chosen: &[&Family], seed: u64, names: &[String]) -> Result<Vec<Sheet>,
     let bar = progress(Some(students.len() as u64), "sheets");
     let sheets = bar.wrap_iter(students.into_iter()).map(|it| Sheet::of(chosen, seed, it));
     sheets.collect::<Result<_, _>>().map_err(Failure::invalid)
-}
-
-fn save(sheets: &[Sheet], kind: Document, format: Format, out: &Path) -> Result<(), Failure> {
-    let (folder, noun) = match kind {
-        Document::Questions => (out.join("sheets"), "sheet"),
-        Document::Key => (out.join("keys"), "answer key"),
-    };
-    fs::create_dir_all(&folder).map_err(|error| Failure::of_path(&folder, error))?;
-    let names = sheets.iter().map(|sheet| sheet.student.as_deref().unwrap_or("worksheet"));
-    let mut written = Vec::new();
-    for (sheet, stem) in sheets.iter().zip(students::file_stems(names)) {
-        let path = folder.join(format!("{stem}.{}", format.extension()));
-        output::save(&path, format.text(&[(sheet, kind)]))?;
-        written.push(path);
-    }
-
-    say(format!("wrote {} to {}", plural(sheets.len(), noun), folder.display()));
-    warn_about_leftovers(&folder, &written, |name| name.ends_with(format.extension()));
-    Ok(())
 }

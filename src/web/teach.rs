@@ -6,6 +6,7 @@
 mod choices;
 mod outline;
 mod plan;
+mod quizzes;
 
 #[cfg(target_arch = "wasm32")]
 pub mod handout;

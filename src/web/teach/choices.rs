@@ -33,21 +33,22 @@ pub struct Choices {
     /// True if the teacher has asked for a problem for each group, which a long seed gives anyway. The sheets of any other seed
     /// depend on this, so it goes wherever the seed goes.
     pub each_group: bool,
+    /// True if the teacher has given the seed and has not printed with it yet, so that choosing the topics keeps it.
+    pub is_seed_given: bool,
     /// The names from a class list, which take the place of the number of sheets.
     pub names: Vec<String>,
 }
 
 impl Choices {
-    /// Reads an address. Also returns a sentence for each mistake in it.
-    pub fn open(query: &Query, seed: u64, each_group: bool) -> (Choices, Vec<String>) {
-        // An address with a seed says everything about its sheets.
-        let each_group = each_group && query.get("seed").is_none();
+    /// Reads an address, or the parameters of an earlier quiz. Also returns a sentence for each mistake in it.
+    pub fn open(query: &Query, seed: u64) -> (Choices, Vec<String>) {
         let mut choices = Choices {
             topics: worksheet::usual_topics(),
             count: None,
             students: 1,
             seed,
-            each_group,
+            each_group: false,
+            is_seed_given: false,
             names: Vec::new(),
         };
         let problems = query.parameters().iter().filter_map(|it| {
@@ -84,7 +85,10 @@ impl Choices {
                 self.students = number(tr!("Different sheets"), 1, STUDENTS_MAX.into())? as u32
             }
             "each-group" => self.each_group = !matches!(value, "off" | "0" | "false"),
-            "seed" => self.seed = number(tr!("Seed"), 0, *LONG_SEEDS.end())?,
+            "seed" => {
+                self.seed = number(tr!("Seed"), 0, *LONG_SEEDS.end())?;
+                self.is_seed_given = true;
+            }
             _ => {
                 return Err(tr!(
                     "\"{name}\" was ignored, because a worksheet has only topics, count, students, seed and each-group.",
@@ -192,6 +196,21 @@ impl Choices {
         query.address(&format!("#/teach/{WORKSHEETS}"))
     }
 
+    /// Everything that determines the sheets, besides the names.
+    pub fn parameters(&self) -> Query {
+        let mut query = Query::split(&self.address()).1;
+        query.push("seed", &self.seed.to_string());
+        if self.each_group {
+            query.push("each-group", "on");
+        }
+        query
+    }
+
+    /// The topics and the count. A change to either makes another quiz.
+    pub fn subject(&self) -> (Vec<&'static str>, usize) {
+        (self.topics.iter().map(|it| it.id).collect(), self.count())
+    }
+
     /// The command line that prints the same sheets.
     pub fn command(&self) -> String {
         let option = |(name, value): (&str, String)| match name {
@@ -210,7 +229,7 @@ mod tests {
     use super::*;
 
     fn open(query: &str) -> (Choices, Vec<String>) {
-        Choices::open(&Query::parse(query), 77, false)
+        Choices::open(&Query::parse(query), 77)
     }
 
     #[test]
@@ -221,7 +240,7 @@ mod tests {
         }
         let command = "quorarium practice paxos raft-commit zab --count 6 --students 3 --seed";
         assert_eq!(choices.command(), format!("{command} 48151"));
-        let (again, problems) = Choices::open(&Query::split(&choices.address()).1, 77, false);
+        let (again, problems) = Choices::open(&Query::split(&choices.address()).1, 77);
         assert_eq!((again.command(), problems), (format!("{command} 77"), Vec::new()));
         assert_eq!(open("").0.address(), "#/teach/worksheets");
     }
@@ -271,7 +290,7 @@ mod tests {
     #[test]
     fn a_seed_keeps_its_topics_unless_each_group_is_asked_for() {
         let missing = |rest: &str| {
-            Choices::open(&Query::parse(&format!("topics=raft,paxos,zab&{rest}")), 1, true)
+            Choices::open(&Query::parse(&format!("topics=raft,paxos,zab&{rest}")), 1)
                 .0
                 .missing_groups()
         };

@@ -2,16 +2,19 @@
 
 use super::choices::{COUNT_MAX, Choices, STUDENTS_MAX};
 use super::page::manual_link;
+use super::quizzes::{self, Quiz};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::{lazy, load_protocol};
-use crate::web::browser::{StyleSheet, files, location};
+use crate::web::browser::{StyleSheet, location};
 use crate::web::dom_events;
 use crate::web::pages::Draw;
 use crate::web::player::header::crumb;
 use crate::web::player::{Handle, Keep, Playable, Remote, Snapshot, player, unhandled};
+use crate::web::storage::LocalStorage;
 use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::number_field::NumberField;
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::catalog::find_protocol;
@@ -30,12 +33,6 @@ lazy!(CODE: Draw, worksheet in teach_after_scenarios, STYLE, |page, _, query| {
     player(page, query, |remote, query| Box::new(Worksheets::open(remote, &query)))
 });
 
-/// The browser remembers the seed under this name, so that a later visit prints the key to the same sheets.
-const SEED: &str = "quorarium-worksheet-seed";
-
-/// The seed is also stored under this name if the teacher has asked for a problem for each group.
-const SEED_WITH_GROUPS: &str = "quorarium-worksheet-each-group";
-
 /// The documents that each tab shows.
 const TABS: [&[Document]; 3] =
     [&[Document::Questions], &[Document::Key], &[Document::Questions, Document::Key]];
@@ -46,6 +43,8 @@ commands! {
         Topic(id: String, switch: String) = "topic",
         Set(name: String, value: String) = "set",
         NewSeed = "new",
+        /// Returns to the earlier quiz with this index.
+        Reopen(quiz: usize) = "reopen",
         Show(tab: usize) = "show",
         Print = "print",
         Retry = "retry",
@@ -67,22 +66,29 @@ struct Worksheets {
     /// The HTML of the last complete set of sheets. It stays on the screen while the next set is generated.
     paper: AttrValue,
     wants_print: bool,
+    earlier: Vec<Quiz>,
+    _printing: EventListener,
     _style: StyleSheet,
 }
 
-/// A long seed gives each group a problem, so the seed alone reproduces new sheets.
+/// A long seed gives each group a problem, so the seed alone reproduces new sheets. `Math.random` would not do, because its
+/// next number can be computed from the seeds on earlier keys.
 fn random_seed() -> u64 {
-    LONG_SEEDS.start() + (js_sys::Math::random() * 1e9) as u64
+    let mut bytes = [0; 4];
+    let crypto = gloo_utils::window().crypto().expect("every supported browser has crypto");
+    crypto.get_random_values_with_u8_array(&mut bytes).expect("four bytes are within the quota");
+    LONG_SEEDS.start() + u64::from(u32::from_le_bytes(bytes))
 }
 
 impl Worksheets {
     fn open(remote: &Remote, query: &Query) -> Worksheets {
-        let seed = files::stored(SEED).parse().unwrap_or_else(|_| random_seed());
-        let (choices, mistakes) =
-            Choices::open(query, seed, files::stored(SEED_WITH_GROUPS) == seed.to_string());
+        let (choices, mistakes) = Choices::open(query, random_seed());
         remote.notify(mistakes.join(" "));
         // This takes a seed out of the address before anything is printed.
         remote.with_address(|_| async {});
+
+        // The browser's own Print command bypasses our button.
+        let printed = remote.handle::<Worksheets>().callback(|page, ()| page.note_printed());
         let mut page = Worksheets {
             handle: remote.handle(),
             choices,
@@ -94,17 +100,43 @@ impl Worksheets {
             tab: 0,
             paper: AttrValue::default(),
             wants_print: false,
+            earlier: quizzes::load(&LocalStorage),
+            _printing: EventListener::new(&gloo_utils::window(), "beforeprint", move |_| {
+                printed.emit(())
+            }),
             _style: StyleSheet::new(&format!("#paper{{{}}}", worksheet::STYLE)),
         };
         page.restart();
         page
     }
 
-    fn restart(&mut self) {
-        let seed = self.choices.seed.to_string();
-        files::store(SEED, &seed);
-        files::store(SEED_WITH_GROUPS, if self.choices.each_group { &seed } else { "" });
+    fn new_quiz(&mut self) {
+        let choices = &mut self.choices;
+        (choices.seed, choices.each_group, choices.is_seed_given) = (random_seed(), false, false);
+    }
 
+    /// Lists the quiz. Its key may be handed out from now on, so no other quiz may get its seed.
+    fn note_printed(&mut self) {
+        let now = js_sys::Date::new_0();
+        let date =
+            format!("{}-{:02}-{:02}", now.get_full_year(), now.get_month() + 1, now.get_date());
+        quizzes::add(&LocalStorage, Quiz { date, parameters: self.choices.parameters() });
+
+        self.earlier = quizzes::load(&LocalStorage);
+        self.choices.is_seed_given = false;
+    }
+
+    fn reopen(&mut self, index: usize) {
+        let Some(quiz) = self.earlier.get(index) else { return };
+        let names = std::mem::take(&mut self.choices.names);
+        self.choices = Choices::open(&quiz.parameters, 0).0;
+        self.choices.names = names;
+
+        // Without a date, the teacher still has to choose the topics that the quiz had.
+        self.choices.is_seed_given = quiz.date.is_empty();
+    }
+
+    fn restart(&mut self) {
         (self.revision, self.problem, self.wants_print) = (self.revision + 1, None, false);
         self.sheets.clear();
         self.problem = self.mistake();
@@ -203,6 +235,26 @@ impl Worksheets {
         }
     }
 
+    fn earlier_quizzes(&self) -> Html {
+        let row = |(index, quiz): (usize, &Quiz)| {
+            let command = Choices::open(&quiz.parameters, 0).0.command();
+            html! {
+                <li>
+                    <span>{ &quiz.date }{ " " }<code>{ command.trim_start_matches("quorarium practice ") }</code></span>
+                    { button("btn", tr!("Open"), Command::Reopen(index)) }
+                </li>
+            }
+        };
+        html! {
+            if !self.earlier.is_empty() {
+                <div class="earlier-quizzes">
+                    <p>{ tr!("To print the key to an earlier quiz, open it:") }</p>
+                    <ul>{ for self.earlier.iter().enumerate().map(row) }</ul>
+                </div>
+            }
+        }
+    }
+
     fn form(&self) -> Html {
         let Choices { students, seed, each_group, .. } = self.choices;
         let is_long = LONG_SEEDS.contains(&seed);
@@ -227,6 +279,7 @@ impl Worksheets {
                     { number(tr!("Seed"), "seed", seed, 0, *LONG_SEEDS.end()) }
                     { button("btn", tr!("New problems"), Command::NewSeed) }
                 </div>
+                { self.earlier_quizzes() }
                 { self.class_list() }
                 <fieldset><legend>{ tr!("Topics") }</legend>{ for Group::ALL.map(|it| self.topics(it)) }</fieldset>
                 <label class="each-group">
@@ -236,7 +289,7 @@ impl Worksheets {
                 <div class="doubts" role="status">
                     if let Some(groups) = self.choices.missing_groups() { <p>{ tr!("These sheets have no problem on {groups}.", groups) }</p> }
                 </div>
-                <p>{ tr!("The same choices and seed always give the same sheets. For a graded quiz, keep the seed secret. Only the answer key shows it.") }</p>
+                <p>{ tr!("Each quiz gets a new seed, which only its answer key shows. Keep it secret, because the same choices and seed always give the same sheets.") }</p>
                 <p>{ tr!("The command line prints these sheets too:") }</p>
                 <code>{ self.choices.command() }</code>
                 { manual_link("practice.html#worksheets", tr!("Worksheets in the manual")) }
@@ -301,12 +354,15 @@ impl Playable for Worksheets {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         let Some(command) = Command::of(&action) else { return unhandled(&action) };
+        let subject = self.choices.subject();
         match command {
             Command::Topic(id, switch) => self.choices.toggle(&id, switch == "on"),
             Command::Set(name, value) => self.choices.set(&name, &value)?,
-            Command::NewSeed => {
-                self.choices.seed = random_seed();
-                self.choices.each_group = false;
+            Command::NewSeed => self.new_quiz(),
+            Command::Reopen(index) => {
+                self.reopen(index);
+                self.restart();
+                return Ok(());
             }
             Command::Retry => {}
             Command::Show(tab) => {
@@ -316,15 +372,24 @@ impl Playable for Worksheets {
             }
             Command::Print => {
                 self.wants_print = true;
+                self.note_printed();
                 return Ok(());
             }
+        }
+
+        if self.choices.subject() != subject && !self.choices.is_seed_given {
+            self.new_quiz();
         }
         self.restart();
         Ok(())
     }
 
     fn unfinished(&self) -> Option<Query> {
+        // The address cannot hold the seed, but a reload has to show the same quiz.
         let mut work = Query::default();
+        work.push("seed", &self.choices.seed.to_string());
+        work.push("each-group", &self.choices.each_group.to_string());
+        work.push("given", &self.choices.is_seed_given.to_string());
         if !self.list.is_empty() {
             work.push("names", &self.list);
         }
@@ -332,9 +397,12 @@ impl Playable for Worksheets {
     }
 
     fn resume(&mut self, work: &Query) {
-        if let Some(list) = work.parsed("names") {
-            self.set_list(list);
+        if let Some(seed) = work.parsed("seed") {
+            self.choices.seed = seed;
+            self.choices.each_group = work.parsed("each-group") == Some(true);
+            self.choices.is_seed_given = work.parsed("given") == Some(true);
         }
+        self.set_list(work.parsed("names").unwrap_or_default());
     }
 
     fn is_busy(&self) -> bool {

@@ -193,14 +193,14 @@ impl Sheet {
         match (document, &self.student) {
             (Document::Questions, None) => format!("Name: {}", "_".repeat(30)),
             (Document::Questions, Some(_)) => "Mark one answer for each part.".to_string(),
-            (Document::Key, _) if self.each_group => {
-                format!(
-                    "Generated with seed {}, and with a problem for each group.",
-                    self.whole_seed
-                )
-            }
-            (Document::Key, _) => format!("Generated with seed {}.", self.whole_seed),
+            (Document::Key, _) => self.seed_line(),
         }
+    }
+
+    /// The line of a key that says how to print its quiz again.
+    pub fn seed_line(&self) -> String {
+        let groups = if self.each_group { ", and with a problem for each group" } else { "" };
+        format!("Generated with seed {}{groups}.", self.whole_seed)
     }
 }
 
