@@ -3,7 +3,7 @@
 mod ask;
 
 use super::input::{self, Input};
-use super::output::{is_closed, progress, save, say};
+use super::output::{is_closed, progress, protect, save, say};
 use super::strict::Strict;
 use super::{Failure, run};
 use quorarium_core::find::reach::left_out::LeftOut;
@@ -174,6 +174,9 @@ struct Explorer {
 /// Runs the search and returns the exit code.
 pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> {
     let input = Input::scenario(&arguments.file, limits)?;
+    if let Some(out) = &arguments.out {
+        protect(&arguments.file, out)?;
+    }
     let explorer = Explorer::open(&input, limits, arguments)?;
     arguments.strict.report(&input, &explorer.session.search_warnings(&input.text))?;
     if !arguments.ask.is_empty() {

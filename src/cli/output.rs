@@ -2,7 +2,7 @@
 
 mod files;
 
-pub use files::{save, save_with_folder, warn_about_leftovers};
+pub use files::{protect, save, save_with_folder, warn_about_leftovers};
 
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;

@@ -22,10 +22,6 @@ use quorarium_core::session::fleet::FleetSession;
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
-/// The extensions of images and videos that this command cannot write.
-const OTHER_FORMATS: [&str; 10] =
-    ["pdf", "eps", "jpg", "jpeg", "webp", "avif", "apng", "mp4", "webm", "mov"];
-
 const NO_HISTORY: &str =
     "--history applies only to a scenario of one cluster whose clients read and write";
 
@@ -83,22 +79,24 @@ impl Arguments {
         self.format.or_else(|| Format::of_extension(&self.extension()?)).unwrap_or(Format::Svg)
     }
 
-    /// Warns if the file's name announces another format than the one that it gets.
-    fn check_extension(&self, file: &Path) {
-        let (Some(extension), format) = (self.extension(), self.format()) else { return };
-        let advice = match Format::of_extension(&extension) {
-            Some(Format::Text) if format == Format::Mermaid => return,
-            Some(announced) if announced != format => "rename the file, or leave out --format",
-            None if OTHER_FORMATS.contains(&&*extension) => "convert it with another program",
-            _ => return,
-        };
-
-        let Some(format) = format.to_possible_value() else { return };
-        warn(format!(
-            "{}: warning: this file has the format {}, although its name ends in .{extension}: {advice}",
-            file.display(),
-            format.get_name()
-        ));
+    /// Fails if the file's name announces a format that we cannot write. With `--format`, a mismatch is only a warning.
+    fn check_extension(&self, file: &Path) -> Result<(), Failure> {
+        let Some(extension) = self.extension() else { return Ok(()) };
+        match (Format::of_extension(&extension), self.format) {
+            (None, None) => {
+                let why = format!(
+                    "cannot write the format .{extension}: end the name in .svg, .png, .gif, .mmd or .txt, or give --format"
+                );
+                return Err(Failure::of_path(file, why));
+            }
+            (Some(Format::Text), Some(Format::Mermaid)) => {}
+            (Some(announced), Some(chosen)) if announced != chosen => warn(format!(
+                "{}: warning: this file's name ends in .{extension}, but --format has chosen another format",
+                file.display()
+            )),
+            _ => {}
+        }
+        Ok(())
     }
 
     fn width(&self) -> u32 {
@@ -116,8 +114,8 @@ impl Arguments {
     fn write(&self, bytes: &[u8]) -> Result<(), Failure> {
         match &self.out {
             Some(file) => {
+                self.check_extension(file)?;
                 output::save(file, bytes)?;
-                self.check_extension(file);
             }
             None => output::write(bytes),
         }
@@ -195,6 +193,9 @@ pub fn render(arguments: &Arguments, limits: Limits) -> Result<(), Failure> {
     }
 
     let input = Input::scenario(&arguments.file, limits)?;
+    if let Some(out) = &arguments.out {
+        output::protect(&arguments.file, out)?;
+    }
     if story::is_asked_for(arguments) {
         return story::render(arguments, &input, limits);
     }

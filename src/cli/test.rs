@@ -8,7 +8,7 @@ mod watchdog;
 
 use super::Failure;
 use super::input::{Input, Limits};
-use super::output::{is_closed, progress, save, say, warn};
+use super::output::{is_closed, progress, protect, save, say, warn};
 use process::Process;
 use quorarium_core::custom::{NodeCode, quickjs};
 use quorarium_core::exercise::failed::Failed;
@@ -65,6 +65,10 @@ pub struct Arguments {
 
 /// Runs the tests and returns the exit code.
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
+    for input in arguments.command.iter().map(Path::new).chain(arguments.file.as_deref()) {
+        protect(input, &arguments.out)?;
+    }
+
     match (&arguments.file, arguments.command.split_first()) {
         _ if arguments.python_adapter => super::print(PYTHON_ADAPTER),
         _ if arguments.python_example => super::print(PYTHON_EXAMPLE),

@@ -1,6 +1,7 @@
 //! Writes the files of every command, so that a failed write keeps the old file.
 
 use super::warn;
+use crate::cli::input::is_stdin;
 use crate::cli::{Failure, folder};
 use quorarium_core::wording::plural;
 use std::fs::{self, File};
@@ -33,6 +34,18 @@ pub fn save_with_folder(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), Fail
         fs::create_dir_all(folder).map_err(|error| Failure::of_path(folder, error))?;
     }
     save(path, bytes)
+}
+
+/// Fails if `out` is the file that a command reads, under any of its names.
+pub fn protect(input: &Path, out: &Path) -> Result<(), Failure> {
+    let input = if is_stdin(input) { Path::new("/dev/stdin") } else { input };
+    match (input.canonicalize(), out.canonicalize()) {
+        (Ok(input), Ok(file)) if input == file && file.is_file() => Err(Failure::of_path(
+            out,
+            "this file is the command's input, and would be overwritten: choose another path for --out",
+        )),
+        _ => Ok(()),
+    }
 }
 
 /// The file at the end of a path's symbolic links, which need not exist yet. It is `None` for a device, a pipe or a file
