@@ -24,6 +24,6 @@ pub fn encode(animation: &Animation, scale: u8) -> Result<Vec<u8>, String> {
         encoder.write_frame(&Frame { delay, ..frame }).map_err(failed)?;
         before = pixels;
     }
-    fonts.warn_about_missing("GIF");
+    fonts.check_complete()?;
     encoder.into_inner().map_err(failed)
 }

@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Mutex;
 
-/// Encodes an SVG as a PNG with `scale` pixels for each pixel of the SVG. Warns about characters that no font has.
+/// Encodes an SVG as a PNG with `scale` pixels for each pixel of the SVG. It fails if no font has one of its characters.
 pub fn encode(svg: &str, scale: u8) -> Result<Vec<u8>, String> {
     let fonts = Fonts::new()?;
     let pixels = fonts.rasterize(svg, scale)?;
-    fonts.warn_about_missing("PNG");
+    fonts.check_complete()?;
     pixels.encode_png().map_err(failed)
 }
 
@@ -62,13 +62,15 @@ impl Fonts {
         Ok(pixels)
     }
 
-    pub fn warn_about_missing(&self, format: &str) {
+    /// Fails if some text is missing from what has been drawn.
+    pub fn check_complete(&self) -> Result<(), String> {
         let missing: String = self.missing.lock().map(|it| it.iter().collect()).unwrap_or_default();
-        if !missing.is_empty() {
-            eprintln!(
-                "warning: no installed font has \"{missing}\", so some text is missing from the {format}. Install a font that covers these characters."
-            );
+        if missing.is_empty() {
+            return Ok(());
         }
+        Err(format!(
+            "no installed font has \"{missing}\", so some text would be missing: install a font that covers these characters, or render an SVG"
+        ))
     }
 }
 

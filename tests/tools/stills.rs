@@ -111,15 +111,15 @@ fn a_png_has_its_headline_in_both_themes() {
 
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
-fn a_png_warns_about_a_character_that_no_font_has() {
+fn a_png_is_not_written_if_no_font_has_a_character() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("title.scenario");
     // Unicode has not assigned U+0378, and XML forbids U+FFFE.
-    for (title, warns) in [("Größe ≥ x←1 \u{FFFE}", false), ("x \u{378}", true)] {
+    for (title, fails) in [("Größe ≥ x←1 \u{FFFE}", false), ("x \u{378}", true)] {
         std::fs::write(&file, format!("title {title}\ncluster raft 3\n")).unwrap();
         let output = render(&[file.to_str().unwrap(), "--format", "png"]);
-        let warning = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success(), "{warning}");
-        assert_eq!(warning.contains("no installed font has"), warns, "{title}: {warning}");
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert_eq!([!output.status.success(), output.stdout.is_empty()], [fails; 2], "{error}");
+        assert_eq!(error.contains("no installed font has"), fails, "{title}: {error}");
     }
 }
 
