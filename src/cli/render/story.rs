@@ -2,11 +2,10 @@
 
 use super::{Arguments, Format, is_cluster, session};
 use crate::cli::input::{Input, Limits};
-use crate::cli::output::{progress, save, say, warn, warn_about_leftovers};
+use crate::cli::output::{progress, save, say, warn_about_leftovers};
 use crate::cli::{Failure, gif};
 use quorarium_core::handout::animation::Animation;
 use quorarium_core::handout::images::{Images, Look};
-use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::wording::plural;
 use std::fs;
 use std::ops::Range;
@@ -90,15 +89,8 @@ pub fn render(arguments: &Arguments, input: &Input, limits: Limits) -> Result<()
         return arguments.write(&arguments.encode(Images::of_step(session, look).svg(0))?);
     }
 
-    let branch = Bookmark::of(&session).branch;
-    let first = &session.history().branches()[0].name;
-    if session.story(first).len() > session.story(&branch).len() {
-        warn(format!(
-            "{}: warning: the scenario ends on a branch that leaves out some stops: add `detour` to that branch, or end with `switch {first}`",
-            input.name
-        ));
-    }
-
+    // The story of the first branch has every stop, whichever branch the scenario ends on.
+    let branch = session.history().branches()[0].name.clone();
     let Some(mut images) = Images::of_story(session, &branch, look) else {
         return Err(invalid("the run has no stops: add a `note` line for each"));
     };
