@@ -36,7 +36,7 @@ const FNV_PRIME: u64 = 0x100_0000_01b3;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Your pages, or folders of them, such as docs. Name all of them, because the stills of other figures are deleted.
+    /// Your pages, or folders of them, such as docs. If you give only folders, the stills of all other figures are deleted.
     #[arg(required = true)]
     pages: Vec<PathBuf>,
     /// The folder to write [default: `stills` in the folder that `embed-folder` has written].
@@ -70,7 +70,10 @@ pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         }
     }
 
-    remove_except(&out, &written)?;
+    // A single page says nothing about the figures of the others.
+    if arguments.pages.iter().all(|path| path.is_dir()) {
+        remove_except(&out, &written)?;
+    }
     say(format!("wrote {} to {}", plural(written.len(), "still"), out.display()));
     Ok(code)
 }
