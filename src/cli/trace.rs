@@ -157,7 +157,11 @@ fn print(
     } else {
         summary.add(path, &report, text(&report, path, &arguments.fields));
     }
-    Ok(if report.is_checked() { u8::from(report.has_finding()) } else { 3 })
+
+    if report.has_finding() || report.has_failed() {
+        return Ok(1);
+    }
+    Ok(if report.is_checked() { 0 } else { 3 })
 }
 
 /// A report, and the command that shows its story.

@@ -96,6 +96,11 @@ impl Report<'_> {
         !self.findings.is_empty() || !self.trace.races.is_empty()
     }
 
+    /// True if the trace says that its test has failed.
+    pub fn has_failed(&self) -> bool {
+        self.trace.passed == Some(false)
+    }
+
     /// True if there is a finding or an observation.
     pub fn has_news(&self) -> bool {
         self.has_finding() || !self.observations.is_empty()
