@@ -12,6 +12,7 @@ use super::trace;
 use super::{Failure, exit_code};
 use http::Request;
 use page::Files;
+use percent_encoding::percent_decode_str;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::link::{LINK_MAX, TEXT_MAX};
 use quorarium_core::reference;
@@ -176,7 +177,7 @@ impl Server {
 }
 
 fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) -> io::Result<()> {
-    let path = request.path().to_string();
+    let path = percent_decode_str(request.path()).decode_utf8_lossy().into_owned();
     let name = path.trim_start_matches('/');
     if page.contains_key(&format!("{name}/index.html")) {
         return http::redirect_to_folder(request);
