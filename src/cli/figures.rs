@@ -64,9 +64,12 @@ fn is_lesson(text: &str) -> bool {
 
 fn check_page(page: &Input, limits: Limits, strict: Strict) -> u8 {
     let figures = find::figures(&page.text);
-    let codes =
-        figures.iter().map(|it| exit_code(check_figure(page, it, limits, strict).map(|()| 0)));
-    let code = codes.max();
+    let check = |figure: &Figure| {
+        check_figure(page, figure, limits, strict)?;
+        note_resting_stop(page, figure.line, &figure.text);
+        Ok(0)
+    };
+    let code = figures.iter().map(check).map(exit_code).max();
 
     if code == Some(0) {
         say(format!("{}: {}: all checks passed", page.name, plural(figures.len(), "figure")));
@@ -84,7 +87,6 @@ fn check_figure(
     let wrong = |message: &str| page.failure(1, &[at_start(Diagnostic::impossible(message))]);
     strict.report(page, &options::warnings(text, *line as u32))?;
     strict.report(page, script_warning(page, *line).as_slice())?;
-    note_resting_stop(page, *line, text);
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
         if query.get("s").is_some() {
@@ -107,7 +109,7 @@ fn check_figure(
             "this figure has no cluster: start it with a line such as `cluster raft 3`",
         ));
     }
-    check_scenario(&input, limits, strict)
+    check_for_page(&input, limits, strict)
 }
 
 /// Checks the scenario in an address. Its lines are not the page's, so an error gives both places.
@@ -122,7 +124,7 @@ fn check_encoded(
         let message = "this figure's address is damaged: copy its code from the studio again";
         return Err(page.failure(1, &[Diagnostic::of_line(line as u32, message)]));
     };
-    check_scenario(
+    check_for_page(
         &Input { name: format!("{}:{line}: encoded scenario", page.name), text },
         limits,
         strict,
@@ -134,23 +136,17 @@ fn encoded_text(query: &Query) -> Option<String> {
     Link::parse(query.get("s")?.text()).0.unpacked()
 }
 
+fn check_for_page(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
+    figure::check_steps(&input.text).map_err(|it| input.failure(1, &[it]))?;
+    check_scenario(input, limits, strict)
+}
+
 fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
     match parse(&input.text) {
         Ok(it) if it.is_comparison() => compare::open(input, strict).map(drop),
         Ok(it) if it.is_experiment() => {
             let experiment = Experiment::open(&input.text).map_err(|it| input.failure(1, &[it]))?;
             strict.report(input, &experiment.warnings(&input.text))
-        }
-        Ok(it) if !it.is_fleet() && it.section.is_none() => {
-            run::check_story(input, limits, strict)?;
-
-            // The page runs fewer steps than the command line does.
-            let opened = open_with_capacity(&input.text, LAB_STEPS_MAX)
-                .map_err(|it| input.failure(1, &[it]))?;
-            opened
-                .problems
-                .first()
-                .map_or(Ok(()), |it| Err(input.failure(1, std::slice::from_ref(it))))
         }
         _ => run::check_story(input, limits, strict),
     }

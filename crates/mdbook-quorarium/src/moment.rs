@@ -8,7 +8,7 @@ use quorarium_core::catalog;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::figure_stills;
 use quorarium_core::lesson::course;
-use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
+use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, figure, to_base64url};
 use quorarium_core::presets;
 use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::{mermaid, still};
@@ -83,6 +83,7 @@ pub fn open(block: &Block) -> Result<Moment, String> {
 
 fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<Moment, String> {
     block.check_time(Kind::Lab)?;
+    figure::check_steps(text).map_err(|error| error.in_file("scenario"))?;
     let played = runner::play(text, None, None);
     let outcome = played.outcome("scenario");
     let mut session = played.session.filter(|_| outcome.code == 0).ok_or(outcome.complaint)?;

@@ -1,7 +1,10 @@
 //! A figure that an author has written as text in a page of their own.
 
 use super::LINK_MAX;
+use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Scenario;
+use crate::session::running::capacity::LAB_STEPS_MAX;
+use crate::session::opening::open::open_with_capacity;
 
 /// The longest `s` parameter of a figure. The rest of the address is left for the embed's options.
 pub const PACKED_MAX: usize = LINK_MAX - 200;
@@ -50,4 +53,16 @@ pub fn page_of(scenario: &Scenario) -> Option<&'static str> {
         it if it.is_experiment() => Some("speed"),
         _ => None,
     }
+}
+
+/// Fails if a lab's run has more steps than the page plays. Call this first, because the command line's own limit is twenty
+/// times as high. Any other error in the text is left to the run.
+pub fn check_steps(text: &str) -> Result<(), Diagnostic> {
+    let Ok(opened) = open_with_capacity(text, LAB_STEPS_MAX) else { return Ok(()) };
+    let Some(last) = opened.problems.last().filter(|_| opened.is_truncated) else { return Ok(()) };
+
+    let message = format!(
+        "this figure is too long, because the page plays at most {LAB_STEPS_MAX} steps: shorten its run"
+    );
+    Err(Diagnostic::impossible(message).on_line(last.line))
 }
