@@ -1,5 +1,6 @@
 //! The native command line.
 
+mod check;
 mod compare;
 #[cfg(feature = "early-pictures")]
 mod early_pictures;
@@ -97,8 +98,8 @@ enum Command {
     #[command(hide = true)]
     ListExperiments { folder: PathBuf, out: PathBuf },
     /// Check lessons, stories and the figures in your own pages by playing through them, or list the untranslated strings in language files. Exit code 0: all checks passed; 1: a check failed; 2: a file is unreadable; 3: a history could not be decided.
-    Check(lessons::check::Arguments),
-    /// Compile lessons for the web app. Serve them from the same host and open them with `#/learn?file=<url>`, or `#/write?file=<url>` for exercises.
+    Check(check::Arguments),
+    /// Check lessons, and compile them for the web app. Serve them from the same host and open them with `#/learn?file=<url>`, or `#/write?file=<url>` for exercises.
     Compile(lessons::Compile),
     /// Replay students' solutions, test their code, and print a table of results. Exit code 0: every solution reached its goals; 1: at least one solution failed; 2: invalid input.
     Grade(grade::Arguments),
@@ -204,7 +205,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Range { file, range, strict } => {
             print(fleet::range(&file, &range, limits, strict)?)
         }
-        Command::Check(arguments) => Ok(lessons::check::run(&arguments, limits)),
+        Command::Check(arguments) => Ok(check::run(&arguments, limits)),
         Command::Compile(arguments) => lessons::compile(&arguments, limits),
         Command::Grade(arguments) => grade::run(&arguments, limits),
         Command::GradeCode => grade::code::run_as_child(),

@@ -28,20 +28,19 @@ use std::path::PathBuf;
 
 const EXTENSIONS: [&str; 7] = ["md", "mdx", "qmd", "markdown", "rst", "html", "htm"];
 
-/// Checks pages and folders of pages, and returns the exit code. The result is `None` if the paths have lessons, or no figures.
-pub fn check(paths: &[PathBuf], limits: Limits, strict: Strict) -> Option<u8> {
-    let pages = pages(paths, limits).ok()?;
-    let texts = || pages.iter().flatten().map(|page| &*page.text);
-    if texts().any(is_lesson) || texts().all(|text| find::figures(text).is_empty()) {
-        return None;
-    }
+/// Checks the figures in these pages, and returns the exit code.
+pub fn check(paths: &[PathBuf], pages: &[Input], limits: Limits, strict: Strict) -> u8 {
+    stills::note_missing(paths, pages.iter());
+    pages.iter().map(|page| check_page(page, limits, strict)).max().unwrap_or(0)
+}
 
-    stills::note_missing(paths, pages.iter().flatten());
-    pages.into_iter().map(|page| exit_code(page.map(|it| check_page(&it, limits, strict)))).max()
+/// True for a text that has figures, and is no lesson.
+pub fn is_page(text: &str) -> bool {
+    !is_lesson(text) && !find::figures(text).is_empty()
 }
 
 /// Reads the pages among these paths and below them.
-fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>>, Failure> {
+pub fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>>, Failure> {
     let mut files = Vec::new();
     for path in paths {
         let listed = path.metadata().and_then(|_| folder::files(path));
@@ -57,7 +56,7 @@ fn pages(paths: &[PathBuf], limits: Limits) -> Result<Vec<Result<Input, Failure>
 }
 
 /// A page for Hugo or Zola may have the same kind of front matter, but not with a lesson's keys.
-fn is_lesson(text: &str) -> bool {
+pub fn is_lesson(text: &str) -> bool {
     let has_key = |key| text.lines().any(|line| line.split('=').next().map(str::trim) == Some(key));
     has_front_matter(text) && (has_key("format") || has_key("id"))
 }
@@ -141,7 +140,8 @@ fn check_for_page(input: &Input, limits: Limits, strict: Strict) -> Result<(), F
     check_scenario(input, limits, strict)
 }
 
-fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
+/// Checks a scenario of any kind.
+pub fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
     match parse(&input.text) {
         Ok(it) if it.is_comparison() => compare::open(input, strict).map(drop),
         Ok(it) if it.is_experiment() => {

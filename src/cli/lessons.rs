@@ -1,4 +1,4 @@
-//! `quorarium check`, `compile` and `new-lesson`: the commands for people who write lessons.
+//! `quorarium compile` and `new-lesson`: the commands for people who write lessons.
 
 pub mod check;
 pub mod files;
@@ -8,8 +8,10 @@ use super::Failure;
 use super::folder::file_name;
 use super::input::Limits;
 use super::output::{save, say};
+use check::{Options, check_lessons};
 use files::Lessons;
 use quorarium_core::lesson::Lesson;
+use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::collection::{Collection, id_of, lesson_stem};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::course::Outline;
@@ -27,6 +29,9 @@ pub struct Compile {
     /// The output folder. Each lesson is written to `<id>.lesson`.
     #[arg(long)]
     out: PathBuf,
+    /// Do not play the lessons. The build does this for the built-in ones, which the tests play.
+    #[arg(long, hide = true)]
+    unplayed: bool,
 }
 
 /// The arguments of `new-lesson`.
@@ -36,9 +41,17 @@ pub struct New {
     file: PathBuf,
 }
 
-/// Writes the files that the page fetches. Lessons are not played here: `check` does that.
-pub fn compile(Compile { paths, out }: &Compile, limits: Limits) -> Result<u8, Failure> {
-    let Lessons { collection, .. } = Lessons::read_valid(paths, limits)?;
+/// Writes the files that the page fetches, unless a lesson fails when it is played.
+pub fn compile(Compile { paths, out, unplayed }: &Compile, limits: Limits) -> Result<u8, Failure> {
+    let lessons = Lessons::read_valid(paths, limits)?;
+    if !unplayed && check_lessons(&lessons, Options::default(), &mut Tested::default()).is_none() {
+        return Err(Failure {
+            code: 1,
+            message: "nothing was compiled: correct the errors above".into(),
+        });
+    }
+
+    let collection = lessons.collection;
     fs::create_dir_all(out).map_err(|error| Failure::of_path(out, error))?;
     for (name, bytes) in compiled(&collection) {
         save(&out.join(name), bytes)?;

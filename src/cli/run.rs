@@ -94,27 +94,6 @@ fn start(input: &Input, played: &Played, arguments: &Arguments) -> Option<Start>
     }
 }
 
-/// Runs a scenario for `quorarium check`, where a subject that is not in the picture is an error. Among
-/// lessons, a scenario without subjects is not checked, because it may be meant to fail.
-pub fn check(
-    file: &Path,
-    is_required: bool,
-    limits: Limits,
-    strict: Strict,
-) -> Result<u8, Failure> {
-    let input = Input::read(file, limits)?;
-    if !is_required && !input.text.lines().any(is_subject) {
-        return Ok(0);
-    }
-    if is_history(&input.text) {
-        return history::judge(&input, false, strict);
-    }
-
-    check_story(&input, limits, strict)?;
-    say(format!("{}: all checks passed", input.name));
-    Ok(0)
-}
-
 fn is_subject(line: &str) -> bool {
     first_word(line).0 == AnnotationKind::About.word()
 }

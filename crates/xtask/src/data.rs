@@ -53,11 +53,11 @@ impl Data {
         let generate =
             |arguments: &[&str], out: &Path| run(generator.command().args(arguments).arg(out));
         match self {
-            Data::Lessons => {
-                filled(page, "lessons", |out| generate(&["compile", "lessons", "--out"], out))
-            }
+            Data::Lessons => filled(page, "lessons", |out| {
+                generate(&["compile", "--unplayed", "lessons", "--out"], out)
+            }),
             Data::Exercises => filled(page, "exercises", |out| {
-                generate(&["compile", "content/exercises", "--out"], out)
+                generate(&["compile", "--unplayed", "content/exercises", "--out"], out)
             }),
             Data::Scenarios => filled(page, "scenarios", |out| write_scenarios(project, out)),
             Data::Experiments => filled(page, "experiments", |out| {

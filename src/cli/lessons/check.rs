@@ -1,116 +1,39 @@
-//! `quorarium check`: plays through lessons and stories, and lists what language files leave untranslated.
+//! Plays through lessons for `quorarium check` and `quorarium compile`, and reports what that shows.
 
 use super::files::Lessons;
-use crate::cli::input::Limits;
-use crate::cli::output::{is_closed, progress, say, warn};
+use crate::cli::output::{progress, say, warn};
 use crate::cli::strict::{Strict, labeled};
-use crate::cli::{Failure, exit_code, figures, folder, languages, run as scenarios};
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::check::{
     Answer, CheckReport, Guesses, LoneVerdicts, Overlaps, check_with, warnings,
 };
-use quorarium_core::lesson::collection::{Collection, is_course_file, lesson_stem};
+use quorarium_core::lesson::collection::Collection;
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::wording::plural;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// The arguments of `check`.
-#[derive(clap::Args)]
-pub struct Arguments {
-    /// Lesson files, language files, pages with figures, or folders that contain them, and scenario files. A folder with a `course.toml` is checked as a course.
-    #[arg(required = true)]
-    paths: Vec<PathBuf>,
+#[derive(clap::Args, Clone, Copy, Default)]
+pub struct Options {
     /// Print each question with the answer that the simulation produces, so that you can confirm it is the one you intended.
     #[arg(long)]
     answers: bool,
-    /// Check again whenever a file changes.
-    #[arg(long)]
-    watch: bool,
     #[command(flatten)]
-    strict: Strict,
+    pub strict: Strict,
 }
 
 /// The number of questions from which the report says how often a blind guess would be right.
 const MANY: usize = 30;
 
-/// Checks the files, and returns the exit code.
-pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
-    let (watch, tested) = (|| Lessons::watcher(&arguments.paths, limits), &mut Tested::default());
-    let watcher = arguments.watch.then(watch);
-    let mut code = check_all(arguments, tested, limits);
-    let Some(mut watcher) = watcher else { return code };
-    say("watching for changes; press Ctrl+C to stop");
-    while !is_closed() {
-        watcher.wait();
-        watcher = watch();
-        say("");
-        code = check_all(arguments, tested, limits);
-        say(if code == 0 {
-            "watching for changes"
-        } else {
-            "watching for changes; the last check failed"
-        });
-    }
-    code
+/// What lessons that have passed contain.
+pub struct Summary {
+    total: CheckReport,
+    overlaps: Overlaps,
 }
 
-/// A folder may hold both language files and lessons.
-fn check_all(arguments: &Arguments, tested: &mut Tested, limits: Limits) -> u8 {
-    let (mut code, mut lessons) = (0, Vec::new());
-    let is_scenario = |path: &PathBuf| path.extension().is_some_and(|it| it == "scenario");
-    let has_only_scenarios = arguments.paths.iter().all(is_scenario);
-    for path in &arguments.paths {
-        if is_scenario(path) {
-            let checked = scenarios::check(path, has_only_scenarios, limits, arguments.strict);
-            code = code.max(exit_code(checked));
-            continue;
-        }
-
-        let tables = language_files(path);
-        for table in &tables {
-            code = code.max(exit_code(languages::check(table, limits)));
-        }
-        let is_lesson =
-            |file: &PathBuf| lesson_stem(&folder::file_name(file)).is_some_and(|it| it != "readme");
-        if tables.is_empty() || folder::files(path).is_ok_and(|files| files.iter().any(is_lesson)) {
-            lessons.push(path.clone());
-        }
-    }
-    if lessons.is_empty() {
-        code
-    } else if let Some(checked) = figures::check(&lessons, limits, arguments.strict) {
-        code.max(checked)
-    } else {
-        code.max(exit_code(check_lessons(&lessons, arguments, tested, limits)))
-    }
-}
-
-/// The language files in a folder, or the path itself if it is any TOML file other than a course's.
-fn language_files(path: &Path) -> Vec<PathBuf> {
-    match folder::entries(path) {
-        Ok(entries) => {
-            entries.into_iter().filter(|it| languages::is_named_after_language(it)).collect()
-        }
-        Err(_)
-            if languages::toml_stem(path).is_some()
-                && !is_course_file(&folder::file_name(path)) =>
-        {
-            vec![path.to_path_buf()]
-        }
-        Err(_) => Vec::new(),
-    }
-}
-
-fn check_lessons(
-    paths: &[PathBuf],
-    arguments: &Arguments,
-    tested: &mut Tested,
-    limits: Limits,
-) -> Result<u8, Failure> {
-    let lessons = Lessons::read(paths, limits)?;
+/// Plays the lessons, and prints their errors and warnings. The result is `None` if any of them fails.
+pub fn check_lessons(lessons: &Lessons, options: Options, tested: &mut Tested) -> Option<Summary> {
     let (assembled, errors) = (&lessons.collection, lessons.errors());
     lessons
         .skipped
@@ -128,13 +51,13 @@ fn check_lessons(
             warn(lessons.quote(path, &misleading));
         }
         warnings.iter().for_each(|it| warn(lessons.quote(path, &labeled(it))));
-        if let Err(why) = arguments.strict.verdict(warnings.len()) {
+        if let Err(why) = options.strict.verdict(warnings.len()) {
             failed = true;
             warn(format!("{path}: {why}"));
         }
         match checked {
             Ok(proof) => {
-                if arguments.answers {
+                if options.answers {
                     say(path);
                     for Answer { ask, right, .. } in &proof.answers {
                         say(format!("  {ask}\n    {right}"));
@@ -157,45 +80,51 @@ fn check_lessons(
             }
         }
     }
-    if failed {
-        return Ok(1);
-    }
-    let exercises = match assembled.originals().map(|(_, source)| exercises(source)).sum::<usize>()
-    {
-        0 => String::new(),
-        count => format!(", {}", plural(count, "exercise")),
-    };
-    say(format!(
-        "{}, {}, {}, {}{exercises}: all checks passed",
-        plural(assembled.originals().count(), "lesson"),
-        plural(total.parts, "part"),
-        plural(total.answers.len(), "question"),
-        plural(total.goals, "goal")
-    ));
-    for (path, _) in &assembled.translations {
-        say(format!("{path}: the translation passed and matches the original"));
-    }
-    for path in &assembled.paths {
-        let (lessons, minutes) = (plural(path.lessons.len(), "lesson"), path.minutes());
-        say(format!("path \"{}\": {lessons}, {}", path.title, plural(minutes, "minute")));
-    }
-    untranslated(assembled);
-    // These percentages mean nothing for only a few questions.
-    if total.answers.len() >= MANY {
-        let Guesses { first, shortest, longest, any } = Guesses::over(&total.answers);
+    (!failed).then_some(Summary { total, overlaps })
+}
+
+impl Summary {
+    pub fn print(self, assembled: &Collection) {
+        let Summary { total, overlaps } = self;
+        let exercises =
+            match assembled.originals().map(|(_, source)| exercises(source)).sum::<usize>() {
+                0 => String::new(),
+                count => format!(", {}", plural(count, "exercise")),
+            };
         say(format!(
-            "the correct answer is the first choice in {first}% of questions, the shortest in {shortest}% \
-             and the longest in {longest}%; random guessing scores {any}%"
+            "{}, {}, {}, {}{exercises}: all checks passed",
+            plural(assembled.originals().count(), "lesson"),
+            plural(total.parts, "part"),
+            plural(total.answers.len(), "question"),
+            plural(total.goals, "goal")
         ));
-        say(format!("it shares the most words with the other choices in {}%", overlaps.percent()));
+        for (path, _) in &assembled.translations {
+            say(format!("{path}: the translation passed and matches the original"));
+        }
+        for path in &assembled.paths {
+            let (lessons, minutes) = (plural(path.lessons.len(), "lesson"), path.minutes());
+            say(format!("path \"{}\": {lessons}, {}", path.title, plural(minutes, "minute")));
+        }
+        untranslated(assembled);
+        // These percentages mean nothing for only a few questions.
+        if total.answers.len() >= MANY {
+            let Guesses { first, shortest, longest, any } = Guesses::over(&total.answers);
+            say(format!(
+                "the correct answer is the first choice in {first}% of questions, the shortest in {shortest}% \
+             and the longest in {longest}%; random guessing scores {any}%"
+            ));
+            say(format!(
+                "it shares the most words with the other choices in {}%",
+                overlaps.percent()
+            ));
+        }
+        if total.lone_verdicts.beats_chance() {
+            warn(lone_verdict_warning(&total.lone_verdicts));
+        }
+        if overlaps.beats_chance() {
+            warn(overlap_warning(&overlaps));
+        }
     }
-    if total.lone_verdicts.beats_chance() {
-        warn(lone_verdict_warning(&total.lone_verdicts));
-    }
-    if overlaps.beats_chance() {
-        warn(overlap_warning(&overlaps));
-    }
-    Ok(0)
 }
 
 /// This is advice about the questions as a whole, so it fails no file, even with `--strict`.

@@ -2,7 +2,7 @@
 
 use crate::cli::input::{Input, Limits, is_stdin, quote};
 use crate::cli::watch::Watcher;
-use crate::cli::{Failure, folder};
+use crate::cli::{Failure, figures, folder};
 use quorarium_core::lesson::collection::{
     Collection, File, assemble_with, is_course_file, lesson_stem,
 };
@@ -128,6 +128,9 @@ fn read_file(path: &Path, limits: Limits) -> Result<Found, Failure> {
         });
     }
     let Input { name, text } = read()?;
+    if figures::is_page(&text) {
+        return Ok(Found::Other);
+    }
     let is_document = stem.is_some_and(|stem| DOCUMENTS.iter().any(|it| stem.starts_with(it)));
     Ok(match is_document && !has_front_matter(&text) {
         true => Found::Document,
