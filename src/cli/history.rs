@@ -19,6 +19,9 @@ struct Final<'a> {
 /// Prints the answer. A violation is an answer too, so it fails only if an `expect` line says otherwise.
 pub fn judge(input: &Input, wants_json: bool, strict: Strict) -> Result<u8, Failure> {
     let answer = history::check(&input.text).map_err(|error| input.failed_run(error))?;
+    // A doubt about the layout belongs above the verdict that depends on it.
+    strict.report(input, &answer.warnings)?;
+
     if wants_json {
         let warnings = answer.warnings.iter().map(Warning::from).collect();
         say(serde_json::to_string(&Final { r#final: true, history: &answer, warnings })
@@ -27,10 +30,9 @@ pub fn judge(input: &Input, wants_json: bool, strict: Strict) -> Result<u8, Fail
         write(format!("{}: {answer}", input.name));
     }
 
-    let outcome = match answer.unmet() {
+    match answer.unmet() {
         Some(error) => Err(input.failed_run(error)),
         None if answer.linearizable.is_none() => Ok(3),
         None => Ok(0),
-    };
-    strict.conclude(input, &answer.warnings, outcome)
+    }
 }

@@ -16,7 +16,7 @@ mod timing;
 
 pub use answer::{Answer, NamedCall, PossibleValues};
 
-use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::text::normalize;
 use document::Document;
 use row::Ruler;
@@ -33,19 +33,19 @@ const TABS: &str =
     "the verdict depends on how wide a tab is: align the bars with spaces, as in `c1:   |--Wx1--|`";
 const DASHES: &str = "the verdict depends on whether a long dash (—) stands for one hyphen or two: draw the bars with hyphens, as in `c1: |--Wx1--|`";
 
-const SHORT_DASHES: &str = "the verdict depends on whether a dash (–) stands for one hyphen or two, and copying may have merged them: compare the bars with the original";
-const LONGER_DASHES: &str = "the verdict depends on whether a long dash (—) stands for three hyphens, and copying may have merged them: compare the bars with the original";
+const SHORT_DASHES: &str = "the verdict depends on whether a dash (–) stands for one hyphen or two, and copying may have merged them: draw the bars with hyphens, as in the original";
+const LONGER_DASHES: &str = "the verdict depends on whether a long dash (—) stands for three hyphens, and copying may have merged them: draw the bars with hyphens, as in the original";
 const SOFT_HYPHENS: &str = "this line has invisible soft hyphens, and the verdict changes if they were hyphens before it was copied: type the bars again";
 
 /// The characters that their author may have seen at another width, each with such a width and with what to say if the
 /// verdict depends on it.
-const OTHER_RULERS: [(char, Ruler, &str, ErrorKind); 6] = [
-    ('\t', Ruler { tab: 4, ..Ruler::USUAL }, TABS, ErrorKind::Invalid),
-    ('\t', Ruler { tab: 2, ..Ruler::USUAL }, TABS, ErrorKind::Invalid),
-    ('—', Ruler { long_dash: 2, ..Ruler::USUAL }, DASHES, ErrorKind::Invalid),
-    ('–', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, SHORT_DASHES, ErrorKind::Warning),
-    ('—', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, LONGER_DASHES, ErrorKind::Warning),
-    ('\u{ad}', Ruler { soft_hyphen: 1, ..Ruler::USUAL }, SOFT_HYPHENS, ErrorKind::Warning),
+const OTHER_RULERS: [(char, Ruler, &str); 6] = [
+    ('\t', Ruler { tab: 4, ..Ruler::USUAL }, TABS),
+    ('\t', Ruler { tab: 2, ..Ruler::USUAL }, TABS),
+    ('—', Ruler { long_dash: 2, ..Ruler::USUAL }, DASHES),
+    ('–', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, SHORT_DASHES),
+    ('—', Ruler { short_dash: 2, long_dash: 3, ..Ruler::USUAL }, LONGER_DASHES),
+    ('\u{ad}', Ruler { soft_hyphen: 1, ..Ruler::USUAL }, SOFT_HYPHENS),
 ];
 
 /// Reads and judges a history. A text that can be read in two ways is reported only if their verdicts differ.
@@ -58,10 +58,10 @@ pub fn check(text: &str) -> Result<Answer, Diagnostic> {
     if let Ok(Answer { linearizable: Some(holds), .. }) = &verdict {
         let of_part =
             |part: &str| judge(&Document::read(part, Ruler::USUAL).ok()?).ok()?.linearizable;
-        warning = warning.or(skipped::compare_parts(&document, &text, *holds, of_part)?);
+        skipped::compare_parts(&document, &text, *holds, of_part)?;
     }
 
-    for (letter, ruler, message, kind) in OTHER_RULERS {
+    for (letter, ruler, message) in OTHER_RULERS {
         let mut rows =
             (1..).zip(text.lines()).filter(|row| document.calls.iter().any(|it| it.line == row.0));
         let Some((line, _)) = rows.find(|(_, row)| row.contains(letter)) else { continue };
@@ -71,8 +71,8 @@ pub fn check(text: &str) -> Result<Answer, Diagnostic> {
         match (&verdict, other) {
             (Ok(answer), Ok(other)) if other.agrees_with(answer) => {}
             (Err(_), Err(_)) => {}
-            (Ok(_), _) if kind == ErrorKind::Invalid => return Err(problem),
-            _ => warning = warning.or(Some(problem.into_warning())),
+            (Ok(_), _) => return Err(problem),
+            (Err(_), Ok(_)) => warning = warning.or(Some(problem)),
         }
     }
 

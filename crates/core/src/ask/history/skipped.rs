@@ -87,16 +87,16 @@ fn is_label(text: &str) -> bool {
     is_mark || words.len() <= LABEL_WORDS_MAX && has_any(&words, PARTS) && !has_any(&words, "of")
 }
 
-/// Compares the verdict with those of the parts into which other lines divide the calls. If they differ, a violation is
-/// withheld, and a valid order gets a warning. `is_linearizable` judges a text.
+/// Compares the verdict with those of the parts into which other lines divide the calls. If they differ, the verdict is
+/// withheld. `is_linearizable` judges a text.
 pub(super) fn compare_parts(
     document: &Document,
     text: &str,
     verdict: bool,
     is_linearizable: impl Fn(&str) -> Option<bool>,
-) -> Result<Option<Diagnostic>, Diagnostic> {
+) -> Result<(), Diagnostic> {
     let starts = starts_of_parts(document, text);
-    let Some(&second) = starts.first() else { return Ok(None) };
+    let Some(&second) = starts.first() else { return Ok(()) };
 
     let part_of = |line: u32| starts.partition_point(|start| *start <= line);
     let part = |index: usize| {
@@ -109,12 +109,10 @@ pub(super) fn compare_parts(
     let has_violation =
         (0..=starts.len()).any(|index| is_linearizable(&part(index)) == Some(false));
 
-    let doubt = Diagnostic::of_line(second, ANOTHER_PART);
-    match (verdict, has_violation) {
-        (false, false) => Err(doubt),
-        (true, true) => Ok(Some(doubt.into_warning())),
-        _ => Ok(None),
+    if verdict == has_violation {
+        return Err(Diagnostic::of_line(second, ANOTHER_PART));
     }
+    Ok(())
 }
 
 /// The lines between calls that may begin another history: skipped words, rules, time axes and list markers.

@@ -186,10 +186,11 @@ impl Dialog {
         };
         html! {
             <>
+                { for warnings.map(problem) }
                 if let Ok(answer) = &self.answer {
                     <p class={classes!("history-verdict", (answer.linearizable == Some(false)).then_some("no-order"))}>{ &answer.verdict }</p>
                 }
-                { for warnings.chain(self.problem()).map(problem) }
+                { for self.problem().map(problem) }
             </>
         }
     }
