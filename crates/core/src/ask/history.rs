@@ -2,7 +2,9 @@
 //! to the checker that also judges the simulator's clients.
 
 mod answer;
+mod columns;
 mod document;
+mod events;
 mod judgment;
 mod layout;
 mod operation;

@@ -173,6 +173,8 @@ fn place(call: &Call) -> String {
             tr!("line {line}, columns {start} to {end}", line, start, end)
         }
         (Notation::Bar, None) => tr!("line {line}, from column {start}, no reply", line, start),
+        (Notation::Lines, Some(end)) => tr!("lines {line} to {end}", line, end),
+        (Notation::Lines, None) => tr!("line {line}, no reply", line),
         (Notation::Times, Some(end)) => tr!("line {line}, from {start} to {end}", line, start, end),
         (Notation::Times, None) => tr!("line {line}, from {start}, no reply", line, start),
     }

@@ -4,6 +4,7 @@ use super::operation::{Access, Values};
 use super::row::{Call, FORMS, Notation, Ruler};
 use super::skipped;
 use super::surroundings::{self, resembles_call};
+use super::{events, layout};
 use crate::protocol::sort::sort_by_number;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::is_statement;
@@ -43,9 +44,12 @@ impl Document {
         }
 
         let mut document = Document::default();
+        events::read(text, CALLS_MAX)?.into_iter().for_each(|call| document.add_call(call));
         for (line, text) in (1..).zip(text.lines()) {
             let text = text.split('#').next().unwrap_or_default();
-            document.add(line, text, ruler).map_err(|error| error.on_line(line))?;
+            if !document.labeled.iter().any(|call| call.is_on(line)) {
+                document.add(line, text, ruler).map_err(|error| error.on_line(line))?;
+            }
             if document.calls.len() + document.labeled.len() > CALLS_MAX {
                 let message = format!(
                     "the history is too long: the limit is {CALLS_MAX} calls, so check each key by itself"
@@ -60,6 +64,7 @@ impl Document {
         }
 
         document.check_notation()?;
+        layout::check(&document, text)?;
         skipped::check(&document, text)?;
         document.check_initial_values()?;
         document
@@ -101,18 +106,19 @@ impl Document {
                 if calls.is_empty() {
                     self.skipped.push(line);
                 }
-                for mut call in calls {
-                    let name = call.client.to_lowercase();
-                    if let Some(known) =
-                        self.labeled.iter().find(|it| it.client.to_lowercase() == name)
-                    {
-                        call.client.clone_from(&known.client);
-                    }
-                    self.labeled.push(call);
-                }
+                calls.into_iter().for_each(|call| self.add_call(call));
             }
         }
         Ok(())
+    }
+
+    /// Adds a call under its client's first spelling.
+    fn add_call(&mut self, mut call: Call<String>) {
+        let name = call.client.to_lowercase();
+        if let Some(known) = self.labeled.iter().find(|it| it.client.to_lowercase() == name) {
+            call.client.clone_from(&known.client);
+        }
+        self.labeled.push(call);
     }
 
     /// The calls of the clients, without the initial values.
@@ -125,6 +131,9 @@ impl Document {
             return Err(Diagnostic::at(0, format!("the history has no calls: {FORMS}")));
         };
         if let Some(other) = self.requests().find(|it| it.notation != first.notation) {
+            if first.notation == Notation::Lines {
+                return Err(other.error(format!("line {} has an invocation, so every call needs an invocation and a response on lines of their own, as in `c1 invokes read(x)` and `c1 returns 1`", first.line)));
+            }
             return Err(other.error(format!("columns cannot be compared with times, so use the notation of line {} throughout: {FORMS}", first.line)));
         }
 

@@ -10,7 +10,7 @@ pub(super) const FORMS: &str =
 
 /// Times are kept in millionths, so that they can have decimals.
 const DECIMALS: usize = 6;
-const UNIT: u64 = 1_000_000;
+pub(super) const UNIT: u64 = 1_000_000;
 
 /// What stands in place of the end of a call without a reply.
 const OPEN_ENDS: [&str; 4] = ["...", "…", ">", "∞"];
@@ -28,7 +28,7 @@ impl Ruler {
     pub const USUAL: Ruler = Ruler { tab: 8, long_dash: 1, short_dash: 1, soft_hyphen: 0 };
 
     /// The column after a character that starts at this one. The first column is 0.
-    fn advance(self, column: u64, letter: char) -> u64 {
+    pub fn advance(self, column: u64, letter: char) -> u64 {
         column
             + match letter {
                 '\t' => self.tab - column % self.tab,
@@ -45,8 +45,11 @@ impl Ruler {
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Notation {
+    /// The columns are the times, whether or not the call has strokes around it.
     Bar,
     Times,
+    /// The lines of the invocation and the response are the times.
+    Lines,
     /// A value of an `initially` line, which counts as a write before every call.
     Initial,
 }
@@ -66,6 +69,12 @@ pub(super) struct Call<A = Access> {
 impl<A> Call<A> {
     pub fn error(&self, message: impl Into<String>) -> Diagnostic {
         Diagnostic::at(self.column, message).on_line(self.line)
+    }
+
+    /// True if the call, or its response, is on this line.
+    pub fn is_on(&self, line: u32) -> bool {
+        self.line == line
+            || self.notation == Notation::Lines && self.end == Some(u64::from(line) * UNIT)
     }
 }
 
@@ -193,7 +202,7 @@ fn timed(line: u32, text: &str) -> Result<Vec<Call<String>>, Diagnostic> {
     rest.split(';').filter(|it| !it.trim().is_empty()).map(call).collect()
 }
 
-fn client(name: &str) -> Option<String> {
+pub(super) fn client(name: &str) -> Option<String> {
     let name = name.trim();
     let is_name =
         name.chars().all(|it| it.is_alphanumeric() || is_accent(it) || matches!(it, ' ' | '_'));

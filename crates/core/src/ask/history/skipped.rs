@@ -102,7 +102,7 @@ pub(super) fn compare_parts(
     let part = |index: usize| {
         let is_kept =
             |call: &Call| call.notation == Notation::Initial || part_of(call.line) == index;
-        let has_call = |line| document.calls.iter().any(|call| call.line == line && is_kept(call));
+        let has_call = |line| document.calls.iter().any(|call| call.is_on(line) && is_kept(call));
         let kept = numbered(text).filter(|(line, _)| has_call(*line));
         Vec::from_iter(kept.map(|(_, text)| text)).join("\n")
     };

@@ -1,5 +1,6 @@
 //! Tells the calls of a pasted history from its headings, questions, time axes and table borders.
 
+use super::columns;
 use super::operation::{Access, Values};
 use super::row::{self, Call, Ruler};
 use crate::scenario::diagnostic::Diagnostic;
@@ -9,6 +10,8 @@ use crate::scenario::spelling::history::{JEPSEN, is_line};
 const NOT_JEPSEN: &str = "this is a history in Jepsen's format, which lists requests and replies separately: write each call with its start and end instead, as in `c1: Wx1 0 5` and `c2: Rx1 3 8`";
 
 const NOT_A_DURATION: &str = "a call's second number is the time of its end, not its duration: add the start to each duration, and remove this heading";
+
+const NO_UNITS: &str = "a time cannot have a unit: write only the numbers, all in the same unit, as in `| c1 | Wx1 | 0 | 5 |`";
 
 /// The words that a time axis can have.
 const AXIS: [&str; 7] = ["time", "real", "t", "ms", "s", "sec", "seconds"];
@@ -27,6 +30,13 @@ pub(super) fn calls(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call<Stri
     }
 
     let plain = plain(&text);
+    if read.is_err()
+        && !plain.contains('|')
+        && let Some(calls) =
+            columns::read(line, &text, ruler).filter(|it| it.iter().all(has_meaning))
+    {
+        return Ok(calls);
+    }
     if is_axis(&plain) {
         return Ok(Vec::new());
     }
@@ -34,10 +44,19 @@ pub(super) fn calls(line: u32, text: &str, ruler: Ruler) -> Result<Vec<Call<Stri
         Some(row) if row::split_times(&row).is_some() && !plain.contains("|-") => {
             row::read(line, &row, ruler)
         }
+        Some(row) if has_units(&row) => Err(Diagnostic::at(0, NO_UNITS)),
         _ if resembles_call(&plain) => read,
         _ if plain.to_lowercase().contains("duration") => Err(Diagnostic::at(0, NOT_A_DURATION)),
         _ => Ok(Vec::new()),
     }
+}
+
+/// True for a row of a table that ends with times such as `0 ms` and `5 ms`.
+fn has_units(row: &str) -> bool {
+    let bare = ["ms", "µs", "us", "sec", "s"]
+        .iter()
+        .fold(row.to_string(), |row, unit| row.replace(unit, ""));
+    row::split_times(&bare).is_some() && row::split_times(row).is_none()
 }
 
 /// True for a line such as `0----5----10`, `time --->` or `+---+---+`.
@@ -57,7 +76,7 @@ pub(super) fn resembles_call(text: &str) -> bool {
 }
 
 /// True for a word such as `Wx1`, `Rx?` or `put(x`, but not for one such as "was" or "What".
-fn is_like_a_label(word: &str) -> bool {
+pub(super) fn is_like_a_label(word: &str) -> bool {
     let mut letters = word.chars();
     let (first, second) = (letters.next().unwrap_or(' '), letters.next().unwrap_or(' '));
     let is_short = "RWArwa".contains(first) && word.contains(char::is_numeric)

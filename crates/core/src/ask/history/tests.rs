@@ -247,3 +247,61 @@ fn a_scenario_points_out_the_lines_of_a_history() {
         assert!(parse(line).is_ok(), "{line}");
     }
 }
+
+#[test]
+fn calls_without_bars_span_their_columns() {
+    let text = "P1: W(y)3\nP2:        W(y)4\nP3:               R(y)4   R(y)3";
+    let answer = check(text).unwrap();
+    assert_eq!((answer.linearizable, answer.warnings.len()), (Some(false), 0));
+    assert_eq!(answer.calls[3].place, "line 3, columns 27 to 31");
+    assert!(is_history(text));
+
+    assert!(holds("P1: W(x)a\nP2:   R(x)NIL  R(x)a"));
+    assert!(!holds("P1: W(x)a\nP2:       R(x)NIL  R(x)a"));
+    assert!(holds("P1: write(x, 1), write(x, 2)\nP2:                 read(x) -> 1"));
+    assert!(!holds("P1: Wx1 Wx2\nP2:          R(x) = 1"));
+
+    let listed = check("P1: W(x)a\nP2: W(x)b\nP3: R(x)a").unwrap_err();
+    assert!(listed.message.contains("no spaces place them"), "{listed}");
+}
+
+#[test]
+fn invocations_and_responses_can_have_lines_of_their_own() {
+    for [write, written, read, result] in [
+        ["A invokes write(x, 1)", "A returns ok", "B invokes read(x)", "B returns VALUE"],
+        ["A: invoke Wx1", "A: return", "B: invoke Rx", "B: return RxVALUE"],
+        ["inv A write(x,1)", "res A write(x,1)", "inv B read(x)", "res B read(x) -> VALUE"],
+        ["A: inv(write(1))", "A: res(ok)", "B: inv(read())", "B: res(VALUE)"],
+        ["A r.write(1)", "A r:void", "B r.read()", "B r:VALUE"],
+        ["A: write(x, 1)", "A: ok", "B: read(x)", "b: read(x) returns VALUE"],
+        ["1. A calls W(x)1", "2. A: OK", "3. B calls R(x)", "4. B: ok(VALUE)"],
+    ] {
+        let text = |lines: [&str; 4], value: &str| lines.join("\n").replace("VALUE", value);
+        let in_order = [write, written, read, result];
+        assert!(is_history(&text(in_order, "1")), "{write}");
+        assert!(holds(&text(in_order, "1")) && !holds(&text(in_order, "nil")), "{write}");
+        assert!(holds(&text([write, read, written, result], "nil")), "{write}");
+    }
+
+    let pending = check("A invokes write(x, 1)\nB invokes read(x)\nB returns 1").unwrap();
+    let places = Vec::from_iter(pending.calls.iter().map(|it| &*it.place));
+    assert_eq!(
+        (pending.linearizable, places),
+        (Some(true), vec!["line 1, no reply", "lines 2 to 3"])
+    );
+}
+
+#[test]
+fn a_history_that_cannot_be_read_is_told_the_true_cause() {
+    for (text, line, cause) in [
+        ("A invokes write(x, 1)\nB returns ok", 2, "B gets a response, but is not waiting"),
+        ("A invokes write(x, 1)\nA returns timeout", 2, "no result of A's write(x, 1)"),
+        ("A invokes read(x)\nA returns ok", 2, "no result of A's read(x)"),
+        ("A invokes write(x, 1)\nB: Rx1 0 5", 2, "every call needs an invocation"),
+        ("| 1 | write(x, 1) | 0 ms | 5 ms |", 1, "cannot have a unit"),
+        ("| 1 | write(x, 1) | 0ms | 5ms |", 1, "cannot have a unit"),
+    ] {
+        let error = check(text).unwrap_err();
+        assert!(error.line == line && error.message.contains(cause), "{text}\n{error}");
+    }
+}

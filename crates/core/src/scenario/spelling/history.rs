@@ -22,7 +22,11 @@ const VERBS: [(&str, bool); 9] = [
 /// The mark of a request in a history that Jepsen has recorded.
 pub(crate) const JEPSEN: &str = ":invoke";
 
-/// True for a line that only a history can have: its heading, a row of bars, or a client's call.
+/// The words that announce an invocation whose response has a line of its own.
+pub(crate) const INVOCATIONS: [&str; 9] =
+    ["inv", "invoke", "invokes", "invoked", "invocation", "call", "calls", "starts", "begins"];
+
+/// True for a line that only a history can have: its heading, a row of bars, a client's call or an invocation.
 pub(crate) fn is_line(line: &str) -> bool {
     let word = first_word(line).0;
     if word.trim_end_matches(':') == "history" {
@@ -55,7 +59,16 @@ pub(crate) fn is_line(line: &str) -> bool {
             is_like_a_node(&client.to_lowercase()) && starts_with_call(call.trim_start())
         }),
     };
-    (has_calls || line.contains(JEPSEN)) && !is_statement(&word)
+
+    let lowercase = line.to_lowercase();
+    let mut words = lowercase.split([' ', '\t', ':', ',']).filter(|it| !it.is_empty());
+    let is_announced =
+        |word: &str| INVOCATIONS.contains(&word.split('(').next().unwrap_or_default());
+    let is_invocation = words.by_ref().take(3).any(is_announced)
+        && (words.any(starts_with_call) || lowercase.contains("))"))
+        || [".read(", ".write("].iter().any(|method| lowercase.contains(method));
+
+    (has_calls || is_invocation || line.contains(JEPSEN)) && !is_statement(&word)
 }
 
 /// What to write instead of a text, if it is an operation of a history.
