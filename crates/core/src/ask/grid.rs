@@ -111,6 +111,8 @@ pub struct Grid {
     pub unread: Vec<String>,
     /// True if some of those were left out because of the heading above them.
     pub has_unknown_columns: bool,
+    /// What is wrong with the first of those that names a node.
+    pub unread_cause: Option<String>,
     /// The pasted lines that were taken for a heading or a border.
     pub skipped: Vec<String>,
     /// The first number of a skipped row of indexes, unless that is 1.

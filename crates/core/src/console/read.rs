@@ -110,8 +110,11 @@ impl Terminal<'_> {
             return self.request(&words, call).map_err(|(_, message)| message.into());
         }
         if let Some(extra) = most.and_then(|most| call.arguments.get(most)) {
-            let is_longer_form =
-                |it: &&(&str, &str)| it.1 == name && it.0.starts_with(&format!("{name} "));
+            // In `set /a two words`, the last word is no version.
+            let fits = |form: &str| !form.ends_with("VERSION") || extra.parse::<i64>().is_ok();
+            let is_longer_form = |it: &&(&str, &str)| {
+                it.1 == name && it.0.starts_with(&format!("{name} ")) && fits(it.0)
+            };
             let longer = self.tool.syntax().equivalents.iter().find(is_longer_form);
             return Err(longer.and_then(|it| self.unsimulated(it.0)).unwrap_or_else(|| {
                 tr!("\"{extra}\" is one argument too many. Put quotes around a value that has spaces", extra).into()

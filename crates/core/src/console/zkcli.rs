@@ -49,6 +49,7 @@ static SYNTAX: Syntax = Syntax {
         ("get PATH WATCH", "get"),
         ("ls PATH WATCH", "ls"),
         ("stat PATH WATCH", "stat"),
+        ("set PATH DATA VERSION", "set"),
         ("delete PATH VERSION", "delete"),
     ],
     unsimulated: "addauth,config,connect,delquota,exit,getAcl,getAllChildrenNumber,getEphemerals,history,listquota,\

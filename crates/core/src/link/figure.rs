@@ -3,8 +3,8 @@
 use super::LINK_MAX;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Scenario;
-use crate::session::running::capacity::LAB_STEPS_MAX;
 use crate::session::opening::open::open_with_capacity;
+use crate::session::running::capacity::LAB_STEPS_MAX;
 
 /// The longest `s` parameter of a figure. The rest of the address is left for the embed's options.
 pub const PACKED_MAX: usize = LINK_MAX - 200;

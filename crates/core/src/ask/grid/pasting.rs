@@ -4,6 +4,8 @@ use super::reading::node_of;
 use super::{Column, Grid, Place, Row};
 use crate::ask::topics::join_pairs;
 use crate::catalog::words::is_role;
+use crate::language::tr;
+use crate::protocol::headline::capitalised;
 use crate::scenario::parse::parse_line;
 use crate::scenario::pasted::{self, HEADINGS, Skipped};
 use crate::scenario::phrase::GivenValue;
@@ -39,7 +41,7 @@ impl Grid {
         }
         self.unread.clear();
         self.skipped.clear();
-        self.has_unknown_columns = false;
+        (self.has_unknown_columns, self.unread_cause) = (false, None);
         if self.is_blank() && self.adopt(text) {
             let lines: Vec<&str> = text.lines().collect();
             self.note_skipped(&lines, &pasted::around_given(text));
@@ -115,7 +117,10 @@ impl Grid {
                 }
                 Line::Unnamed | Line::Other => line.starts_with('#'),
             };
-            self.unread.extend((!is_read).then(|| line.to_string()));
+            if !is_read {
+                self.unread.push(line.to_string());
+                self.unread_cause = self.unread_cause.take().or_else(|| wrong_state(line));
+            }
         }
         named
     }
@@ -225,6 +230,23 @@ fn read(line: &str) -> Option<Vec<Statement>> {
     let given = |line: &str| parse_line(&format!("given {line}"));
     let statements = parse_line(&line).or_else(|_| given(&line));
     statements.or_else(|_| given(&line.replacen('\t', ": ", 1))).ok().filter(|_| has_name)
+}
+
+/// What is wrong with the state in a line such as `S1: e1(T1)`, which does name a node.
+fn wrong_state(line: &str) -> Option<String> {
+    let (name, state) = line.split_once(':')?;
+    if is_title(name) || check_name(name).is_err() {
+        return None;
+    }
+
+    let error = parse_line(&format!("given {line}")).err()?;
+    Some(match state.split_whitespace().find(|word| word.contains('(')) {
+        Some(entry) => tr!(
+            "The grid cannot read the entry {entry}. Write each entry as its number, or as NUMBER:COMMAND.",
+            entry
+        ),
+        None => capitalised(&error.sentence()),
+    })
 }
 
 /// True if a colon ends the name at the start of a line.

@@ -209,7 +209,11 @@ impl Component for Dialog {
                         }
                         if !grid.unread.is_empty() {
                             <p class="state-problem">
-                                { tr!("These pasted lines are not in the grid. Each line needs a name and a state, and there can be at most 9 nodes.") }
+                                if let Some(cause) = &grid.unread_cause {
+                                    { tr!("These pasted lines are not in the grid. {cause}", cause) }
+                                } else {
+                                    { tr!("These pasted lines are not in the grid. Each line needs a name and a state, and there can be at most 9 nodes.") }
+                                }
                                 if grid.has_unknown_columns {
                                     { " " }{ tr!("The grid cannot read the columns of this table, so write each value as NAME=VALUE, or type it into its cell.") }
                                 }

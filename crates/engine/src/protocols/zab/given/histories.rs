@@ -52,7 +52,11 @@ pub fn parse_history(words: &[&str]) -> Result<History, String> {
             let mut advice = String::new();
             if last == Zxid::ZERO {
                 before = "the start of the history".to_string();
-                advice = format!(". To give only the last transaction, write lastZxid={zxid}");
+                let end = words.last().and_then(|word| self::zxid(word.split(':').next()?).ok());
+                advice = format!(
+                    ". To leave out the start, give only the last transaction, as in lastZxid={}",
+                    end.unwrap_or(zxid)
+                );
             }
             return Err(format!(
                 "{zxid} cannot follow {before}: epochs start at 1, and in each epoch the counter starts at 1 and increases by 1{advice}"
