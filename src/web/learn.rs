@@ -156,7 +156,7 @@ fn show(
         }
         Needed::Part(part, code, path) => {
             let page = &storage::remembering(page.following(path), &part, query);
-            score::begin(&part.0);
+            score::begin(&part.0, &part.1);
             LAST.set(Some((part.1.clone(), part.0.clone())));
             match code {
                 Code::Fleet(pages, style) => {
@@ -213,7 +213,7 @@ async fn needed(
         Some((_, lesson)) => lesson,
         None => Rc::new(fetch(&source, is_shown).await?),
     };
-    let part = part.unwrap_or_else(|| order(&lesson).first().copied().unwrap_or_default());
+    let part = part.unwrap_or_else(|| order(&lesson, &source).first().copied().unwrap_or_default());
     if lesson.parts.get(part).is_some_and(|it| it.exercise().is_some()) {
         let name = format!("{}/{}", lesson.id, part + 1);
         return Ok(Needed::Exercise(exercise_address(&name, &lesson, &source)));
@@ -322,8 +322,8 @@ pub async fn stills(name: &str, query: &str) -> Option<Stills> {
 }
 
 /// The order of the parts for this reader, who gets review questions only on lessons that they have started.
-fn order(lesson: &Lesson) -> Vec<usize> {
-    let progress = storage::load_progress();
+fn order(lesson: &Lesson, source: &LessonSource) -> Vec<usize> {
+    let progress = storage::load_progress(source);
     lesson.order(|known| progress.count(known) > 0)
 }
 

@@ -14,6 +14,7 @@ pub mod route;
 mod view;
 
 pub use kind::Kind;
+pub(crate) use query::percent_encode;
 pub use query::{Parameter, Query};
 pub use view::View;
 #[doc(hidden)]

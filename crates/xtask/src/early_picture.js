@@ -76,7 +76,7 @@ const earlyPicture = (() => {
    * @param {Picture} picture
    */
   const isCurrent = ({ recalls }) =>
-    location.hash.endsWith("/1") || !recalls.some(id => localStorage.getItem("quorarium-progress")?.includes(`~${id}.`));
+    location.hash.endsWith("/1") || !recalls.some(id => localStorage.getItem("quorarium-progress")?.match(`[~/]${id}\\.`));
 
   /**
    * Adds a picture to the loading screen until `signal` aborts.

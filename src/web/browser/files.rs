@@ -41,6 +41,13 @@ fn own_url(address: &str) -> Result<Url, String> {
     Ok(url)
 }
 
+/// One spelling for all addresses of a file. Below the page's folder it is relative, and so the same on another host.
+pub fn place(address: &str) -> String {
+    let (Ok(url), Ok(folder)) = (own_url(address), own_url("./")) else { return address.into() };
+    let path = url.pathname() + &url.search();
+    path.strip_prefix(&folder.pathname()).filter(|it| !it.is_empty()).unwrap_or(&path).to_string()
+}
+
 /// Fetches a file from the page's own origin.
 pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
     body(scripts::fetch(&own_url(address)?.href())).await

@@ -86,7 +86,7 @@ fn with_code(text: &str) -> Html {
 
 /// Draws the lesson list of a third-party course.
 pub fn outline(course: &LessonSource, outline: &Outline, paths: &[LearningPath]) -> Html {
-    let (progress, all) = (storage::load_progress(), &outline.lessons);
+    let (progress, all) = (storage::load_progress(course), &outline.lessons);
     let last = storage::load_last_part(course);
     let begun = Onward::in_course(all, paths, &progress, last.as_ref());
     let next = begun.or_else(|| Onward::first(all, None, &progress));
@@ -133,7 +133,7 @@ fn sections(
 
 /// Draws the page of a path. The ending follows the lessons, except for a reader who comes from the last one.
 pub fn path(course: &LessonSource, path: &LearningPath, is_at_end: bool) -> Html {
-    let (progress, is_ours) = (storage::load_progress(), *course == OURS);
+    let (progress, is_ours) = (storage::load_progress(course), *course == OURS);
     let ours = if is_ours { described() } else { Vec::new() };
     let with_about =
         |lesson: &Listed| ours.iter().find(|it| it.id == lesson.id).unwrap_or(lesson).clone();

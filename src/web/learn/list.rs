@@ -31,7 +31,7 @@ pub fn List(Props { chapter }: &Props) -> Html {
     });
 
     let (lessons, paths) = (listed(), LearningPath::built_in());
-    let (progress, last) = (storage::load_progress(), storage::load_last_part(&OURS));
+    let (progress, last) = (storage::load_progress(&OURS), storage::load_last_part(&OURS));
     let begun = Onward::in_course(&lessons, &paths, &progress, last.as_ref());
     let first = lessons.iter().find(|it| it.id == Overview::FIRST.id);
     let first = first.filter(|it| !progress.has_completed(it)).map(|lesson| {
@@ -56,7 +56,7 @@ pub fn List(Props { chapter }: &Props) -> Html {
                 { path_links(&own, &progress) }
                 { fold(tr!("Follow a course or a book"), path_links(&companions, &progress)) }
                 { fold(tr!("Summaries, glossary and printable pages"), reference_links()) }
-                { fold(tr!("Move your progress to another browser"), transfer(&progress, &outcome)) }
+                { fold(tr!("Move your progress to another browser"), transfer(&outcome)) }
             </div>
         </div>
     }
@@ -135,13 +135,13 @@ fn fold(title: &str, content: Html) -> Html {
 }
 
 /// Draws the progress code, and the form that imports one. Setting the `outcome` draws the page again.
-fn transfer(progress: &Progress, outcome: &UseStateHandle<&'static str>) -> Html {
+fn transfer(outcome: &UseStateHandle<&'static str>) -> Html {
     let report = outcome.setter();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let field = browser::find("#code").and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
         let code = field.map(|field| field.value()).unwrap_or_default();
-        let imported = code.parse::<Progress>().map(|other| storage::save_progress(&other));
+        let imported = code.parse().map(|other| storage::update_record(|all| all.merge(&other)));
         report.set(imported.err().unwrap_or(tr!("Progress imported.")));
     };
 
@@ -150,11 +150,11 @@ fn transfer(progress: &Progress, outcome: &UseStateHandle<&'static str>) -> Html
             <p class="mid">{ tr!("Your progress is stored only in this browser. To continue in another browser, copy this code.") }</p>
             <label class="coderow">
                 <span>{ tr!("Your progress code") }</span>
-                <input class="field mono" readonly=true value={progress.to_string()} />
+                <input class="field mono" readonly=true value={storage::load_record().to_string()} />
             </label>
             <form class="coderow" {onsubmit}>
                 <label for="code">{ tr!("Code from another browser") }</label>
-                <input id="code" class="field mono" placeholder="1~quorums.1.2" />
+                <input id="code" class="field mono" placeholder="2~quorums.1.2" />
                 <button type="submit" class="btn">{ tr!("Import progress") }</button>
                 <span role="status" class="mid">{ **outcome }</span>
             </form>

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn continue_card() -> Html {
     let (lessons, paths) = (listed(), LearningPath::built_in());
     let last = storage::load_last_part(&OURS);
-    let onward = Onward::in_course(&lessons, &paths, &storage::load_progress(), last.as_ref());
+    let onward = Onward::in_course(&lessons, &paths, &storage::load_progress(&OURS), last.as_ref());
 
     onward.map(|it| card(&OURS, &it, "btn")).unwrap_or_default()
 }

@@ -97,11 +97,11 @@ impl LessonPart {
         // An embed must not take the focus from the page around it.
         let may_focus = page.embedding().is_none() || browser::is_document_focused();
         LessonPart {
-            order: order(&lesson),
+            order: order(&lesson, &source),
             has_line: lesson.has_line(at),
             sight: Sight::new(act.clone()),
             to_focus: may_focus.then_some(if is_going_back { BACK } else { CONTINUE }),
-            progress: storage::load_progress(),
+            progress: storage::load_progress(&source),
             was_replaying: false,
             opened: None,
             unfolded: None,
@@ -307,7 +307,7 @@ impl LessonPart {
         let is_solved = self.reading.player.is_in_ladder() && self.reading.follows_goal();
         let is_done = self.reading.is_done() || is_solved;
         if is_own && is_done && self.progress.add(&self.lesson.id, self.at) {
-            storage::save_progress(&self.progress);
+            storage::save_progress(&self.source, &self.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
             score::report(&self.lesson.id);
         }

@@ -9,6 +9,7 @@ use crate::web::embed::splice::{self, State};
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::solution::{Grade, Solution};
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,6 +19,7 @@ pub type Grader = fn(&Solution, Rc<Lesson>) -> Grade;
 
 struct Score {
     lesson: Rc<Lesson>,
+    source: LessonSource,
     /// The goals reached so far, as part and goal indexes.
     reached: Vec<(usize, usize)>,
     /// The solutions that reach them.
@@ -29,16 +31,23 @@ thread_local! {
 }
 
 /// Starts scoring a lesson and requests its saved state, if it is the first lesson opened in an embed.
-pub fn begin(lesson: &Rc<Lesson>) {
+pub fn begin(lesson: &Rc<Lesson>, source: &LessonSource) {
     if !location::is_embed() || SCORE.with_borrow(Option::is_some) {
         return;
     }
-    SCORE.set(Some(Score { lesson: lesson.clone(), reached: Vec::new(), solutions: Vec::new() }));
-    let lesson = lesson.clone();
-    splice::request(move |state| yew::platform::spawn_local(restore(lesson.clone(), state)));
+    let (lesson, source) = (lesson.clone(), source.clone());
+    SCORE.set(Some(Score {
+        lesson: lesson.clone(),
+        source: source.clone(),
+        reached: Vec::new(),
+        solutions: Vec::new(),
+    }));
+    splice::request(move |state| {
+        yew::platform::spawn_local(restore(lesson.clone(), source.clone(), state))
+    });
 }
 
-async fn restore(lesson: Rc<Lesson>, state: State) {
+async fn restore(lesson: Rc<Lesson>, source: LessonSource, state: State) {
     for text in state.solutions.iter().take(lesson.goals()) {
         let Ok(solution) = Solution::read(text) else { continue };
         match code(&lesson, solution.part).await {
@@ -49,7 +58,7 @@ async fn restore(lesson: Rc<Lesson>, state: State) {
             Err(_) => {}
         }
     }
-    storage::save_progress(&state.progress.parse::<Progress>().unwrap_or_default());
+    storage::save_progress(&source, &state.progress.parse::<Progress>().unwrap_or_default());
     report(&lesson.id);
 }
 
@@ -77,12 +86,12 @@ pub fn hand_in(text: &str, grade: Grader) {
 /// Reports the score if this is the lesson being scored. A lesson without goals is scored by its completed parts.
 pub fn report(id: &str) {
     SCORE.with_borrow(|score| {
-        let Some(Score { lesson, reached, solutions }) =
+        let Some(Score { lesson, source, reached, solutions }) =
             score.as_ref().filter(|it| it.lesson.id == id)
         else {
             return;
         };
-        let progress = storage::load_progress();
+        let progress = storage::load_progress(source);
         let (done, all) = match lesson.goals() {
             0 => (progress.count(id), lesson.own_parts()),
             goals => (reached.len(), goals),

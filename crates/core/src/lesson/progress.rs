@@ -1,16 +1,18 @@
-//! The lesson parts that a reader has completed. They are stored in the browser, and a code transfers them to another one.
+//! The lesson parts that a reader has completed in one course. `record` has those of all courses.
 
 #[doc(hidden)]
 pub mod last_part;
 #[doc(hidden)]
 pub mod onward;
+pub mod record;
 
 use super::course::Listed;
 use crate::text::is_invisible;
 use std::fmt;
 use std::str::FromStr;
 
-/// The completed parts of each lesson. It is displayed as the transfer code, such as `1~quorums.1-3.5~flp.2`.
+/// The completed parts of each lesson. It is displayed as a code such as `1~quorums.1.3~flp.2`, which an embedded lesson
+/// reports to its host.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Each lesson with its completed parts, zero-based and sorted. Lessons that this page does not know are kept.
@@ -20,8 +22,10 @@ pub struct Progress {
 /// The version of the code.
 const VERSION: &str = "1";
 
-/// The maximum length of a code.
-const CODE_MAX: usize = 20_000;
+/// The maximum length of a code, which is enough for dozens of courses.
+const CODE_MAX: usize = 100_000;
+
+const WRONG: &str = "This is not a valid progress code. A code looks like 2~quorums.1.2~flp.1";
 
 impl Progress {
     /// True if the zero-based part is completed.
@@ -67,18 +71,50 @@ impl Progress {
     fn parts(&self, lesson: &str) -> &[usize] {
         self.lessons.iter().find(|(known, _)| known == lesson).map_or(&[], |(_, parts)| parts)
     }
+
+    /// Writes a piece such as `~flp.1.2` for each lesson, with a prefix before its id.
+    fn write_pieces(&self, f: &mut fmt::Formatter<'_>, prefix: &str) -> fmt::Result {
+        for (lesson, parts) in &self.lessons {
+            write!(f, "~{prefix}{lesson}")?;
+            parts.iter().try_for_each(|part| write!(f, ".{}", part + 1))?;
+        }
+        Ok(())
+    }
+
+    /// Adds the parts of a piece such as `flp.1.2`.
+    fn add_piece(&mut self, piece: &str) -> Result<(), &'static str> {
+        let mut words = piece.split('.');
+        let lesson = words.next().unwrap_or_default();
+        let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+        if lesson.is_empty() || !lesson.chars().all(is_name) {
+            return Err(WRONG);
+        }
+
+        for word in words {
+            let part = word.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+            self.add(lesson, part.ok_or(WRONG)?);
+        }
+        Ok(())
+    }
+}
+
+/// The pieces of a code, if it has this version.
+fn pieces<'c>(
+    code: &'c str,
+    version: &str,
+) -> Result<impl Iterator<Item = &'c str> + use<'c>, &'static str> {
+    let code = code.trim_matches(|c: char| c.is_whitespace() || is_invisible(c));
+    let mut pieces = code.split('~');
+    if code.len() > CODE_MAX || pieces.next() != Some(version) {
+        return Err(WRONG);
+    }
+    Ok(pieces)
 }
 
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(VERSION)?;
-        for (lesson, parts) in &self.lessons {
-            write!(f, "~{lesson}")?;
-            for part in parts {
-                write!(f, ".{}", part + 1)?;
-            }
-        }
-        Ok(())
+        self.write_pieces(f, "")
     }
 }
 
@@ -87,33 +123,8 @@ impl FromStr for Progress {
     type Err = &'static str;
 
     fn from_str(code: &str) -> Result<Progress, &'static str> {
-        const WRONG: &str =
-            "This is not a valid progress code. A code looks like 1~quorums.1.2~flp.1";
-        let code = code.trim_matches(|c: char| c.is_whitespace() || is_invisible(c));
-        if code.len() > CODE_MAX {
-            return Err(WRONG);
-        }
-        let mut pieces = code.split('~');
-        if pieces.next() != Some(VERSION) {
-            return Err(WRONG);
-        }
         let mut progress = Progress::default();
-        for piece in pieces {
-            let mut words = piece.split('.');
-            let lesson = words.next().unwrap_or_default();
-            let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-            if lesson.is_empty() || !lesson.chars().all(is_name) {
-                return Err(WRONG);
-            }
-            for word in words {
-                match word.parse::<usize>() {
-                    Ok(part @ 1..) => {
-                        progress.add(lesson, part - 1);
-                    }
-                    _ => return Err(WRONG),
-                }
-            }
-        }
+        pieces(code, VERSION)?.try_for_each(|piece| progress.add_piece(piece))?;
         Ok(progress)
     }
 }

@@ -112,7 +112,7 @@ pub(super) fn pairs(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Percent-encodes every byte except letters, digits and `-_.~/`.
-pub(super) fn percent_encode(text: &str) -> String {
+pub(crate) fn percent_encode(text: &str) -> String {
     const ENCODED: &AsciiSet =
         &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'/');
     utf8_percent_encode(text, ENCODED).to_string()

@@ -4,6 +4,7 @@ use crate::web::storage::progress::load_progress;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{ENGLISH, lookup, tr};
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, Overview};
+use quorarium_core::link::lesson_source::LessonSource;
 use yew::prelude::*;
 
 /// Puts the protocol's overview and its challenges around the list of scenarios.
@@ -33,7 +34,7 @@ fn heading(title: &'static str, about: &'static str) -> Html {
 
 /// Lists the challenges in order, and points out the first unsolved one.
 fn ladder(protocol: &str) -> Html {
-    let progress = load_progress();
+    let progress = load_progress(&LessonSource::Ours(String::new()));
     let is_solved = |challenge: &Challenge| progress.has(challenge.lesson, challenge.part - 1);
     let challenges = CHALLENGES.iter().filter(|challenge| challenge.protocol == protocol);
     let next = challenges.clone().find(|challenge| !is_solved(challenge));
