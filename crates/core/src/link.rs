@@ -22,6 +22,10 @@ pub use view::names;
 
 use crate::language::tr;
 use crate::scenario::drawing::PictureChoice;
+use crate::scenario::parse::first_word;
+use crate::scenario::section;
+use crate::scenario::statement::AnnotationKind;
+use crate::text::normalize;
 use route::Route;
 
 /// The maximum length of a link. Browsers accept far more, but mail programs, chats and proxies truncate or reject
@@ -56,6 +60,14 @@ pub struct Link {
     pub is_played: bool,
     /// Whether the lab shows the clients' history, `history`. Without it, the protocol decides.
     pub shows_history: Option<bool>,
+}
+
+/// A scenario without its speaker notes, which may give answers away.
+pub fn without_notes(text: &str) -> String {
+    let text = normalize(text);
+    let (statements, section) = section::split(&text);
+    let is_note = |line: &&str| first_word(line).0 == AnnotationKind::Aside.word();
+    statements.split_inclusive('\n').filter(|line| !is_note(line)).chain([section]).collect()
 }
 
 /// Where the scenario of a link comes from.

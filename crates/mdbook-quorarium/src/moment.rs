@@ -8,7 +8,9 @@ use quorarium_core::catalog;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::figure_stills;
 use quorarium_core::lesson::course;
-use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, figure, to_base64url};
+use quorarium_core::link::{
+    Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
+};
 use quorarium_core::presets;
 use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::{mermaid, still};
@@ -74,7 +76,7 @@ pub fn open(block: &Block) -> Result<Moment, String> {
             if let Some(opened) = pages::inline(text, block) {
                 return opened;
             }
-            let bytes = compress_to_vec(text.as_bytes(), EFFORT);
+            let bytes = compress_to_vec(without_notes(text).as_bytes(), EFFORT);
             let address = format!("?s=1{}", to_base64url(&bytes));
             scenario(text, address, Source::Packed(bytes), block)
         }

@@ -5,7 +5,7 @@ use crate::web::browser::lazy::{Loading, lazy};
 use crate::web::browser::location;
 use crate::web::storage::saved_work;
 use quorarium_core::language::{msg, tr};
-use quorarium_core::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable};
+use quorarium_core::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable, without_notes};
 use web_sys::File;
 
 pub(super) const TOO_LONG: &str =
@@ -70,12 +70,34 @@ pub enum Keep {
 pub struct Addressed {
     /// The address of the current position, or why there is none.
     pub address: Result<String, &'static str>,
-    /// The address that opens the run at its first stop, if the run is a story.
-    pub story: Option<String>,
+    /// The same without the speaker notes, if its text has any. Only the address bar keeps them by default.
+    pub without_notes: Option<Result<String, &'static str>>,
+    /// True if the link for sharing names no step.
+    pub is_story: bool,
     /// True if the link lacks a part of the text that a saved copy has.
     pub is_abridged: bool,
     /// The text that was saved in the browser, if any.
     pub saved: Option<String>,
+}
+
+impl Addressed {
+    /// The address of the current position that others get.
+    pub fn shared(&self) -> &Result<String, &'static str> {
+        self.without_notes.as_ref().unwrap_or(&self.address)
+    }
+
+    /// The address to copy: the start of a story, or else the current position.
+    pub fn link(&self) -> Option<String> {
+        let address = self.shared().as_ref().ok()?;
+        Some(if self.is_story { at_first_stop(address) } else { address.clone() })
+    }
+}
+
+/// An address without its step, so that it opens a story at its first stop.
+pub fn at_first_stop(address: &str) -> String {
+    let (path, mut query) = Query::split(address);
+    query.take(&|parameter| ["k", "f"].contains(&parameter.name()));
+    query.address(path)
 }
 
 /// The functions that the player itself calls.
@@ -103,19 +125,28 @@ impl Snapshot {
     }
 
     async fn make(&self) -> Addressed {
-        let mut linked = self.text.as_ref();
-        let mut address = self.address_with(linked).await;
-        if address.is_err() && self.abridged.is_some() {
-            linked = self.abridged.as_ref();
-            address = self.address_with(linked).await;
-        }
+        let (address, linked) = self.fitting(self.text.as_ref(), self.abridged.as_ref()).await;
         let is_abridged = linked.zip(self.whole.as_ref()).is_some_and(|(it, whole)| it != whole);
-        let story = address.as_deref().ok().filter(|_| self.is_story).map(|address| {
-            let (path, mut query) = Query::split(address);
-            query.take(&|parameter| ["k", "f"].contains(&parameter.name()));
-            query.address(path)
-        });
-        Addressed { address, story, is_abridged, saved: None }
+
+        let [text, abridged] =
+            [&self.text, &self.abridged].map(|it| it.as_deref().map(without_notes));
+        let mut without_notes = None;
+        if text != self.text {
+            without_notes = Some(self.fitting(text.as_ref(), abridged.as_ref()).await.0);
+        }
+        Addressed { address, without_notes, is_story: self.is_story, is_abridged, saved: None }
+    }
+
+    /// The address with a text, or with its abridged form if that is too long. Also returns the one that was used.
+    async fn fitting<'t>(
+        &self,
+        text: Option<&'t String>,
+        abridged: Option<&'t String>,
+    ) -> (Result<String, &'static str>, Option<&'t String>) {
+        match self.address_with(text).await {
+            Err(_) if abridged.is_some() => (self.address_with(abridged).await, abridged),
+            address => (address, text),
+        }
     }
 
     async fn address_with(&self, text: Option<&String>) -> Result<String, &'static str> {

@@ -1,6 +1,6 @@
 //! Keeps the address in step with what a page shows.
 
-use super::address::{self, Code};
+use super::address::{self, Code, at_first_stop};
 use super::component::{Message, Player};
 use super::page::Mode;
 use super::{Addressed, Keep, Snapshot};
@@ -33,10 +33,11 @@ pub(super) type Then = Box<dyn FnOnce(&Addressed)>;
 
 /// The address of the current view.
 pub(super) struct AddressBar {
-    /// The address from its `#` on, or why there is none. It is `None` until it has been made.
+    /// The address for others from its `#` on, or why there is none. It is `None` until it has been made.
     pub current: Option<Result<String, &'static str>>,
-    /// The same address without its step, if the run is a story.
-    story: Option<String>,
+    /// The same address with the speaker notes, if the run has any and they fit.
+    pub with_notes: Option<String>,
+    pub is_story: bool,
     /// Counts the changes and the updates, so that an address that was made for an earlier one is dropped.
     pub revision: u32,
     /// The revision of the current address.
@@ -67,7 +68,8 @@ impl AddressBar {
     pub fn new() -> AddressBar {
         AddressBar {
             current: None,
-            story: None,
+            with_notes: None,
+            is_story: false,
             revision: 0,
             made: 0,
             fragment: location::fragment(),
@@ -89,18 +91,14 @@ impl AddressBar {
         self.current.as_ref()?.as_deref().ok()
     }
 
-    /// The address that opens the run at its first stop, if the run is a story.
-    pub fn story(&self) -> Option<&str> {
-        self.text().and(self.story.as_deref())
-    }
-
     /// The address to share: the start of a story, or else the current position.
-    pub fn link(&self) -> Option<&str> {
-        self.story().or(self.text())
+    pub fn link(&self) -> Option<String> {
+        let address = self.text()?;
+        Some(if self.is_story { at_first_stop(address) } else { address.to_string() })
     }
 
     /// The address to share, unless the page has changed since it was made.
-    pub fn fresh_link(&self) -> Option<&str> {
+    pub fn fresh_link(&self) -> Option<String> {
         self.link().filter(|_| self.rest.is_none() && self.made == self.revision)
     }
 }
@@ -149,7 +147,8 @@ impl Player {
         }
         let addressed = Addressed {
             address: Ok(self.unchanged()),
-            story: None,
+            without_notes: None,
+            is_story: false,
             is_abridged: false,
             saved: None,
         };
@@ -190,8 +189,11 @@ impl Player {
         }
         then.into_iter().for_each(|then| then(&addressed));
         if is_latest {
-            (self.address.current, self.address.made) = (Some(addressed.address.clone()), revision);
-            self.address.story = addressed.story.take();
+            (self.address.current, self.address.made) =
+                (Some(addressed.shared().clone()), revision);
+            let has_notes = addressed.without_notes.is_some();
+            self.address.with_notes = addressed.address.clone().ok().filter(|_| has_notes);
+            self.address.is_story = addressed.is_story;
             if source.is_some() {
                 self.page.addressed(addressed);
             }

@@ -90,7 +90,7 @@ fn teaching(player: &Player) -> Teaching {
         has_story: player.page.has_story(),
         can_present: player.page.presenter().is_some() && player.page.caption().is_some(),
         handout: handout_address(&*player.page),
-        studio: player.address.link().and_then(studio_address),
+        studio: player.address.link().as_deref().and_then(studio_address),
     }
 }
 
@@ -172,7 +172,8 @@ fn shared(player: &Player) -> Html {
     let words = || format!("{}\n{}\n{}", caption.title, caption.headline, caption.why);
     let text = page.steps().is_none().then(|| page.script().unwrap_or_else(words));
     let shared = Shared {
-        story_url: player.address.story().map(|it| location::page() + it),
+        url_with_notes: player.address.with_notes.as_ref().map(|it| location::page() + it),
+        is_story: player.address.is_story,
         title: caption.title,
         with_story: with_story(player),
         offer,

@@ -1,5 +1,6 @@
 //! The Share sheet, which offers a page as a link, an embed, an image or a text.
 
+use super::address::at_first_stop;
 use super::menus::Teaching;
 use crate::web::action::CommonTask;
 use crate::web::browser::{self, files, location, png};
@@ -39,8 +40,9 @@ pub struct Offer {
 pub struct Shared {
     /// The URL of the current position or why there is none. It is `None` while the URL is being made.
     pub url: Option<Result<String, &'static str>>,
-    /// The URL that opens the run at its first stop, if the run is a story.
-    pub story_url: Option<String>,
+    /// The same with the speaker notes, if the run has any.
+    pub url_with_notes: Option<String>,
+    pub is_story: bool,
     pub title: String,
     pub offer: Offer,
     pub stills: Option<Stills>,
@@ -91,6 +93,7 @@ enum Tab {
 enum Message {
     Show(Tab),
     ToggleStep,
+    ToggleNotes,
 }
 
 #[derive(Default)]
@@ -98,6 +101,7 @@ struct ShareSheet {
     tab: Tab,
     /// True if the link to a story names the current step.
     starts_here: bool,
+    has_notes: bool,
     link_field: NodeRef,
 }
 
@@ -113,6 +117,7 @@ impl Component for ShareSheet {
         match message {
             Message::Show(tab) => self.tab = tab,
             Message::ToggleStep => self.starts_here ^= true,
+            Message::ToggleNotes => self.has_notes ^= true,
         }
         ctx.props().report.emit("");
         true
@@ -137,8 +142,8 @@ impl Component for ShareSheet {
                     if shared.has_file { <p>{ save() }</p> } else { { shared.offer.about.clone() } }
                 </>
             },
-            (Tab::Link, Ok(url)) => self.link(ctx, url),
-            (Tab::Embed, Ok(url)) => self.embed(ctx, url),
+            (Tab::Link, Ok(url)) => self.link(ctx, &url),
+            (Tab::Embed, Ok(url)) => self.embed(ctx, &url),
         };
         html! {
             <>
@@ -165,32 +170,38 @@ impl Component for ShareSheet {
 
 impl ShareSheet {
     /// The URL to share, which is empty while it is being made.
-    fn url<'a>(&self, shared: &'a Shared) -> Result<&'a str, &'static str> {
-        match (self.story_url(shared), &shared.url) {
-            (Some(url), _) => Ok(url),
-            (None, Some(url)) => url.as_deref().map_err(|problem| *problem),
-            (None, None) => Ok(""),
-        }
+    fn url(&self, shared: &Shared) -> Result<String, &'static str> {
+        let Some(url) = shared.url.clone().transpose()? else { return Ok(String::new()) };
+        let url = shared.url_with_notes.clone().filter(|_| self.has_notes).unwrap_or(url);
+        Ok(if self.starts_at_first_stop(shared) { at_first_stop(&url) } else { url })
     }
 
-    fn story_url<'a>(&self, shared: &'a Shared) -> Option<&'a str> {
-        shared.story_url.as_deref().filter(|_| !self.starts_here)
+    fn starts_at_first_stop(&self, shared: &Shared) -> bool {
+        shared.is_story && !self.starts_here
     }
 
-    /// Says where the link or the embed starts, and lets the author of a story change that.
+    /// Lets the author of a story choose where the link or the embed starts, and whether it has the speaker notes.
     fn start(&self, ctx: &Context<Self>) -> Html {
         html! {
-            if ctx.props().story_url.is_some() {
-                <label class="row">
-                    <input type="checkbox" checked={self.starts_here} onchange={ctx.link().callback(|_| Message::ToggleStep)} />
-                    <span>{ tr!("Start at this step") }</span>
-                </label>
-            }
+            <>
+                if ctx.props().is_story {
+                    <label class="row">
+                        <input type="checkbox" checked={self.starts_here} onchange={ctx.link().callback(|_| Message::ToggleStep)} />
+                        <span>{ tr!("Start at this step") }</span>
+                    </label>
+                }
+                if ctx.props().url_with_notes.is_some() {
+                    <label class="row">
+                        <input type="checkbox" checked={self.has_notes} onchange={ctx.link().callback(|_| Message::ToggleNotes)} />
+                        <span>{ tr!("Include the speaker notes") }</span>
+                    </label>
+                }
+            </>
         }
     }
 
     fn link(&self, ctx: &Context<Self>, url: &str) -> Html {
-        let (shared, is_story) = (ctx.props(), self.story_url(ctx.props()).is_some());
+        let (shared, is_story) = (ctx.props(), self.starts_at_first_stop(ctx.props()));
         let Offer { about, branch, fingerprint, .. } = &shared.offer;
         let fingerprint = fingerprint.filter(|_| !is_story);
         let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();

@@ -30,15 +30,14 @@ impl Player {
     /// Copies the link at once if it is ready, because some browsers allow that only during a click.
     fn copy_link(&mut self) {
         let remote = self.remote.clone();
-        let copy = move |address: Option<&str>| match address {
-            Some(address) => remote.copy(&(location::page() + address), SAVE_INSTEAD),
+        let copy = move |address: Option<String>| match address {
+            Some(address) => remote.copy(&(location::page() + &address), SAVE_INSTEAD),
             None => remote.report(lookup(TOO_LONG)),
         };
         match (self.pause(), self.address.fresh_link()) {
             (false, Some(address)) => copy(Some(address)),
             _ => {
-                let then =
-                    move |it: &Addressed| copy(it.story.as_deref().or(it.address.as_deref().ok()));
+                let then = move |it: &Addressed| copy(it.link());
                 self.update_address(None, Some(Box::new(then)));
             }
         }

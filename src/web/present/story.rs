@@ -8,8 +8,7 @@ pub use crate::deprecated::web::story::*;
 /// A story without its speaker notes, comments and checks, so that its link fits into a QR code.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn for_audience(session: &Session) -> String {
-    let text = session.to_whole_scenario();
-    text.split_inclusive('\n').filter(|line| !line.starts_with("aside ")).collect()
+    quorarium_core::link::without_notes(&session.to_whole_scenario())
 }
 
 #[cfg(test)]
