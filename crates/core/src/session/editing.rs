@@ -1,9 +1,9 @@
 //! Reads typed lines and changes a scenario's text, without disturbing its author's words.
 
+pub(super) mod branches;
 #[doc(hidden)]
 pub mod picture_form;
 #[doc(hidden)]
 pub mod reader;
-pub(super) mod renaming;
 #[doc(hidden)]
 pub mod script;

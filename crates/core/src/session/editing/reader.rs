@@ -1,7 +1,7 @@
 //! What a lab does with text: it reads typed lines and changes its setup. A new lab does neither, so the page downloads this
 //! code later, together with the parser.
 
-use super::renaming::renamed;
+use super::branches::{renamed, without};
 use crate::catalog::find_protocol;
 use crate::protocol::deferred::Deferred;
 use crate::protocol::erased::AnyProtocol;
@@ -35,10 +35,12 @@ pub struct Reader {
     pub with_setup_line: fn(&Session, &str) -> Result<Session, String>,
     /// Renames a branch in a text, given its old name and its new one.
     pub renamed: fn(&Written, &str, &str) -> Option<Written>,
+    /// Removes the lines of these branches from a text.
+    pub without: fn(&Written, &[String]) -> Option<Written>,
 }
 
 const FUNCTIONS: Reader =
-    Reader { facts: |context| context, read_line, open, with_setup_line, renamed };
+    Reader { facts: |context| context, read_line, open, with_setup_line, renamed, without };
 
 pub static READER: Deferred<Reader> = Deferred::new(FUNCTIONS);
 

@@ -63,6 +63,11 @@ impl Written {
         }
     }
 
+    /// True if the text opens the branch with this name.
+    pub fn has_branch(&self, name: &str) -> bool {
+        self.branches.iter().any(|(known, ..)| known == name)
+    }
+
     /// True if nothing was added to the history.
     pub(in crate::session) fn is_all(&self, history: &History) -> bool {
         self.branches == Written::new(history, "").branches

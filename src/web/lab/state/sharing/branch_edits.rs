@@ -1,6 +1,7 @@
 //! Renames, deletes, restores and compares branches.
 
 use super::BrowserEffect;
+use super::opening::Origin;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::run::LabRun;
 use quorarium_core::scenario::diagnostic::Diagnostic;
@@ -16,6 +17,8 @@ pub const UNDO_MS: u32 = 8_000;
 pub struct BranchEdits {
     /// The branch that was deleted last, while that can be undone.
     pub deleted: Option<String>,
+    /// The run's text before that deletion, if the deletion has changed it.
+    origin_with_deleted: Option<Origin>,
     /// The index of the branch that is being renamed.
     pub renaming: Option<usize>,
     compared: Option<Compared>,
@@ -88,19 +91,43 @@ impl LabState {
 
     pub(super) fn delete(&mut self, branch: usize) -> BrowserEffect {
         let name = branch_name(&self.run, Some(branch));
+        let mut gone = Vec::from_iter(self.run.session().branches().into_iter().map(|it| it.name));
         let deleted = self.run.session_mut().delete_branch(&name);
-        let is_done = deleted.is_ok();
-        self.branches_changed(deleted);
-        if is_done {
-            self.sharing.branches.deleted = Some(name);
-            return BrowserEffect::Forget;
+        if deleted.is_err() {
+            self.branches_changed(deleted);
+            return BrowserEffect::Nothing;
         }
-        BrowserEffect::Nothing
+
+        // The branch's descendants are gone too.
+        let left = self.run.session().history().branches();
+        gone.retain(|name| left.iter().all(|it| it.name != *name));
+        self.follow_deletion(&gone);
+
+        self.branches_changed(Ok(()));
+        self.sharing.branches.deleted = Some(name);
+        BrowserEffect::Forget
+    }
+
+    /// Removes the lines of deleted branches from the run's text, so that its comments and checks stay.
+    fn follow_deletion(&mut self, gone: &[String]) {
+        self.sharing.branches.origin_with_deleted = None;
+        if let Some(origin) = &self.sharing.origin
+            && gone.iter().any(|name| origin.written.has_branch(name))
+            && let Some(written) = READER.get().and_then(|it| (it.without)(&origin.written, gone))
+        {
+            let shortened = Origin { name: origin.name.clone(), source: None, written };
+            self.sharing.branches.origin_with_deleted = self.sharing.origin.replace(shortened);
+        }
     }
 
     pub(super) fn undo_delete(&mut self) {
         self.sharing.branches.deleted = None;
         let undone = self.run.session_mut().undo_delete();
+        if undone.is_ok()
+            && let Some(origin) = self.sharing.branches.origin_with_deleted.take()
+        {
+            self.sharing.origin = Some(origin);
+        }
         self.branches_changed(undone);
     }
 

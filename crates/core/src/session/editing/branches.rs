@@ -1,4 +1,4 @@
-//! Renames a branch in a scenario's text, and leaves the author's other words as they are.
+//! Renames or deletes a branch in a scenario's text, and leaves the author's other words as they are.
 
 use crate::scenario::statement::Statement;
 use crate::scenario::token;
@@ -44,6 +44,33 @@ pub(in crate::session) fn renamed(written: &Written, old: &str, new: &str) -> Op
     let text = lines.concat() + &written.section;
     let renamed = open_scenario(&text).ok()?.session.written_as(&text);
     (renamed.branches == expected).then_some(renamed)
+}
+
+/// The text without the lines of these branches. Returns `None` if the rest would describe another run.
+pub(in crate::session) fn without(written: &Written, deleted: &[String]) -> Option<Written> {
+    let mut expected = written.branches.clone();
+    expected.retain(|(name, ..)| !deleted.contains(name));
+
+    let text = normalize(&written.text);
+    let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
+    let mut previous = None;
+    let mut remove = |number: u32, _: &Statement, session: &Session| {
+        let history = session.history();
+        let index = number as usize - 1;
+        if !deleted.contains(&history.branches()[history.current()].name) {
+            previous = None;
+            return;
+        }
+
+        // A comment between two of the branch's lines goes with them.
+        lines[previous.unwrap_or(index)..=index].fill("");
+        previous = Some(index);
+    };
+    open_observed(&format!("{text}{}", written.section), None, &mut remove).ok()?;
+
+    let text = lines.concat() + &written.section;
+    let shortened = open_scenario(&text).ok()?.session.written_as(&text);
+    (shortened.branches == expected).then_some(shortened)
 }
 
 /// Replaces the second word of a `branch` or `switch` line.
