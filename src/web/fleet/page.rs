@@ -266,7 +266,8 @@ impl Playable for FleetPage {
     }
 
     fn script(&self) -> Option<String> {
-        self.moment().filter(|_| !self.is_in_lesson).map(|it| self.text_until(it.session, it.at))
+        let moment = self.moment().filter(|_| !self.is_in_lesson)?;
+        Some(self.with_branches(&self.text_until(moment.session, moment.at)))
     }
 
     fn stills(&self) -> Option<Stills> {

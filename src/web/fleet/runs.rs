@@ -20,7 +20,7 @@ use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::unquoted;
 use quorarium_core::session::Session;
-use quorarium_core::session::fleet::{FleetSession, open_range};
+use quorarium_core::session::fleet::{FleetSession, branch_file, open_range};
 use std::cell::Cell;
 
 /// Why a run is being simulated without being drawn.
@@ -111,6 +111,27 @@ impl FleetPage {
         }
     }
 
+    /// The file for the text of the current branch, with the other branches.
+    pub(super) fn with_branches(&self, text: &str) -> String {
+        let listed = self.branches.iter().enumerate().map(|(index, Branch { name, saved })| {
+            (name.clone(), (index != self.branch).then(|| saved.text.clone()))
+        });
+        branch_file::write(text, &Vec::from_iter(listed))
+    }
+
+    /// Takes the branches that a file lists, and returns the text of its current one.
+    fn take_branches(&mut self, file: &str) -> String {
+        let (text, listed) = branch_file::read(file);
+        if let Some(current) = listed.iter().position(|(_, text)| text.is_none()) {
+            let branch = |(name, text): branch_file::Listed| Branch {
+                name,
+                saved: Wanted { text: text.unwrap_or_default(), ..Wanted::default() },
+            };
+            (self.branches, self.branch) = (listed.into_iter().map(branch).collect(), current);
+        }
+        text
+    }
+
     /// Spends one frame on the run that is loading.
     pub(super) fn continue_loading(&mut self, mut session: FleetSession, mut purpose: Purpose) {
         if let Err(error) = self.clock.work(&mut session, UNDRAWN_MS) {
@@ -162,7 +183,7 @@ impl FleetPage {
                 self.branch = index;
                 self.show_at(session, self.branches[index].saved.clone());
             }
-            Purpose::Show(wanted) => {
+            Purpose::Show(mut wanted) => {
                 if wanted.fingerprint.is_some_and(|it| it != session.fingerprint()) {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
                     self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
@@ -173,6 +194,7 @@ impl FleetPage {
                 let left = LEFT.take().filter(|it| it.fingerprint == session.fingerprint());
                 (self.branches, self.branch) =
                     left.map_or((vec![main], 0), |it| (it.branches, it.current));
+                wanted.text = self.take_branches(&wanted.text);
                 self.show_at(session, wanted);
                 replaced.into_iter().for_each(|replaced| self.handle.keep(replaced.snapshot()));
             }

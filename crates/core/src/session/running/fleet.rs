@@ -4,6 +4,7 @@
 //! Statements run a few events at a time, so that the page can keep drawing. There are no checkpoints: the past is drawn
 //! from the fleet's history, and acting in the past replays the scenario up to that instant.
 
+pub mod branch_file;
 pub(crate) mod clients;
 mod facts;
 mod lab;
