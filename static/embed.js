@@ -22,6 +22,31 @@
     return tags.map(tag => tag.dataset.stills ?? new URL(tag.src).searchParams.get('stills')).find(value => value !== null) ?? null;
   };
 
+  // `base` is not an option, because it would let whoever writes a block put any site into the page.
+  const OPTIONS = ['step', 'stop', 'view', 'theme', 'controls', 'faults', 'panels', 'layout', 'loading', 'height', 'label', 'lang'];
+
+  /**
+   * The options that a text sets with lines such as `#| controls: step`.
+   * @param {string} text
+   * @returns {Map<string, string>}
+   */
+  const optionsIn = text => {
+    const lines = [...text.matchAll(/^[ \t]*#\|([^:=\n]*)[:=](.*)$/gm)];
+    const pairs = lines.map(([, name, value]) => [name.trim(), value.trim().replace(/^"|"$/g, '')]);
+    return new Map(pairs.filter(([name]) => OPTIONS.includes(name)));
+  };
+
+  /** @type {WeakMap<Element, Map<string, string>>} The options in each element's own text. */
+  const writtenOptions = new WeakMap();
+
+  /**
+   * The value of an attribute, or else of the same option in the element's text.
+   * @param {Element} stage
+   * @param {string} name
+   * @returns {string | null}
+   */
+  const option = (stage, name) => stage.getAttribute(name) ?? writtenOptions.get(stage)?.get(name) ?? null;
+
   // The attributes that change a still, and the width below which a figure is laid out for a phone.
   const DRAWN = ['step', 'stop', 'view', 'controls', 'panels', 'lang'];
   const NARROW = 480;
@@ -34,7 +59,7 @@
    */
   const stillName = (stage, text) => {
     const lines = text.split('\n').map(line => line.split(/[ \t\r]/).filter(Boolean).join(' ')).filter(Boolean);
-    const bytes = new TextEncoder().encode([...lines, ...DRAWN.map(name => stage.getAttribute(name) ?? '')].join('\n'));
+    const bytes = new TextEncoder().encode([...lines, ...DRAWN.map(name => option(stage, name) ?? '')].join('\n'));
     const hash = bytes.reduce((hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n), 0xcbf29ce484222325n);
     return `${hash.toString(16).padStart(16, '0')}.still`;
   };
@@ -221,6 +246,7 @@
       const home = this.#home = document.createElement('a');
       home.href = this.base ?? HOME;
       this.#text = this.#written();
+      writtenOptions.set(this, optionsIn(this.#text ?? ''));
       let wrong;
       if (!/^(https?|file):/.test(home)) wrong = 'cannot determine the URL of Quorarium: add base="https://…/"';
       else if (this.#text === '') wrong = 'has an empty scenario: start it with a line such as "cluster raft 3"';
@@ -337,7 +363,8 @@
       for (const key in said) {
         if (said[key] !== null) what += `${what.includes('?') ? '&' : '?'}${key}=${encodeURIComponent(said[key])}`;
       }
-      this.#frame.src = `${this.#home}${this.lang && `?lang=${this.lang}`}#/embed/${what}`;
+      const lang = option(this, 'lang');
+      this.#frame.src = `${this.#home}${lang ? `?lang=${encodeURIComponent(lang)}` : ''}#/embed/${what}`;
       this.#timer = setTimeout(() => {
         const message = `The embed at ${this.#home} did not respond within ${PATIENCE} s.`;
         const says = document.createElement('p');
@@ -429,7 +456,7 @@
       if (cues === 1 && !this.#isReady) return this.state().then(() => this.#leadDeck({ cue, cues }), () => {});
       if (this.#opening?.cues !== cues) {
         // A story with one stop would never move, so a deck starts it before that stop.
-        const isPlayed = cues === 1 && this.#step > 0 && !this.hasAttribute('step') && this.closest('.reveal');
+        const isPlayed = cues === 1 && this.#step > 0 && option(this, 'step') === null && this.closest('.reveal');
         if (isPlayed) this.#goTo(--cue);
         this.#opening = { cue, cues };
         const watch = new MutationObserver(() => this.#followDeck());
@@ -483,7 +510,7 @@
       this.dispatchEvent(new CustomEvent(`quorarium:${detail.type}`, { bubbles: true, composed: true, detail }));
     }
 
-    get step() { return this.#step ?? this.getAttribute('step'); }
+    get step() { return this.#step ?? option(this, 'step'); }
     set step(value) { this.setAttribute('step', value); }
     next() { return this.#call('step'); }
     back() { return this.#call('back'); }
@@ -498,7 +525,7 @@
 
   for (const name of PLAIN) {
     Object.defineProperty(Stage.prototype, name, {
-      get() { return this.getAttribute(name); },
+      get() { return option(this, name); },
       set(value) { value == null ? this.removeAttribute(name) : this.setAttribute(name, value); },
     });
   }
@@ -507,9 +534,6 @@
   // What Markdown renderers, MkDocs, Sphinx and reveal.js make of a fenced block in the language `quorarium`.
   const BLOCKS = '.language-quorarium, .highlight-quorarium, .quorarium.highlight-text, pre.quorarium, pre > code.quorarium';
 
-  // `base` is not an option, because it would let whoever writes a block put any site into the page.
-  const OPTIONS = ['step', 'stop', 'view', 'theme', 'controls', 'faults', 'panels', 'layout', 'loading', 'height', 'label', 'lang'];
-
   /**
    * Gives a block's figure the attributes that its lines such as `#| controls: step` ask for.
    * @param {Element} stage
@@ -517,10 +541,7 @@
    * @param {boolean} isOnSlide
    */
   const setOptions = (stage, text, isOnSlide) => {
-    const values = new Map(isOnSlide ? [['layout', 'slide'], ['height', '660']] : []);
-    for (const [, name, value] of text.matchAll(/^[ \t]*#\|([^:=\n]*)[:=](.*)$/gm)) {
-      values.set(name.trim(), value.trim().replace(/^"|"$/g, ''));
-    }
+    const values = new Map([...isOnSlide ? [['layout', 'slide'], ['height', '660']] : [], ...optionsIn(text)]);
     for (const name of OPTIONS) values.has(name) ? stage.setAttribute(name, values.get(name)) : stage.removeAttribute(name);
   };
 

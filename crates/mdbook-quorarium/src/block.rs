@@ -1,6 +1,7 @@
 //! Parses a fenced block such as `quorarium scenario=raft/figure-8 step=50`, which may have a scenario as its body.
 
 use crate::settings::Settings;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query, figure};
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::scenario::parse::parse_statement;
@@ -18,6 +19,8 @@ pub struct Block {
     pub subject: Subject,
     /// The step that it shows, or `None` for the last one.
     pub step: Option<u64>,
+    /// The stop of its story that it shows, unless it has a step.
+    pub stop: Option<RestingStop>,
     /// The simulated time that it shows, for content that is not counted in steps.
     pub time: Option<Micros>,
     /// The first step of its sequence diagram.
@@ -51,11 +54,16 @@ pub fn is_ours(info: &str) -> bool {
 impl Block {
     /// Parses a fence's info string and body. The error is a sentence without a file position.
     pub fn read(info: &str, body: &str, defaults: &Settings) -> Result<Block, String> {
-        let (mut scenario, mut lesson) = (None, None);
+        let (mut scenario, mut lesson, mut stop) = (None, None, None);
         let (mut step, mut time, mut from, mut label) = (None, None, None, None);
         let mut settings = defaults.clone();
         let mut seen: Vec<String> = Vec::new();
-        for (name, value) in options(info)? {
+
+        let mut all = options(info)?;
+        for (_, option) in figure::options(body) {
+            all.push(option.map(|(name, value)| (name.to_string(), value.to_string()))?);
+        }
+        for (name, value) in all {
             if seen.contains(&name) {
                 return Err(format!("the option {name} is given twice"));
             }
@@ -63,18 +71,21 @@ impl Block {
                 "scenario" => scenario = Some(value),
                 "lesson" => lesson = Some(value),
                 "step" => step = Some(number("step", &value)?),
+                "stop" => stop = Some(RestingStop::parse(&value).ok_or(RestingStop::INVALID)?),
                 "time" => time = Some(duration(&value)?),
                 "from" => from = Some(number("from", &value)?),
                 "label" => label = Some(value),
                 _ if settings.take(&name, &value)? => {}
                 _ => {
-                    let own = ["scenario", "lesson", "step", "time", "from", "label"];
+                    let own = ["scenario", "lesson", "step", "stop", "time", "from", "label"];
                     return Err(unknown("option", &name, &[&own[..], &Settings::names()].concat()));
                 }
             }
             seen.push(name);
         }
-        let body = Some(body).filter(|body| !body.trim().is_empty());
+
+        let is_content = |line: &str| !line.is_empty() && !line.starts_with(figure::OPTION);
+        let body = Some(body).filter(|body| body.lines().map(str::trim).any(is_content));
         let subject = match (scenario, lesson, body) {
             (Some(name), None, None) => named(&name)?,
             (None, Some(name), None) => Subject::Lesson(name),
@@ -99,7 +110,7 @@ impl Block {
                 "step and time both set the starting point: give only one of them".to_string()
             );
         }
-        Ok(Block { subject, step, time, from, label, settings, given: seen })
+        Ok(Block { subject, step, stop, time, from, label, settings, given: seen })
     }
 
     /// True if the block sets this option itself, instead of inheriting it from `book.toml`.

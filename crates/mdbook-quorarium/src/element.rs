@@ -8,6 +8,7 @@ use crate::block::Block;
 use crate::moment::{Moment, Twin};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use quorarium_core::language::ENGLISH;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, to_base64url};
 use quorarium_core::text::escaped;
 use std::fmt::Write;
@@ -16,7 +17,12 @@ use std::fmt::Write;
 pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
     let (name, subject) = &moment.attribute;
     let mut attributes = format!(" {name}=\"{}\"", on_one_line(subject));
-    let step = moment.step.map(|step| ("step", step.to_string()));
+    // Several stops can share a step, and a stop can be on another branch, so the element gets the stop itself.
+    let step = match block.stop.filter(|_| block.step.is_none() && moment.kind == Kind::Lab) {
+        Some(RestingStop::Last) => Some(("stop", "last".to_string())),
+        Some(RestingStop::Numbered(number)) => Some(("stop", number.to_string())),
+        None => moment.step.map(|step| ("step", step.to_string())),
+    };
     let label = ("label", block.label.clone().unwrap_or_else(|| moment.title.clone()));
     let has_view = matches!(block.view(moment.kind), Ok(Some(_)));
     let settings = block

@@ -8,6 +8,7 @@ use quorarium_core::catalog;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::figure_stills;
 use quorarium_core::lesson::course;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{
     Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
 };
@@ -15,7 +16,10 @@ use quorarium_core::presets;
 use quorarium_core::render::space_time::Arrangement;
 use quorarium_core::render::{mermaid, still};
 use quorarium_core::scenario::word::unknown;
+use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::story_order::StoryStop;
 use quorarium_core::session::{Session, runner};
+use quorarium_core::wording::plural;
 
 /// The compression level of a scenario in a link, from 0 to 10.
 const EFFORT: u8 = 10;
@@ -90,8 +94,10 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     let outcome = played.outcome("scenario");
     let mut session = played.session.filter(|_| outcome.code == 0).ok_or(outcome.complaint)?;
 
+    let stop = block.stop.filter(|_| block.step.is_none());
+    let is_at_stop = stop.map_or(Ok(false), |stop| go_to_stop(&mut session, stop))?;
     let last = session.last_step();
-    let step = block.step.unwrap_or(last);
+    let step = block.step.unwrap_or(if is_at_stop { session.position() } else { last });
     if step > last {
         return Err(format!("there is no step {step}: the run ends at step {last}"));
     }
@@ -110,6 +116,7 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     };
     let link = Link {
         source: Some(source),
+        branch: is_at_stop.then(|| Bookmark::of(&session).branch),
         step: Some(step),
         view: block.view(Kind::Lab)?.and_then(View::parse).filter(|it| *it != View::Stage),
         fingerprint: Some(session.fingerprint()),
@@ -130,7 +137,7 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
         block.settings.attribute("panels").is_none_or(|panels| panels.contains("caption"));
     let view = link.view.unwrap_or(View::Stage);
     let stand_in = match block.settings.waits_for_click {
-        true => figure_stills::Still::of_lab(session, None, view, has_caption),
+        true => figure_stills::Still::of_lab(session, stop, view, has_caption),
         false => None,
     };
     Ok(Moment {
@@ -143,6 +150,26 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
         twin,
         warning,
     })
+}
+
+/// Goes to a stop of the story. Returns false if the run has no stops, so that it ends where its `last` one would be.
+fn go_to_stop(session: &mut Session, wanted: RestingStop) -> Result<bool, String> {
+    let story = session.story(&Bookmark::of(session).branch);
+    let place = match (wanted, story.last()) {
+        (RestingStop::Last, None) => return Ok(false),
+        (RestingStop::Last, Some(last)) => {
+            let step = last.stop.answer.as_ref().map_or(last.stop.step, |answer| answer.step);
+            Bookmark { step, ..last.place() }
+        }
+        (RestingStop::Numbered(number), _) => {
+            story.get(number - 1).map(StoryStop::place).ok_or_else(|| {
+                format!("there is no stop {number}: the story has {}", plural(story.len(), "stop"))
+            })?
+        }
+    };
+
+    session.perform(&place.statement()).map_err(|error| error.message)?;
+    Ok(true)
 }
 
 /// Checks that a query fits in a URL.

@@ -35,11 +35,13 @@ pub enum Still {
 }
 
 /// The attributes that are passed to the element, each with its allowed values.
-const ATTRIBUTES: [(&str, Values); 7] = [
+const ATTRIBUTES: [(&str, Values); 9] = [
     ("theme", Values::Word(&["auto", "light", "dark"])),
     ("controls", Values::Word(&["full", "step", "none"])),
     ("faults", Values::Word(&["on", "off"])),
-    ("panels", Values::List(&["logs", "caption", "timeline"])),
+    ("panels", Values::List(&["logs", "caption", "timeline", "console"])),
+    ("layout", Values::Word(&["page", "slide"])),
+    ("loading", Values::Word(&["lazy", "eager"])),
     ("view", Values::View),
     ("height", Values::Pixels),
     ("lang", Values::Language),

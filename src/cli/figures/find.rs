@@ -40,10 +40,8 @@ impl Figure {
 
     /// The value of an option such as `stop`, as the page reads it.
     pub fn option(&self, name: &str) -> Option<String> {
-        match &self.tag {
-            Some(tag) => attribute(tag, name),
-            None => super::options::value(&self.text, name).map(str::to_string),
-        }
+        let written = || super::options::value(&self.text, name).map(str::to_string);
+        self.tag.as_ref().and_then(|tag| attribute(tag, name)).or_else(written)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Checks the lines of a block that set the options of its embed, such as `#| controls: step`.
 
-use quorarium_core::link::figure::{OPTION, RestingStop};
+use quorarium_core::link::figure::{RestingStop, Setting, options};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::word::unknown;
 
@@ -12,37 +12,30 @@ const NAMES: [&str; 12] = [
 
 /// The page ignores a wrong option, so each is only a warning. The text begins on line `first` of its page.
 pub fn warnings(text: &str, first: u32) -> Vec<Diagnostic> {
-    let warning = |(number, line): (u32, &str)| {
-        Some(Diagnostic::of_line(number, problem(line.trim().strip_prefix(OPTION)?)?))
+    let warning = |(index, option): (usize, Setting)| {
+        Some(Diagnostic::of_line(first + index as u32, problem(option)?))
     };
-    (first..).zip(text.lines()).filter_map(warning).collect()
+    options(text).filter_map(warning).collect()
 }
 
 /// The number that a `stop` option has, after the index of its line.
 pub fn resting_stop(text: &str) -> Option<(usize, usize)> {
-    text.lines().enumerate().find_map(|(index, line)| {
-        match name_and_value(line.trim().strip_prefix(OPTION)?)? {
-            ("stop", value) => Some((index, value.parse().ok()?)),
-            _ => None,
-        }
+    options(text).find_map(|(index, option)| match option {
+        Ok(("stop", value)) => Some((index, value.parse().ok()?)),
+        _ => None,
     })
 }
 
 /// The value of an option. As on the page, the last line that sets it counts.
 pub fn value<'t>(text: &'t str, name: &str) -> Option<&'t str> {
-    let mut options =
-        text.lines().filter_map(|line| name_and_value(line.trim().strip_prefix(OPTION)?));
-    options.rfind(|(known, _)| *known == name).map(|(_, value)| value)
+    let all = options(text).filter_map(|(_, option)| option.ok());
+    all.filter(|(known, _)| *known == name).last().map(|(_, value)| value)
 }
 
-fn name_and_value(option: &str) -> Option<(&str, &str)> {
-    let (name, value) = option.split_once([':', '='])?;
-    Some((name.trim(), value.trim().trim_matches('"')))
-}
-
-fn problem(option: &str) -> Option<String> {
-    let Some((name, value)) = name_and_value(option) else {
-        return Some("expected an option, such as `#| controls: step`".to_string());
+fn problem(option: Setting) -> Option<String> {
+    let (name, value) = match option {
+        Ok(pair) => pair,
+        Err(why) => return Some(why.to_string()),
     };
     let choices: &[&str] = match name {
         _ if !NAMES.contains(&name) => return Some(unknown("option", name, &NAMES)),
@@ -50,7 +43,7 @@ fn problem(option: &str) -> Option<String> {
             return Some(format!("{name} must be a whole number"));
         }
         "stop" if RestingStop::parse(value).is_none() => {
-            return Some("stop must be `last` or the number of a stop, counted from 1".to_string());
+            return Some(RestingStop::INVALID.to_string());
         }
         "theme" => &["auto", "light", "dark"],
         "controls" => &["full", "step", "none"],

@@ -15,9 +15,20 @@ pub const TOO_LONG: &str = "this scenario is too long for a figure: save it next
 /// The start of a line that sets an option of the embed. To a scenario, such a line is a comment.
 pub const OPTION: &str = "#|";
 
+/// An option's name and its value, or the error about a line that has no such pair.
+pub type Setting<'t> = Result<(&'t str, &'t str), &'static str>;
+
+/// The lines of a text that set an option, each with its index.
+pub fn options(text: &str) -> impl Iterator<Item = (usize, Setting<'_>)> {
+    text.lines().enumerate().filter_map(|(index, line)| {
+        let pair = line.trim().strip_prefix(OPTION)?.split_once([':', '=']);
+        let pair = pair.map(|(name, value)| (name.trim(), value.trim().trim_matches('"')));
+        Some((index, pair.ok_or("expected an option, such as `#| controls: step`")))
+    })
+}
+
 /// The stop at which a story rests until its reader does something. It is the parameter `stop` of an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RestingStop {
     Last,
     /// The stop with this number, counted from 1.
@@ -26,6 +37,9 @@ pub enum RestingStop {
 
 impl RestingStop {
     pub const PARAMETER: &str = "stop";
+
+    /// The error for an option that [`RestingStop::parse`] rejects.
+    pub const INVALID: &str = "stop must be `last` or the number of a stop, counted from 1";
 
     /// Reads `last` or a stop's number.
     pub fn parse(text: &str) -> Option<RestingStop> {
