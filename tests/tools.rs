@@ -3,6 +3,7 @@
 mod ask;
 mod class_lists;
 mod cli;
+mod defaults;
 mod deprecated;
 mod embed_folder;
 mod figure_stills;

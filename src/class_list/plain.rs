@@ -58,7 +58,10 @@ fn check_columns(listed: &[Listed]) -> Result<(), String> {
 /// Rejects a line that looks like a header or a title.
 fn check_headings(listed: &[Listed]) -> Result<(), String> {
     let is_heading = |text: &str| Heading::of(text).is_some();
-    let is_title = |text: &str| text.split(' ').any(|word| TITLE_WORDS.contains(&&*key(word)));
+    let is_title = |text: &str| {
+        text.split(',').any(is_heading)
+            || text.split(' ').any(|word| TITLE_WORDS.contains(&&*key(word)))
+    };
 
     let first = listed.first().filter(|line| is_title(&line.written));
     match first.or_else(|| listed.iter().find(|line| is_heading(&line.written))) {

@@ -13,8 +13,9 @@ pub fn named(label: &str) -> Result<&'static Encoding, &'static str> {
 /// Decodes UTF-8, UTF-16 with a byte order mark, or the encoding that the user has stated.
 pub fn decode(bytes: &[u8], stated: Option<&'static Encoding>) -> Result<String, NotText> {
     // One command can read files of both kinds, such as a lesson in a code page and the solutions that the page has saved.
-    let applies =
-        |stated: &&Encoding| !stated.is_ascii_compatible() || str::from_utf8(bytes).is_err();
+    let applies = |stated: &&'static Encoding| {
+        !stated.is_ascii_compatible() || str::from_utf8(bytes).is_err()
+    };
 
     let (decoded, _, is_malformed) = stated.filter(applies).unwrap_or(UTF_8).decode(bytes);
     text::accept(bytes, &decoded, is_malformed)

@@ -12,7 +12,6 @@ use quorarium_core::protocol::profile::Workload;
 use quorarium_core::protocol::theory::Theory;
 use quorarium_core::protocol::value::grouped;
 use quorarium_core::protocols::theory;
-use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::session::{Session, swarm_export};
 use quorarium_core::sim::explore::{Bounds, End, Job, Limits, Question, Search, Threads, Watch};
 use quorarium_core::sim::swarm::Failure as SearchFailure;
@@ -216,11 +215,7 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
             let violation = explorer.session.violation(&actions).map_err(Failure::invalid)?;
             (format!("`{}` was violated", violation.line), violation.scenario)
         }
-        end => {
-            let code = nothing_found(&end, coarse, tried);
-            qualify(&warnings);
-            return Ok(code);
-        }
+        end => return Ok(nothing_found(&end, coarse, tried)),
     };
     let shorter = match tried + 1 == steps {
         true => format!("there is no shorter {coarse}counterexample"),
@@ -231,7 +226,6 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
         plural(steps, &format!("{coarse}step"))
     ));
     blame.into_iter().for_each(say);
-    qualify(&warnings);
     arguments.deliver(&scenario)?;
     Ok(1)
 }
@@ -244,13 +238,6 @@ fn omissions(world: &World) -> String {
             format!("{moves}; to check linearizability, use --ask 'not holds(\"Linearizability\")'")
         }
         _ => moves,
-    }
-}
-
-/// Repeats the warnings next to the verdict, because a line that checks nothing makes the verdict misleading.
-fn qualify(warnings: &[Diagnostic]) {
-    for Diagnostic { line, message, .. } in warnings {
-        say(format!("but this verdict may not mean what you intend. Line {line}: {message}"));
     }
 }
 

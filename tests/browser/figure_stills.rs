@@ -122,3 +122,16 @@ fn a_still_of_version_1_keeps_opening_and_a_damaged_one_is_ignored() {
         Ok(())
     });
 }
+
+#[test]
+fn the_element_applies_the_option_lines_of_its_text_to_the_still_and_the_figure() {
+    let story = "#| stop: last\n#| controls: none\ncluster raft 3\nnote One.\nstep 5\nnote Two.";
+    let element =
+        format!("<quorarium-stage controls=full><pre>\n{story}\n</pre></quorarium-stage>");
+    on_page("option-lines", [&element, &element], async |page| {
+        page.until("the still", &format!("{}?.ariaLabel === 'Two.'", inside(0, "svg"))).await?;
+        page.evaluate("document.querySelector('quorarium-stage').state()").await?;
+        let address = format!("{}?.src", inside(0, ".live iframe"));
+        page.until("the figure", &format!("{address}?.includes('stop=last&controls=full')")).await
+    });
+}

@@ -42,6 +42,7 @@ mod code_links;
 mod compare;
 mod continuing;
 mod course;
+mod defaults;
 mod deployment;
 mod dev_server;
 mod diagrams;

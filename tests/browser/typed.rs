@@ -6,15 +6,13 @@ use crate::harness::Browser;
 use quorarium::reference;
 
 #[test]
-fn a_file_opens_in_any_encoding() {
+fn a_file_opens_in_unicode_and_any_other_encoding_is_named() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        let text = |title: &str| format!("title {title}\r\ncluster Raft A, B, C\r\nwait 1 s\r\n");
-        // The first 256 characters of Unicode have the same numbers in Windows-1252.
-        let windows: Vec<u8> = text("Führung").chars().map(|it| it as u8).collect();
+        let text = |title: &str| format!("cluster Raft A, B, C\r\ntitle {title}\r\nwait 1 s\r\n");
         let wide = format!("\u{feff}{}", text("Elección"));
         let wide: Vec<u8> = wide.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for (title, bytes) in [("Führung", windows), ("Elección", wide)] {
+        for (title, bytes) in [("Führung", text("Führung").into_bytes()), ("Elección", wide)] {
             page.open("#/lab/raft").await?;
             page.open_file("encoded.scenario", bytes).await?;
             page.sees("#app", title).await?;
@@ -22,6 +20,12 @@ fn a_file_opens_in_any_encoding() {
             assert!(page.step().await? > 0, "{title}");
             assert!(page.find(By::Css(".notice")).await.is_err(), "{title}");
         }
+
+        // The first 256 characters of Unicode have the same numbers in Windows-1252.
+        let windows: Vec<u8> = text("Führung").chars().map(|it| it as u8).collect();
+        page.open("#/lab/raft").await?;
+        page.open_file("encoded.scenario", windows).await?;
+        page.sees("#app", "line 2 is not UTF-8").await?;
         page.assert_no_console_errors().await
     });
 }

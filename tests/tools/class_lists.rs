@@ -4,7 +4,9 @@ use crate::support::program::{Ended, file, quorarium};
 use serde_json::Value;
 
 fn practice(arguments: &[&str]) -> Ended {
-    quorarium(&[&["practice", "raft-append", "--count", "1", "--json"], arguments].concat())
+    quorarium(
+        &[&["practice", "raft-append", "--count", "1", "--seed=1", "--json"], arguments].concat(),
+    )
 }
 
 fn read(contents: impl AsRef<[u8]>, flags: &[&str]) -> Ended {
@@ -24,6 +26,17 @@ fn assert_reads(contents: impl AsRef<[u8]>, flags: &[&str], names: &str, warning
         sheets(&printed).map(|it| it["student"].as_str().unwrap().into()).collect();
     assert_eq!((code, &*found.join("|")), (Some(0), names), "{context}");
     assert!(complaint.contains(warning) && complaint.is_empty() == warning.is_empty(), "{context}");
+}
+
+/// Checks that nothing is printed, and that the error names this line and has these words.
+#[track_caller]
+fn assert_rejected(contents: &str, line: usize, words: &str) {
+    let (code, printed, error) = read(contents, &[]);
+    assert_eq!((code, &*printed), (Some(2), ""), "{contents}");
+    assert!(
+        error.contains(&format!("class.csv:{line}: ")) && error.contains(words),
+        "{contents}\n{error}"
+    );
 }
 
 const TWO: &str = "Ada Lovelace|José Müller";
@@ -81,7 +94,10 @@ fn the_header_shows_where_the_names_are() {
 fn the_commas_of_a_plain_list_belong_to_the_names() {
     for names in [
         INVERTED,
-        "Lovelace,Ada|Last,James|Müller,José",
+        "Lovelace, Ada|Last, James|Müller, J.",
+        "Li Wei (Leo)|J. R. \"Bob\" Dobbs|ปิ่น ใจดี|लक्ष्मी|阿依古丽·买买提|Mary-Kate O'Neil",
+        "s1001|ada_l|jose@example.org",
+        "Team 1|Team 2",
         "King, Martin Luther, Jr.|Naam, Ramez|Student, Test",
         "\"Ada Lovelace|Smith, John|Smith, John 2",
     ] {
@@ -90,25 +106,52 @@ fn the_commas_of_a_plain_list_belong_to_the_names() {
 }
 
 #[test]
-fn doubtful_lists_are_read_with_a_warning() {
+fn what_is_rightly_skipped_or_renamed_gets_a_warning() {
     for (text, names, warning) in [
-        ("Ada,1\nBob,2\n", "Ada,1|Bob,2", "choose the column with --name-column"),
-        ("Fall\nName\nAda\n", "Fall|Name|Ada", "class.csv:2: warning: \"Name\" may be a header"),
         ("Students\n\nID,Name\n1,Ada\n", "Ada", "class.csv:1: warning: this line is skipped"),
         ("```\nName,ID\nAda,1\n```\n", "Ada", "above the header"),
         ("Fall\nName,Group\nAda,Red\n", "Ada", "above the header"),
-        ("Name, Group\nAda, Red\n", "Name, Group|Ada, Red", "may be a header"),
-        ("Name,Student\nAda,Bob\n", "Ada", "several columns may hold the names"),
-        ("First name,ID\nAda,1\n", "Ada", "no column seems to hold whole names"),
-        ("Name,ID\nAda,1\n\n\n,2\n", "Ada", "class.csv:5: warning: this row is skipped"),
-        ("Name,ID\nLovelace, Ada,1\n", "Lovelace", "does not have the columns of the header"),
         ("Name,ID\nLi Wei,1\nLi Wei,2\n", "Li Wei|Li Wei (2)", "another student has the same name"),
-        ("O'Brien\nO’Brien\n", "O'Brien|O'Brien", "listed twice"),
         ("?ukasz\n", "?ukasz", "lost letters"),
-        ("JosÃ©\n", "JosÃ©", "lost letters"),
     ] {
         assert_reads(text, &[], names, warning);
     }
+}
+
+#[test]
+fn a_doubt_is_an_error_that_names_the_line_and_the_remedy() {
+    for (text, line, words) in [
+        (
+            "1001,Ada Lovelace,ada@example.org,87\n1002,Alan Turing,alan@example.org,54",
+            1,
+            "--name-column",
+        ),
+        ("Timestamp,What is your name?,Section\n1/4/2027 9:00:00,Ada,A", 1, "--name-column"),
+        ("Ada Lovelace\tpassed\nAlan Turing\tfailed", 1, "looks like a table"),
+        ("Name,Student\nAda,Bob", 1, "several columns may hold the names: choose the column"),
+        ("First name,ID\nAda,1", 1, "no column seems to hold whole names"),
+        ("Fall\nName\nAda", 2, "looks like a heading, and would get a sheet: start the line with"),
+        ("Name, Group\nAda, Red", 1, "looks like a heading"),
+        ("What is your name?\nAda", 1, "looks like a heading"),
+        ("Name,ID\nAda,1\n\n\n,2", 5, "has no name"),
+        ("Name,ID\nLovelace, Ada,1", 2, "does not have the columns of the header"),
+        ("ID,Name\n1,Ada\ntotal,Tom Tal", 3, "begins like a total"),
+        ("O'Brien\nO’Brien", 2, "listed twice"),
+        ("1. Li Wei\n2. Li Wei", 2, "listed twice"),
+    ] {
+        assert_rejected(text, line, words);
+    }
+}
+
+#[test]
+fn a_line_with_more_than_a_name_gets_no_sheet() {
+    let strays = "Ada,1|Ada;B|Ada Lovelace 87|Ada Lovelace, B|Ada Lovelace,B|Ada - failed|Ada (54%)|Ada <a@b.org>|\
+        - [ ] Ada|☑ Ada|Ada ✅|**Ada**|a) Ada|1.Ada|1、张伟|一、张伟|①张伟|共3人|总计：三人|CS 101|Tuesday:|JosÃ©";
+    for stray in strays.split('|') {
+        assert_rejected(&format!("Grace Hopper\n{stray}\nAlan Turing"), 2, "is not just a name");
+    }
+    assert_rejected("1.Ada\n2.Grace", 1, "is not just a name");
+    assert_rejected("姓名,学号\n张伟,1\n共1人,", 3, "is not just a name");
 }
 
 #[test]
@@ -119,7 +162,7 @@ fn a_role_does_not_make_a_student_the_header() {
         "1;Student;Ada;Lovelace\n2;Student;José;Müller\n",
         "Ada Lovelace,Learner\nJosé Müller,Learner\n",
     ] {
-        assert_reads(text, &[], TWO, "this table has no header");
+        assert_rejected(text, 1, "--name-column");
     }
     assert_reads("Ada Lovelace,Student\nJosé Müller,Student\n", &["--name-column", "1"], TWO, "");
     assert_reads("Student,Role\nAda Lovelace,Student\nJosé Müller,Student\n", &[], TWO, "");
@@ -138,20 +181,20 @@ fn markers_borders_and_totals_are_not_part_of_the_class() {
     ] {
         assert_reads(text, &[], TWO, "");
     }
-    assert_reads("1. Li Wei\n2. Li Wei\nA. Turing\n", &[], "Li Wei|2. Li Wei|A. Turing", "");
+    assert_reads("1. Li Wei\nA. Turing\n", &[], "Li Wei|A. Turing", "");
 
     assert_reads("Ada Lovelace\nJosé Müller\nTotal: 2\n", &[], TWO, "\"Total: 2\" is skipped");
     let canvas = "Student\n    Points Possible\nLovelace, Ada\nMüller, José\nStudent, Test\n";
     assert_reads(canvas, &[], INVERTED, "\"Points Possible\" is skipped");
     for title in ["Email", "CS 101", "Class list", "Tuesday:"] {
-        assert_reads(format!("{title}\nAda"), &[], &format!("{title}|Ada"), "may be a header");
+        assert_rejected(&format!("{title}\nAda"), 1, "start the line with");
     }
 }
 
 #[test]
 fn the_names_that_were_read_are_shown() {
     let names = file("class.txt", "Name\nLovelace, Ada\nMüller, José\n");
-    let (_, _, shown) = quorarium(&["practice", "raft-append", "--count", "1", "--names", &names]);
+    let (_, _, shown) = quorarium(&["practice", "raft-append", "--seed=1", "--names", &names]);
     assert_eq!(shown, "read 2 names: Lovelace, Ada; Müller, José\n");
 }
 
@@ -172,6 +215,7 @@ fn a_garbled_name_gets_no_sheet_until_the_encoding_is_stated() {
         (b"\xd4\xc8\xce;ID\n\xce\xeb\xfc\xe3\xe0;1\n", "cp1251", "Ольга"),
         (b"Ada\n\xa3ukasz \xafak\n", "windows-1250", "Ada|Łukasz Żak"),
         (b"\xd5\xc5\xc8\xfd\n", "gbk", "张三"),
+        (b"Jos\xe9 M\xfcller\nO\x92Brien\n", "windows-1252", "José Müller|O'Brien"),
     ] {
         let (code, printed, complaint) = read(bytes, &[]);
         assert!(
@@ -180,10 +224,6 @@ fn a_garbled_name_gets_no_sheet_until_the_encoding_is_stated() {
         );
         assert_reads(bytes, &["--encoding", encoding], names, "");
     }
-    let western = b"Jos\xe9 M\xfcller\nO\x92Brien\nS\xe6\xfe\xf3r\n";
-    assert_reads(western, &[], "José Müller|O'Brien|Sæþór", "this name reads \"José Müller\"");
-    assert_reads(western, &["--encoding", "latin1"], "José Müller|O'Brien|Sæþór", "");
-    assert_reads(b"Name,Fee\nAda,5 \x80\n", &[], "Ada", "");
 }
 
 #[test]
@@ -229,24 +269,8 @@ fn every_encoding_of_a_name_gets_the_sheet_of_its_usual_spelling() {
 }
 
 #[test]
-fn a_row_without_a_name_gets_a_warning_and_a_total_is_no_student() {
-    let unnamed = "Username,Name\nada,Ada Lovelace\nliwei,\njm,José Müller\nbo,\n";
-    for line in [3, 5] {
-        assert_reads(unnamed, &[], TWO, &format!(":{line}: warning: this row is skipped"));
+fn a_total_beside_the_names_is_no_student() {
+    for total in ["Total,2", "Average,"] {
+        assert_reads(format!("ID,Name\n1,Ada Lovelace\n2,José Müller\n{total}\n"), &[], TWO, "");
     }
-    assert_reads("ID,Name\n1,Ada Lovelace\n2,José Müller\nTotal,2\n", &[], TWO, "");
-    assert_reads(
-        "ID,Name\n1,Ada Lovelace\n2,José Müller\nTotal:,2 students\n",
-        &[],
-        TWO,
-        "like a total",
-    );
-}
-
-#[test]
-fn a_question_mark_means_lost_letters_only_in_a_name() {
-    let is_damaged =
-        |first: &str| read(format!("{first}\nAda Lovelace\n"), &[]).2.contains("lost letters");
-    assert!(!is_damaged("What is your name?"));
-    assert!(is_damaged("Maria Jos?"));
 }

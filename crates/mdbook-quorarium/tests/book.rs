@@ -221,6 +221,10 @@ fn what_is_wrong_fails_the_build_with_its_file_and_line() {
         ("step=3", "", "the block has nothing to show"),
         ("", "cluster raft 3\ncrsh A\n", "scenario:2:1: unknown statement \"crsh\""),
         ("", "cluster raft 3\nexpect A.role = leader\n", "scenario:2: expected"),
+        ("", "cluster raft 3\nnever A.log[0] = 1\n", "scenario:2: `A.log[0] = 1` has the same"),
+        ("", "cluster multi-raft stores=3 ranges=1\nrun 5s\nrequest x+=1\n", "is ambiguous"),
+        ("", "#| stop: 2\ncluster raft 3\nnote One.\n", "no stop 2: the story has 1 stop"),
+        ("", "#| controls: stpe\ncluster raft 3\n", "unknown controls value \"stpe\""),
         ("scenario=compare/lost-leder", "", "unknown comparison \"lost-leder\", did you mean"),
         ("scenario=speed/dsk", "", "unknown experiment \"dsk\", did you mean"),
         ("scenario=multi-raft/clam", "", "unknown Multi-Raft scenario \"clam\""),
@@ -337,4 +341,20 @@ fn a_book_that_asks_for_stills_has_one_in_each_figure() {
         [true, true, false, false]
     );
     assert_eq!(has_stills("without-stills", PAGE), [false; 4]);
+}
+
+#[test]
+fn option_lines_apply_and_speaker_notes_stay_out_of_the_book() {
+    let story = "cluster raft 3\nstep 4\nnote One.\naside A secret.\nstep 3\nnote Two.\nstep 9\n";
+    for (stop, step) in [("1", 4), ("last", 7)] {
+        let chapter = format!("```quorarium\n#| stop: {stop}\n#| controls: step\n{story}```\n");
+        let html = built("option-lines", PAGE, &chapter).unwrap();
+        let attributes = ["stop", "controls", "step"].map(|name| attribute(&html, name));
+        assert_eq!(attributes, [Some(stop), Some("step"), None]);
+        assert!(html.contains(&format!("Open step {step} in the lab")), "{stop}");
+
+        let packed = attribute(&html, "scenario").unwrap().strip_prefix("raft?").unwrap();
+        let text = Link::parse(packed).0.unpacked().unwrap();
+        assert!(text.contains("note Two.") && !text.contains("secret"), "{text}");
+    }
 }

@@ -246,6 +246,17 @@ mod tests {
     }
 
     #[test]
+    fn the_parameters_reopen_a_quiz_and_only_its_topics_and_count_are_its_subject() {
+        let (quiz, _) = open("topics=raft&count=6&students=3&seed=48151&each-group=on");
+        assert_eq!(Choices::open(&quiz.parameters(), 0).0.command(), quiz.command());
+
+        assert_eq!(open("topics=raft&count=6").0.subject(), quiz.subject());
+        for other in ["topics=raft&count=5", "topics=paxos&count=6"] {
+            assert_ne!(open(other).0.subject(), quiz.subject(), "{other}");
+        }
+    }
+
+    #[test]
     fn a_mistake_in_the_address_is_named_and_changes_nothing() {
         for (query, words) in [
             ("count=0", "from 1 to 50"),

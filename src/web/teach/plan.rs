@@ -95,7 +95,7 @@ mod tests {
                     assert_eq!(challenge.unwrap().title, title);
                 }
                 _ => {
-                    let (choices, problems) = Choices::open(&query, 1, false);
+                    let (choices, problems) = Choices::open(&query, 1);
                     assert_eq!((choices.topics.len(), problems), (4, Vec::new()));
                 }
             }

@@ -86,10 +86,21 @@ fn every_short_word_that_the_first_release_accepted_is_accepted_and_can_be_sent_
 }
 
 #[test]
-fn the_api_performs_an_ambiguous_command_and_warns() {
-    let mut session = api::open(ELECTED).unwrap().session;
-    assert_eq!(api::perform(&mut session, "request x+=1"), Ok(()));
-    assert_eq!(api::warnings(&session, "request x+=1").len(), 1);
-    let verdict = api::run(&format!("{ELECTED}request x:1")).unwrap();
-    assert_eq!((verdict.code, verdict.warnings[0].line), (0, 4));
+fn the_api_opens_a_misleading_line_but_gives_no_result_for_it() {
+    let opened = api::open(&format!("{ELECTED}request x+=1")).unwrap();
+    assert_eq!((opened.problems.len(), opened.warnings[0].line), (0, 4));
+    assert_eq!(api::run(&format!("{ELECTED}request x:1")).unwrap().code, 2);
+
+    let mut session = opened.session;
+    let step = session.position();
+    for line in ["request x+=1", "request Rx1", "never A.log[0] = 1"] {
+        assert!(api::perform(&mut session, line).unwrap_err().is_misleading(), "{line}");
+    }
+    assert!(api::check(&session, "A.log[0] = 1").unwrap_err().is_misleading());
+    assert_eq!(session.position(), step);
+
+    // The program may still write any key, as any client.
+    for line in ["request \"x+=1\"", "never A.state[later] = 5", "never c9.heard = 7"] {
+        assert_eq!(api::perform(&mut session, line), Ok(()), "{line}");
+    }
 }

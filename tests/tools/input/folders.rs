@@ -157,7 +157,7 @@ fn every_file_of_an_archive_gets_a_row_except_litter() {
 
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
-fn file_names_in_another_encoding_get_a_warning_or_are_decoded() {
+fn file_names_in_another_encoding_are_an_error_until_it_is_stated() {
     let solution = fs::read(format!("{CASES}/solutions/clean.scenario")).unwrap();
     // The zip library writes only UTF-8, so the name is replaced afterward with its bytes in code page 866.
     let mut archive = zip(&[("NAME.scenario", &solution), ("José.scenario", &solution)]);
@@ -165,8 +165,8 @@ fn file_names_in_another_encoding_get_a_warning_or_are_decoded() {
         archive[at..at + 4].copy_from_slice(b"\x88\xa2\xa0\xad");
     }
     let archive = file("windows.zip", archive);
-    let (code, _, warning) = quorarium(&["grade", &archive]);
-    assert!(code == Some(0) && warning.contains("--encoding"), "{warning}");
+    let (code, table, _) = quorarium(&["grade", &archive]);
+    assert!(code == Some(2) && table.contains("--encoding"), "{table}");
     let (_, table, warning) = quorarium(&["grade", &archive, "--encoding", "cp866"]);
     assert!(table.contains("/Иван.scenario") && table.contains("/José.scenario"), "{table}");
     assert_eq!(warning, "");

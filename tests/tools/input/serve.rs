@@ -55,6 +55,15 @@ fn a_folder_is_served_by_its_index_with_or_without_the_final_slash() {
 }
 
 #[test]
+fn a_file_with_a_space_or_an_accent_in_its_name_is_served() {
+    let page = folder("page-with-spaces");
+    written(&page, "index.html", "<head></head>");
+    written(&page, "week 1é.scenario", "a story");
+    let serving = Serving::start(Command::new(PROGRAM), &["serve"], &page.to_string_lossy());
+    assert_eq!(get(&serving, "week%201%C3%A9.scenario"), Some(b"a story".to_vec()));
+}
+
+#[test]
 fn the_single_file_is_assembled_from_its_template() {
     let page = folder("page-with-template");
     let (head, tail) = ("<script type=\"application/octet-stream\" id=\"files\">", "</script>");

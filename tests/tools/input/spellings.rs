@@ -1,10 +1,9 @@
-//! Every scenario of the repository, rewritten with random spellings and saved in a random encoding, has the same statements.
+//! Every scenario of the repository, rewritten with random spellings and line endings, has the same statements.
 
 use crate::support::files::files_below;
 use crate::support::sweep;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
-use quorarium::text::decode;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use std::fs;
@@ -118,28 +117,12 @@ impl Typist {
         typed + self.pick(&["", " ", "\u{200b}"])
     }
 
-    fn file(&mut self, lines: &[String]) -> Vec<u8> {
+    fn file(&mut self, lines: &[String]) -> String {
         let (before, after) =
             self.pick(&[("", ""), ("```scenario\n", "\n```"), ("\u{feff}~~~\n", "\n~~~\n")]);
-        let text = format!("{before}{}{after}", lines.join("\n"))
-            .replace('\n', self.pick(&["\n", "\r\n", "\r"]));
-        let utf16 = |bytes: fn(u16) -> [u8; 2]| {
-            format!("\u{feff}{text}").encode_utf16().flat_map(bytes).collect()
-        };
-        match self.0.random_range(0..4) {
-            0 => utf16(u16::to_le_bytes),
-            1 => utf16(u16::to_be_bytes),
-            2 => windows_1252(&text).unwrap_or_else(|| text.clone().into_bytes()),
-            _ => text.into_bytes(),
-        }
+        format!("{before}{}{after}", lines.join("\n"))
+            .replace('\n', self.pick(&["\n", "\r\n", "\r"]))
     }
-}
-
-/// The text in Windows-1252, without its invisible characters; none if it has a sign that the encoding lacks.
-fn windows_1252(text: &str) -> Option<Vec<u8>> {
-    let signs = [('„', 0x84), ('…', 0x85), ('“', 0x93), ('”', 0x94), ('–', 0x96), ('—', 0x97)];
-    let byte = |c: char| signs.iter().find(|it| it.0 == c).map(|it| it.1).or(u8::try_from(c).ok());
-    text.chars().filter(|c| !matches!(c, '\u{200b}' | '\u{feff}')).map(byte).collect()
 }
 
 /// The statements of a text. An experiment's line keeps its spacing, which means nothing.
@@ -162,7 +145,7 @@ fn a_respelled_scenario_has_the_same_statements() {
         let (scenario, expected) = (parse(&text).unwrap(), statements(&text));
         for _ in 0..sweep::scaled(1) {
             let lines: Vec<String> = scenario.statements().map(|(_, it)| typist.line(it)).collect();
-            let typed = decode(&typist.file(&lines)).unwrap();
+            let typed = typist.file(&lines);
             assert_eq!(statements(&typed), expected, "{typed}");
         }
     }

@@ -83,6 +83,7 @@ fn pasted_lines_become_the_rows_and_none_is_dropped_silently() {
     assert_eq!(grid.paste((0, Column::Entry(1)), "2 3"), None);
     grid.paste((0, Column::Name), "Who can win?\nS2: 1\nS3: 1\nrun 1s");
     assert_eq!(grid.unread, ["Who can win?", "run 1s"]);
+    assert_eq!(grid.unread_cause, None);
     assert_eq!(
         text(&mut grid),
         "cluster raft A S2 S3; given A log=[1]; given S2 log=[1]; given S3 log=[1]"
@@ -255,4 +256,11 @@ fn a_page_number_among_logs_with_colons_is_no_node() {
         assert_eq!(grid.unread, [stray]);
         assert_eq!(text(&mut grid), "cluster raft S1 S2; given S1 log=[1 1 2]; given S2 log=[1 1]");
     }
+}
+
+#[test]
+fn a_pasted_line_that_names_its_node_is_told_what_is_wrong_with_its_entries() {
+    let mut grid = grid("cluster raft 2");
+    grid.paste((0, Column::Name), "S1: e1(T1) e2(T1)\nS2: e1(T1)");
+    assert!(grid.unread_cause.unwrap().contains("cannot read the entry e1(T1)"));
 }

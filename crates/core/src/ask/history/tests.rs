@@ -261,7 +261,7 @@ fn calls_without_bars_span_their_columns() {
     assert!(holds("P1: write(x, 1), write(x, 2)\nP2:                 read(x) -> 1"));
     assert!(!holds("P1: Wx1 Wx2\nP2:          R(x) = 1"));
 
-    let listed = check("P1: W(x)a\nP2: W(x)b\nP3: R(x)a").unwrap_err();
+    let listed = check("P1: W(x)a\nP2: W(x)b\nP3: R(x)a").err().unwrap();
     assert!(listed.message.contains("no spaces place them"), "{listed}");
 }
 
@@ -301,7 +301,7 @@ fn a_history_that_cannot_be_read_is_told_the_true_cause() {
         ("| 1 | write(x, 1) | 0 ms | 5 ms |", 1, "cannot have a unit"),
         ("| 1 | write(x, 1) | 0ms | 5ms |", 1, "cannot have a unit"),
     ] {
-        let error = check(text).unwrap_err();
+        let error = check(text).err().expect(text);
         assert!(error.line == line && error.message.contains(cause), "{text}\n{error}");
     }
 }

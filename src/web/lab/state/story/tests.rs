@@ -5,7 +5,7 @@ use super::edits::{Command, update};
 use crate::web::action::UiAction;
 use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
-use crate::web::lab::state::sharing::{BrowserEffect, ScenarioText};
+use crate::web::lab::state::sharing::{BrowserEffect, LabTask, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::assist::check;
 use quorarium_core::link::Link;
@@ -459,4 +459,18 @@ fn a_stop_gets_an_invitation_and_its_label_and_loses_both_with_its_caption() {
     send(&mut lab, Command::Add);
     send(&mut lab, Command::Remove(1));
     assert!(!text(&mut lab).contains("invite"));
+}
+
+#[test]
+fn deleting_a_branch_removes_only_its_own_lines_and_undo_restores_them() {
+    let main = "# A remark.\ncluster raft 3\ntimeout A\nsettle\nexpect leader = A\nnever count(role = leader) = 2\n";
+    let oops = "branch oops at 5\n# Why B?\ncrash B\nstep 2\nbranch deeper at 7\ncrash C\n";
+    let rest = "switch main\n# Keep this one.\nbranch kept at 3\ncrash A\n";
+    let mut lab = file(&format!("{main}{oops}{rest}"));
+
+    lab.run_lab_task(LabTask::Delete(1));
+    assert_eq!(lab.own_text(), Some(format!("{main}{rest}")));
+
+    lab.run_lab_task(LabTask::UndoDelete);
+    assert_eq!(lab.own_text(), Some(format!("{main}{oops}{rest}")));
 }

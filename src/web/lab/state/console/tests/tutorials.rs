@@ -173,6 +173,7 @@ fn the_rest_of_zkcli_and_kubectl_is_not_simulated() {
             ("ls -R -w /", "ls -R -w"),
             ("stat /master true", "stat PATH WATCH"),
             ("ls /workers true", "ls PATH WATCH"),
+            ("set /a x 1", "set PATH DATA VERSION"),
             ("delete /a 5", "delete PATH VERSION"),
             ("deleteall /a -b 10", "deleteall -b"),
             ("ls /zookeeper/quota", "/zookeeper"),
