@@ -7,7 +7,7 @@ pub mod stills;
 use super::input::{Input, Limits, built_in};
 use super::output::say;
 use super::strict::Strict;
-use super::{Failure, compare, exit_code, folder, notes, run};
+use super::{Failure, compare, exit_code, folder, run};
 use find::Figure;
 use quorarium_core::catalog::{entries, find_protocol, words};
 use quorarium_core::exercise::catalog::find_exercise_lesson;
@@ -21,6 +21,7 @@ use quorarium_core::practice::find_family;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::did_you_mean;
+use quorarium_core::session::bookmark::Bookmark;
 use quorarium_core::session::capacity::LAB_STEPS_MAX;
 use quorarium_core::session::open::open_with_capacity;
 use quorarium_core::wording::plural;
@@ -63,11 +64,7 @@ pub fn is_lesson(text: &str) -> bool {
 
 fn check_page(page: &Input, limits: Limits, strict: Strict) -> u8 {
     let figures = find::figures(&page.text);
-    let check = |figure: &Figure| {
-        check_figure(page, figure, limits, strict)?;
-        note_resting_stop(page, figure.line, &figure.text);
-        Ok(0)
-    };
+    let check = |figure: &Figure| check_figure(page, figure, limits, strict).map(|()| 0);
     let code = figures.iter().map(check).map(exit_code).max();
 
     if code == Some(0) {
@@ -84,7 +81,12 @@ fn check_figure(
 ) -> Result<(), Failure> {
     let at_start = |error| Diagnostic { line: *line as u32, ..error };
     let wrong = |message: &str| page.failure(1, &[at_start(Diagnostic::impossible(message))]);
-    strict.report(page, &options::warnings(text, *line as u32))?;
+    let mut wrong_options = options::errors(text, *line as u32);
+    wrong_options.extend(missing_stop(text, *line));
+    if !wrong_options.is_empty() {
+        return Err(page.failure(1, &wrong_options));
+    }
+
     strict.report(page, script_warning(page, *line).as_slice())?;
     if let Some(name) = figure::name(text).or(is_name.then_some(text)) {
         let (path, query) = Query::split(name);
@@ -152,17 +154,25 @@ pub fn check_scenario(input: &Input, limits: Limits, strict: Strict) -> Result<(
     }
 }
 
-/// Notes a `stop` option with a number that the figure's story does not have.
-fn note_resting_stop(page: &Input, first: usize, text: &str) {
-    let Some((line, number)) = options::resting_stop(text) else { return };
+/// The error for a `stop` option with a number that the figure's story does not have.
+fn missing_stop(text: &str, first: usize) -> Option<Diagnostic> {
+    let (line, number) = options::resting_stop(text)?;
     let named = figure::name(text).map(|name| Query::split(name).0);
     let built_in = built_in().find(|(name, ..)| Some(&**name) == named);
 
     // The other checks report a text that does not open.
     let story = built_in.as_ref().map_or(text, |found| found.1);
-    if let Ok(opened) = open_with_capacity(story, LAB_STEPS_MAX) {
-        notes::on_resting_stop(&format!("{}:{}", page.name, first + line), number, &opened.session);
+    let session = open_with_capacity(story, LAB_STEPS_MAX).ok()?.session;
+    let stops = session.story(&Bookmark::of(&session).branch).len();
+    if number <= stops {
+        return None;
     }
+
+    let has = plural(stops, "stop");
+    let message = format!(
+        "there is no stop {number}, because this figure has {has}: write `stop: last`, or a lower number"
+    );
+    Some(Diagnostic::of_line((first + line) as u32, message))
 }
 
 /// Warns about the tag above a figure's first line, if MkDocs would move it out of its element. Other tools leave it there.

@@ -5,8 +5,6 @@ use quorarium_core::render::description::Description;
 use quorarium_core::render::{Frame, invitation, plain, space_time};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::wording::plural;
 
 /// The width in pixels of a figure in a column of documentation.
 pub const FIGURE_WIDTH: u32 = 688;
@@ -58,16 +56,5 @@ pub fn on_invitations(name: &str, session: &mut Session) {
     steps.dedup();
     for note in steps.into_iter().filter_map(|step| session.at_step(step, of_stop)).flatten() {
         warn(format!("{name}: note: {note}"));
-    }
-}
-
-/// Prints a note if a figure rests at a stop that its story does not have.
-pub fn on_resting_stop(name: &str, number: usize, session: &Session) {
-    let stops = session.story(&Bookmark::of(session).branch).len();
-    if number > stops {
-        let has = plural(stops, "stop");
-        warn(format!(
-            "{name}: note: there is no stop {number}, because this figure has {has}: write `stop: last`, or a lower number"
-        ));
     }
 }

@@ -40,11 +40,11 @@ fn a_still_shows_the_stop_at_which_its_figure_opens_at_both_widths() {
     for (page, caption) in [
         (block(STORY), "First."),
         (block(&format!("#| stop: last\n{STORY}")), "Second."),
-        (block(&format!("#| stop: 7\n{STORY}")), "Second."),
+        (block(&format!("#| stop: 2\n{STORY}")), "Second."),
         (block(&format!("#| controls: step\n{STORY}")), "Second."),
         (block(&format!("#| stop: last\n#| step: 0\n{STORY}")), "First."),
         (format!("<quorarium-stage stop=\"2\"><pre>\n{STORY}</pre></quorarium-stage>"), "Second."),
-        (format!("<quorarium-stage><pre>\n#| stop: 2\n{STORY}</pre></quorarium-stage>"), "First."),
+        (format!("<quorarium-stage><pre>\n#| stop: 2\n{STORY}</pre></quorarium-stage>"), "Second."),
         (
             format!("<quorarium-stage scenario=\"raft?{encoded}\" stop=last></quorarium-stage>"),
             "Second.",

@@ -85,16 +85,34 @@ fn a_folder_of_lessons_is_still_checked_as_lessons() {
 }
 
 #[test]
-fn a_wrong_option_in_a_block_gets_a_warning_with_its_line() {
+fn a_wrong_option_in_a_block_is_an_error_with_its_line() {
     let site = folder("figures-with-options");
     let options = "#| step: 3\n#| contrls: step\n#| theme: blue\n";
     written(&site, "page.qmd", format!("```{{.quorarium}}\n{options}raft/figure-8\n```\n"));
 
     let (code, report, errors) = quorarium(&["check", site.to_str().unwrap()]);
-    assert!(code == Some(0) && report.contains("1 figure"), "{report}{errors}");
+    assert_eq!((code, &*report), (Some(1), ""), "{errors}");
     assert!(!errors.contains("page.qmd:2:"), "{errors}");
     for words in ["page.qmd:3:", "did you mean \"controls\"", "page.qmd:4:", "auto, light, dark"] {
         assert!(errors.contains(words), "{words}: {errors}");
+    }
+}
+
+#[test]
+fn a_figure_cannot_rest_beyond_its_last_stop() {
+    let site = folder("figures-with-stops");
+    let check = |figure: &str, stop: u32| {
+        written(&site, "page.md", format!("```quorarium\n#| stop: {stop}\n{figure}\n```\n"));
+        quorarium(&["check", site.to_str().unwrap()])
+    };
+
+    let own = "cluster raft 3\nnote One.\ntimeout A\nnote Two.";
+    for (figure, stops) in [(own, 2), ("raft/figure-8", 8)] {
+        assert_eq!(check(figure, stops).0, Some(0));
+
+        let (code, _, errors) = check(figure, stops + 1);
+        assert!(code == Some(1) && errors.contains("page.md:2: there is no stop"), "{errors}");
+        assert!(errors.contains(&format!("this figure has {stops} stops")), "{errors}");
     }
 }
 

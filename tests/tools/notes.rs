@@ -35,20 +35,6 @@ fn an_invitation_that_no_line_or_button_can_show_is_noted_in_a_story_and_in_a_le
 }
 
 #[test]
-fn a_figure_that_rests_beyond_its_last_stop_is_noted() {
-    let own = "cluster raft 3\nnote One.\ntimeout A\nnote Two.";
-    let page = |figure: &str, stop: u32| {
-        notes("page.md", &format!("```quorarium\n#| stop: {stop}\n{figure}\n```\n"))
-    };
-    assert_eq!([page(own, 2), page("raft/figure-8", 8)], ["", ""]);
-    assert!(
-        page(own, 99)
-            .contains("page.md:2: note: there is no stop 99, because this figure has 2 stops")
-    );
-    assert!(page("raft/figure-8", 9).contains("has 8 stops"));
-}
-
-#[test]
 fn a_diagram_tells_its_reader_and_its_author_which_rounds_it_leaves_out() {
     let first =
         "cluster paxos proposers=2 acceptors=3\npicture space-time\npropose P1 tea\nsettle\n";

@@ -10,12 +10,12 @@ const NAMES: [&str; 12] = [
     "label", "lang",
 ];
 
-/// The page ignores a wrong option, so each is only a warning. The text begins on line `first` of its page.
-pub fn warnings(text: &str, first: u32) -> Vec<Diagnostic> {
-    let warning = |(index, option): (usize, Setting)| {
+/// The wrong options, which the page would ignore. The text begins on line `first` of its page.
+pub fn errors(text: &str, first: u32) -> Vec<Diagnostic> {
+    let error = |(index, option): (usize, Setting)| {
         Some(Diagnostic::of_line(first + index as u32, problem(option)?))
     };
-    options(text).filter_map(warning).collect()
+    options(text).filter_map(error).collect()
 }
 
 /// The number that a `stop` option has, after the index of its line.

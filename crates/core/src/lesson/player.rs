@@ -459,12 +459,8 @@ impl Player {
             Block::Note(notes) => ShownBlock::Plain(Block::Note(
                 notes.iter().map(|prose| prose.filled(facts, &mut wrong)).collect(),
             )),
-            // Earlier releases accepted any value in these sentences, so one that fails is not an error.
             Block::Shows(shown) => ShownBlock::Plain(Block::Shows(
-                shown
-                    .iter()
-                    .map(|(it, says)| (*it, filled(says, facts, &mut Vec::new())))
-                    .collect(),
+                shown.iter().map(|(it, says)| (*it, filled(says, facts, &mut wrong))).collect(),
             )),
             Block::Scenario(_) => ShownBlock::Moves(false),
             Block::Predict(mut predict) => {
