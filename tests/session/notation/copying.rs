@@ -192,7 +192,7 @@ fn a_skipped_line_never_decides_a_verdict() {
         let answer = check(&text).unwrap_or_else(|error| panic!("{text}\n{error}"));
         assert_eq!((answer.linearizable, answer.warnings.len()), (Some(verdict), 0), "{text}");
     }
-    assert_eq!(check("c1: Wx1 0 5\nAnother one\nc2: Rx1 6 9").unwrap().warnings.len(), 1);
+    assert_eq!(check("c1: Wx1 0 5\nAnother one\nc2: Rx1 6 9").err().map(|it| it.line), Some(2));
 }
 
 /// The `given` lines of a blank grid after a paste, and the number of lines that it could not read.

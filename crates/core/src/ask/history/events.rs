@@ -4,7 +4,7 @@ use super::operation::{Access, Values, Verb};
 use super::row::{Call, Notation, UNIT, client};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::pasted::{plain, without_marker};
-use crate::scenario::spelling::history::INVOCATIONS;
+use crate::scenario::spelling::history::{INVOCATIONS, JEPSEN};
 
 /// The words that announce a response.
 const RESPONSES: [&str; 14] = [
@@ -48,7 +48,13 @@ pub(super) fn read(text: &str, most: usize) -> Result<Vec<Call<String>>, Diagnos
             |call: &&mut Call<String>| call.client.to_lowercase() == client.to_lowercase();
         let pending = calls.iter_mut().rfind(is_theirs).filter(|call| call.end.is_none());
 
-        let label = label(&rest);
+        // Herlihy and Shavit answer a call to the register `r` with `r:void`, which is no read.
+        let names_key = |call: &Call<String>| {
+            let access = Access::parse(&call.access, Values::Short);
+            access.is_some_and(|it| rest.starts_with(&format!("{}:", it.key())))
+        };
+        let label = label(&rest).filter(|_| !pending.as_deref().is_some_and(names_key));
+
         match (is_invocation, label, pending) {
             (Some(true) | None, Some(access), _) => {
                 has_events |= is_invocation.is_some();
@@ -114,8 +120,10 @@ impl Event {
         // In `read(x) returns 1`, the word follows the call.
         let follows_call = rest.split(' ').any(|it| it.starts_with("return"));
         let is_invocation = announces(word).or(follows_call.then_some(false));
-        let is_bar = rest.contains('|');
-        Some(Event { client: client(name).filter(|_| !is_bar)?, is_invocation, rest })
+        if rest.contains('|') || text.contains(JEPSEN) {
+            return None;
+        }
+        Some(Event { client: client(name)?, is_invocation, rest })
     }
 }
 

@@ -7,7 +7,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::pasted::{plain, table_row, without_marker};
 use crate::scenario::spelling::history::{JEPSEN, is_line};
 
-const NOT_JEPSEN: &str = "this is a history in Jepsen's format, which lists requests and replies separately: write each call with its start and end instead, as in `c1: Wx1 0 5` and `c2: Rx1 3 8`";
+const NOT_JEPSEN: &str = "this is a history in Jepsen's format: write each call with its start and end instead, as in `c1: Wx1 0 5` and `c2: Rx1 3 8`";
 
 const NOT_A_DURATION: &str = "a call's second number is the time of its end, not its duration: add the start to each duration, and remove this heading";
 

@@ -59,7 +59,6 @@ fn pasted_text_gets_the_same_answer() {
     let answer = |text: &str| check(text).unwrap().to_string().to_lowercase();
     for text in [
         EXAMPLE.replace('\n', "\r\n"),
-        EXAMPLE.replace('-', "–"),
         EXAMPLE.replace('-', "─").replace('|', "│"),
         EXAMPLE.replace(' ', "\u{a0}"),
         EXAMPLE.replace("c2:", "c2:\u{200b}"),
@@ -70,6 +69,11 @@ fn pasted_text_gets_the_same_answer() {
         assert_eq!(answer(&text), answer(EXAMPLE), "{text}");
     }
     assert!(!holds(&EXAMPLE.replace(": ", ":\t")));
+
+    // A dash may be one hyphen or two, which matters only in the second history.
+    assert!(holds("c1: |–Wx1–|\nc2:              |–Rx1–|"));
+    let error = check("c1: |––Wx1––|\nc2:           |-Rxnil-|").err().unwrap();
+    assert!(error.message.contains("dash (–)"), "{error}");
 }
 
 #[test]
@@ -158,7 +162,6 @@ fn a_lost_layout_gets_a_warning_and_equal_columns_are_drawn_alike() {
         ("C1:           |--Wx1--|\n    C2: |--Rx1--|", "only this line is not indented"),
         ("|-Wx1-|  |-Wx2-|\n|-Rx1-|", "in the first column"),
         ("c1: |-Wx1-|\nc2:   |-Rx1-|\n|-Rx1-|", "wrapped"),
-        ("c1: |––Wx1––|\nc2:           |-Rxnil-|", "dash (–)"),
     ] {
         let warnings = check(text).unwrap().warnings;
         assert!(warnings.len() == 1 && warnings[0].message.contains(cause), "{text}\n{warnings:?}");
