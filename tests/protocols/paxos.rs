@@ -312,7 +312,7 @@ fn set_up_lines_and_proposals_are_checked() {
             2,
             "f:2:10: an acceptor does not store \"n\" on disk; it stores only promised and accepted",
         ),
-        (three("given A1 promised=1.A1"), 0, ""),
+        (three("given A1 promised=1.A1"), 2, "f:2: this starting state is impossible"),
         (
             three("given A1 promised=P1"),
             2,

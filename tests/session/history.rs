@@ -388,9 +388,9 @@ fn refusals_say_where_and_what() {
         (three("add D"), 1, "f:3: this simulation of Register does not support membership changes"),
         (three("propose A x"), 2, "f:3:1: `propose` does not apply to Register"),
         (
-            three("run until A.state[x] = 1 within 5ms"),
+            three("run until A.up = false within 5ms"),
             1,
-            "f:3: run until A.state[x] = 1: still false, and no more events are scheduled; A.state[x] is none",
+            "f:3: run until A.up = false: still false, and no more events are scheduled; A.up is true",
         ),
         (three("expect A.counter = 1"), 1, "f:3: expected A.counter = 1; A.counter is 0"),
         (

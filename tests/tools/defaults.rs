@@ -206,7 +206,7 @@ fn every_command_rejects_a_code_page_until_it_is_stated() {
 
     for command in [
         &["handout", &story][..],
-        &["render", &story],
+        &["render", &story, "--stop=1"],
         &["check", &lesson, "--answers"],
         &["practice", "partition", "--count=1", "--names", &names],
         &["trace", &trace],

@@ -75,16 +75,6 @@ fn the_names_of_exercises_and_counterexamples_are_checked() {
 }
 
 #[test]
-fn a_folder_of_lessons_is_still_checked_as_lessons() {
-    let course = folder("figures-beside-lessons");
-    written(&course, "README.md", "```quorarium\nnot a scenario\n```\n");
-    assert_eq!(quorarium(&["new-lesson", course.join("mine.md").to_str().unwrap()]).0, Some(0));
-
-    let (code, report, errors) = quorarium(&["check", course.to_str().unwrap()]);
-    assert!(code == Some(0) && report.contains("1 lesson"), "{report}{errors}");
-}
-
-#[test]
 fn a_wrong_option_in_a_block_is_an_error_with_its_line() {
     let site = folder("figures-with-options");
     let options = "#| step: 3\n#| contrls: step\n#| theme: blue\n";

@@ -29,6 +29,13 @@ fn warnings_of(text: &str) -> String {
     outcome.warnings.iter().map(|it| format!("{}: {}\n", it.line, it.message)).collect()
 }
 
+/// The error of a scenario that is rejected.
+fn error_of(text: &str) -> String {
+    let outcome = run_scenario(text, "f", false);
+    assert_eq!(outcome.code, 2, "{text}");
+    outcome.complaint
+}
+
 /// Checks that each scenario ends with this exit code, and that its error contains this text.
 fn all_end_with(code: u8, cases: &[(impl AsRef<str>, &str)]) {
     for (text, says) in cases {

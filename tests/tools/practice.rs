@@ -7,8 +7,11 @@ fn practice(arguments: &[&str]) -> Ended {
     program::quorarium(&[&["practice"], arguments].concat())
 }
 
+/// What a quiz prints. Its seed is 1 unless the arguments have one.
 fn printed(arguments: &[&str]) -> String {
-    let (code, text, complaint) = practice(arguments);
+    let needs_seed = !arguments.iter().any(|it| ["--seed", "--list"].contains(it));
+    let seed: &[&str] = if needs_seed { &["--seed", "1"] } else { &[] };
+    let (code, text, complaint) = practice(&[arguments, seed].concat());
     assert_eq!((code, complaint.as_str()), (Some(0), ""));
     text
 }
@@ -27,8 +30,8 @@ fn a_sheet_has_every_topic_and_gives_nothing_away() {
     assert_eq!(problems.len(), topics);
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     for format in ["markdown", "html"] {
-        let all = words(&printed(&[groups, "--format", format]));
-        let (questions, key) = all.split_once("Answer key").unwrap();
+        let questions = words(&printed(&[groups, "--format", format]));
+        let key = words(&printed(&[groups, "--format", format, "--only", "keys"]));
         assert!(!questions.contains("seed"), "{questions}");
         for problem in problems {
             assert!(questions.contains(problem["question"].as_str().unwrap()));
@@ -104,13 +107,15 @@ fn a_long_seed_alone_gives_each_group_a_problem() {
     assert_ne!(long["problems"], sheet(&["1"])["problems"]);
 
     assert_eq!(long["seed"], 4_294_967_297_u64);
-    assert!(printed(&["--count", "4", "--seed", "4294967297"]).contains("with seed 4294967297."));
+    let key = printed(&["--count", "4", "--seed", "4294967297", "--only", "keys"]);
+    assert!(key.contains("with seed 4294967297."));
 }
 
 #[test]
 fn the_sheets_of_an_earlier_class_get_a_warning() {
     let out = folder("quiz");
-    let print = |name| practice(&["raft-append", "--name", name, "--out", out.to_str().unwrap()]).2;
+    let out = out.to_str().unwrap();
+    let print = |name| practice(&["raft-append", "--seed=1", "--name", name, "--out", out]).2;
     assert_eq!([print("Ada"), print("Ada")], ["", ""]);
     assert!(print("Bo").contains("1 file from an earlier export, such as ada.md"));
 }

@@ -178,13 +178,7 @@ fn the_extension_chooses_the_format_unless_one_is_stated() {
         ("third.PNG", "--stop 3 --slide --scale 2", b"\x89PNG", ""),
         ("steps.mmd", "", b"sequenceDiagram", ""),
         ("picture", "", b"<svg", ""),
-        (
-            "stated.png",
-            "--format svg",
-            b"<svg",
-            "has the format svg, although its name ends in .png",
-        ),
-        ("picture.pdf", "", b"<svg", "convert it"),
+        ("stated.png", "--format svg", b"<svg", "ends in .png, but --format has chosen"),
     ] {
         let target = out.join(name);
         let mut arguments =

@@ -69,10 +69,10 @@ fn each_kind_of_input_gets_its_exit_code_and_its_message() {
         (edited("\"to\":2", "\"to\":5"), "", 2, "line 7: there is no server 5"),
         (edited("\"trace\":1", "\"trace\":2"), "", 2, "update Quorarium"),
         (Vec::new(), "", 2, "the file is empty"),
-        (edited("PrevLogIndex", "Before"), "", 0, "Not understood: Before"),
+        (edited("PrevLogIndex", "Before"), "", 1, "Not understood: Before"),
         (edited("PrevLogIndex", "Before"), "--field before=prevLogIndex", 1, FINDING),
         (packed.clone(), "--field Before=nothing", 2, "the meanings are"),
-        (edited("\"Term\"", "\"Epoch\""), "", 3, "could not be checked"),
+        (edited("\"Term\"", "\"Epoch\""), "", 1, "could not be checked"),
     ] {
         let path = file("trace", bytes);
         let (ended, out, errors) = quorarium(&Vec::from_iter(

@@ -37,9 +37,8 @@ fn only_a_wrong_expectation_or_a_bad_line_fails() {
 }
 
 #[test]
-fn a_request_in_exam_notation_runs_and_points_to_histories() {
+fn a_request_in_exam_notation_is_an_error_that_points_to_histories() {
     let path = file("exam-request.scenario", "cluster quorum-register 3\nrequest Rx1 as c2 to B");
     let (code, _, complaint) = quorarium(&["run", &path]);
-    assert_eq!(code, Some(0));
-    assert!(complaint.contains("warning") && complaint.contains("`c1: |--Rx1--|`"), "{complaint}");
+    assert!(code == Some(2) && complaint.contains("`c1: |--Rx1--|`"), "{complaint}");
 }

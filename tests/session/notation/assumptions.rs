@@ -3,7 +3,7 @@
 use super::scenario;
 use crate::support::scenarios::{open, run};
 use quorarium::ask::start::Start;
-use quorarium::session::runner::run_scenario;
+use quorarium::session::runner::play;
 
 fn start(cluster: &str, given: &str) -> String {
     Start::of(&open(&scenario(cluster, given))).unwrap().to_string()
@@ -18,7 +18,7 @@ fn a_given_leader_warns_about_followers_in_an_older_term() {
         "{text}"
     );
 
-    let warnings = |given: &str| run_scenario(&scenario("raft 5", given), "f", false).warnings;
+    let warnings = |given: &str| play(&scenario("raft 5", given), None, None).warnings;
     let message = &warnings(given)[0].message;
     assert!(
         message.contains("D and E") && message.contains("`given all currentTerm=1`"),

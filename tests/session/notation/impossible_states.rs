@@ -1,4 +1,4 @@
-//! An impossible state opens with a warning, and takes the blame for a violation.
+//! An impossible state is an error. It still opens, and takes the blame for a violation.
 
 use super::scenario;
 use crate::support::exams::FIGURE_7_LOGS;
@@ -38,16 +38,16 @@ fn each_protocol_names_the_cause() {
         let text = scenario(cluster, given);
         let outcome = run_scenario(&text, "f", false);
 
-        assert_eq!((outcome.code, outcome.warnings.len()), (0, 1), "{text}{outcome:?}");
-        assert!(outcome.warnings[0].message.contains(cause), "{text}{outcome:?}");
+        assert_eq!((outcome.code, outcome.complaint.lines().count()), (2, 1), "{text}{outcome:?}");
+        assert!(outcome.complaint.contains(cause), "{text}{outcome:?}");
     }
 }
 
 #[test]
 fn a_violation_is_blamed_on_the_state() {
     let outcome = run_scenario(UNSAFE, "f", false);
-    assert!(outcome.code == 1 && outcome.complaint.contains(BLAME), "{outcome:?}");
-    assert!(outcome.warnings[0].message.contains("only L and d can have reached term 7"));
+    assert!(outcome.code == 2 && outcome.complaint.contains(BLAME), "{outcome:?}");
+    assert!(outcome.complaint.contains("only L and d can have reached term 7"));
 
     let opened = open_scenario(UNSAFE).unwrap();
     assert_eq!(opened.warnings.len(), 1);

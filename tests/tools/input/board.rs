@@ -152,7 +152,7 @@ fn a_history_is_given_by_its_zxids_or_by_the_last_one() {
     ]);
     all_are_rejected(&[
         ("cluster zab 3; A: 1.1 zxid=1.2", "ends at 1.1, but its lastZxid is 1.2"),
-        ("cluster zab 3; A: 1.9", "write lastZxid=1.9"),
+        ("cluster zab 3; A: 1.9", "as in lastZxid=1.9"),
         ("cluster zab 3; A: zxid=0x9", "write 1.9"),
         ("cluster zab 3; A: zxid=0x1000fffff", "too many transactions"),
         ("cluster zab 3; A: zxid=0xffffffff00000001", "not a valid epoch"),

@@ -56,9 +56,8 @@ fn an_ambiguous_command_is_sent_as_it_is_with_a_warning() {
 
 #[test]
 fn another_sign_of_assignment_writes_the_key_unless_it_is_in_quotes() {
-    for (command, warnings) in [("x<-1", 1), ("x <- 1", 0), ("x:=1", 0), ("x←1", 0), ("x=1", 0)] {
-        let (operation, found) = sent(command);
-        assert_eq!((Some(operation), found.len()), (literally("x=1"), warnings), "{command}");
+    for command in ["x<-1", "x <- 1", "x:=1", "x←1", "x=1"] {
+        assert_eq!(sent(command), (literally("x=1").unwrap(), vec![]), "{command}");
     }
     for command in ["x<-1", "x:=1", "“a”", "x+=1"] {
         assert_eq!(sent(&format!("\"{command}\"")), (literally(command).unwrap(), vec![]));

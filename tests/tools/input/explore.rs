@@ -55,7 +55,7 @@ fn a_line_that_cannot_be_evaluated_is_an_error() {
         ("never sent.RequestVote > 2", "because sent.RequestVote depends"),
         ("never any.electionTimeout > 1s", "because any.electionTimeout depends"),
         ("always holds(\"Linearizability\")", "depends"),
-        ("never leader.currentTerm = high", "cannot evaluate"),
+        ("never leader.currentTerm = high", "high is not a number"),
         ("never leader = s1", "did you mean \"S1\"?"),
     ] {
         let (code, _, error) = explore("unknowable.scenario", &format!("{LOGS}{line}\n"));

@@ -24,8 +24,10 @@ fn a_lesson_is_compiled_like_its_clean_twin() {
     for name in ["bom", "smart-quotes", "space-after-front-matter"] {
         assert_eq!(compiled(&format!("{CASES}/lessons/{name}")), clean, "{name}");
     }
-    let utf16: Vec<u8> =
-        lesson().replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16: Vec<u8> = format!("\u{feff}{}", lesson().replace('\n', "\r\n"))
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
     assert_eq!(compiled(&file("mine.md.txt", utf16)), clean);
     for heading in ["##Another", "##\u{a0}Another"] {
         assert_eq!(

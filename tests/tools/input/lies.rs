@@ -1,6 +1,6 @@
 //! A value means the same in `change` as it does in `given` and in conditions.
 
-use super::warnings_of;
+use super::{error_of, warnings_of};
 use quorarium::session::runner::end_of_scenario;
 
 const PROMISE: &str = "cluster paxos proposers=2 acceptors=3 learners=1\nnetwork manual\n\
@@ -57,7 +57,7 @@ fn a_value_with_an_equals_sign_is_the_value_that_was_proposed() {
 }
 
 #[test]
-fn the_notation_of_another_field_gets_a_warning() {
+fn the_notation_of_another_field_is_an_error() {
     for (start, change, says) in [
         (PROMISE, "accepted=1.P1", "NUMBER:VALUE"),
         (PROMISE, "accepted=7pm:dinner", "NUMBER:VALUE"),
@@ -72,7 +72,7 @@ fn the_notation_of_another_field_gets_a_warning() {
         (REPLY, "reply=null", "none for a missing key"),
         (REPLY, "reply=x=9", "only that value"),
     ] {
-        let warnings = warnings_of(&format!("{start} {change}"));
-        assert!(warnings.contains(says), "{change}: {warnings}");
+        let error = error_of(&format!("{start} {change}"));
+        assert!(error.contains(says), "{change}: {error}");
     }
 }

@@ -50,7 +50,7 @@ fn the_events_of_all_statements_count_together() {
 
 #[test]
 fn the_flag_also_raises_the_limit_of_one_statement() {
-    let watched = format!("never committed = [{}]", "x ".repeat(1_000));
+    let watched = format!("never A.log.terms = [{}]", "1 ".repeat(1_000));
     let path = file("statement.scenario", format!("cluster raft 3\n{watched}\nstep 1100"));
     assert!(quorarium(&["run", &path]).2.contains("one statement can run at most 1000000 events"));
     assert_eq!(quorarium(&["run", &path, "--max-events", "2000000"]).0, Some(0));

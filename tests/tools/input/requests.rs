@@ -1,13 +1,13 @@
 //! Requests that do not do what they seem to: a textbook's operations, and overlapping calls.
 
-use super::{all_end_with, warnings_of};
+use super::{all_end_with, error_of, warnings_of};
 
 fn request(command: &str) -> String {
     format!("cluster quorum-register 3\nrequest {command} to A")
 }
 
 #[test]
-fn an_operation_of_a_history_gets_a_warning_with_its_command() {
+fn an_operation_of_a_history_is_an_error_that_names_its_command() {
     for (commands, says) in [
         (
             "Rx1 rx1 Rx Rx=1 Rx:1 Rx→1 R2x1 r[x] r1[x]=1 read_x readx get:x x? c1:Rx1",
@@ -18,7 +18,7 @@ fn an_operation_of_a_history_gets_a_warning_with_its_command() {
         ("read GET", "write get KEY"),
     ] {
         for command in commands.split(' ') {
-            assert!(warnings_of(&request(command)).contains(says), "{command}");
+            assert!(error_of(&request(command)).contains(says), "{command}");
             assert_eq!(warnings_of(&request(&format!("\"{command}\""))), "");
         }
     }

@@ -111,7 +111,7 @@ fn a_failed_write_keeps_the_old_file_also_behind_a_link() {
     let lesson = format!("{CASES}/lessons/bom/mine.md");
     let calls: [(&[&str], &str); 3] = [
         (&["render", "raft/split-vote"], "picture.svg"),
-        (&["practice", "raft-append", "--only", "keys"], ""),
+        (&["practice", "raft-append", "--seed=1", "--only", "keys"], ""),
         (&["compile", &lesson], ""),
     ];
     for (call, name) in calls {

@@ -6,7 +6,9 @@ use quorarium::scenario::parse::parse;
 use std::fs;
 
 /// The files that are rejected, with what the error says.
-const REJECTED: [(&str, &str); 4] = [
+const REJECTED: [(&str, &str); 6] = [
+    ("encoding-windows-1252", "is not UTF-8"),
+    ("request-glued-comment", "in quotes"),
     ("node-lower-case", "leader can never hold \"a\", did you mean \"A\"?"),
     ("none-capital", "leader can never hold \"None\", did you mean \"none\"?"),
     ("role-capital", "did you mean \"leader\"?"),
@@ -22,8 +24,6 @@ fn every_saved_file_runs_like_its_clean_twin_or_names_its_mistake() {
         let name = entry.unwrap().file_name().into_string().unwrap().replace(".scenario", "");
         let twin = match name.split('-').next().unwrap() {
             "fenced" | "encoding" => "encoding",
-            // This command is sent as it is written, with a warning.
-            _ if name == "request-glued-comment" => continue,
             "request" => "request",
             "series" => continue,
             _ => &name,
@@ -33,20 +33,18 @@ fn every_saved_file_runs_like_its_clean_twin_or_names_its_mistake() {
             assert!(code == Some(2) && steps.is_empty() && error.contains(says), "{name}: {error}");
         } else if !name.ends_with(".clean") {
             let (typed, clean) = (run(&name), run(&format!("{twin}.clean")));
-            let warned = typed.1.split_once(",\"warnings\":");
-            assert_eq!(warned.is_some(), name == "request-ascii-arrow");
-            let steps = warned.map_or_else(|| typed.1.clone(), |(steps, _)| format!("{steps}}}\n"));
             assert!(
-                clean.0 != Some(2) && (typed.0, &steps) == (clean.0, &clean.1),
+                clean.0 != Some(2) && (typed.0, &typed.1) == (clean.0, &clean.1),
                 "{name}: {}",
                 typed.2
             );
             compared += 1;
         }
     }
-    assert_eq!(compared, 22);
+    assert_eq!(compared, 21);
     let title = quorarium(&[
         "render",
+        "--encoding=windows-1252",
         "--format",
         "text",
         &format!("{CASES}/scenarios/encoding-windows-1252.scenario"),

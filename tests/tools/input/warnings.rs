@@ -1,4 +1,4 @@
-//! A check that has the same result in every state gets a warning, and a check that can fail gets none.
+//! A check that has the same result in every state is an error, and a check that can fail is none.
 
 use super::CASES;
 use crate::support::files::files_below;
@@ -7,7 +7,7 @@ use crate::support::sweep;
 use quorarium::presets::PRESETS;
 use quorarium::protocol::value::Value;
 use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
+use quorarium::session::runner::play;
 use quorarium::session::warnings::run_fleet;
 use std::collections::BTreeSet;
 use std::fs;
@@ -29,25 +29,25 @@ fn with_code(text: &str, name: &str) -> String {
     format!("{text}\ncode\n{code}")
 }
 
-fn warnings(text: &str) -> Vec<String> {
+/// The messages about the lines that would mislead.
+fn misleading(text: &str) -> Vec<String> {
     let warnings = match text.lines().next().unwrap() {
         line if line.contains("multi-raft") => run_fleet(text, None, None).1,
-        line if line.contains("custom") => {
-            run_scenario(&with_code(text, "raft"), "f", false).warnings
-        }
-        _ => run_scenario(text, "f", false).warnings,
+        line if line.contains("custom") => play(&with_code(text, "raft"), None, None).warnings,
+        _ => play(text, None, None).warnings,
     };
+    assert!(warnings.iter().all(|it| it.is_misleading()), "{warnings:?}");
     warnings.into_iter().map(|it| it.message).collect()
 }
 
-/// The warnings about a condition. It is examined although a failed check before it keeps it from being evaluated.
+/// The messages about a condition. It is examined although a failed check before it keeps it from being evaluated.
 fn about(start: &str, condition: &str) -> Vec<String> {
     let stop = if start == OWN { "" } else { "expect not safe\n" };
-    warnings(&format!("{start}\n{stop}never {condition}"))
+    misleading(&format!("{start}\n{stop}never {condition}"))
 }
 
 #[test]
-fn a_condition_with_a_constant_result_gets_a_warning_with_a_suggestion() {
+fn a_condition_with_a_constant_result_is_an_error_with_a_suggestion() {
     #[rustfmt::skip]
     let cases: &[(&str, &[(&str, &str)])] = &[
         (RAFT, &[
@@ -98,7 +98,7 @@ fn a_condition_with_a_constant_result_gets_a_warning_with_a_suggestion() {
 }
 
 #[test]
-fn a_condition_that_can_change_gets_no_warning() {
+fn a_condition_that_can_change_is_accepted() {
     #[rustfmt::skip]
     let cases: &[(&str, &[&str])] = &[
         (RAFT, &[
@@ -125,7 +125,7 @@ fn a_condition_that_can_change_gets_no_warning() {
 /// The shapes of variables are written apart from the code that produces their values, so this compares the two.
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
-fn no_value_that_a_variable_holds_in_a_run_gets_a_warning() {
+fn no_value_that_a_variable_holds_in_a_run_is_rejected() {
     fn describe(path: String, value: Value, conditions: &mut BTreeSet<String>) {
         let written = |value: &Value| match value {
             Value::Word(word) => format!("{word:?}"),
@@ -166,8 +166,8 @@ fn no_value_that_a_variable_holds_in_a_run_gets_a_warning() {
             }
         }
         let lines: String = conditions.iter().map(|it| format!("expect {it}\n")).collect();
-        let outcome = run_scenario(&format!("{}\nexpect false\n{lines}", preset.text), "f", false);
-        assert_eq!(outcome.code, 1, "{}", outcome.complaint);
+        let outcome = play(&format!("{}\nexpect false\n{lines}", preset.text), None, None);
+        assert_eq!(outcome.code(), 1, "{:?}", outcome.errors);
         // An idle client has variables too, which never change.
         let found = outcome.warnings.into_iter().filter(|it| !it.message.contains(" a request"));
         wrong.extend(found.map(|it| format!("{}: {}", preset.name, it.message)));
@@ -176,7 +176,7 @@ fn no_value_that_a_variable_holds_in_a_run_gets_a_warning() {
 }
 
 #[test]
-fn all_gets_a_warning_only_if_it_never_covers_a_node() {
+fn all_is_an_error_only_if_it_never_covers_a_node() {
     for (lines, count) in [
         ("crash A B C\nexpect all.role = leader", 1),
         ("crash A B C\nrun until all.commitIndex = 7", 1),
@@ -184,12 +184,12 @@ fn all_gets_a_warning_only_if_it_never_covers_a_node() {
         ("crash A B C\nalways all.currentTerm < 9\nrestart A", 0),
         ("crash A B\nexpect all.role = follower\ncrash C", 0),
     ] {
-        assert_eq!(warnings(&format!("cluster raft 3\n{lines}")).len(), count, "{lines}");
+        assert_eq!(misleading(&format!("cluster raft 3\n{lines}")).len(), count, "{lines}");
     }
 }
 
 #[test]
-fn a_given_log_that_was_probably_meant_otherwise_gets_a_warning() {
+fn a_given_log_that_was_probably_meant_otherwise_is_an_error() {
     for (given, says) in [
         ("log=[112]", Some("log=[1 1 2]")),
         ("log=[11 22]", Some("log=[1 1 2 2]")),
@@ -200,18 +200,18 @@ fn a_given_log_that_was_probably_meant_otherwise_gets_a_warning() {
         ("log=[1:1 1:2 2:3]", None),
         ("log=[1:1 2:2]", None),
     ] {
-        let found = warnings(&format!("cluster raft 3\ngiven A {given}"));
+        let found = misleading(&format!("cluster raft 3\ngiven A {given}"));
         assert_eq!(found.len(), says.iter().len(), "{given}");
         assert!(says.is_none_or(|says| found[0].contains(says)), "{found:?}");
     }
 }
 
 #[test]
-fn a_warning_keeps_the_exit_code_unless_strict_is_set() {
+fn every_command_rejects_a_constant_check() {
     let never = "never A.log[0] = 1";
     let lesson = fs::read_to_string(format!("{CASES}/lessons/clean/mine.md")).unwrap();
     let bounds = ["--timeouts=1", "--requests=0", "--heartbeats=0"];
-    for (command, name, text, strict_code) in [
+    for (command, name, text, expected) in [
         (&["run"][..], "f.scenario", format!("{RAFT}\n{never}"), 2),
         (&["run"], "f.scenario", format!("{MULTI_RAFT}\nnever r9.leader = s1"), 2),
         (&["range", "", "r1"], "f.scenario", format!("{MULTI_RAFT}\nnever r9.leader = s1"), 2),
@@ -234,24 +234,28 @@ fn a_warning_keeps_the_exit_code_unless_strict_is_set() {
         let path = file(name, text);
         let arguments = [&[command[0], &path][..], command.get(2..).unwrap_or_default()].concat();
         let (code, _, error) = quorarium(&arguments);
-        assert!(code == Some(0) && error.contains(": warning: `"), "{command:?}: {error}");
-        let (code, _, error) = quorarium(&[&arguments[..], &["--strict"]].concat());
-        assert!(code == Some(strict_code) && error.contains("--strict"), "{command:?}: {error}");
+        assert_eq!(code, Some(expected), "{command:?}: {error}");
+        assert!(error.contains("the same result") && !error.contains("warning"), "{error}");
     }
 }
 
 #[test]
-fn json_and_the_verdict_of_explore_include_the_warnings() {
-    let path =
-        file("f.scenario", "cluster raft 3\nnever A.log[0] = 1\nnever committed contains x=2");
-    let (_, steps, _) = quorarium(&["run", "--json", &path]);
+fn a_warning_is_in_the_json_and_fails_only_with_strict() {
+    let path = file("f.scenario", "cluster raft 3\nrule off raft.sync-before-reply\nrun 1s");
+    let (code, steps, error) = quorarium(&["run", "--json", &path]);
     let last: serde_json::Value = serde_json::from_str(steps.lines().last().unwrap()).unwrap();
-    assert_eq!([&last["warnings"][0]["line"], &last["warnings"][1]["line"]], [2, 3]);
-    // The search itself writes x.
-    let (_, said, _) =
+    assert!(code == Some(0) && last["warnings"][0]["line"] == 2, "{last}{error}");
+
+    let (code, _, error) = quorarium(&["run", "--strict", &path]);
+    assert!(code == Some(2) && error.contains("--strict"), "{error}");
+}
+
+#[test]
+fn explore_accepts_a_check_on_what_the_search_itself_writes() {
+    let path = file("f.scenario", "cluster raft 3\nnever committed contains x=2");
+    let (code, _, error) =
         quorarium(&["explore", &path, "--timeouts=1", "--requests=0", "--heartbeats=0"]);
-    let last = said.lines().last().unwrap();
-    assert!(last.starts_with("but this verdict") && last.contains("Line 2"), "{said}");
+    assert_eq!(code, Some(0), "{error}");
 }
 
 #[test]
@@ -263,8 +267,7 @@ fn the_tests_of_exercises_have_no_warnings() {
             &fs::read_to_string(&path).unwrap(),
             if is_raft { "raft" } else { "primary-backup" },
         );
-        let outcome = run_scenario(&text, "f", false);
-        assert_eq!(outcome.warnings, [], "{}", path.display());
+        assert_eq!(play(&text, None, None).warnings, [], "{}", path.display());
     }
 }
 
