@@ -155,9 +155,9 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
 
 /// A seed that no student can know. It is a long one, so it gives each group a problem.
 fn new_seed() -> Result<u64, Failure> {
-    let random = getrandom::u32()
+    let random = getrandom::u64()
         .map_err(|error| Failure::invalid(format!("cannot draw a seed ({error}): give --seed")))?;
-    Ok(LONG_SEEDS.start() + u64::from(random))
+    Ok(worksheet::new_seed(random))
 }
 
 fn list(topics: &[&Family], as_json: bool) {

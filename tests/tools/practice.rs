@@ -112,6 +112,13 @@ fn a_long_seed_alone_gives_each_group_a_problem() {
 }
 
 #[test]
+fn every_digit_of_a_new_seed_counts() {
+    let problems = |seed: u64| sheets(&["--seed", &seed.to_string()]).remove(0)["problems"].take();
+    let seed = 500_326_404_518_273;
+    assert_ne!(problems(seed), problems(seed + (1 << 32)));
+}
+
+#[test]
 fn the_sheets_of_an_earlier_class_get_a_warning() {
     let out = folder("quiz");
     let out = out.to_str().unwrap();

@@ -262,7 +262,7 @@ mod tests {
             ("count=0", "from 1 to 50"),
             ("count=2.5", "\"2.5\""),
             ("students=41", "from 1 to 40"),
-            ("seed=-1", "from 0 to 8589934591"),
+            ("seed=-1", "from 0 to 999999999999999"),
             ("topics=raft,rafft", "rafft"),
             ("color=red", "\"color\""),
         ] {

@@ -74,10 +74,10 @@ struct Worksheets {
 /// A long seed gives each group a problem, so the seed alone reproduces new sheets. `Math.random` would not do, because its
 /// next number can be computed from the seeds on earlier keys.
 fn random_seed() -> u64 {
-    let mut bytes = [0; 4];
+    let mut bytes = [0; 8];
     let crypto = gloo_utils::window().crypto().expect("every supported browser has crypto");
-    crypto.get_random_values_with_u8_array(&mut bytes).expect("four bytes are within the quota");
-    LONG_SEEDS.start() + u64::from(u32::from_le_bytes(bytes))
+    crypto.get_random_values_with_u8_array(&mut bytes).expect("eight bytes are within the quota");
+    worksheet::new_seed(u64::from_le_bytes(bytes))
 }
 
 impl Worksheets {

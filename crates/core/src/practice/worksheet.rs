@@ -13,10 +13,12 @@ use crate::session::explaining::sources::source_name;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
-/// The seeds that give each group a problem without being asked. Every 32-bit seed already has its sheets, so these follow
-/// them, and each has the sheets that its lower 32 bits have with that option.
-#[doc(hidden)]
-pub const LONG_SEEDS: RangeInclusive<u64> = 1 << 32..=(1 << 33) - 1;
+/// The seeds that give each group a problem without being asked. They follow the 32-bit seeds, which already have their sheets.
+/// The largest has 15 digits, which JavaScript and spreadsheets still keep exactly.
+pub const LONG_SEEDS: RangeInclusive<u64> = 1 << 32..=999_999_999_999_999;
+
+/// A seed below this has the sheets of its lower 32 bits, and a computer can try all of those.
+const FIRST_WIDE_SEED: u64 = 1 << 33;
 
 /// A problem's seed is at most this, so that its link is easy to type from paper.
 const SEED_MAX: usize = 999_999;
@@ -53,6 +55,11 @@ pub fn topics(ids: &[impl AsRef<str>]) -> Result<Vec<&'static Family>, String> {
     let is_named =
         |family: &&Family| ids.iter().any(|it| it == family.id || it == family.group.id());
     Ok(if ids.is_empty() { usual_topics() } else { families().filter(is_named).collect() })
+}
+
+/// The seed of a new quiz, made of 64 random bits.
+pub fn new_seed(random: u64) -> u64 {
+    FIRST_WIDE_SEED + random % (LONG_SEEDS.end() - FIRST_WIDE_SEED)
 }
 
 /// The number of problems on a sheet unless the teacher chooses one.
@@ -103,13 +110,8 @@ pub fn numbered_student(number: usize) -> String {
 pub struct Sheet {
     /// The student's name, or `None` if all students get this sheet.
     pub student: Option<String>,
-    /// The seed of the whole set of sheets, without any bits above the lower 32.
-    #[serde(skip)]
-    pub seed: u32,
-    /// The seed as the teacher knows it, which may be one of the [`LONG_SEEDS`].
-    #[serde(rename = "seed")]
-    #[doc(hidden)]
-    pub whole_seed: u64,
+    /// The seed of the whole quiz.
+    pub seed: u64,
     /// The problems, in the order of the course.
     pub problems: Vec<Exercise>,
     /// True if the topics were chosen so that each group has a problem, which a reprint has to know.
@@ -155,12 +157,17 @@ impl Sheet {
 
     /// Draws one problem for each family that [`choose`] has returned.
     #[doc(hidden)]
-    pub fn of(chosen: &[&Family], whole_seed: u64, student: Option<&str>) -> Result<Sheet, String> {
-        let seed = whole_seed as u32;
+    pub fn of(chosen: &[&Family], seed: u64, student: Option<&str>) -> Result<Sheet, String> {
+        // The seed is part of the name, so that two students never swap sheets from one seed to another. A wide seed comes last,
+        // because the hash of the name could otherwise be undone, which would lead from one student's sheet to all others.
+        let name = student.unwrap_or_default().to_lowercase();
+        let stream = if seed < FIRST_WIDE_SEED {
+            format!("{} {name}", seed as u32)
+        } else {
+            format!("{name} {seed}")
+        };
+        let mut random = Random::named(&stream, 0);
 
-        // The seed is part of the name, so that two students never swap sheets from one seed to another.
-        let mut random =
-            Random::named(&format!("{seed} {}", student.unwrap_or_default().to_lowercase()), 0);
         let mut problems: Vec<Exercise> = Vec::new();
         for family in chosen {
             let mut exercise = Exercise::draw(family, &mut random)?;
@@ -171,13 +178,7 @@ impl Sheet {
             }
             problems.push(exercise);
         }
-        Ok(Sheet {
-            student: student.map(String::from),
-            seed,
-            whole_seed,
-            problems,
-            each_group: false,
-        })
+        Ok(Sheet { student: student.map(String::from), seed, problems, each_group: false })
     }
 
     fn title(&self, document: Document) -> String {
@@ -200,7 +201,7 @@ impl Sheet {
     /// The line of a key that says how to print its quiz again.
     pub fn seed_line(&self) -> String {
         let groups = if self.each_group { ", and with a problem for each group" } else { "" };
-        format!("Generated with seed {}{groups}.", self.whole_seed)
+        format!("Generated with seed {}{groups}.", self.seed)
     }
 }
 
