@@ -231,7 +231,7 @@ fn a_list_that_cannot_be_read_is_explained() {
     for (text, flags, expected) in [
         (&b"Name,ID\n\"Ada,1\nBob,2\n"[..], &[][..], "class.csv:2: a quote is never closed"),
         (b"Name,ID\nAda,1\nAda,1\n", &[], "class.csv:3: \"Ada\" is listed twice"),
-        (b"Name,ID\n", &[], "no column seems to hold whole names"),
+        (b"Name,ID\n", &[], "no names found"),
         (b"Name,ID\nAda,1\n", &["--name-column", "Nmae"], "did you mean \"Name\"?"),
         (b"Ada,1\n", &["--name-column", "3"], "the columns are 1 to 2"),
         (b"Jos\xe9\n", &["--encoding", "utf-8"], "is not UTF-8"),

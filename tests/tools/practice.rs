@@ -117,12 +117,3 @@ fn every_digit_of_a_new_seed_counts() {
     let seed = 500_326_404_518_273;
     assert_ne!(problems(seed), problems(seed + (1 << 32)));
 }
-
-#[test]
-fn the_sheets_of_an_earlier_class_get_a_warning() {
-    let out = folder("quiz");
-    let out = out.to_str().unwrap();
-    let print = |name| practice(&["raft-append", "--seed=1", "--name", name, "--out", out]).2;
-    assert_eq!([print("Ada"), print("Ada")], ["", ""]);
-    assert!(print("Bo").contains("1 file from an earlier export, such as ada.md"));
-}

@@ -222,7 +222,7 @@ fn what_is_wrong_fails_the_build_with_its_file_and_line() {
         ("", "cluster raft 3\ncrsh A\n", "scenario:2:1: unknown statement \"crsh\""),
         ("", "cluster raft 3\nexpect A.role = leader\n", "scenario:2: expected"),
         ("", "cluster raft 3\nnever A.log[0] = 1\n", "scenario:2: `A.log[0] = 1` has the same"),
-        ("", "cluster multi-raft stores=3 ranges=1\nrun 5s\nrequest x+=1\n", "is ambiguous"),
+        ("", "cluster multi-raft stores=3 ranges=1\nrun 5s\nnever r9.leader = s1\n", "no range r9"),
         ("", "#| stop: 2\ncluster raft 3\nnote One.\n", "no stop 2: the story has 1 stop"),
         ("", "#| controls: stpe\ncluster raft 3\n", "unknown controls value \"stpe\""),
         ("scenario=compare/lost-leder", "", "unknown comparison \"lost-leder\", did you mean"),

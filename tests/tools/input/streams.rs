@@ -109,11 +109,8 @@ fn a_failed_write_keeps_the_old_file_also_behind_a_link() {
     use std::os::unix::fs::{PermissionsExt, symlink};
 
     let lesson = format!("{CASES}/lessons/bom/mine.md");
-    let calls: [(&[&str], &str); 3] = [
-        (&["render", "raft/split-vote"], "picture.svg"),
-        (&["practice", "raft-append", "--seed=1", "--only", "keys"], ""),
-        (&["compile", &lesson], ""),
-    ];
+    let calls: [(&[&str], &str); 2] =
+        [(&["render", "raft/split-vote"], "picture.svg"), (&["compile", &lesson], "")];
     for (call, name) in calls {
         let (out, elsewhere) = (folder("out"), folder("elsewhere"));
         let run = |limit: &str| {

@@ -6,9 +6,8 @@ use quorarium::scenario::parse::parse;
 use std::fs;
 
 /// The files that are rejected, with what the error says.
-const REJECTED: [(&str, &str); 6] = [
+const REJECTED: [(&str, &str); 5] = [
     ("encoding-windows-1252", "is not UTF-8"),
-    ("request-glued-comment", "in quotes"),
     ("node-lower-case", "leader can never hold \"a\", did you mean \"A\"?"),
     ("none-capital", "leader can never hold \"None\", did you mean \"none\"?"),
     ("role-capital", "did you mean \"leader\"?"),
@@ -24,6 +23,11 @@ fn every_saved_file_runs_like_its_clean_twin_or_names_its_mistake() {
         let name = entry.unwrap().file_name().into_string().unwrap().replace(".scenario", "");
         let twin = match name.split('-').next().unwrap() {
             "fenced" | "encoding" => "encoding",
+            _ if name == "request-glued-comment" => {
+                let (code, _, error) = run(&name);
+                assert!(code == Some(2) && error.contains("to start a comment"), "{error}");
+                continue;
+            }
             "request" => "request",
             "series" => continue,
             _ => &name,

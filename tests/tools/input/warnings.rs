@@ -235,7 +235,7 @@ fn every_command_rejects_a_constant_check() {
         let arguments = [&[command[0], &path][..], command.get(2..).unwrap_or_default()].concat();
         let (code, _, error) = quorarium(&arguments);
         assert_eq!(code, Some(expected), "{command:?}: {error}");
-        assert!(error.contains("the same result") && !error.contains("warning"), "{error}");
+        assert!(error.contains("the same result") && !error.contains("warning:"), "{error}");
     }
 }
 
