@@ -234,7 +234,7 @@ fn a_list_that_cannot_be_read_is_explained() {
         (b"Name,ID\n", &[], "no names found"),
         (b"Name,ID\nAda,1\n", &["--name-column", "Nmae"], "did you mean \"Name\"?"),
         (b"Ada,1\n", &["--name-column", "3"], "the columns are 1 to 2"),
-        (b"Jos\xe9\n", &["--encoding", "utf-8"], "is not UTF-8"),
+        (b"Jos\xe9\n", &["--encoding", "utf-8"], "not valid UTF-8"),
         (b"Ada\n", &["--encoding", "klingon"], "unknown encoding"),
     ] {
         let (code, printed, complaint) = read(text, flags);
