@@ -14,7 +14,7 @@ use quorarium_core::lesson::course::{
 };
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::link::lesson_source::{ENDING, LessonSource, along};
+use quorarium_core::link::lesson_source::{ENDING, LessonSource, along, resuming};
 use quorarium_core::practice::topics::taught_in;
 use quorarium_core::reference_pages::ReferencePage;
 use yew::prelude::*;
@@ -206,6 +206,18 @@ impl LessonPart {
             <a class="btn quiet as-text" {href} target="_blank" title={label} aria-label={label} data-back={tr!("Back")}>
                 { icon::icon(LINES) }<span>{ label }</span>
             </a>
+        }
+    }
+
+    /// Draws the link to the work that the reader has left in this part, until their first move.
+    pub(super) fn resume_link(&self) -> Html {
+        html! {
+            if self.page.keeper.as_ref().is_some_and(|keeper| keeper.unclaimed_age().is_some()) {
+                <p class="earlier-work">
+                    { tr!("You have worked on this part before.") }{ " " }
+                    <a class="web" href={resuming(self.address())}>{ tr!("Resume") }</a>
+                </p>
+            }
         }
     }
 

@@ -65,6 +65,7 @@ impl LessonPart {
         html! {
             <section class="narrative" aria-labelledby="part" tabindex={(!self.has_line && medium == Medium::Page).then_some("0")}>
                 <div id="caption" aria-live="polite">{ text }</div>
+                if medium == Medium::Page { { self.resume_link() } }
                 { self.reviewed_lesson() }
                 if !reading.problem.is_empty() { <p class="astray" role="status">{ &reading.problem }</p> }
                 { figure }

@@ -29,8 +29,15 @@ use yew::Callback;
 pub const CONTINUE: &str = ".lead-on";
 const BACK: &str = ".go-back";
 
-/// What a part is handed when the reader goes back into it from the next one.
-struct GoingBack;
+/// Work that is older than this many milliseconds is from an earlier sitting.
+const SITTING_MS: u64 = 60 * 60 * 1_000;
+
+/// What a part is handed when the reader comes from its neighbor.
+#[derive(PartialEq)]
+enum Arrival {
+    Forward,
+    Back,
+}
 
 /// A part of a lesson, being played.
 pub struct LessonPart {
@@ -54,6 +61,8 @@ pub struct LessonPart {
     /// The grader for this part's kind of simulation.
     grade: Grader,
     progress: Progress,
+    /// The passage at which the part has opened.
+    first_passage: Option<usize>,
     was_replaying: bool,
     /// The button that gets the focus after the next render.
     pub(super) to_focus: Option<&'static str>,
@@ -92,7 +101,17 @@ impl LessonPart {
         let (page, act) = (remote.page.clone(), remote.dispatch());
         let (lesson, at) = (reading.player.lesson().clone(), reading.player.part());
         let here = Destination::Lesson(page.lesson_address(&source, at));
-        let is_going_back = page.take_over::<GoingBack>(&here).is_some();
+        let arrival = page.take_over::<Arrival>(&here);
+        let is_going_back = arrival == Some(Arrival::Back);
+
+        // A reader who goes through a lesson once more should not land at the end of each part.
+        let progress = storage::load_progress(&source);
+        if let Some(keeper) = page.keeper.as_ref().filter(|_| arrival.is_some()) {
+            let is_old = keeper.unclaimed_age().is_some_and(|age| age > SITTING_MS);
+            if is_going_back || !is_old || !progress.has(&lesson.id, at) {
+                keeper.claim();
+            }
+        }
 
         // An embed must not take the focus from the page around it.
         let may_focus = page.embedding().is_none() || browser::is_document_focused();
@@ -101,7 +120,8 @@ impl LessonPart {
             has_line: lesson.has_line(at),
             sight: Sight::new(act.clone()),
             to_focus: may_focus.then_some(if is_going_back { BACK } else { CONTINUE }),
-            progress: storage::load_progress(&source),
+            progress,
+            first_passage: None,
             was_replaying: false,
             opened: None,
             unfolded: None,
@@ -182,16 +202,24 @@ impl LessonPart {
 
     /// Follows a change of the passage. `has_moved` is true if the picture is what the reader should look at first.
     pub(super) fn turned(&mut self, has_moved: bool) {
+        if *self.first_passage.get_or_insert(self.reading.at()) != self.reading.at() {
+            self.claim_work();
+        }
+
         (self.opened, self.unfolded) = (None, None);
         self.sight.renew(if has_moved { Wanted::Picture } else { Wanted::Passage });
+    }
+
+    /// From the reader's first move on, this visit's work takes the place of the earlier work.
+    fn claim_work(&self) {
+        self.page.keeper.iter().for_each(|keeper| keeper.claim());
     }
 
     /// Goes to the next or the previous part.
     pub(super) fn leave(&self, is_forward: bool, is_presenting: bool) {
         let Some(address) = self.neighbor(is_forward) else { return };
-        if !is_forward {
-            self.page.hand_over(Destination::Lesson(address.clone()), GoingBack);
-        }
+        let arrival = if is_forward { Arrival::Forward } else { Arrival::Back };
+        self.page.hand_over(Destination::Lesson(address.clone()), arrival);
         if is_presenting { visit_presenting(&address) } else { location::visit(&address) }
     }
 
@@ -290,7 +318,11 @@ impl LessonPart {
         let (at, solved) = (reading.at(), reading.solved());
         let had_setback = reading.shown().setback().is_some();
         reading.catch_up(session);
+        if self.reading.has_work(session) {
+            self.claim_work();
+        }
 
+        let reading = &self.reading;
         if let Some(text) = reading.solution().filter(|_| reading.solved() != solved) {
             score::hand_in(text, self.grade);
         }

@@ -1,13 +1,15 @@
-//! The reader's progress, and the part that they had open last, in the browser's storage.
+//! The reader's progress, and the part that they had open last and their work in each part, in the browser's storage.
 
 use super::fleet::PartOf;
 use crate::web::browser::files;
 use crate::web::player::page::{Keeper, Page};
+use crate::web::storage::saved::Entry;
+use crate::web::storage::{progress, saved_work};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::progress::last_part::LastPart;
-use quorarium_core::link::Query;
 use quorarium_core::link::lesson_source::{LessonSource, RESUME};
-use std::cell::RefCell;
+use quorarium_core::link::{Query, percent_encode};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 pub use crate::web::storage::progress::{load_progress, load_record, save_progress, update_record};
@@ -27,48 +29,87 @@ pub fn load_last_part(course: &LessonSource) -> Option<LastPart> {
     LastPart::read(&files::stored(&name_of_last_part(course)))
 }
 
-/// Makes a page store its part as the last one of its course. A lesson that no list has is not stored.
+/// Makes a page keep the reader's work in its part.
 pub fn remembering(mut page: Page, (lesson, source, part): &PartOf, query: &str) -> Page {
-    let id = match source {
-        LessonSource::Ours(id) if lessons().any(|it| it.id == id) => id,
-        LessonSource::InCourse(..) => &lesson.id,
-        _ => return page,
+    move_work_out_of_last_part(source);
+
+    let path = page.path.as_ref().map(|path| path.id.clone());
+    let place = LastPart { lesson: lesson.id.clone(), part: *part, path, work: String::new() };
+    let earlier = saved_work().of_part(&name_of_work(source, &place));
+    page.keeper = Some(Rc::new(OpenPart {
+        course: source.clone(),
+        is_claimed: Query::parse(query).get(RESUME).is_some().into(),
+        saved: RefCell::default(),
+        place,
+        earlier,
+    }));
+    page
+}
+
+fn name_of_work(course: &LessonSource, LastPart { lesson, part, .. }: &LastPart) -> String {
+    format!("{}/{lesson}/{}", percent_encode(&progress::address(course)), part + 1)
+}
+
+/// Earlier releases kept the work in the record of the last part, which the next part replaces.
+fn move_work_out_of_last_part(course: &LessonSource) {
+    let has_record = !matches!(course, LessonSource::File(_));
+    let Some(mut last) = load_last_part(course).filter(|last| has_record && !last.work.is_empty())
+    else {
+        return;
     };
 
-    let path = page.path.as_ref().map(|it| it.id.clone());
-    let saved = LastPart { lesson: id.clone(), part: *part, path, work: String::new() };
-    let resumes = Query::parse(query).get(RESUME).is_some();
-    page.keeper = Some(Rc::new(OpenPart { course: source.clone(), saved: saved.into(), resumes }));
-    page
+    let work = std::mem::take(&mut last.work);
+    files::store(&name_of_last_part(course), &last.to_string());
+    saved_work().save_for_part(&name_of_work(course, &last), &work);
 }
 
 /// The part that a page shows.
 struct OpenPart {
     course: LessonSource,
-    /// The record as this page saved it last.
-    saved: RefCell<LastPart>,
-    /// True if the reader has come by way of Continue.
-    resumes: bool,
+    place: LastPart,
+    /// The work that the part had when it was opened.
+    earlier: Option<Entry>,
+    is_claimed: Cell<bool>,
+    /// The work as this page saved it last.
+    saved: RefCell<String>,
 }
 
 impl OpenPart {
-    /// The stored record, unless the reader has opened another part since.
-    fn stored(&self) -> Option<LastPart> {
-        load_last_part(&self.course).filter(|it| it.is_same_part(&self.saved.borrow()))
+    /// True if a list has the lesson, so that Continue can lead to it.
+    fn is_listed(&self) -> bool {
+        match &self.course {
+            LessonSource::Ours(id) => lessons().any(|lesson| lesson.id == id),
+            LessonSource::InCourse(..) => true,
+            LessonSource::File(_) => false,
+        }
     }
 }
 
 impl Keeper for OpenPart {
+    fn claim(&self) {
+        self.is_claimed.set(true);
+    }
+
+    fn unclaimed_age(&self) -> Option<u64> {
+        let earlier = self.earlier.as_ref().filter(|_| !self.is_claimed.get())?;
+        Some(saved_work().now.saturating_sub(earlier.time))
+    }
+
     fn earlier_work(&self) -> Option<String> {
-        self.stored().filter(|_| self.resumes).map(|it| it.work)
+        Some(self.earlier.as_ref().filter(|_| self.is_claimed.get())?.text.clone())
     }
 
     fn save(&self, work: &str, is_active: bool) {
         // Closing a tab must not undo what the reader has done in another one.
-        let has_news = self.saved.borrow().work != work;
-        if is_active || (has_news && self.stored().is_some()) {
-            self.saved.borrow_mut().work = work.to_string();
-            files::store(&name_of_last_part(&self.course), &self.saved.borrow().to_string());
+        let has_news = *self.saved.borrow() != work;
+        if !self.is_claimed.get() || !(is_active || has_news) {
+            return;
+        }
+
+        self.saved.replace(work.to_string());
+        saved_work().save_for_part(&name_of_work(&self.course, &self.place), work);
+        if self.is_listed() {
+            files::store(&name_of_last_part(&self.course), &self.place.to_string());
         }
     }
 }

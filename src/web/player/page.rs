@@ -93,7 +93,12 @@ type Handover = (Destination, Box<dyn Any>);
 
 /// A place for a page's unfinished work that outlasts the page's entry of the browser's history.
 pub trait Keeper {
-    /// The work that the address asks to get back.
+    /// Makes the earlier work this visit's own. Until then, it is neither handed out nor overwritten.
+    fn claim(&self);
+
+    /// The age in milliseconds of the earlier work, if there is some and it is not claimed.
+    fn unclaimed_age(&self) -> Option<u64>;
+
     fn earlier_work(&self) -> Option<String>;
 
     /// Saves the work. `is_active` is false if the reader is leaving, and may already be at work elsewhere.

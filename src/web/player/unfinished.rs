@@ -1,7 +1,7 @@
 //! Saves the work that a page's address does not hold, and hands it back when the reader returns.
 
 use super::component::{Message, Player};
-use super::page::Mode;
+use super::page::{Keeper, Mode};
 use crate::web::crash;
 use crate::web::storage::saved_work;
 use gloo_timers::callback::Timeout;
@@ -17,12 +17,16 @@ const REST_MS: u32 = 500;
 pub(super) struct Unfinished {
     /// False until the page has taken back its earlier work, which must not be overwritten before.
     is_resumed: bool,
+    /// True once the page has been presented. A lecturer's detours are no reader's work.
+    was_presented: bool,
     rest: Option<Timeout>,
 }
 
 impl Player {
     /// Hands the page its earlier work as soon as the page has opened.
     pub fn resume(&mut self) {
+        let is_presenting = *self.shell().is_presenting;
+        self.unfinished.was_presented |= is_presenting;
         if self.unfinished.is_resumed || self.remote.page.mode != Mode::Alone || self.page.is_busy()
         {
             return;
@@ -30,7 +34,7 @@ impl Player {
         self.unfinished.is_resumed = true;
 
         let visit = self.visit_id();
-        let kept = || self.remote.page.keeper.as_ref()?.earlier_work();
+        let kept = || self.keeper()?.earlier_work();
         let earlier = saved_work().of_visit(&visit, WORK).or_else(kept);
 
         // Work that crashes the page must not do so again after every reload.
@@ -66,7 +70,11 @@ impl Player {
 
     fn store_work(&self, work: &str, is_active: bool) {
         saved_work().save_for_visit(&self.visit_id(), WORK, work);
-        self.remote.page.keeper.iter().for_each(|keeper| keeper.save(work, is_active));
+        self.keeper().iter().for_each(|keeper| keeper.save(work, is_active));
+    }
+
+    fn keeper(&self) -> Option<&dyn Keeper> {
+        self.remote.page.keeper.as_deref().filter(|_| !self.unfinished.was_presented)
     }
 
     /// Saves everything at once, because the reader is leaving the page.

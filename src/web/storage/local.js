@@ -4,6 +4,9 @@
 const TAB = 'quorarium-tab';
 const ADDRESS = 'quorarium-address';
 
+/** The start of the names under which a reader's work in the parts of lessons is stored. */
+const PART = 'quorarium-draft:part/';
+
 /** How much a browser may round its clocks. */
 const CLOCK_ERROR_MS = 100;
 
@@ -44,12 +47,33 @@ export const names = () => [...new Set([...(attempt(() => Object.keys(local() ??
 export const unstoredNames = () => [...unstored.keys()];
 
 /**
+ * Stores a text. If the storage is full, the work in the lessons makes room, the oldest first, unless the text would still not fit.
+ * @param {Storage} storage
+ * @param {string} name
+ * @param {string} text
+ */
+function store(storage, name, text) {
+  const fits = () => attempt(() => (storage.setItem(name, text), true));
+  if (fits()) return;
+
+  // An entry's first line ends with its time.
+  const parts = Object.entries(storage).filter(([other]) => other.startsWith(PART) && other !== name);
+  const time = (/** @type {string} */ entry) => Number(/(\d+)\n/.exec(entry)?.[1]);
+  for (const [other] of parts.sort(([, one], [, other]) => time(one) - time(other))) {
+    storage.removeItem(other);
+    if (fits()) return;
+  }
+  for (const [other, entry] of parts) storage.setItem(other, entry);
+}
+
+/**
  * @param {string} name
  * @param {string} text
  */
 export function write(name, text) {
   unstored.delete(name);
-  attempt(() => (text ? local()?.setItem(name, text) : local()?.removeItem(name)));
+  const storage = attempt(local);
+  if (storage) attempt(() => (text ? store(storage, name, text) : storage.removeItem(name)));
   if (read(name) === text) return true;
   unstored.set(name, text);
   addEventListener('beforeunload', askBeforeLeaving);

@@ -39,7 +39,7 @@ pub fn save_progress(course: &LessonSource, progress: &Progress) {
 }
 
 /// A lesson that is opened as a file is a course of its own.
-fn address(course: &LessonSource) -> String {
+pub fn address(course: &LessonSource) -> String {
     match course {
         LessonSource::Ours(_) => String::new(),
         LessonSource::InCourse(address, _) | LessonSource::File(address) => files::place(address),

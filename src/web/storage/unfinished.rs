@@ -1,12 +1,13 @@
 //! Work that is not a scenario of its own, and that the list of saved texts leaves out.
 //!
-//! It is stored as drafts of two places that are not pages. `form/NAME#TAB` is a form that the
+//! It is stored as drafts of three places that are not pages. `form/NAME#TAB` is a form that the
 //! reader has filled in. `visit/NAME#VISIT` belongs to one entry of the browser's history, so a
-//! reload and the Back button return to it, but a link does not.
+//! reload and the Back button return to it, but a link does not. `part/NAME` belongs to a part of
+//! a lesson, and `local.js` gives up its room to anything else.
 
-use super::saved::{Kind, SavedWork};
+use super::saved::{Entry, Kind, SavedWork};
 
-/// The most entries and bytes that are kept of the forms, and likewise of the visits. No page can
+/// The most entries and bytes that are kept of the forms, of the visits and of the parts. No page can
 /// tell which tabs and history entries still exist, so the oldest go first.
 const ENTRIES_MAX: usize = 200;
 const BYTES_MAX: usize = 1 << 20;
@@ -40,6 +41,20 @@ impl SavedWork<'_> {
         }
 
         id
+    }
+
+    /// The work that the reader has left in a part of a lesson.
+    pub fn of_part(&self, name: &str) -> Option<Entry> {
+        self.get(&format!("part/{name}"))
+    }
+
+    /// Saves the work in a part, or removes it if it is empty.
+    pub fn save_for_part(&self, name: &str, text: &str) {
+        let id = format!("part/{name}");
+        match text {
+            "" => self.remove(&id),
+            _ => self.write_within_limits(id, text),
+        }
     }
 
     fn write_within_limits(&self, id: String, text: &str) {

@@ -5,9 +5,6 @@ use std::fmt;
 /// The version of the record.
 const VERSION: &str = "1";
 
-/// The most bytes of work that a record holds. A longer run would crowd out the reader's saved texts.
-const WORK_MAX: usize = 200_000;
-
 /// A reader's place in a course. It is displayed as `1~LESSON~PART~PATH`, with the work on a second line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LastPart {
@@ -17,7 +14,7 @@ pub struct LastPart {
     pub part: usize,
     /// The id of the path that the reader was following.
     pub path: Option<String>,
-    /// The page's unfinished work, which has the reader's answers and run.
+    /// The reader's answers and run, if an earlier release has written the record.
     pub work: String,
 }
 
@@ -35,18 +32,12 @@ impl LastPart {
             work: work.to_string(),
         })
     }
-
-    /// True if both records are about the same part of the same lesson.
-    pub fn is_same_part(&self, other: &LastPart) -> bool {
-        self.lesson == other.lesson && self.part == other.part
-    }
 }
 
 impl fmt::Display for LastPart {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = self.path.as_deref().unwrap_or_default();
-        let work = if self.work.len() > WORK_MAX { "" } else { &self.work };
-        write!(f, "{VERSION}~{}~{}~{path}\n{work}", self.lesson, self.part + 1)
+        write!(f, "{VERSION}~{}~{}~{path}\n{}", self.lesson, self.part + 1, self.work)
     }
 }
 
@@ -75,12 +66,6 @@ mod tests {
             ("raft-roles", 1, Some("raft-in-45-minutes"))
         );
         assert!(work.contains("&verdict="), "{work}");
-    }
-
-    #[test]
-    fn a_run_that_is_too_long_is_left_out_and_the_part_is_kept() {
-        let long = record(None, &"x".repeat(WORK_MAX + 1));
-        assert_eq!(LastPart::read(&long.to_string()), Some(record(None, "")));
     }
 
     #[test]

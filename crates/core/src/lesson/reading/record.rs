@@ -6,7 +6,7 @@
 use super::{Answer, Reading, Run};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
-use crate::lesson::player::{Pending, Player};
+use crate::lesson::player::{Pending, Player, Simulation};
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::link::Query;
 use crate::protocol::digest::Digest;
@@ -28,6 +28,13 @@ impl Reading {
         self.record_questions(&mut record);
         record.push("taken-over", &(self.is_in_what_if && self.attempt.is_none()).to_string());
         record
+    }
+
+    /// True if the reader has answered, moved or taken a hint, and not only read.
+    pub fn has_work(&self, run: &dyn Simulation) -> bool {
+        !self.answers.is_empty()
+            || self.player.has_strayed(run)
+            || self.player.goals().any(|(_, goal)| goal.hints > 0)
     }
 
     /// Returns to the place in a record of any release. Returns `None`, and changes nothing, if the record has no place.
