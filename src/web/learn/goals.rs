@@ -29,6 +29,7 @@ impl LessonPart {
             }
             Some(_) if all == 1 => tr!("Your goal").to_string(),
             Some((index, _)) => tr!("Goal {number} of {all}", number = index + 1, all),
+            None if shown.was_shown() => tr!("Solution shown").to_string(),
             None => tr!("Goal reached").to_string(),
         };
 

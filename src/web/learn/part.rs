@@ -336,8 +336,12 @@ impl LessonPart {
 
         let is_own = self.lesson.recalled_in(self.at).is_none();
         // The last challenge is solved at its ending, although the summary is still to come.
-        let is_solved = self.reading.player.is_in_ladder() && self.reading.follows_goal();
-        let is_done = self.reading.is_done() || is_solved;
+        let is_done = if self.reading.player.is_in_ladder() {
+            let has_ended = self.reading.is_done() || self.reading.follows_goal();
+            has_ended && !self.reading.player.was_shown()
+        } else {
+            self.reading.is_done()
+        };
         if is_own && is_done && self.progress.add(&self.lesson.id, self.at) {
             storage::save_progress(&self.source, &self.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });

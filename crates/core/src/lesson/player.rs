@@ -243,10 +243,14 @@ impl Player {
         self.goals_from.as_ref().map(|from| from.at.step)
     }
 
+    /// True if the author's solution has reached a goal in the reader's place.
+    pub fn was_shown(&self) -> bool {
+        self.goals().any(|(_, goal)| goal.was_shown)
+    }
+
     /// The reader's actions since the goals were set, as a file to hand in. Returns `None` once a solution has been shown.
     pub fn solution(&self, session: &dyn Simulation) -> Option<String> {
-        let from =
-            self.goals_from.as_ref().filter(|_| self.goals().all(|(_, it)| !it.was_shown))?;
+        let from = self.goals_from.as_ref().filter(|_| !self.was_shown())?;
         let name = format!("{}/{}", self.lesson.id, self.part + 1);
         let file = session.solution(from, name.clone())?;
         if self.has_turn() { self.with_moves(&file, &name) } else { Some(file) }
