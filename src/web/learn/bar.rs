@@ -11,7 +11,8 @@ impl LessonPart {
     /// `controls` act on the cluster, and take the place of Replay and Read as text.
     pub(super) fn bar(&self, run: &RunState, controls: Option<Html>, offers_lab: bool) -> Html {
         let reading = &self.reading;
-        let is_first = reading.at() == 0 && self.before().is_none() && !reading.is_in_what_if();
+        let is_first = reading.at() == 0 && self.before().is_none();
+        let is_disabled = is_first && !run.has_moves && !reading.is_in_what_if();
         let is_challenge = reading.player.has_turn() && reading.passage().kind == Kind::Goals;
         let can_restart = reading.has_open_goal() || is_challenge;
         let offers_lab = offers_lab && reading.passage().kind != Kind::Summary;
@@ -19,7 +20,7 @@ impl LessonPart {
         // The buttons stay in place and clickable at every stop, so that they keep the focus.
         html! {
             <nav class="lesson-bar" aria-label={tr!("Lesson navigation")}>
-                <button type="button" class="btn go-back" aria-disabled={is_first.then_some("true")} data-do={LessonCommand::Back}>
+                <button type="button" class="btn go-back" aria-disabled={is_disabled.then_some("true")} data-do={LessonCommand::Back}>
                     { icon(icon::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
                 </button>
                 { self.main_button(run) }
