@@ -17,6 +17,8 @@ pub(crate) struct HandsOn {
     pub withheld: Vec<Control>,
     /// At a goal, the lines of its solution. A bubble has the kinds of action that they need.
     pub solution: Option<Vec<String>>,
+    /// At a goal, the values that the reader can propose.
+    pub values: Vec<String>,
     /// True at a goal that is played in turns, where the reader decides who starts an election.
     pub is_in_turns: bool,
     /// The client that a lesson has chosen for the next write.
@@ -30,6 +32,36 @@ pub(crate) struct HandsOn {
     pub wording: Wording,
     /// True until the lesson has introduced the timers, so that a bubble does not offer one.
     pub hides_timers: bool,
+}
+
+impl HandsOn {
+    /// False for a line that is no move at the present goal, because neither its controls nor its solution have that kind.
+    pub fn permits(&self, line: &str) -> bool {
+        let Some(solution) = &self.solution else { return true };
+        let control = match kind(line) {
+            "timeout" if self.is_in_turns => return true,
+            "timeout" | "deliver" | "drop" | "retry" | "recipe" => Some(Control::Suggested),
+            "request" | "propose" => Some(Control::Request),
+            "crash" => Some(Control::Crash),
+            "isolate" => Some(Control::Partition),
+            "restart" | "resume" | "heal" => Some(Control::Heal),
+            _ => None,
+        };
+
+        control.is_some_and(|control| !self.withheld.contains(&control))
+            || solution.iter().any(|known| kind(known) == kind(line))
+    }
+}
+
+/// The word that an action has in common with the lines of a solution that it can stand for.
+pub(crate) fn kind(line: &str) -> &str {
+    match line.split(' ').next().unwrap_or_default() {
+        "restart" if line.contains("force-new-cluster") => "force-new-cluster",
+        "partition" | "cut" => "isolate",
+        "heartbeat" => "timeout",
+        "ask" | "kubectl" => "request",
+        word => word,
+    }
 }
 
 impl LabState {

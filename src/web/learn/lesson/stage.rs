@@ -1,6 +1,7 @@
 //! What a lesson's stage shows at the reader's place: the picture, a figure or a plot, and the warnings above them.
 
 use super::LabLesson;
+use crate::web::action::Sheet;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::inquiry::Help;
 use crate::web::lab::state::stall_line::Stalls;
@@ -132,6 +133,12 @@ impl LabLesson {
             is_at_goal.then(|| lines.map(|(_, line)| line.to_string()).collect());
 
         let state = &mut self.lab.state;
+        if !is_at_goal {
+            state.hands_on.values.clear();
+        } else if state.view_options.sheet == Some(Sheet::Request) {
+            state.hands_on.values = reading.player.values();
+        }
+
         let mut invited = reading.invited_move(state.run.session());
         // The run is still behind the stop while it plays there, and the main button must not change its name on arrival.
         if state.playback.is_replaying() && !reading.is_in_what_if() {

@@ -6,6 +6,7 @@ use crate::web::lab::state::input;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::repairs;
 use crate::web::pace::Speed;
+use quorarium_core::language::tr;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::reader::READER;
@@ -35,6 +36,9 @@ impl LabLesson {
     /// Carries out an action that has its own meaning in turns. Returns false for any other action.
     pub(super) fn act_in_turns(&mut self, action: &UiAction) -> bool {
         match input::resolve(&self.lab.state, action.clone()) {
+            Some(UiAction::Statement(line)) if self.is_foreign_move(&line) => {
+                self.lab.state.refusal = tr!("That move is not part of this challenge.").into();
+            }
             Some(UiAction::Statement(line)) => return self.make_move(&line),
             Some(UiAction::Open(Target::Message(number))) if self.delivers_at_click(number) => {
                 return self.make_move(&format!("deliver #{number}"));
@@ -63,6 +67,20 @@ impl LabLesson {
         true
     }
 
+    /// True for a move that the challenge has no button for, which a key or a search could still make.
+    fn is_foreign_move(&self, line: &str) -> bool {
+        let (state, session) = (&self.lab.state, self.lab.state.run.session());
+        let mut nodes = session.world().cluster().nodes();
+        let is_election = nodes.any(|node| session.oracles_choice(node).as_deref() == Some(line));
+        self.moves_of(line).is_some() && !is_election && !state.hands_on.permits(line)
+    }
+
+    /// The statements of a line, if all of them are actions.
+    fn moves_of(&self, line: &str) -> Option<Vec<Statement>> {
+        let read = (READER.get()?.read_line)(self.lab.state.run.session(), line, false);
+        read.ok().filter(|moves| moves.iter().all(Statement::is_action))
+    }
+
     /// Skips the rest of the animation. The turn that it shows may reach the goal.
     fn finish_turn(&mut self) {
         self.lab.state.apply(UiAction::End);
@@ -71,11 +89,7 @@ impl LabLesson {
 
     /// Makes the moves of a line, and animates their turns. Returns false if the line is not made of moves.
     pub(super) fn make_move(&mut self, line: &str) -> bool {
-        let session = self.lab.state.run.session();
-        let read = READER.get().and_then(|reader| (reader.read_line)(session, line, false).ok());
-        let Some(moves) = read.filter(|moves| moves.iter().all(Statement::is_action)) else {
-            return false;
-        };
+        let Some(moves) = self.moves_of(line) else { return false };
 
         self.finish_turn();
         if !self.is_in_turns() {

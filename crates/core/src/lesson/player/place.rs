@@ -71,20 +71,26 @@ impl Player {
         self.style.writes.iter().find(|command| !is_sent(command)).cloned()
     }
 
+    /// The values that the lesson's scenarios propose, and then those of the present goals' solutions.
+    pub fn values(&self) -> Vec<String> {
+        let blocks = self.lesson.parts.iter().flat_map(|part| &part.blocks);
+        let scripts = blocks.filter_map(|block| match block {
+            Block::Scenario(text) => Some(text),
+            _ => None,
+        });
+        let texts = scripts.chain(self.goals().map(|(_, goal)| &goal.task.solution));
+
+        let lines = texts.flat_map(|text| statements(text));
+        Vec::from_iter(lines.filter_map(|(_, line)| match parse_statement(line) {
+            Ok(Statement::Propose { value, .. }) => Some(value.text),
+            _ => None,
+        }))
+    }
+
     /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one that is not chosen.
     #[doc(hidden)]
     pub fn next_value(&self, session: &Session) -> Option<String> {
-        let blocks = self.lesson.parts.iter().flat_map(|part| &part.blocks);
-        let scripts = blocks.filter_map(|block| match block {
-            Block::Scenario(text) => Some(statements(text)),
-            _ => None,
-        });
-        let values =
-            Vec::from_iter(scripts.flatten().filter_map(|(_, line)| match parse_statement(line) {
-                Ok(Statement::Propose { value, .. }) => Some(value.text),
-                _ => None,
-            }));
-
+        let values = self.values();
         let is_new = |wanted: &&String| {
             let mut actions =
                 session.history().branches().iter().flat_map(|branch| branch.actions());

@@ -8,6 +8,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::language::tr;
 use quorarium_core::protocol::cluster::NodeId;
 use quorarium_core::render::stage::default_server;
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
 /// Draws the request form, with fields for the command, the node and the client.
@@ -69,17 +70,23 @@ pub fn request(state: &LabState) -> Html {
 fn proposal(state: &LabState, proposers: &[String]) -> Html {
     let (proposer, value) = next_proposal(state);
     let proposer = &state.run.shown.scene.nodes[proposer].name;
+
+    // A goal's check knows only its own values, however the picture spells them.
+    let values = BTreeSet::from_iter(&state.hands_on.values);
     html! {
         <>
             <form data-do="do propose {proposer} {value}">
                 <label>
                     <span>{ tr!("Value") }</span>
-                    { memo(Field {
-                        name: Some("value"),
-                        value,
-                        is_code: true,
-                        ..Field::default()
-                    }) }
+                    if values.is_empty() {
+                        { memo(Field { name: Some("value"), value, is_code: true, ..Field::default() }) }
+                    } else {
+                        <select name="value" class="field">
+                            { for values.iter().map(|known| html! {
+                                <option value={(*known).clone()} selected={**known == value}>{ state.reworded(known) }</option>
+                            }) }
+                        </select>
+                    }
                 </label>
                 <label>
                     <span>{ tr!("Proposer") }</span>
@@ -91,7 +98,9 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
                 </label>
                 <button type="submit" class="btn pri">{ tr!("Propose") }</button>
             </form>
-            <p class="mid">{ tr!("The value must be a single word. If you use the same proposer again, it starts over with a higher proposal number.") }</p>
+            if values.is_empty() {
+                <p class="mid">{ tr!("The value must be a single word. If you use the same proposer again, it starts over with a higher proposal number.") }</p>
+            }
         </>
     }
 }

@@ -4,6 +4,7 @@ use super::{Act, act};
 use crate::web::action::UiAction;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::hands_on::kind;
 use quorarium_core::language::{displayed, tr};
 use quorarium_core::lesson::Control;
 use quorarium_core::protocol::cluster::{ClientId, NodeId};
@@ -134,17 +135,6 @@ fn is_timer_of_solution(state: &LabState, act: &Act) -> bool {
             _ => false,
         }
     })
-}
-
-/// The word that an action has in common with the lines of a solution that it can stand for.
-fn kind(line: &str) -> &str {
-    match line.split(' ').next().unwrap_or_default() {
-        "restart" if line.contains("force-new-cluster") => "force-new-cluster",
-        "partition" | "cut" => "isolate",
-        "heartbeat" => "timeout",
-        "ask" | "kubectl" => "request",
-        word => word,
-    }
 }
 
 /// The stop's own move on this target, so that the bubble does not offer another request beside it.
