@@ -62,7 +62,7 @@ fn lesson(chapter: &CoursePart, entry: &Entry, next: Option<Onward>, progress: &
     let href = next.unwrap_or_else(|| Onward::at(&listed, None, progress)).address(&OURS);
 
     let parts = listed.parts;
-    let count = progress.count(entry.id).min(parts);
+    let count = progress.completed(&listed);
     let status = match count {
         0 => String::new(),
         _ => tr!(", {count} of {parts} parts completed", count, parts),

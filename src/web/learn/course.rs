@@ -35,7 +35,7 @@ fn items(
             (false, None) => ("", Html::default(), ""),
         };
         let href = next.unwrap_or_else(|| Onward::at(lesson, path, progress)).address(course);
-        let count = progress.count(&lesson.id).min(lesson.parts);
+        let count = progress.completed(lesson);
         let (title, about, lang) = match course {
             LessonSource::Ours(_) => {
                 (lookup(&lesson.title), with_code(lookup(&lesson.about)), None)

@@ -6,10 +6,12 @@ use super::{onward, paths, storage};
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::language::{lookup, tr};
+use quorarium_core::lesson::course::{CHALLENGES, Challenge};
 use quorarium_core::lesson::course::{Listed, Overview, listed};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
+use quorarium_core::lesson::progress::record::Record;
 use quorarium_core::reference_pages::REFERENCE_PAGES;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -134,6 +136,23 @@ fn fold(title: &str, content: Html) -> Html {
     html! { <details><summary>{ icon(icon::MORE) }{ title }</summary>{ content }</details> }
 }
 
+/// Merges a code into this browser's progress, and says what came of that.
+fn import(code: &str) -> Result<&'static str, &'static str> {
+    let other: Record = code.parse()?;
+    storage::update_record(|all| all.merge(&other));
+
+    let ours = other.of("");
+    let is_solved = |challenge: &Challenge| ours.has(challenge.lesson, challenge.part - 1);
+    if listed().iter().any(|lesson| ours.completed(lesson) > 0) || CHALLENGES.iter().any(is_solved)
+    {
+        Ok(tr!("Progress imported."))
+    } else {
+        Ok(tr!(
+            "This code completes no part of these lessons. It is kept, because it may be for another course."
+        ))
+    }
+}
+
 /// Draws the progress code, and the form that imports one. Setting the `outcome` draws the page again.
 fn transfer(outcome: &UseStateHandle<&'static str>) -> Html {
     let report = outcome.setter();
@@ -141,8 +160,7 @@ fn transfer(outcome: &UseStateHandle<&'static str>) -> Html {
         event.prevent_default();
         let field = browser::find("#code").and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
         let code = field.map(|field| field.value()).unwrap_or_default();
-        let imported = code.parse().map(|other| storage::update_record(|all| all.merge(&other)));
-        report.set(imported.err().unwrap_or(tr!("Progress imported.")));
+        report.set(import(&code).unwrap_or_else(|why| why));
     };
 
     html! {

@@ -26,7 +26,7 @@ pub(super) fn length(count: usize, minutes: usize) -> String {
 
 /// Draws a bar for the share of a path's parts that the reader has completed.
 pub(super) fn bar(path: &LearningPath, progress: &Progress) -> Html {
-    let done: usize = path.lessons.iter().map(|it| progress.count(&it.id).min(it.parts)).sum();
+    let done: usize = path.lessons.iter().map(|lesson| progress.completed(lesson)).sum();
     let all: usize = path.lessons.iter().map(|it| it.parts).sum();
     html! { <progress class="along" value={done.to_string()} max={all.to_string()} aria-label={tr!("Your progress")} /> }
 }

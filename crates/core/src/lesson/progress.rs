@@ -38,10 +38,15 @@ impl Progress {
         self.parts(lesson).len()
     }
 
+    /// The number of completed parts among those that a lesson has. A code may name others.
+    pub fn completed(&self, lesson: &Listed) -> usize {
+        self.parts(&lesson.id).partition_point(|part| *part < lesson.parts)
+    }
+
     /// True if all parts of a lesson are completed.
     #[doc(hidden)]
     pub fn has_completed(&self, lesson: &Listed) -> bool {
-        self.count(&lesson.id) >= lesson.parts
+        self.completed(lesson) == lesson.parts
     }
 
     /// The lessons, in the order in which the reader completed a first part of them.
@@ -153,6 +158,14 @@ mod tests {
         assert!((0..100).rev().all(|part| progress.add("long", part)));
         let read: Progress = progress.to_string().parse().unwrap();
         assert_eq!((read.count("long"), read.has("long", 99)), (100, true));
+    }
+
+    #[test]
+    fn a_part_that_a_lesson_lacks_does_not_count() {
+        let flp = crate::lesson::course::lessons().find(|lesson| lesson.id == "flp").unwrap();
+        let progress: Progress = "1~flp.2.21.22.23.24.25.26.27.28.29".parse().unwrap();
+        assert_eq!(progress.completed(&flp.listed("")), 1);
+        assert!(!progress.has_completed(&flp.listed("")));
     }
 
     #[test]
