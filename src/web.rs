@@ -83,6 +83,7 @@ pub fn start() {
     }
     crash::banner::watch();
     browser::follow_theme();
+    browser::allow_translation();
     storage::resume();
     match browser::element("app") {
         Some(host) => yew::platform::spawn_local(async {

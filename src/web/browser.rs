@@ -95,6 +95,13 @@ pub fn next_frame(tick: Callback<f64>) -> AnimationFrame {
     })
 }
 
+#[wasm_bindgen::prelude::wasm_bindgen(module = "/src/web/browser/translation.js")]
+extern "C" {
+    /// Keeps the page working while the browser translates it. It has to be called before anything is drawn.
+    #[wasm_bindgen(js_name = allowTranslation)]
+    pub fn allow_translation();
+}
+
 /// Listens to events of one kind until the listener is dropped. It may prevent what the browser does by itself.
 pub fn on(
     target: &EventTarget,

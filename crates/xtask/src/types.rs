@@ -29,6 +29,7 @@ const TYPED_SCRIPTS: &[&str] = &[
     "bundles/quickjs/context.js",
     "bundles/quickjs/interpreter.js",
     "src/cli/embed_folder/unpack.js",
+    "src/web/browser/translation.js",
     "src/web/present/popup.js",
     "src/web/storage/local.js",
 ];
