@@ -91,8 +91,7 @@ impl Playable for Studio {
         let edited = self.handle.callback(Studio::edit_figure);
         let picture =
             self.picture.as_ref().map(|form| picture::fields(form, self.editor(), &edited));
-        let problems =
-            self.rejected_action().map_or_else(|| self.problems.join(" "), str::to_string);
+        let problems = self.figure_problem().unwrap_or_else(|| self.problems.join(" "));
         html! {
             <div class="studio">
                 <header>

@@ -35,6 +35,7 @@ pub fn fields(form: &PictureForm, editor: String, edited: &Callback<Entry>) -> H
 
     html! {
         <fieldset>
+            <div class="wide stop">{ fields.text(Field::Title, &form.title) }{ fields.problem(&Field::Title) }</div>
             { choice(tr!("Picture"), kinds, form.choice.kind, fields.change(Field::Kind)) }
             <>{ for form.size().map(|size| fields.size(size)) }</>
             { fields.problem(&Field::Size) }
@@ -85,6 +86,7 @@ impl Fields<'_> {
 
     fn stop(&self, (index, caption): (usize, &str)) -> Html {
         let onclick = self.edited.reform(move |_| (Field::Removal(index), String::new()));
+        let confirm = self.edited.reform(move |_| (Field::Confirmation(index), String::new()));
         let remove = tr!("Remove stop {number}", number = index + 1);
 
         // A new or a removed stop moves the captions to other fields.
@@ -92,6 +94,12 @@ impl Fields<'_> {
             <div class="stop" key={format!("{index} of {}", self.form.captions().len())}>
                 { self.text(Field::Caption(index), caption) }
                 if index > 0 { <button type="button" class="btn" title={remove.clone()} aria-label={remove} {onclick}>{ icon(icons::CROSS) }</button> }
+                if self.form.is_in_doubt(index) {
+                    <p class="wide problem doubt">
+                        { tr!("The run before this stop has changed, so check this caption.") }{ " " }
+                        <button type="button" class="text-button" onclick={confirm}>{ tr!("Keep caption") }</button>
+                    </p>
+                }
                 { self.problem(&Field::Caption(index)) }
                 { self.problem(&Field::Removal(index)) }
             </div>
@@ -118,6 +126,7 @@ impl Fields<'_> {
 /// The label of a text field, which is also the name under which its draft is saved.
 fn label(field: &Field) -> String {
     match field {
+        Field::Title => tr!("Title").to_string(),
         Field::Name(node) => tr!("Name of {node}", node),
         Field::Group(node) => tr!("Group of {node}", node),
         Field::Caption(0) => tr!("Caption").to_string(),

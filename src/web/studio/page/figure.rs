@@ -4,7 +4,7 @@ use super::Studio;
 use crate::web::player::address::packed;
 use crate::web::studio::content::section_of;
 use crate::web::studio::picture::{Entry, save_drafts};
-use quorarium_core::language::lookup;
+use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::Link;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::session::picture_form::examples::Example;
@@ -96,9 +96,18 @@ impl Studio {
         self.picture.as_ref().is_some_and(|form| !form.captions().is_empty())
     }
 
-    /// Why the last action in the preview was not recorded.
-    pub(super) fn rejected_action(&self) -> Option<&str> {
-        let mut rejected = self.picture.as_ref()?.rejected.iter();
-        Some(&rejected.find(|entry| matches!(entry.field, Field::Action(_)))?.reason)
+    /// Why the last action in the preview was not recorded, or else which captions it may have made false.
+    pub(super) fn figure_problem(&self) -> Option<String> {
+        let form = self.picture.as_ref()?;
+        let rejected = form.rejected.iter().find(|entry| matches!(entry.field, Field::Action(_)));
+        if let Some(rejected) = rejected {
+            return Some(rejected.reason.clone());
+        }
+
+        let first = (0..form.captions().len()).find(|index| form.is_in_doubt(*index))?;
+        Some(tr!(
+            "The run has changed, so the caption of stop {number} may no longer be true.",
+            number = first + 1
+        ))
     }
 }

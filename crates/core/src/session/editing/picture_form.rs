@@ -24,6 +24,7 @@ const FIGURE_SIZE: u8 = 3;
 pub struct PictureForm {
     /// The scenario without its stops, and without the lines that the fields stand for.
     rest: Scenario,
+    pub title: String,
     /// The picture of the first stop. Later `picture` lines stay as they are.
     pub choice: PictureChoice,
     pub rows: Vec<Row>,
@@ -51,6 +52,7 @@ pub struct Row {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Field {
+    Title,
     Kind,
     Size,
     /// It takes `on` or `off`.
@@ -61,12 +63,14 @@ pub enum Field {
     /// It takes an action, which becomes a stop after the one with this cue, or else after the last.
     Action(Option<usize>),
     Removal(usize),
+    /// Says that a caption is still true.
+    Confirmation(usize),
 }
 
 impl Field {
     /// True if the author types its value, which must then not be lost.
     pub fn is_typed(&self) -> bool {
-        matches!(self, Field::Name(_) | Field::Group(_) | Field::Caption(_))
+        matches!(self, Field::Title | Field::Name(_) | Field::Group(_) | Field::Caption(_))
     }
 }
 
@@ -95,8 +99,14 @@ impl PictureForm {
     pub fn read(text: &str, session: &Session) -> Option<PictureForm> {
         let mut rest = parse(text).ok()?;
         let mut choice = session.naming.implied_picture();
-        let mut captions = 0;
+        let (mut title, mut captions) = (String::new(), 0);
         rest.lines.retain(|line| match &line.statement {
+            Some(Statement::Annotation(AnnotationKind::Title, text))
+                if title.is_empty() && captions == 0 && line.comment.is_none() =>
+            {
+                title.clone_from(text);
+                false
+            }
             Some(Statement::Annotation(AnnotationKind::Picture, text)) if captions < 2 => {
                 choice = PictureChoice::parse(text).unwrap_or(choice);
                 false
@@ -110,7 +120,16 @@ impl PictureForm {
 
         let stops = stops::take_from(&mut rest);
         let (rows, sizes, subjects) = (rows(session), sizes(session), session.subject_parts());
-        Some(PictureForm { rest, choice, rows, stops, sizes, subjects, rejected: Vec::new() })
+        Some(PictureForm {
+            rest,
+            title,
+            choice,
+            rows,
+            stops,
+            sizes,
+            subjects,
+            rejected: Vec::new(),
+        })
     }
 
     /// False for a part that this cluster cannot have.
@@ -123,7 +142,12 @@ impl PictureForm {
         self.stops.iter().map(|stop| stop.caption.as_str()).collect()
     }
 
-    /// The number of those that are not empty.
+    /// True if a stop was added or removed before this one, and the author has not looked at its caption since.
+    pub fn is_in_doubt(&self, index: usize) -> bool {
+        self.stops.get(index).is_some_and(|stop| stop.is_in_doubt && !stop.caption.is_empty())
+    }
+
+    /// The number of captions that are not empty.
     pub fn cues(&self) -> usize {
         self.stops.iter().filter(|stop| !stop.caption.is_empty()).count()
     }
@@ -198,27 +222,27 @@ impl PictureForm {
             }
             Field::Name(own) => self.row(own).for_each(|row| row.name = text.to_string()),
             Field::Group(own) => self.row(own).for_each(|row| row.group = Some(text.to_string())),
-            Field::Caption(index) => {
-                let written = parse(&format!("note {text}")).ok();
-                if written.is_some_and(|scenario| {
-                    scenario.lines.iter().any(|line| line.comment.is_some())
-                }) {
-                    return Err(
-                        tr!("A # would start a comment here, unless a digit follows it.").into()
-                    );
+            Field::Title => self.title = without_comment(text)?,
+            Field::Caption(index) | Field::Confirmation(index) => {
+                let Some(stop) = self.stops.get_mut(*index) else { return Ok(()) };
+                stop.is_in_doubt = false;
+                if field.is_typed() {
+                    stop.caption = without_comment(text)?;
                 }
-                self.stops
-                    .get_mut(*index)
-                    .into_iter()
-                    .for_each(|stop| stop.caption = text.to_string());
             }
             Field::Action(cue) => self.record(text, *cue)?,
             Field::Removal(index) if (1..self.stops.len()).contains(index) => {
-                self.stops.remove(*index);
+                if !self.stops.remove(*index).run.is_empty() {
+                    self.doubt_from(*index);
+                }
             }
             Field::Removal(_) => {}
         }
         Ok(())
+    }
+
+    fn doubt_from(&mut self, index: usize) {
+        self.stops[index..].iter_mut().for_each(|stop| stop.is_in_doubt = true);
     }
 
     fn row(&mut self, own: &str) -> impl Iterator<Item = &mut Row> {
@@ -229,10 +253,26 @@ impl PictureForm {
     fn check(&self, before: &PictureForm) -> Result<(), String> {
         let text = self.write();
         if !self.has_run_of(before) {
-            return played(&text).map(drop);
+            return played(&text).map(drop).map_err(|why| self.failing_stop().unwrap_or(why));
         }
         let scenario = parse(&text).map_err(|mut errors| errors.remove(0).message)?;
         Session::open(&scenario).map(drop).map_err(|error| error.message)
+    }
+
+    /// Names the first stop that the run does not get to. The author knows it by its caption, and not by its lines.
+    fn failing_stop(&self) -> Option<String> {
+        let fails = |count: &usize| played(&self.up_to(*count).write()).is_err();
+        let count = (0..=self.stops.len()).find(fails)?;
+        let stop = self.stops.get(count.checked_sub(1)?).filter(|stop| !stop.caption.is_empty())?;
+        Some(tr!(
+            "After this change, the run would never get to the stop \"{caption}\". Remove that stop first, or act at a later one.",
+            caption = &stop.caption
+        ))
+    }
+
+    /// The figure with only this many stops.
+    fn up_to(&self, count: usize) -> PictureForm {
+        PictureForm { stops: self.stops[..count].to_vec(), ..self.clone() }
     }
 
     /// Changes the size of the cluster. The nodes that remain keep their names and groups.
@@ -269,9 +309,9 @@ impl PictureForm {
             return Ok(());
         }
 
-        let so_far = PictureForm { stops: self.stops[..after].to_vec(), ..self.clone() };
-        let mut session = played(&so_far.write())?;
+        let mut session = played(&self.up_to(after).write())?;
         self.stops.insert(after, actions::stop_for(action, &mut session)?);
+        self.doubt_from(after + 1);
         Ok(())
     }
 
@@ -300,9 +340,21 @@ impl PictureForm {
         let at = cluster.map_or(0, |it| it + 1);
         let annotation = |(kind, text)| line(Statement::Annotation(kind, text));
         scenario.lines.splice(at..at, lines.into_iter().map(annotation));
+        if !self.title.is_empty() {
+            scenario.lines.insert(0, annotation((AnnotationKind::Title, self.title.clone())));
+        }
         scenario.lines.extend(self.stops.iter().flat_map(Stop::lines));
         scenario.to_string()
     }
+}
+
+/// A title or a caption, unless a part of it would become a comment.
+fn without_comment(text: &str) -> Result<String, String> {
+    let written = parse(&format!("note {text}")).ok();
+    if written.is_some_and(|scenario| scenario.lines.iter().any(|line| line.comment.is_some())) {
+        return Err(tr!("A # would start a comment here, unless a digit follows it.").into());
+    }
+    Ok(text.to_string())
 }
 
 /// The session at the end of a text, or the error of its first line that fails.

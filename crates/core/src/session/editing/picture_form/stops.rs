@@ -9,6 +9,8 @@ pub(super) struct Stop {
     pub caption: String,
     /// The lines that belong to its caption, such as `about`.
     pub details: Vec<Line>,
+    /// True if the run before it has changed since its caption was written.
+    pub is_in_doubt: bool,
 }
 
 impl Stop {
