@@ -1,5 +1,6 @@
 //! The studio page: a form on the left, and next to it a preview at actual size and the code to copy.
 
+mod clicks;
 mod code;
 mod figure;
 mod reports;
@@ -78,8 +79,13 @@ struct Studio {
     height: u32,
     /// The outcome of the last attempt to copy.
     outcome: &'static str,
+    /// The number of changes to the figure that are not in the address yet.
+    packing: usize,
+    held_clicks: Vec<HtmlElement>,
+    /// The action that the author took last in the preview.
+    last_action: String,
     frame: NodeRef,
-    _listener: EventListener,
+    _listeners: [EventListener; 2],
 }
 
 impl Playable for Studio {
@@ -131,6 +137,7 @@ impl Playable for Studio {
                 }
             });
         }
+        self.repeat_clicks();
         self.load_preview();
         let Some(frame) = self.frame.cast::<HtmlElement>() else { return };
         let height = self.spec.size.height.unwrap_or(self.height);
@@ -147,6 +154,9 @@ impl Studio {
         let preview = frame.clone();
         let listener = on(&window(), "message", move |event| {
             if let Some(report) = reports::read(event, &preview) {
+                if matches!(report, reports::Report::Action { .. }) {
+                    clicks::leave_field();
+                }
                 handle.update_if(|studio| studio.follow(report));
             }
         });
@@ -169,8 +179,11 @@ impl Studio {
             seen: None,
             height: HEIGHTS.0,
             outcome: "",
+            packing: 0,
+            held_clicks: Vec::new(),
+            last_action: String::new(),
             frame,
-            _listener: listener,
+            _listeners: [listener, clicks::hold(remote.handle())],
         };
 
         // A released address may have options, and no name, for Figure 8.

@@ -37,9 +37,12 @@ impl Studio {
     pub(super) fn publish(&mut self, form: PictureForm, led_here: Option<(PictureForm, Entry)>) {
         let text = form.write();
         self.picture = Some(form.clone());
+        self.packing += 1;
 
         let packing = async move { (packed(&text, Link::default()).await, text, form, led_here) };
         self.handle.spawn(packing, |studio, (link, text, form, led_here)| {
+            studio.packing -= 1;
+
             // The author may have changed another field or the content meanwhile.
             if studio.picture.as_ref().is_none_or(|latest| latest.write() != text) {
                 return;

@@ -40,7 +40,12 @@ impl Studio {
             }
             Report::Step { step, last } => self.seen = Some((step, last)),
             Report::Resize { height } => self.height = height.clamp(100, 1_600),
+            // The second half of a double click arrives before the preview has the first.
+            Report::Action { statement, .. }
+                if self.is_preview_behind && statement == self.last_action => {}
             Report::Action { statement, cue } => {
+                self.last_action.clone_from(&statement);
+
                 // A preview that lacks the previous action cannot know where the next one belongs.
                 let cue = cue.filter(|_| !self.is_preview_behind);
                 self.edit_figure((Field::Action(cue), statement));
