@@ -79,6 +79,10 @@ struct Studio {
     height: u32,
     /// The outcome of the last attempt to copy.
     outcome: &'static str,
+    /// True while the figure is a new cluster that the author has not changed, which is not worth keeping.
+    is_untouched: bool,
+    /// The address of the figure before it was replaced or lost a stop.
+    earlier: Option<String>,
     /// The number of changes to the figure that are not in the address yet.
     packing: usize,
     held_clicks: Vec<HtmlElement>,
@@ -107,6 +111,11 @@ impl Playable for Studio {
                 { form(&self.spec, self.seen, self.is_story, picture.unwrap_or_default(), &self.handle.callback(Studio::choose)) }
                 { self.code() }
                 <section class="preview" aria-label={tr!("Preview")}>
+                    if let Some(earlier) = self.earlier.clone() {
+                        <p class="earlier-figure" role="status">
+                            { tr!("Your earlier figure is kept.") }{ " " }<a class="btn" href={earlier}>{ tr!("Undo") }</a>
+                        </p>
+                    }
                     if !problems.is_empty() { <p class="problem" role="alert">{ problems }</p> }
                     <div class="scroll" tabindex="0" role="group" aria-label={tr!("The embed at actual size")}>
                         { self.preview() }
@@ -179,6 +188,8 @@ impl Studio {
             seen: None,
             height: HEIGHTS.0,
             outcome: "",
+            is_untouched: false,
+            earlier: None,
             packing: 0,
             held_clicks: Vec::new(),
             last_action: String::new(),
@@ -208,6 +219,7 @@ impl Studio {
             && self.picture.is_some()
             && let Ok(form) = PictureForm::new(&self.spec.name)
         {
+            self.is_untouched = true;
             self.publish(form, None);
         }
 
@@ -241,6 +253,7 @@ impl Studio {
         if spec.name != self.spec.name
             || sources.iter().any(|it| spec.parameter(it) != self.spec.parameter(it))
         {
+            self.keep_earlier();
             self.picture.take().iter().for_each(picture::forget_drafts);
             self.is_new_figure = spec.name == section_of(&spec)
                 && sources.iter().all(|it| spec.parameter(it).is_none());
