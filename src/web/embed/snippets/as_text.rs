@@ -85,7 +85,13 @@ fn element(options: &Options, text: &str) -> String {
 
     // Quotes are common in a figure, and need no escaping between tags.
     let text = text.replace('&', "&amp;").replace('<', "&lt;");
-    format!("<quorarium-stage{attributes}><pre>\n{text}\n</pre></quorarium-stage>")
+    let markup = format!("<quorarium-stage{attributes}><pre>\n{text}\n</pre></quorarium-stage>");
+
+    // A page that states no charset would garble any letter outside ASCII.
+    let encoded = |sign: char| {
+        if sign.is_ascii() { sign.to_string() } else { format!("&#{};", u32::from(sign)) }
+    };
+    markup.chars().map(encoded).collect()
 }
 
 /// The plugin knows no stops, but opens a block at its end.
