@@ -2,6 +2,7 @@
 
 use quorarium_core::language::tr;
 use quorarium_core::link::ready::ReadyLab;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Link, Parameter, QUESTION_PARAMETERS, Query, few, quotable};
 
@@ -316,6 +317,9 @@ fn subject(name: &str, rest: Query) -> Subject {
     let (first, query) = (first.to_string(), Query::parse(&scenario).and(rest).to_string());
     match is_page(&first) {
         true => Subject::Page { path: first, query },
+        false if let Some(lab) = ReadyLab::named(&first) => {
+            Subject::Lab { protocol: lab.service.to_string(), query: format!("{first}=1&{query}") }
+        }
         false => Subject::Lab { protocol: first, query },
     }
 }
@@ -363,6 +367,8 @@ mod tests {
         assert_eq!((options.controls, options.theme), (Controls::Step, Theme::Dark));
         assert_eq!((options.has_faults, options.fits_content), (false, true));
         assert_eq!(options.panels, [Panel::Caption, Panel::Logs]);
+        assert_eq!(Options::parse("kubernetes", "k=3").0.subject, lab("etcd", "kubernetes=1&k=3"));
+
         let (plain, problems) = Options::parse("zab", "");
         assert_eq!((plain.subject.clone(), problems.len()), (lab("zab", ""), 0));
         assert_eq!(plain.moment(), None);
