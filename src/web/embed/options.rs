@@ -2,7 +2,6 @@
 
 use quorarium_core::language::tr;
 use quorarium_core::link::ready::ReadyLab;
-use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Link, Parameter, QUESTION_PARAMETERS, Query, few, quotable};
 

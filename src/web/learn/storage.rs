@@ -7,8 +7,8 @@ use crate::web::storage::saved::Entry;
 use crate::web::storage::{progress, saved_work};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::progress::last_part::LastPart;
+use quorarium_core::link::Query;
 use quorarium_core::link::lesson_source::{LessonSource, RESUME};
-use quorarium_core::link::{Query, percent_encode};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -47,7 +47,7 @@ pub fn remembering(mut page: Page, (lesson, source, part): &PartOf, query: &str)
 }
 
 fn name_of_work(course: &LessonSource, LastPart { lesson, part, .. }: &LastPart) -> String {
-    format!("{}/{lesson}/{}", percent_encode(&progress::address(course)), part + 1)
+    format!("{}/{lesson}/{}", progress::address(course), part + 1)
 }
 
 /// Earlier releases kept the work in the record of the last part, which the next part replaces.
