@@ -125,6 +125,10 @@ impl Raft {
 
         // A leader needs a nextIndex and a matchIndex for each new member.
         self.track_new_members(new_members, out);
+
+        // The replies that a read already has may be a quorum of the new voters. If the leader is
+        // now the only voter, no further reply will come to trigger a recount.
+        self.serve_confirmed_reads(out);
     }
 
     /// On the leader, starts replicating to new members from the last entry. Their rejections show

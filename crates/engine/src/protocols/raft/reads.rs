@@ -186,7 +186,7 @@ impl Raft {
 
     /// On the leader, serves the reads for which a quorum has confirmed its leadership. Each read
     /// waits for a round of heartbeats that started after the read arrived (thesis §6.4).
-    fn serve_confirmed_reads(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn serve_confirmed_reads(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &self.role else { return };
 
         // Find the latest round that a quorum has acknowledged. A newer leader would have needed a
