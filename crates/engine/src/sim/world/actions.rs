@@ -426,6 +426,7 @@ impl World {
         }
         self.operator.has_changed_members |= event.kind == EventKind::Reconfigure;
         for node in self.environment.cluster.nodes().skip(first) {
+            self.extend_partition(node, to);
             self.start(node);
         }
         if event.kind == EventKind::Reconfigure {
@@ -441,6 +442,38 @@ impl World {
         let node = NodeId(self.hosts.len() as u8);
         let disk = self.protocol.empty_disk(node, &environment.cluster);
         self.hosts.push(Host::new(self.protocol, disk));
+    }
+
+    /// Puts a new server on one side of a partition, so that it does not join the sides. That is the side of the server that was
+    /// asked to add it, unless that server is isolated.
+    fn extend_partition(&mut self, new: NodeId, asked: NodeId) {
+        let cluster = self.cluster();
+        let servers =
+            cluster.nodes().filter(|node| *node < new && cluster.program(*node).is_none());
+        let servers = NodeSet::from_iter(servers);
+        let side_of = |first: NodeId| {
+            let mut side = NodeSet::from(first);
+            let is_linked =
+                |one, other| !self.links.is_cut(one, other) || !self.links.is_cut(other, one);
+            while let Some(next) = (servers - side)
+                .iter()
+                .find(|node| side.iter().any(|known| is_linked(known, *node)))
+            {
+                side = side | next.into();
+            }
+            side
+        };
+
+        let mut side = side_of(asked);
+        if side.len() == 1 {
+            side = servers.iter().map(side_of).find(|other| other.len() > 1).unwrap_or(side);
+        }
+
+        for other in (servers - side).iter() {
+            self.links.cut(new, other);
+            self.links.cut(other, new);
+            self.lose_where(|packet| nodes_of(packet) == Some((other, new)));
+        }
     }
 
     fn snapshot_event(&mut self, node: NodeId) -> Event {
