@@ -18,6 +18,10 @@ use crate::services::contract::Text;
 /// The backoff after a server has rejected the client. The Java client waits a random time of up to a second.
 const BACK_OFF: Micros = Micros::from_millis(50);
 
+/// The Java client fails its queued requests with each attempt to connect that fails. We make those attempts more often, so a
+/// command gets this long before one of them counts.
+const PATIENCE: Micros = Micros::from_millis(1_000);
+
 /// What a client knows of its session.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum State {
@@ -64,6 +68,8 @@ pub struct Handle {
     pub outgoing: Vec<(Caller, Command)>,
     /// The requests that have been sent and have no reply yet.
     pub pending: Vec<(Caller, Packet)>,
+    /// Since when a command of the user has been waiting for a connection, on its own clock.
+    waits_since: Option<Micros>,
     xid: u64,
 }
 
@@ -80,6 +86,7 @@ impl Handle {
             watches: Watches::default(),
             outgoing: Vec::new(),
             pending: Vec::new(),
+            waits_since: None,
             xid: out.fresh_number(),
         }
     }
@@ -117,6 +124,9 @@ impl Handle {
         out: &mut Outbox,
     ) -> Vec<Notice> {
         if self.state != State::Expired || out.is_on(&RENEW_SESSION) {
+            if self.state != State::Connected {
+                self.waits_since.get_or_insert(out.now());
+            }
             self.ask(caller, command, out);
             return Vec::new();
         }
@@ -235,6 +245,8 @@ impl Handle {
         zxid: Zxid,
         out: &mut Outbox,
     ) -> Vec<Notice> {
+        self.waits_since = None;
+
         // The leader expired the session while the client was away, and had no way to tell it. The
         // session's ephemeral znodes are gone, and its watches and requests end with it.
         let Some(timeout) = timeout else {
@@ -379,7 +391,7 @@ impl Handle {
         // rejecting clients, as they do during an election.
         if self.state != State::Connected {
             out.set_timer(Timer::Connect, BACK_OFF);
-            return Vec::new();
+            return self.fail_commands(out);
         }
 
         // The session may still be open, so the client tries to resume it at once.
@@ -398,6 +410,22 @@ impl Handle {
             // Either the request or only its reply may have been lost. A retry could apply a write
             // twice, so the application gets an error and must decide for itself.
             out.cite(&CONNECTION_LOSS, facts![request = Text(&request)]);
+            notices.push(Notice::Reply(caller, request, Outcome::Error(Error::ConnectionLoss)));
+        }
+        notices
+    }
+
+    /// Fails the user's queued commands once they have waited too long, or they would take effect
+    /// whenever a quorum returns. A recipe would only retry, so its requests stay in the queue.
+    fn fail_commands(&mut self, out: &mut Outbox) -> Vec<Notice> {
+        let mut notices = Vec::new();
+        if self.waits_since.take_if(|since| *since + PATIENCE <= out.now()).is_none() {
+            return notices;
+        }
+
+        let is_users = |(caller, _): &mut (Caller, Command)| matches!(caller, Caller::User(..));
+        for (caller, Command { request, .. }) in self.outgoing.extract_if(.., is_users) {
+            out.cite(&FAIL_UNSENT, facts![request = Text(&request)]);
             notices.push(Notice::Reply(caller, request, Outcome::Error(Error::ConnectionLoss)));
         }
         notices
