@@ -286,9 +286,7 @@ fn lease_id(id: &str) -> Result<u64, String> {
 
 fn reply(request: &Request, outcome: &Outcome, revision: u64) -> Vec<Line> {
     let text = match (request, outcome) {
-        (_, Outcome::Error(error)) => {
-            return vec![LineKind::Error.line(format!("Error: {}", error_text(*error)))];
-        }
+        (_, Outcome::Error(error)) => return failure(request, *error),
         (_, Outcome::Found(keys)) if keys.is_empty() => {
             return vec![LineKind::Remark.line(tr!("No keys."))];
         }
@@ -321,6 +319,32 @@ fn reply(request: &Request, outcome: &Outcome, revision: u64) -> Vec<Line> {
         _ => "OK".to_string(),
     };
     vec![LineKind::Output.line(text)]
+}
+
+/// The error as etcdctl prints it, with the cause that it does not print.
+fn failure(request: &Request, error: Error) -> Vec<Line> {
+    let text = error_text(as_printed(error));
+    let text = match request {
+        Request::Grant(..) => format!("Error: failed to grant lease ({text})"),
+        Request::Revoke(_) => format!("Error: failed to revoke lease ({text})"),
+        _ => format!("Error: {text}"),
+    };
+    let cause = match error {
+        Error::TimedOut => Some(tr!("The member could not complete the request in time.")),
+        Error::ConnectionLost => Some(tr!("The connection to the member failed.")),
+        _ => None,
+    };
+
+    let cause = cause.map(|cause| LineKind::Remark.line(cause));
+    [LineKind::Error.line(text)].into_iter().chain(cause).collect()
+}
+
+/// etcdctl keeps trying to connect until its deadline of 5 s, which also comes before a member's own timeout of 7 s.
+fn as_printed(error: Error) -> Error {
+    match error {
+        Error::TimedOut | Error::ConnectionLost => Error::DeadlineExceeded,
+        other => other,
+    }
 }
 
 pub(super) fn error_text(error: Error) -> String {

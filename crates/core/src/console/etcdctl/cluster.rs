@@ -1,6 +1,6 @@
 //! The commands of etcdctl for operators: members, endpoints and backups.
 
-use super::{client, error_text, server};
+use super::{as_printed, client, error_text, server};
 use crate::console::{Call, Line, LineKind, Plan, Terminal, table};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
@@ -177,7 +177,7 @@ fn probe(member: NodeId, terminal: &Terminal) -> Result<(Micros, Option<Error>),
     let heard = client(&terminal.in_world(&copy)).and_then(|it| it.heard.as_ref());
     let error = match heard.map(|it| &it.outcome) {
         Some(Outcome::Found(_)) => None,
-        Some(Outcome::Error(error)) => Some(*error),
+        Some(Outcome::Error(error)) => Some(as_printed(*error)),
         _ => Some(Error::DeadlineExceeded),
     };
     Ok((copy.now().saturating_sub(terminal.world.now()), error))
