@@ -1,8 +1,22 @@
-//! What the console keeps across a reload besides the run: its prompt, its tab and its history.
+//! What the console keeps across a reload besides the run: its prompt, its tab, its history and the output that is
+//! not part of the run.
 
-use super::{Console, Typed};
+use super::{Aside, Console, Typed};
+use quorarium_core::console::LineKind;
 use quorarium_core::link::Query;
 use quorarium_core::protocol::cluster::NodeId;
+
+/// The most asides that are kept, because `help` alone prints several kilobytes.
+const ASIDES_MAX: usize = 50;
+
+/// The kinds of line, each with the sign that stands before its text.
+const SIGNS: [(LineKind, char); 5] = [
+    (LineKind::Command, '$'),
+    (LineKind::Output, '>'),
+    (LineKind::Event, '*'),
+    (LineKind::Error, '!'),
+    (LineKind::Remark, '#'),
+];
 
 impl Console {
     pub(crate) fn record(&self) -> Query {
@@ -15,6 +29,10 @@ impl Console {
             record.push("typed", &format!("{} {is_request} {line}", client.0));
         }
 
+        let asides = Vec::from_iter(self.asides.iter().filter(|aside| !aside.lines.is_empty()));
+        for aside in &asides[asides.len().saturating_sub(ASIDES_MAX)..] {
+            record.push("aside", &write_aside(aside));
+        }
         record
     }
 
@@ -25,6 +43,7 @@ impl Console {
         }
         self.client = record.parsed("client").map(NodeId);
         self.typed = record.values("typed").iter().filter_map(|it| parse_typed(it)).collect();
+        self.asides = record.values("aside").iter().filter_map(|text| parse_aside(text)).collect();
     }
 }
 
@@ -34,4 +53,29 @@ fn parse_typed(text: &str) -> Option<Typed> {
     let is_request = words.next()?.parse().ok()?;
 
     Some(Typed { client, is_request, line: words.next()?.to_string() })
+}
+
+fn write_aside(Aside { client, branch, step, position, lines }: &Aside) -> String {
+    let mut text = format!("{} {step} {position} {branch}", client.0);
+    for line in lines {
+        let sign = SIGNS.iter().find(|(kind, _)| *kind == line.kind).map_or('>', |(_, sign)| *sign);
+        text += &format!("\n{sign}{}", line.text);
+    }
+    text
+}
+
+fn parse_aside(text: &str) -> Option<Aside> {
+    let (head, lines) = text.split_once('\n')?;
+    let line = |text: &str| {
+        SIGNS.iter().find_map(|(kind, sign)| Some(kind.line(text.strip_prefix(*sign)?)))
+    };
+
+    let mut words = head.splitn(4, ' ');
+    Some(Aside {
+        client: NodeId(words.next()?.parse().ok()?),
+        step: words.next()?.parse().ok()?,
+        position: words.next()?.parse().ok()?,
+        branch: words.next()?.to_string(),
+        lines: lines.lines().filter_map(line).collect(),
+    })
 }
